@@ -135,6 +135,8 @@ function tryAttempt(probe: Probe, attempt: Attempt): Tried | undefined {
   const headerVersion = hasHeader(spec) ? (asIs ? (spec.headerVersion ?? usual) : usual) : undefined
   return {
     ...spec,
+    // A request header gives the version where the caller chose only the API.
+    ...(hasHeader(spec) && { version: spec.version ?? shown.subject.version }),
     headerVersion,
     code,
     ...(api ? { apiName: api.name } : {}),
