@@ -1,51 +1,78 @@
 /**
- * A capture of 500 MB with 1.7 million frames, read into a list; beside it tshark, where it is installed, on a twentieth of
- * the packets.
+ * Indexes a capture of 500 MB with 1.7 million frames in this process. Where tshark is installed, also compares it with
+ * `wirescope frames`: both as whole commands, on the same capture of 100 MB.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, openSync, readSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { FrameList, readConversation } from '../../lib/index.js'
 import { cpuTime } from '../measure.mjs'
 import { writeCapture } from '../write-capture.mjs'
 
 const MEGABYTES = 500
-const PART = 20
+const COMPARED_MEGABYTES = 100
+const ROUNDS = 3
+const CLI = fileURLToPath(new URL('../../lib/cli/wirescope.js', import.meta.url))
 const CHUNK = 1 << 20
 
 export async function rows() {
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-bench-'))
   try {
     const whole = join(folder, 'whole.pcap')
-    const part = join(folder, 'part.pcap')
     writeCapture(whole, MEGABYTES * 1e6)
-    writeCapture(part, (MEGABYTES * 1e6) / PART)
     const found = await index(whole)
-    const what = `a capture of ${MEGABYTES} MB`
-    const tshark = secondsOfTshark(part)
+    const what = `index a capture of ${MEGABYTES} MB`
     return [
-      { what: `${what}: all frames listed`, value: found.seconds, clock: found.clock, unit: 's', goal: 1.5 },
-      { what: `${what}: first frame listed`, value: found.first, unit: 'ms', goal: 100 },
-      { what: `${what}: memory for each frame`, value: found.columns / found.frames, unit: 'bytes', goal: 40 },
-      { what: `${what}: memory besides`, value: found.others, unit: 'MB', goal: 100 },
-      ...(tshark === undefined
-        ? []
-        : [{ what, against: 'tshark', value: (tshark * PART) / found.seconds, unit: 'times as fast' }]),
+      { what: `${what}: all frames`, value: found.seconds, clock: found.clock, unit: 's', goal: 1.5 },
+      { what: `${what}: first frame`, value: found.first, unit: 'ms', goal: 100 },
+      { what: `${what}: memory per frame`, value: found.columns / found.frames, unit: 'bytes', goal: 40 },
+      { what: `${what}: other memory`, value: found.others, unit: 'MB', goal: 100 },
+      ...compareWithTshark(join(folder, 'compared.pcap')),
     ]
   } finally {
     rmSync(folder, { recursive: true })
   }
 }
 
-/** Seconds of processor time that tshark takes for a capture. */
-function secondsOfTshark(file) {
-  const script = `TIMEFORMAT='%U %S'; time tshark -r ${file} -Y kafka -d tcp.port==9092,kafka | wc -l`
-  const { stderr } = spawnSync('bash', ['-c', script], { encoding: 'utf8' })
-  const times = /([\d.]+) ([\d.]+)\s*$/.exec(stderr)
-  if (times && !/not found/.test(stderr)) return Number(times[1]) + Number(times[2])
-  console.error('tshark is not installed, so it is not compared.')
-  return undefined
+/** Runs the two commands alternately, and takes the best times of each. */
+function compareWithTshark(file) {
+  if (spawnSync('tshark', ['--version']).status !== 0) {
+    console.error('tshark is not installed, so it is not compared.')
+    return []
+  }
+  writeCapture(file, COMPARED_MEGABYTES * 1e6)
+  const commands = [
+    [process.execPath, CLI, 'frames', file],
+    ['tshark', '-n', '-r', file, '-Y', 'kafka', '-d', 'tcp.port==9092,kafka'],
+  ]
+  const rounds = Array.from({ length: ROUNDS }, () => commands.map(timeCommand))
+  const [ours, theirs] = commands.map((_, i) => ({
+    value: Math.min(...rounds.map((round) => round[i].cpu)),
+    clock: Math.min(...rounds.map((round) => round[i].wall)),
+  }))
+  const what = `wirescope frames, ${COMPARED_MEGABYTES} MB`
+  return [
+    { what, ...ours, unit: 's' },
+    { what: `tshark, ${COMPARED_MEGABYTES} MB`, ...theirs, unit: 's' },
+    {
+      what,
+      against: 'tshark',
+      value: theirs.value / ours.value,
+      clock: theirs.clock / ours.clock,
+      unit: 'times as fast',
+    },
+  ]
+}
+
+/** CPU time and wall time of a command, in seconds. Node does not report the CPU time of a child process, so bash does. */
+function timeCommand(command) {
+  const script = `LC_NUMERIC=C; TIMEFORMAT='%U %S %R'; time "$@" > /dev/null`
+  const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', ...command], { encoding: 'utf8' })
+  if (status !== 0) throw new Error(`${command.join(' ')}: ${stderr}`)
+  const [user, system, wall] = stderr.trim().split(/\s/).slice(-3).map(Number)
+  return { cpu: user + system, wall }
 }
 
 async function index(name) {

@@ -4,6 +4,8 @@ import { fileURLToPath } from 'node:url'
 import { findBrowser } from '../../e2e/support/find-browser.mjs'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+/** Milliseconds for one keystroke, by the name of the request in page.mjs. */
+const GOALS = { 'a small request': 8, 'a request of 1 MB': 16, 'a request of 25 MB': 50 }
 
 export function rows() {
   const found = findBrowser()
@@ -15,5 +17,10 @@ export function rows() {
   const { status, stdout, stderr } = spawnSync('npm', args, { cwd: ROOT, encoding: 'utf8' })
   if (status !== 0) throw new Error(stderr)
   const { keys } = JSON.parse(stdout.slice(stdout.indexOf('{\n')))
-  return keys.map(({ name, median }) => ({ what: `a key in ${name}`, value: median, unit: 'ms', goal: 50 }))
+  return keys.map(({ name, median }) => ({
+    what: `keystroke in ${name}`,
+    value: median,
+    unit: 'ms',
+    goal: GOALS[name],
+  }))
 }
