@@ -1,0 +1,155 @@
+/** URLs, browser storage and saved files of earlier releases still open. See scripts/built/compat/README.md. */
+import { expect, test, type Page } from '@playwright/test'
+import { type Names, readFixture, readJson, RELEASES } from '../scripts/built/compat/fixtures.ts'
+import { drop, exchanges, frame, selected } from './support/conversation.ts'
+import { expectBytes, paste, pastedGrid } from './support/paste.ts'
+import { expectHex, expectValue, openApi, row } from './support/workbench.ts'
+
+interface SiteFixture extends Record<'link' | 'nestedLink' | 'request' | 'response', string> {
+  readonly localStorage: Readonly<Record<string, string>>
+}
+
+interface DatabaseDump {
+  readonly name: string
+  readonly version: number
+  readonly savedAt: number
+  readonly stores: readonly { name: string; keyPath: string | null; keys: string[]; values: unknown[] }[]
+}
+
+/** Writes the database of fea7e06 before the site first runs, then opens one of its documents. */
+async function openStored(page: Page, title: RegExp): Promise<void> {
+  const json = readFixture('fea7e06', 'indexeddb.json').toString()
+  // Documents expire after 30 days.
+  await page.clock.setSystemTime((JSON.parse(json) as DatabaseDump).savedAt)
+  await page.goto('robots.txt')
+  await page.evaluate(async (text) => {
+    type Tagged = { $type?: string; name: string; data: string; entries: [unknown, unknown][] } | null
+    const dump = JSON.parse(text, (_, value: Tagged) => {
+      if (value?.$type === undefined) return value
+      if (value.$type === 'Map') return new Map(value.entries)
+      const bytes = Uint8Array.from(atob(value.data), (char) => char.charCodeAt(0))
+      if (value.$type === 'File') return new File([bytes], value.name)
+      return value.$type === 'Blob' ? new Blob([bytes]) : bytes
+    }) as DatabaseDump
+    const opening = indexedDB.open(dump.name, dump.version)
+    opening.onupgradeneeded = () => {
+      for (const { name, keyPath, keys, values } of dump.stores) {
+        const store = opening.result.createObjectStore(name, { keyPath })
+        values.forEach((value, i) => store.put(value, keyPath === null ? keys[i] : undefined))
+      }
+    }
+    await new Promise((resolve, reject) => {
+      opening.onsuccess = resolve
+      opening.onerror = reject
+    })
+    opening.result.close()
+  }, json)
+  await page.goto('')
+  await page.getByRole('region', { name: 'Recent documents' }).getByRole('link', { name: title }).click()
+}
+
+async function expectPingCapture(page: Page): Promise<void> {
+  await expect(exchanges(page)).toHaveCount(7)
+  await exchanges(page).last().click()
+  await expect(frame(page, 'Response')).toContainText('"ping"')
+}
+
+for (const release of RELEASES)
+  test.describe(release, () => {
+    const site = readJson(release, 'site.json') as SiteFixture
+
+    test('every page is still at its URL', async ({ request }) => {
+      for (const path of (readJson(release, 'names.json') as Names).pages)
+        expect((await request.get(path)).status(), path).toBe(200)
+    })
+
+    test('a link restores both edited frames and the selection', async ({ page }) => {
+      await page.goto(site.link)
+      await expectHex(page, 'request', site.request)
+      await expectHex(page, 'response', site.response)
+      await expect(row(page, 'response', 'body.ThrottleTimeMs')).toHaveAttribute('aria-selected', 'true')
+    })
+
+    test('a link restores a decompressed batch and the format chosen inside it', async ({ page }) => {
+      await page.goto(site.nestedLink)
+      await expectValue(page, 'request', 'body.TimeoutMs', '500')
+      await expect(page.locator('[data-path$="records[0].value.value"]')).toHaveAccessibleName(/int32 12345678/)
+    })
+
+    test('localStorage restores the theme and the API list', async ({ page }) => {
+      await page.goto('robots.txt')
+      await page.evaluate((items) => void Object.assign(localStorage, items), site.localStorage)
+      await openApi(page, 'Heartbeat')
+      await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
+      const list = page.getByRole('navigation', { name: 'All APIs' })
+      await list.getByRole('button', { name: 'Show the list of APIs' }).click()
+      await expect(list.getByRole('button', { name: /^Producing/ })).toHaveAttribute('aria-expanded', 'false')
+      await expect(list.getByRole('button', { name: /^Transactions/ })).toHaveAttribute('aria-expanded', 'true')
+    })
+  })
+
+test.describe('since fea7e06', () => {
+  const site = readJson('fea7e06', 'site.json') as SiteFixture &
+    Record<'embed' | 'pasteLink' | 'pasteEmbed' | 'captureLink', string>
+
+  for (const [encoding, link, bytes] of [
+    ['hex', site.pasteLink, '00000014 0003 0001 00000007 0006 636c69656e74 00000000'],
+    ['base64', '?paste#base64=AAAAEAASAAAAAAABAAZteS1hcHA=', '00000010 0012 0000 00000001 0006 6d792d617070'],
+  ] as const)
+    test(`a #${encoding}= link opens its bytes`, async ({ page }) => {
+      await page.goto(link)
+      await expectBytes(pastedGrid(page, /request/), bytes)
+    })
+
+  test('embeds show their field or frame, without the rest of the site', async ({ page }) => {
+    for (const [link, content] of [
+      [site.embed, /ThrottleTimeMs.*250/s],
+      [site.pasteEmbed, /"client".*Topics/s],
+      [site.pasteLink.replace('?paste', '?embed'), /"client".*Topics/s],
+    ] as const) {
+      await page.goto(link)
+      await expect(page.getByRole('main')).toContainText(content)
+      await expect(page.getByRole('banner')).toHaveCount(0)
+    }
+  })
+
+  test('a link to a sample capture restores filter and selection', async ({ page }) => {
+    await page.goto(site.captureLink)
+    await expect(page.getByRole('searchbox', { name: 'Filter exchanges' })).toHaveValue('SyncGroup')
+    await expect(selected(page)).toContainText('SyncGroup')
+    await expect(exchanges(page).nth(1)).toHaveAttribute('aria-selected', 'true')
+  })
+
+  test('a stored exchange opens with both edited frames', async ({ page }) => {
+    await openStored(page, /^Heartbeat v3/)
+    await expectHex(page, 'request', site.request)
+    await expectHex(page, 'response', site.response)
+  })
+
+  test('a stored paste opens with its edited frame and its untouched one', async ({ page }) => {
+    await openStored(page, /^Pasted bytes/)
+    await expectBytes(pastedGrid(page, /Metadata/), '00000015 0003 0001 00000007 0007 636c69656e7473 00000000')
+    await page.getByRole('main').getByText('ApiVersions').first().click()
+    await expectBytes(pastedGrid(page, /ApiVersions/), '0000000f 0012 0000 00000001 0005 68656c6c6f')
+  })
+
+  test('a stored capture opens with all its exchanges', async ({ page }) => {
+    await openStored(page, /^ping\.pcap/)
+    await expectPingCapture(page)
+  })
+
+  test('a saved pcapng file opens with all its exchanges', async ({ page }) => {
+    await page.goto('')
+    await drop(page, 'frames.pcapng', readFixture('fea7e06', 'frames.pcapng'))
+    await expectPingCapture(page)
+  })
+
+  for (const name of ['frames.jsonl', 'page.jsonl'])
+    test(`${name} opens with all its frames`, async ({ page }) => {
+      await paste(page, readFixture('fea7e06', name).toString())
+      const frames = page.getByRole('region', { name: 'Frames' }).getByRole('button')
+      await expect(frames).toHaveCount(14)
+      await frames.last().click()
+      await expect(page.getByRole('main')).toContainText('"ping"')
+    })
+})

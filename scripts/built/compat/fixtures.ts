@@ -1,0 +1,26 @@
+/** Reads what earlier releases wrote. README.md beside this file describes the fixtures. */
+import { readFileSync } from 'node:fs'
+
+export const RELEASES = ['a2f8dc3', 'fea7e06'] as const
+export type Release = (typeof RELEASES)[number]
+
+/** The content of `names.json`. */
+export interface Names {
+  /** By command. A flag that takes a value is followed by ` VALUE`. */
+  readonly flags: Readonly<Record<string, readonly string[]>>
+  readonly forms: readonly string[]
+  readonly formats: readonly string[]
+  readonly pages: readonly string[]
+}
+
+export const readFixture = (release: Release, name: string): Buffer =>
+  readFileSync(new URL(`${release}/${name}`, import.meta.url))
+
+export const readJson = (release: Release, name: string): unknown => JSON.parse(readFixture(release, name).toString())
+
+export const parseJsonLines = (text: string | Buffer): unknown[] =>
+  text
+    .toString()
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line): unknown => JSON.parse(line))
