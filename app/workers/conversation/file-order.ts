@@ -9,7 +9,8 @@ export async function inOrderOfTime(files: readonly File[]): Promise<readonly Fi
   if (files.length < 2) return files
   const names = files.map((file) => storedFile(file).name)
   if (names.every((name) => storedKind(name) !== undefined))
-    return inStoredOrder(names).map((name) => files[names.indexOf(name)]!)
+    // Segments of different partitions can have the same name.
+    return inStoredOrder([...new Set(names)]).flatMap((name) => files.filter((_, i) => names[i] === name))
   const starts = new Map<File, number>()
   for (const file of files) starts.set(file, await startOf(file))
   return files.toSorted((a, b) => starts.get(a)! - starts.get(b)!)
