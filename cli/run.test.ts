@@ -11,11 +11,11 @@ describe('wirescope', () => {
   it.each([['--help'], ['-h'], ['help']])('lists its commands for %s', async (option) => {
     const { status, out } = await runWith([option])
     expect(status).toBe(0)
-    for (const name of ['decode', 'frames', 'tap', 'encode', 'diff', 'schema', 'picture'])
+    for (const name of ['decode', 'frames', 'tap', 'serve', 'encode', 'diff', 'schema', 'picture'])
       expect(out).toMatch(new RegExp(`^  ${name} `, 'm'))
   })
 
-  it.each(['decode', 'frames', 'tap', 'encode', 'diff', 'schema', 'picture'])(
+  it.each(['decode', 'frames', 'tap', 'serve', 'encode', 'diff', 'schema', 'picture'])(
     'has help with examples for %s',
     async (name) => {
       const { status, out } = await runWith([name, '--help'])

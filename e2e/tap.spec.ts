@@ -1,13 +1,11 @@
 /** The command `tap` as people use it: it forwards a live client, and its own page shows the frames as they come. */
-import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process'
+import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from '@playwright/test'
 import { exchanges, frame } from './support/conversation.ts'
-
-const COMMAND = fileURLToPath(new URL('../lib/cli/wirescope.js', import.meta.url))
+import { startCli } from './support/start-cli.ts'
 
 let home: string
 let tap: ChildProcessWithoutNullStreams
@@ -17,20 +15,12 @@ test.beforeEach(async () => {
   home = mkdtempSync(join(tmpdir(), 'wirescope-tap-'))
   // The secret that the command keeps for the next start must not be that of the person who runs the tests.
   const env = { ...process.env, HOME: home, XDG_STATE_HOME: home }
-  tap = spawn(process.execPath, [COMMAND, 'tap', '--example'], { env })
-  address = await new Promise((resolve, reject) => {
-    let said = ''
-    tap.stderr.on('data', (data: Buffer) => {
-      said += data.toString()
-      const found = /http:\S+/.exec(said)
-      if (found) resolve(found[0])
-    })
-    tap.on('exit', () => reject(new Error(`The tap ended: ${said}`)))
-  })
+  const { child, url } = await startCli(['tap', '--example'], { env })
+  tap = child
+  address = url.href
 })
 
 test.afterEach(() => {
-  tap.removeAllListeners('exit')
   tap.kill('SIGINT')
   rmSync(home, { recursive: true, force: true })
 })

@@ -31,7 +31,7 @@
   if (
     embed ||
     location.hash.length > 1 ||
-    /[?&](paste|capture|live|document|values)\b/.test(location.search) ||
+    /[?&](paste|capture|live|serve|document|values)\b/.test(location.search) ||
     (version && version[1] !== root.getAttribute('data-version'))
   )
     root.setAttribute('data-other', '')

@@ -23,7 +23,7 @@ export function routeOf(url: URL, root: URL = rootUrl): Route {
   const parts = path.split('/').filter((part) => part !== '' && part !== 'index.html')
   // A query and not a folder: a separate page would be empty after a reload.
   if (parts.length === 0) {
-    const isPaste = /[?&](paste|capture|live)\b/.test(url.search) || Boolean(bytesInAddress(url.hash)?.form)
+    const isPaste = /[?&](paste|capture|live|serve)\b/.test(url.search) || Boolean(bytesInAddress(url.hash)?.form)
     return { page: isPaste ? 'paste' : 'front' }
   }
   const name = parts[1]

@@ -15,11 +15,17 @@ export interface OpenInput {
 
 /** One input for each file; folders give their files. Without names it is standard input. */
 export async function* openInputs(names: readonly string[], io: Io): AsyncGenerator<OpenInput> {
-  for (const name of names.length === 0 ? ['-'] : names) {
+  for await (const name of listInputs(names.length === 0 ? ['-'] : names, io))
+    yield { name, chunks: unpacked(io.chunks(name), io) }
+}
+
+/** The names, with each folder replaced by its files. */
+export async function* listInputs(names: readonly string[], io: Io): AsyncGenerator<string> {
+  for (const name of names) {
     const inside = name === '-' ? undefined : await io.filesIn(name)
     const files = inside ? filesToRead(inside) : [name]
     if (files.length === 0) throw new UsageError(`${name} has neither files of a partition nor captures`)
-    for (const file of files) yield { name: file, chunks: unpacked(io.chunks(file), io) }
+    yield* files
   }
 }
 
@@ -32,7 +38,8 @@ function filesToRead(paths: readonly string[]): readonly string[] {
 const GZIP = [0x1f, 0x8b]
 const ZSTD = [0x28, 0xb5, 0x2f, 0xfd]
 
-async function* unpacked(chunks: AsyncIterable<Uint8Array>, io: Io): AsyncGenerator<Uint8Array> {
+/** Decompresses gzip and zstd; other input passes unchanged. */
+export async function* unpacked(chunks: AsyncIterable<Uint8Array>, io: Io): AsyncGenerator<Uint8Array> {
   const { head, chunks: all } = await peek(chunks, ZSTD.length)
   const begins = (magic: readonly number[]): boolean => magic.every((byte, i) => head[i] === byte)
   if (begins(GZIP)) yield* gunzipped(all, io)

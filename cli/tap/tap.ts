@@ -12,7 +12,7 @@ import { openExample } from './example.ts'
 import { addressText } from './forward/broker-link.ts'
 import { startTap } from './forward/tap.ts'
 import type { KeptFrames } from './kept-frames.ts'
-import { openPage, PAGE_OPTIONS } from './page/open-page.ts'
+import { openTapPage, PAGE_OPTIONS } from './page/tap-page.ts'
 import type { Page } from './page/page-server.ts'
 import { readKept } from './read-kept.ts'
 import { FORWARD_OPTIONS, forwardOptions } from './tap-options.ts'
@@ -89,7 +89,7 @@ async function tap(args: Arguments, io: Io): Promise<number> {
   try {
     const brokers = options.brokers.map(addressText)
     io.note(`Clients: ${forwarding.address}, in place of ${brokers.join(',')}`)
-    page = await openPage(args, io, { kept, tap: { address: forwarding.address, brokers, keep } })
+    page = await openTapPage(args, io, { kept, tap: { address: forwarding.address, brokers, keep } })
     // Last, because it empties the file: a tap that cannot start leaves it as it was.
     if (name !== undefined) recorded = record(kept, await io.create(name), io)
     void example?.play(forwarding.address, ending.signal).then(

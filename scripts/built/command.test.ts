@@ -1,5 +1,5 @@
 /** Tests the packed command as a process in an empty folder, with only Node. */
-import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { captureForm, encodeFrame, encodeRecords } from '../../codec/index.ts'
+import { startCli } from '../../e2e/support/start-cli.ts'
 import packageJson from '../../package.json' with { type: 'json' }
 
 const HELLO = '0000000f001200000000000100056 8656c6c6f'.replace(' ', '')
@@ -65,24 +66,16 @@ describe('the package', () => {
 })
 
 describe('the packed tap', () => {
-  /** Starts the example, and resolves when it has told the address of its page. */
-  function startExample(): Promise<{ readonly tap: ChildProcess; readonly page: URL }> {
-    const env = { PATH: process.env.PATH }
-    const tap = spawn(process.execPath, [command(), 'tap', '--example', '--format', 'jsonl'], { cwd: folder, env })
-    return new Promise((resolve, reject) => {
-      let notes = ''
-      tap.stderr.on('data', (text) => {
-        notes += String(text)
-        const address = /^Page: +(\S+)$/m.exec(notes)?.[1]
-        if (address !== undefined) resolve({ tap, page: new URL(address) })
-      })
-      tap.on('close', () => reject(new Error(notes)))
+  const startExample = () =>
+    startCli(['tap', '--example', '--format', 'jsonl'], {
+      cli: command(),
+      cwd: folder,
+      env: { PATH: process.env.PATH },
     })
-  }
 
   it('shows recorded traffic in the terminal and to its page, without a cluster, and ends cleanly', async () => {
-    const { tap, page } = await startExample()
-    const [first] = (await once(tap.stdout!, 'data')) as [Buffer]
+    const { child: tap, url: page } = await startExample()
+    const [first] = (await once(tap.stdout, 'data')) as [Buffer]
     expect(JSON.parse(first.toString().split('\n')[0]!)).toMatchObject({ apiName: 'ApiVersions', complete: true })
     const secret = page.hash.slice('#secret='.length)
     const live = await fetch(new URL('/live/frames', page), { headers: { 'x-wirescope-secret': secret } })
@@ -95,7 +88,7 @@ describe('the packed tap', () => {
   })
 
   it('serves all that its page loads, and no manifest, so that no browser keeps an old release', async () => {
-    const { tap, page } = await startExample()
+    const { child: tap, url: page } = await startExample()
     try {
       const html = await (await fetch(page)).text()
       expect(html).toContain('<base href="/" />')

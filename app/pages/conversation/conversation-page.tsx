@@ -1,6 +1,7 @@
 /** What was pasted or opened: a capture as a list of exchanges, anything else as its frames and what it was recognised as. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { CapturePage } from './capture/capture-page.tsx'
+import { openServedFiles, type ServedView } from '../../shell/conversation/served-files.ts'
 import type { Visit } from '../../shell/router.ts'
 import { ExchangeList } from './exchange-list.tsx'
 import { FrameView } from './frame-view.tsx'
@@ -15,7 +16,33 @@ import './conversation-page.css'
 
 export default function ConversationPage(props: { readonly visit: Visit }) {
   const [isCapture] = useState(() => /[?&](capture|live)\b/.test(location.search))
+  const [isServed] = useState(() => /[?&]serve\b/.test(location.search))
+  if (isServed) return <ServedPage {...props} />
   return isCapture ? <CapturePage {...props} /> : <PastePage {...props} />
+}
+
+/** The files of `wirescope serve`. The URL stays `?serve`, so a reload fetches them again. */
+function ServedPage({ visit }: { readonly visit: Visit }) {
+  const [view, setView] = useState<ServedView>()
+  const [error, setError] = useState<Error>()
+  useEffect(() => {
+    const stop = new AbortController()
+    openServedFiles(visit, stop.signal).then(setView, (reason: unknown) => {
+      if (!stop.signal.aborted) setError(reason as Error)
+    })
+    return () => stop.abort()
+  }, [visit])
+  if (view) return view.kind === 'capture' ? <CapturePage visit={view.visit} /> : <PastePage visit={view.visit} />
+  return (
+    <main id="main" className="paste-page is-empty" tabIndex={-1} data-page="serve">
+      <h1 tabIndex={-1}>{error ? 'The files cannot be opened' : 'Opening files…'}</h1>
+      {error && (
+        <p className="paste-lead" role="alert">
+          {error.message}
+        </p>
+      )}
+    </main>
+  )
 }
 
 /** Without bytes it is only the paste box. */

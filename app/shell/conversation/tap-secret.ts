@@ -1,5 +1,5 @@
 /**
- * The secret of `wirescope tap`. The address that the command prints has it in the fragment. It leaves the address at once, so
+ * The token of `wirescope tap` or `serve`. The URL that the CLI prints has it in the fragment. It leaves the address at once, so
  * that nobody copies it along, and stays in this tab for a reload.
  */
 

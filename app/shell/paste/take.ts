@@ -29,9 +29,9 @@ export function takeFrames(frames: readonly Uint8Array[]): void {
 
 /**
  * Has a text, or the content of files, read at once. Captures, files of a broker, and several files at once are opened on the
- * page of conversations. False if they were; otherwise the paste box has them.
+ * page of conversations, by `open`. False if they were; otherwise the paste box has them.
  */
-export async function take(from: string | readonly File[]): Promise<boolean> {
+export async function take(from: string | readonly File[], open = openFiles): Promise<boolean> {
   const { setText, setFile } = pasteStore.getState()
   if (typeof from === 'string') {
     setText(from, true)
@@ -46,7 +46,7 @@ export async function take(from: string | readonly File[]): Promise<boolean> {
   }
   if (files.length > 1 || (await isConversation(file))) {
     viewStore.getState().openDialog(null)
-    openFiles(files)
+    open(files)
     return false
   }
   if (file.size > MOST_BYTES) {

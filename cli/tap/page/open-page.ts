@@ -1,31 +1,25 @@
-/** Starts the page of a tap as the options say, and prints its address. */
-import { flagOption, integerOption } from '../../arguments.ts'
-import type { Arguments } from '../../command.ts'
+/** Starts the page's server for `tap` or `serve`, prints its URL and opens the browser. */
 import type { Io } from '../../io.ts'
 import { UsageError } from '../../usage-error.ts'
 import { reasonOf } from '../forward/remarks.ts'
-import { keptSecret } from './kept-secret.ts'
 import { servePage, type Page, type PageOptions } from './page-server.ts'
 
-export const PAGE_OPTIONS = { open: { type: 'boolean' }, 'page-port': { type: 'string' } } as const
+interface OpenOptions extends Omit<PageOptions, 'site' | 'port'> {
+  /** The port that the user chose. It is an error if it is in use. */
+  readonly port: number | undefined
+  /** Tried first if the user chose none; then any free port. */
+  readonly defaultPort: number
+  readonly opensBrowser: boolean
+}
 
-/** Mostly the same port, so that an open page finds the tap again after a restart. Browsers refuse some ports, such as 4190. */
-const USUAL_PORT = 4181
-
-export async function openPage(
-  args: Arguments,
-  io: Io,
-  { kept, tap }: Pick<PageOptions, 'kept' | 'tap'>,
-): Promise<Page> {
-  const chosen = integerOption(args, 'page-port', 1, 65535)
-  const secret = await keptSecret(io.env)
-  const serve = (port: number): Promise<Page> => servePage({ site: io.site, port, secret, kept, tap })
-  const page = await serve(chosen ?? USUAL_PORT).catch((error: unknown) => {
-    if (chosen === undefined) return serve(0)
-    throw new UsageError(`port ${String(chosen)} cannot be used for the page: ${reasonOf(error)}`)
+export async function openPage(io: Io, { port, defaultPort, opensBrowser, ...options }: OpenOptions): Promise<Page> {
+  const listen = (on: number): Promise<Page> => servePage({ ...options, site: io.site, port: on })
+  const page = await listen(port ?? defaultPort).catch((error: unknown) => {
+    if (port === undefined) return listen(0)
+    throw new UsageError(`port ${port} cannot be used for the page: ${reasonOf(error)}`)
   })
   io.note(`Page:    ${page.address}`)
-  if (flagOption(args, 'open') && !(await io.openAddress(page.ticket())))
+  if (opensBrowser && !(await io.openAddress(page.ticket())))
     io.note('The browser could not be opened: open this address yourself.')
   return page
 }

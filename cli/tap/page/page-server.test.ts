@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { encodeFrame, FrameList, readConversation } from '../../../codec/index.ts'
 import { TappedConversation } from '../tapped-conversation.ts'
 import { hostsOf, newSecret, servePage, type Page } from './page-server.ts'
+import { tapRoutes } from './tap-page.ts'
 
 const secret = newSecret()
 const conversation = new TappedConversation({ keep: 1 << 20, showSecrets: false, note: () => undefined })
@@ -18,7 +19,7 @@ beforeAll(async () => {
   await writeFile(join(site, 'index.html'), 'the page')
   await writeFile(join(site, 'main.js'), 'the script')
   const tap = { address: '127.0.0.1:9092', brokers: ['kåfka-1:9092'], keep: 1 << 20 }
-  page = await servePage({ site, port: 0, secret, kept: conversation.kept, tap })
+  page = await servePage({ site, port: 0, secret, query: 'live', routes: tapRoutes({ kept: conversation.kept, tap }) })
   port = Number(new URL(page.address).port)
 })
 afterAll(async () => {

@@ -1,5 +1,5 @@
 /**
- * Serves the page of a tap, and what the tap sees, only to this machine and only to this page. Other sites that are open in the
+ * Serves the site, and the data of `tap` or `serve`, only to this machine and only to this page. Other sites that are open in the
  * same browser can send requests here too, so each request is checked: the host against rebound names, the origin and the secret
  * against other pages and other people on this machine.
  */
@@ -7,11 +7,12 @@ import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { Readable } from 'node:stream'
-import { pipeline } from 'node:stream/promises'
-import { captureStream } from '../capture-stream.ts'
-import type { KeptFrames } from '../kept-frames.ts'
 import { filesOf } from './static-server.mjs'
+
+export type Route = (response: ServerResponse) => void | Promise<void>
+
+/** By method and path. Everything under /live/ needs the token. */
+export type Routes = Readonly<Record<string, Route>>
 
 export interface PageOptions {
   /** The folder of the built site. */
@@ -19,9 +20,9 @@ export interface PageOptions {
   /** 0 for any free port. */
   readonly port: number
   readonly secret: string
-  readonly kept: KeptFrames
-  /** What the page says of the tap. */
-  readonly tap: { readonly address: string; readonly brokers: readonly string[]; readonly keep: number }
+  /** Tells the page what to show. Without it the URL is that of the front page, which needs no token. */
+  readonly query: 'live' | 'serve' | undefined
+  readonly routes: Routes
 }
 
 export interface Page {
@@ -46,7 +47,7 @@ const SAFE: Readonly<Record<string, string>> = {
 }
 
 /** Rejects if the port is taken. */
-export async function servePage({ site, port, secret, kept, tap }: PageOptions): Promise<Page> {
+export async function servePage({ site, port, secret, query, routes }: PageOptions): Promise<Page> {
   const files = filesOf(site, { page: 'index.html', headers: SAFE })
   const tickets = new Set<string>()
   const server = createServer((request, response) => {
@@ -55,26 +56,13 @@ export async function servePage({ site, port, secret, kept, tap }: PageOptions):
     if (!hosts.includes(host)) refuse(response)
     else if (tickets.delete(path)) response.writeHead(302, { ...SAFE, ...NEVER_KEPT, location: place }).end()
     else if (!path.startsWith('/live/')) files(request, response)
-    else if (isFromPage(request, host, secret)) answer(request, response, path)
+    else if (isFromPage(request, host, secret)) void respond(response, routes[`${request.method ?? ''} ${path}`])
     else refuse(response)
   })
   await once(server.listen(port, '127.0.0.1'), 'listening')
   const { port: own } = server.address() as AddressInfo
   const hosts = hostsOf(own)
-  const place = `/?live#secret=${secret}`
-
-  function answer(request: IncomingMessage, response: ServerResponse, path: string): void {
-    if (path === '/live/frames' && request.method === 'GET') {
-      const facts = { ...tap, dropped: kept.dropped, since: Math.round(kept.list.start / 1000) }
-      const type = { 'content-type': 'application/octet-stream', 'x-wirescope-tap': asciiJson(facts) }
-      response.writeHead(200, { ...SAFE, ...NEVER_KEPT, ...type })
-      // It fails when the page is closed.
-      pipeline(Readable.from(captureStream(kept, true)), response).catch(() => undefined)
-    } else if (path === '/live/clear' && request.method === 'POST') {
-      kept.cleared = kept.list.length
-      response.writeHead(204, { ...SAFE, ...NEVER_KEPT }).end()
-    } else response.writeHead(404, { ...SAFE, ...NEVER_KEPT }).end()
-  }
+  const place = query === undefined ? '/' : `/?${query}#secret=${secret}`
 
   return {
     address: `http://${hosts[0]!}${place}`,
@@ -90,6 +78,18 @@ export async function servePage({ site, port, secret, kept, tap }: PageOptions):
       await closed
       clearTimeout(late)
     },
+  }
+}
+
+async function respond(response: ServerResponse, route: Route | undefined): Promise<void> {
+  for (const [name, value] of Object.entries({ ...SAFE, ...NEVER_KEPT })) response.setHeader(name, value)
+  try {
+    if (route) await route(response)
+    else response.writeHead(404).end()
+  } catch (error) {
+    // A stream also fails when the page is closed.
+    if (response.headersSent) response.destroy()
+    else response.writeHead(500, { 'content-type': 'text/plain; charset=utf-8' }).end((error as Error).message)
   }
 }
 
@@ -115,7 +115,3 @@ function isFromPage({ headers }: IncomingMessage, host: string, secret: string):
     timingSafeEqual(given, right)
   )
 }
-
-/** Headers have only ASCII. */
-const asciiJson = (value: unknown): string =>
-  JSON.stringify(value).replace(/[^ -~]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)

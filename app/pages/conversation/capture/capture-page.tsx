@@ -115,7 +115,7 @@ function followAddress(visit: Visit): () => void {
       set('filter', filter)
       // The frames of live traffic have other numbers after a reload.
       set('exchange', selected === null || isLive ? '' : String(selected))
-      replaceAddress(visit, search.toString().replace('live=', 'live'), location.hash)
+      replaceAddress(visit, search.toString().replace(/\b(live|serve)=/, '$1'), location.hash)
     }
     if (state && before.state && state.filter !== before.state.filter) void showSelected()
   })

@@ -1,0 +1,98 @@
+/** `wirescope serve`: serves the site from the installed package, and gives it the files named on the command line. */
+import { stat } from 'node:fs/promises'
+import { basename } from 'node:path'
+import { Readable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
+import { peek } from '../../codec/index.ts'
+import { flagOption, integerOption } from '../arguments.ts'
+import { EXIT, type Arguments, type Command } from '../command.ts'
+import { listInputs, unpacked } from '../frames/open-input.ts'
+import { columns } from '../help.ts'
+import type { Io } from '../io.ts'
+import { openPage } from '../tap/page/open-page.ts'
+import { newSecret, type Route, type Routes } from '../tap/page/page-server.ts'
+import { UsageError } from '../usage-error.ts'
+
+/** Browsers store documents and settings by port, so it stays the same. `npm start` has 4180 and the tap 4181. */
+const DEFAULT_PORT = 4182
+
+const HELP = `Usage: wirescope serve [OPTIONS] [FILE...]
+
+Serves the site on 127.0.0.1 until Ctrl+C, and opens the files in it: captures, log segments, hex dumps or logs, also
+compressed with gzip or zstd. A folder stands for its captures or log segments, and - for standard input.
+Reading the files takes the token in the printed URL, which is new for each run. No other local file is served.
+
+Options:
+${columns([
+  ['--open', 'open the site in the browser'],
+  ['-p, --port N', `the port; by default ${DEFAULT_PORT}, or a free one if that is in use`],
+])}
+
+Examples:
+  wirescope serve --open
+  wirescope serve kafka.pcap.gz --open
+`
+
+export const SERVE: Command = {
+  name: 'serve',
+  summary: 'serve the site on this machine, and open captures or dumps in it',
+  help: HELP,
+  options: { open: { type: 'boolean' }, port: { type: 'string', short: 'p' } },
+  run: serve,
+}
+
+interface ServedFile {
+  /** Without the folder, which the page has no need to know. */
+  readonly name: string
+  /** The decompressed content, from its start. */
+  readonly read: () => AsyncIterable<Uint8Array>
+}
+
+async function serve(args: Arguments, io: Io): Promise<number> {
+  const port = integerOption(args, 'port', 1, 65535)
+  const files: ServedFile[] = []
+  for await (const path of listInputs(args.positionals, io)) files.push(await openFile(path, io))
+  // Before the URL is printed, so that a signal right after it ends the server cleanly.
+  const stopped = io.stopped()
+  const page = await openPage(io, {
+    port,
+    defaultPort: DEFAULT_PORT,
+    opensBrowser: flagOption(args, 'open'),
+    secret: newSecret(),
+    query: files.length > 0 ? 'serve' : undefined,
+    routes: fileRoutes(files),
+  })
+  io.note('Press Ctrl+C to stop.')
+  await stopped
+  await page.close()
+  return EXIT.decoded
+}
+
+/** Throws UsageError for a file that is unreadable or empty. */
+async function openFile(path: string, io: Io): Promise<ServedFile> {
+  const label = path === '-' ? 'standard input' : path
+  const stats = path === '-' ? undefined : await stat(path).catch(() => undefined)
+  // A pipe can be read only once, but the page asks again on each reload.
+  const buffered = stats?.isFile() ? undefined : await io.read(path)
+  const chunks = (): AsyncIterable<Uint8Array> => (buffered ? Readable.from([buffered]) : io.chunks(path))
+  const name = basename(label).replace(/(?<=.)\.(gz|gzip|zst|zstd)$/i, '')
+  for await (const chunk of chunks()) if (chunk.length > 0) return { name, read: () => unpacked(chunks(), io) }
+  throw new UsageError(`${label} is empty`)
+}
+
+/** Files are requested by index, so no part of a URL ever becomes a path. */
+function fileRoutes(files: readonly ServedFile[]): Routes {
+  const names = JSON.stringify(files.map(({ name }) => name))
+  return {
+    'GET /live/files': (response) => void response.writeHead(200, { 'content-type': 'application/json' }).end(names),
+    ...Object.fromEntries(files.map((file, index) => [`GET /live/files/${index}`, fileRoute(file)])),
+  }
+}
+
+function fileRoute(file: ServedFile): Route {
+  return async (response) => {
+    // Reads before the status is sent: the file may have been deleted since the start.
+    const { chunks } = await peek(file.read(), 1)
+    await pipeline(chunks, response.writeHead(200, { 'content-type': 'application/octet-stream' }))
+  }
+}
