@@ -1,5 +1,9 @@
-/** How much of a large test runs: all of it if the environment variable CI is set, otherwise a quarter. For tests only. */
-const PART = process.env.CI ? 1 : 4
+/** How much of a large test runs: a quarter, or all of it with `npm test -- --all`. For tests only. */
+
+/** Whether sweeps are complete and slow tests run. */
+export const TEST_ALL = process.env.TEST_ALL === '1'
+
+const PART = TEST_ALL ? 1 : 4
 
 /** How often a property is tried, from the full number of runs. */
 export const runs = (all: number): number => Math.ceil(all / PART)

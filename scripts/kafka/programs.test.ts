@@ -12,7 +12,7 @@ const PATIENCE = 600_000
 let kafka: Kafka
 beforeAll(async () => {
   // The programs import the built library.
-  execFileSync('npm', ['run', '--silent', 'build:lib'], { shell: process.platform === 'win32' })
+  execFileSync(process.execPath, ['scripts/build.mjs', '--if-stale'])
   kafka = await startKafka()
 }, PATIENCE)
 afterAll(() => kafka.stop(), PATIENCE)

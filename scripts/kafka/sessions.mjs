@@ -2,7 +2,7 @@
 // @ts-check
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { Consumer, Producer, stringDeserializers, stringSerializers } from '@platformatic/kafka'
+import { createRequire } from 'node:module'
 import { Kafka as KafkaJS, CompressionTypes, logLevel } from 'kafkajs'
 import { javaArguments } from './installed.mjs'
 
@@ -75,6 +75,9 @@ export const SESSIONS = {
     await admin.disconnect()
   },
   platformatic: async (address) => {
+    // Installed with the benchmark's peers; the tests that import this file run without it.
+    const requirePeer = createRequire(new URL('../../bench/package.json', import.meta.url))
+    const { Consumer, Producer, stringDeserializers, stringSerializers } = requirePeer('@platformatic/kafka')
     const options = { clientId: 'platformatic', bootstrapBrokers: [address] }
     const producer = new Producer({ ...options, serializers: stringSerializers, autocreateTopics: true })
     await producer.send({ messages: [{ topic: 'platformatic', key: 'key', value: 'value', headers: { trace: '1' } }] })

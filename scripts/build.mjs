@@ -1,0 +1,69 @@
+/**
+ * Builds the site into dist/ and the package into lib/. With `--if-stale` it does nothing if neither the sources nor the output
+ * have changed since the last build, so `npm start`, `npm test` and `npm pack` reuse the build of `npm ci`.
+ */
+// @ts-check
+import { spawnSync } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+
+const SCRIPTS = ['build:site', 'build:lib', 'build:copy-site']
+const OUTPUTS = ['dist', 'lib', 'codec/catalog/generated']
+/** Every other folder counts as a source, so that a new one cannot be forgotten. */
+const NOT_SOURCES = [...OUTPUTS, 'node_modules', 'bench', 'e2e', 'coverage', 'test-results', 'playwright-report']
+const STAMP = '.cache/build-stamp'
+
+// Taken before the build: a file that is saved while it runs makes the result stale.
+const sources = fingerprint(listSources(), (path) => NOT_SOURCES.includes(path) || /\.test\.tsx?$/.test(path))
+const stamp = () => [sources, fingerprint(OUTPUTS), process.env['SITE_URL']].join('\n')
+const isFresh = existsSync(STAMP) && readFileSync(STAMP, 'utf8') === stamp()
+if (!isFresh || !process.argv.includes('--if-stale')) build()
+
+function build() {
+  if (!existsSync('node_modules/vite')) fail('its build tools are not installed. Run `npm ci --include=dev` first.')
+  rmSync(STAMP, { force: true })
+  for (const script of SCRIPTS) {
+    // Standard output belongs to the caller: scripts parse that of `npm pack --json`.
+    const { status } = spawnSync(`npm run --silent ${script}`, {
+      shell: true,
+      stdio: ['ignore', process.stderr, process.stderr],
+      // With any other inherited value, Vite would bundle React's development build.
+      env: { ...process.env, NODE_ENV: 'production' },
+    })
+    if (status !== 0) fail(`\`npm run ${script}\` failed.`)
+  }
+  mkdirSync(dirname(STAMP), { recursive: true })
+  writeFileSync(STAMP, stamp())
+}
+
+/** The top-level folders and configuration files, without the logs and tarballs that collect beside them. */
+function listSources() {
+  return readdirSync('.', { withFileTypes: true })
+    .filter((entry) => (entry.isDirectory() ? !entry.name.startsWith('.') : /\.(m?[jt]s|json|html)$/.test(entry.name)))
+    .map(({ name }) => name)
+}
+
+/**
+ * Hashes the name, size and modification time of every file under these paths.
+ * @param {readonly string[]} paths
+ * @param {(path: string) => boolean} [isIgnored]
+ */
+function fingerprint(paths, isIgnored) {
+  const hash = createHash('sha256')
+  /** @param {string} path */
+  const add = (path) => {
+    if (isIgnored?.(path)) return
+    const stats = statSync(path, { throwIfNoEntry: false })
+    if (stats?.isDirectory()) for (const name of readdirSync(path)) add(`${path}/${name}`)
+    else hash.update(`${path} ${stats?.size} ${stats?.mtimeMs}\n`)
+  }
+  paths.forEach(add)
+  return hash.digest('hex')
+}
+
+/** @param {string} reason @returns {never} */
+function fail(reason) {
+  console.error(`Wirescope cannot be built: ${reason}`)
+  process.exit(1)
+}

@@ -1,0 +1,62 @@
+/** When the build runs and when it is reused, in a small project with a stand-in for npm. */
+import { spawnSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join, resolve } from 'node:path'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+
+const BUILT = { status: 0, stdout: '', stderr: 'build:site\nbuild:lib\nbuild:copy-site\n' }
+const REUSED = { status: 0, stdout: '', stderr: '' }
+
+let project = ''
+
+function write(path: string, text = 'changed'): void {
+  mkdirSync(dirname(join(project, path)), { recursive: true })
+  writeFileSync(join(project, path), text, { mode: 0o755 })
+}
+
+const remove = (path: string): void => rmSync(join(project, path), { recursive: true })
+
+const build = (env = {}, args = ['--if-stale']) =>
+  spawnSync(process.execPath, [resolve('scripts/build.mjs'), ...args], {
+    cwd: project,
+    env: { PATH: join(project, '.bin'), ...env },
+    encoding: 'utf8',
+  })
+
+beforeEach(() => {
+  project = mkdtempSync(join(tmpdir(), 'wirescope-build-'))
+  write('.bin/npm', '#!/bin/sh\necho $3\n[ $3 != "$FAILING" ]\n')
+  for (const path of ['node_modules/vite/index.js', 'app/ui/a.ts', 'dist/index.html', 'lib/index.js']) write(path, '')
+  expect(build()).toMatchObject(BUILT)
+})
+afterEach(() => remove('.'))
+
+it('reuses a build when only tests, logs and tarballs have changed', () => {
+  for (const path of ['app/ui/a.test.ts', 'e2e/a.spec.ts', 'test.log', 'wirescope.tgz']) write(path)
+  expect(build()).toMatchObject(REUSED)
+})
+
+it.each(['app/ui/a.ts', 'new/b.css', 'package-lock.json', 'dist/index.html'])(
+  'rebuilds once after a write to %s',
+  (path) => {
+    write(path)
+    expect([build(), build()]).toMatchObject([BUILT, REUSED])
+  },
+)
+
+it.each(['app/ui/a.ts', 'lib'])('rebuilds after %s is deleted', (path) => {
+  remove(path)
+  expect(build()).toMatchObject(BUILT)
+})
+
+it('rebuilds for another SITE_URL', () => {
+  expect(build({ SITE_URL: 'https://example.org/' })).toMatchObject(BUILT)
+})
+
+it('names the step that failed, and does not reuse its output', () => {
+  const { status, stderr } = build({ FAILING: 'build:lib' }, [])
+  expect(status).toBe(1)
+  expect(stderr).toContain('`npm run build:lib` failed')
+  expect(build()).toMatchObject(BUILT)
+})

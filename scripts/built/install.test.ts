@@ -1,0 +1,122 @@
+/** Installs the package outside the checkout as users do, then uses its CLI, library, types and site. */
+import { execFile } from 'node:child_process'
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { delimiter, join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { promisify } from 'node:util'
+import { publint } from 'publint'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { TEST_ALL } from '../../codec/testdata/runs.ts'
+import { startCli } from '../../e2e/support/start-cli.ts'
+import packageJson from '../../package.json' with { type: 'json' }
+
+const TIMEOUT_MS = 900_000
+const CAPTURE = resolve('public/captures/samples/first-steps.pcap')
+const ENTRIES = Object.keys(packageJson.exports).map((path) => path.replace('.', 'wirescope'))
+const PROGRAM = `import { encodeFrame } from 'wirescope'
+${ENTRIES.map((entry, i) => `export * as entry${i} from '${entry}'`).join('\n')}
+const header = { correlationId: 1, clientId: 'hello' }
+console.log(String(encodeFrame({ side: 'request', apiKey: 18, version: 0, header, body: {} }).length))
+`
+
+const root = mkdtempSync(join(tmpdir(), 'wirescope-install-'))
+afterAll(() => rmSync(root, { recursive: true, force: true }))
+const newFolder = (): string => mkdtempSync(join(root, 'folder-'))
+
+const env = {
+  // In a Git hook, these variables would point the snapshot's commands at the checkout.
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('GIT_'))),
+  // Without the checkout's tools, which `npm run` adds.
+  PATH: process.env.PATH?.split(delimiter)
+    .filter((folder) => !folder.endsWith('.bin'))
+    .join(delimiter),
+  npm_config_prefer_offline: 'true',
+  npm_config_audit: 'false',
+  npm_config_loglevel: 'warn',
+}
+
+async function run(cwd: string, program: string, ...args: string[]): Promise<string> {
+  return (await promisify(execFile)(program, args, { cwd, env, maxBuffer: 1 << 26 })).stdout.trim()
+}
+
+/** A new repository with the working tree's files, including uncommitted changes. */
+async function snapshot(): Promise<string> {
+  const folder = newFolder()
+  await run(folder, 'git', 'init')
+  // Listed through the new repository, so that the sources need not be in one.
+  const files = await run('.', 'git', `--git-dir=${folder}/.git`, 'ls-files', '-z', '--others', '--exclude-standard')
+  for (const file of files.split('\0').filter(existsSync)) cpSync(file, join(folder, file))
+  await run(folder, 'git', 'add', '.')
+  const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org']
+  await run(folder, 'git', ...author, 'commit', '--no-gpg-sign', '--no-verify', '-m', 'Snapshot')
+  return folder
+}
+
+async function pack(checkout: string, ...options: string[]): Promise<string> {
+  const folder = newFolder()
+  await run(checkout, 'npm', 'pack', '--pack-destination', folder, ...options)
+  return join(folder, `wirescope-${packageJson.version}.tgz`)
+}
+
+async function packFreshClone(): Promise<string> {
+  const clone = await snapshot()
+  await run(clone, 'npm', 'ci', '--engine-strict')
+  return pack(clone)
+}
+
+/** The last two install the build tools from the registry and build again. */
+const SOURCES = [
+  { name: 'a tarball of this build', enabled: true, prepare: () => pack('.', '--ignore-scripts') },
+  { name: '`npm ci && npm pack` in a fresh clone', enabled: TEST_ALL, prepare: packFreshClone },
+  { name: 'a git URL', enabled: TEST_ALL, prepare: async () => `git+${pathToFileURL(await snapshot()).href}` },
+]
+
+for (const { name, enabled, prepare } of SOURCES)
+  describe.runIf(enabled)(`installed from ${name}`, () => {
+    const project = newFolder()
+    const cli = join(project, 'node_modules/.bin/wirescope')
+    beforeAll(async () => {
+      writeFileSync(join(project, 'package.json'), '{ "type": "module" }')
+      await run(project, 'npm', 'install', await prepare())
+    }, TIMEOUT_MS)
+
+    it('is one package, which passes publint', async () => {
+      expect(readdirSync(join(project, 'node_modules')).filter((file) => !file.startsWith('.'))).toEqual(['wirescope'])
+      const { messages } = await publint({ pkgDir: join(project, 'node_modules/wirescope'), pack: false })
+      expect(messages).toEqual([])
+    })
+
+    it('decodes a real capture', async () => {
+      expect(await run(project, cli, 'frames', CAPTURE)).toMatch(/ApiVersions.*Produce.*Fetch/s)
+    })
+
+    it('has a library with types at every entry', async () => {
+      for (const file of ['main.js', 'main.ts']) writeFileSync(join(project, file), PROGRAM)
+      expect(await run(project, process.execPath, 'main.js')).toBe('19')
+      const options = ['--strict', '--noEmit', '--skipDefaultLibCheck', '--module', 'nodenext']
+      expect(await run(project, resolve('node_modules/.bin/tsc'), ...options, 'main.ts')).toBe('')
+    })
+
+    it('serves the site and a capture', async () => {
+      const { child, url } = await startCli(['serve', CAPTURE], { cli, cwd: project })
+      onTestFinished(() => void child.kill())
+      const headers = { 'x-wirescope-secret': url.hash.slice('#secret='.length) }
+      const get = (path: string) => fetch(new URL(path, url), { headers })
+      const html = await (await get('/')).text()
+      const assets = [...html.matchAll(/\s(?:src|href)="\.(\/[^"]+)"/g)].map(([, path = '']) => path)
+      expect(assets).toContainEqual(expect.stringMatching(/^\/assets\/.*\.js$/))
+      for (const path of assets) expect((await get(path)).status, path).toBe(200)
+      expect(Buffer.from(await (await get('/live/files/0')).arrayBuffer())).toEqual(readFileSync(CAPTURE))
+    })
+  })
+
+it('fails to pack without the build tools, and names the remedy', async () => {
+  const clone = newFolder()
+  for (const file of ['package.json', 'scripts/build.mjs']) cpSync(file, join(clone, file))
+  await expect(pack(clone)).rejects.toThrow(/Wirescope cannot be built.*npm ci/)
+})
+
+it.each(['package-lock.json', 'bench/package-lock.json'])('%s names no registry', (file) => {
+  expect(readFileSync(file, 'utf8').match(/"resolved":.*/g)).toBeNull()
+})
