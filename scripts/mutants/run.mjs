@@ -11,7 +11,15 @@ import { Instrumenter } from '@stryker-mutator/instrumenter'
 import { draw, nameOf } from './draw.mjs'
 
 /** The folders whose sources are changed. The tests in the same folder must notice the changes. */
-const FOLDERS = ['app/document', 'app/text', 'codec/edit', 'codec/input']
+const FOLDERS = [
+  'app/document',
+  'app/text',
+  'cli/tap/forward',
+  'codec/conversation',
+  'codec/edit',
+  'codec/input',
+  'codec/sources',
+]
 const LEAST_PERCENT = 80
 
 const { values, positionals } = parseArgs({
