@@ -1,8 +1,8 @@
-/** Finds the Chromium that the tests drive: one named by E2E_CHROMIUM, Playwright's own, or one that the system has. */
+/** Finds the Chromium that the tests drive (one named by E2E_CHROMIUM, Playwright's own, or the system's), or installs one. */
 // @ts-check
+import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { chromium } from '@playwright/test'
 
 const CURES =
@@ -43,6 +43,66 @@ export function findBrowser(surroundings) {
   return executablePath === undefined ? { problem: CURES } : { executablePath }
 }
 
+const PLAYWRIGHT_INSTALL = 'npx playwright install --only-shell chromium'
+const PLAYWRIGHT_LIBRARIES = 'npx playwright install-deps chromium'
+const APT_INSTALL = 'apt-get install -y --no-install-recommends -o DPkg::Lock::Timeout=300'
+
+/** What the installation does to the machine; tests replace it. */
+const MACHINE = {
+  find: () => findBrowser(),
+  isNamed: Boolean(process.env['E2E_CHROMIUM']),
+  isRoot: process.getuid?.() === 0,
+  hasApt: existsSync('/usr/bin/apt-get'),
+  /** @param {string} text */
+  log: (text) => console.log(text),
+  /** @param {string} command */
+  run(command) {
+    console.log(`$ ${command}`)
+    spawnSync(command, { shell: true, stdio: 'inherit', env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } })
+  },
+  /** @param {{ executablePath?: string }} browser @returns {Promise<string | undefined>} */
+  async launchError(browser) {
+    try {
+      await (await chromium.launch(browser)).close()
+      return undefined
+    } catch (error) {
+      return String(error)
+    }
+  },
+}
+
+/**
+ * Installs a browser if there is none: Playwright's, or Debian's if that download fails and apt can be used.
+ * @param {typeof MACHINE} [machine]
+ * @returns {Promise<string | undefined>} why there is still no browser that starts, and the command that helps
+ */
+export async function ensureBrowser({ find, isNamed, isRoot, hasApt, log, run, launchError } = MACHINE) {
+  const canUseApt = isRoot && hasApt
+  let browser = find()
+  if ('problem' in browser) {
+    if (isNamed) return browser.problem
+    log('No Chromium found for the browser tests. Installing one.')
+  }
+  // Not every Debian release has the headless shell.
+  const withApt = [`apt-get update; ${APT_INSTALL} chromium-headless-shell`, `${APT_INSTALL} chromium`]
+  for (const command of [PLAYWRIGHT_INSTALL, ...(canUseApt ? withApt : [])]) {
+    if (!('problem' in browser)) break
+    run(command)
+    browser = find()
+  }
+  if ('problem' in browser) {
+    const remedy = hasApt && !isRoot ? 'sudo apt-get install chromium' : PLAYWRIGHT_INSTALL
+    return `Chromium could not be installed. Check the network connection and run \`${remedy}\`.`
+  }
+  let error = await launchError(browser)
+  // Playwright's download does not include the system libraries that it needs.
+  if (error !== undefined && canUseApt) {
+    run(PLAYWRIGHT_LIBRARIES)
+    error = await launchError(browser)
+  }
+  return error && `${error}\nChromium does not start. Run \`${PLAYWRIGHT_LIBRARIES}\`.`
+}
+
 /** `…/chromium-1255/chrome-linux64/chrome` -> `…/chromium_headless_shell-1255` @param {string} path */
 function shellFolder(path) {
   return path.replace(/([\\/])chromium-(\d+)[\\/].*$/, '$1chromium_headless_shell-$2')
@@ -72,11 +132,4 @@ function systemBrowsers(env, platform) {
     'chrome',
   ]
   return names.flatMap((name) => folders.map((folder) => join(folder, name)))
-}
-
-// Run by itself it answers by its exit code, for shell scripts.
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const found = findBrowser()
-  console.log('problem' in found ? found.problem : (found.executablePath ?? "Playwright's own Chromium"))
-  process.exitCode = 'problem' in found ? 1 : 0
 }

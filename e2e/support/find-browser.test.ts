@@ -1,6 +1,6 @@
 /** The order in which a browser is looked for, on machines that have this one or that. */
 import { describe, expect, it } from 'vitest'
-import { findBrowser } from './find-browser.mjs'
+import { ensureBrowser, findBrowser } from './find-browser.mjs'
 
 const playwrightPath = '/cache/chromium-1255/chrome-linux64/chrome'
 
@@ -47,5 +47,48 @@ describe('findBrowser', () => {
     for (const cure of ['npx playwright install chromium', 'apt-get install chromium', 'E2E_CHROMIUM']) {
       expect(problem).toContain(cure)
     }
+  })
+})
+
+describe('ensureBrowser', () => {
+  /** A machine that has a browser once a command matches `installs`, and its libraries once one matches `starts`. */
+  async function ensure({ installs = /never/, starts = /^/, isRoot = true, hasApt = true, isNamed = false }) {
+    const commands: string[] = []
+    const problem = await ensureBrowser({
+      isRoot,
+      hasApt,
+      isNamed,
+      find: () => (installs.test(commands.join()) ? { executablePath: 'chromium' } : { problem: 'not found' }),
+      log: () => undefined,
+      run: (command) => void commands.push(command),
+      launchError: () => Promise.resolve(starts.test(commands.join()) ? undefined : 'libnss3.so is missing'),
+    })
+    return { problem, commands }
+  }
+
+  it.each([
+    ['nothing if there is a browser', { installs: /^/ }, 0],
+    ["Playwright's browser first", { installs: /playwright install / }, 1],
+    ['the libraries that it lacks', { installs: /playwright install /, starts: /install-deps/ }, 2],
+    ["Debian's headless shell if the download fails", { installs: /apt-get .* chromium-headless-shell$/ }, 2],
+    ["Debian's full browser last", { installs: /apt-get .* chromium$/ }, 3],
+  ])('installs %s', async (_, machine, count) => {
+    const { problem, commands } = await ensure(machine)
+    expect(problem).toBeUndefined()
+    expect(commands).toHaveLength(count)
+  })
+
+  it.each([
+    ['sudo apt-get install chromium', { isRoot: false }],
+    ['npx playwright install --only-shell chromium', { hasApt: false }],
+    ['npx playwright install-deps chromium', { isRoot: false, installs: /playwright/, starts: /never/ }],
+  ])('names `%s` when it cannot use apt', async (remedy, machine) => {
+    const { problem, commands } = await ensure(machine)
+    expect(problem).toContain(remedy)
+    expect(commands).toEqual(['npx playwright install --only-shell chromium'])
+  })
+
+  it('installs nothing when E2E_CHROMIUM is wrong', async () => {
+    expect(await ensure({ isNamed: true })).toEqual({ problem: 'not found', commands: [] })
   })
 })

@@ -1,54 +1,63 @@
 /**
- * `npm test`: every check in order. Ends with `N passed, N failed` over all of them and fails if one of them did. Without
- * the real Kafka or kcat, the tests that need them are skipped; with `--all` that is a failure.
+ * `npm test`: builds once, then runs the other stages side by side. Prints each stage's time and ends with
+ * `N passed, N failed`. With `--all` nothing is sampled or skipped, and a missing program is a failure.
  */
 // @ts-check
-import { spawnSync } from 'node:child_process'
-import { mkdirSync, readFileSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
-import { findBrowser } from '../../e2e/support/find-browser.mjs'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
+import { ensureBrowser } from '../../e2e/support/find-browser.mjs'
 import { kafkaTestsProblem } from '../kafka/installed.mjs'
 import { countPlaywright, countVitest, failuresInVitest, sum, withOutcome } from './count-results.mjs'
 
+/** @typedef {import('./count-results.mjs').Count} Count */
+
 /**
- * @typedef {object} Step a check that counts as one failure when it fails, or a suite whose report is counted
- * @property {string} title
- * @property {string[]} run the npm script and its arguments
- * @property {string} [report] where the suite writes its report, within the reports' folder
- * @property {(report: any) => import('./count-results.mjs').Count} [count]
- * @property {true} [needed] the steps after it cannot run without it
+ * @typedef {object} Stage
+ * @property {string} name also names its log and its JSON report
+ * @property {string} script the npm script and its arguments
+ * @property {(report: any) => Count} [count] without it, the stage counts as one failure when it fails
+ * @property {true} [isSlow] runs only with `--all`
  */
 
+/** @typedef {Count & { name: string, ms: number, failures?: string[] }} Result */
+
 const REPORTS = '.cache/reports'
-/** So many failed tests are named at the end. */
-const MOST_FAILURES = 20
+/** Failed tests that are repeated at the end. */
+const MAX_FAILURES = 20
+/** Stages that run at once. Most of them use more than one core. */
+const CONCURRENCY = Math.max(2, Math.floor(availableParallelism() / 2))
 
-/** @param {string} project @param {string} report @returns {string[]} */
-const vitest = (project, report) => [
-  ...[`test:${project}`, '--', '--reporter=default', '--reporter=json'],
-  `--outputFile.json=${join(REPORTS, report)}`,
+/** Programs that some unit tests compare with. Those tests skip themselves where the program is missing. */
+const OPTIONAL_PROGRAMS = ['bash', 'python3', 'lz4', 'zstd', 'tshark']
+
+/** @param {string} name @returns {Stage} */
+const vitest = (name) => ({
+  name,
+  script: `test:${name} -- --reporter=default --reporter=json --outputFile.json=${REPORTS}/${name}.json`,
+  count: countVitest,
+})
+
+/** @type {Stage} */
+const BUILD = { name: 'build', script: 'prepare' }
+
+/** They depend only on the build. The longest starts first. @type {readonly Stage[]} */
+const STAGES = [
+  { name: 'e2e', script: 'test:e2e', count: countPlaywright },
+  { name: 'types', script: 'typecheck' },
+  { name: 'lint', script: 'lint' },
+  { ...vitest('kafka'), isSlow: true },
+  vitest('unit'),
+  vitest('built'),
+  { name: 'format', script: 'format:check' },
 ]
 
-/** @type {readonly Step[]} */
-const STEPS = [
-  { title: 'catalog', run: ['catalog:generate'], needed: true },
-  { title: 'types', run: ['typecheck'] },
-  { title: 'style and architecture', run: ['lint'] },
-  { title: 'format', run: ['format:check'] },
-  { title: 'unit tests', run: vitest('unit', 'unit.json'), report: 'unit.json', count: countVitest },
-  { title: 'build', run: ['build'], needed: true },
-  { title: 'tests of the build', run: vitest('built', 'built.json'), report: 'built.json', count: countVitest },
-  { title: 'browser tests', run: ['test:e2e'], report: 'e2e.json', count: countPlaywright },
-]
-
-/** @type {Step} */
-const KAFKA = { title: 'real Kafka', run: vitest('kafka', 'kafka.json'), report: 'kafka.json', count: countVitest }
-
-const browser = findBrowser()
-const withoutKafka = kafkaTestsProblem()
-const problem = 'problem' in browser ? browser.problem : process.argv.includes('--all') ? withoutKafka : undefined
+const args = process.argv.slice(2)
+const isAll = args.includes('--all')
+const missing = OPTIONAL_PROGRAMS.filter((program) => spawnSync(program, ['--version']).status !== 0)
+const problem = await checkSetup()
 if (problem !== undefined) {
-  // Checked first, because the other steps take minutes.
   console.error(problem)
   console.log('0 passed, 1 failed')
   process.exit(1)
@@ -56,42 +65,73 @@ if (problem !== undefined) {
 
 // A change must not fail because a rare random value appeared in this run, and not in the one before it.
 process.env.TEST_SEED ??= '1'
+if (isAll) process.env.TEST_ALL = '1'
+rmSync(REPORTS, { recursive: true, force: true })
 mkdirSync(REPORTS, { recursive: true })
-/** @type {import('./count-results.mjs').Count[]} */
-const counts = []
-/** @type {string[]} */
-const failures = []
-/** @type {string[]} */
-const failedTests = []
-for (const step of withoutKafka === undefined ? [...STEPS, KAFKA] : STEPS) {
-  if (step.report !== undefined) rmSync(join(REPORTS, step.report), { force: true })
-  console.log(`\n── ${step.title}`)
-  const succeeded =
-    spawnSync('npm', ['run', '--silent', ...step.run], { stdio: 'inherit', shell: process.platform === 'win32' })
-      .status === 0
-  const count = withOutcome(readCount(step), succeeded)
-  counts.push(count)
-  if (count.failed > 0) failures.push(step.title)
-  if (!succeeded && step.needed === true) break
+
+const build = await runStage(BUILD)
+const results = [build]
+const queue = build.failed > 0 ? [] : STAGES.filter(({ isSlow }) => isAll || !isSlow)
+await Promise.all(
+  Array.from({ length: CONCURRENCY }, async () => {
+    for (let stage = queue.shift(); stage; stage = queue.shift()) results.push(await runStage(stage))
+  }),
+)
+printSummary()
+process.exitCode = sum(results).failed === 0 ? 0 : 1
+
+/** Why the tests cannot run. Checked first, because the stages take minutes. */
+async function checkSetup() {
+  const unknown = args.find((arg) => arg !== '--all')
+  if (unknown !== undefined)
+    return `Unknown argument ${unknown}: the only option is --all. To run some tests, use \`npm run test:unit -- PATH\`.`
+  if (isAll && missing.length > 0) return `--all needs more programs: run \`apt-get install ${missing.join(' ')}\`.`
+  return (isAll ? kafkaTestsProblem() : undefined) ?? ensureBrowser()
 }
 
-if (withoutKafka !== undefined) console.log(`\nSkipped: the tests with the real Kafka. ${withoutKafka}`)
-const { passed, failed } = sum(counts)
-for (const test of failedTests.slice(0, MOST_FAILURES)) console.log(`\n✗ ${test}`)
-console.log(failures.length === 0 ? '' : `\nFailed: ${failures.join(', ')}`)
-console.log(`${passed} passed, ${failed} failed`)
-process.exitCode = failed === 0 ? 0 : 1
+/** Output goes to a log, so that stages do not interleave. It is printed on failure. @param {Stage} stage @returns {Promise<Result>} */
+async function runStage(stage) {
+  const { name, script } = stage
+  const logPath = `${REPORTS}/${name}.log`
+  console.log(`  ${name} started, output in ${logPath}`)
+  const start = performance.now()
+  const log = openSync(logPath, 'w')
+  const [status] = await once(spawn(`npm run --silent ${script}`, { shell: true, stdio: ['ignore', log, log] }), 'exit')
+  closeSync(log)
+  const report = readReport(stage)
+  const result = { ...report, ...withOutcome(report, status === 0), name, ms: performance.now() - start }
+  if (result.failed > 0) console.log(`\n── ${name}\n${readFileSync(logPath, 'utf8')}`)
+  console.log(formatResult(result))
+  return result
+}
 
-/** @param {Step} step @returns {import('./count-results.mjs').Count} */
-function readCount({ report, count }) {
-  if (report === undefined || count === undefined) return { passed: 0, failed: 0 }
+/** @param {Stage} stage @returns {Omit<Result, 'name' | 'ms'>} */
+function readReport({ name, count }) {
+  if (count === undefined) return { passed: 0, failed: 0 }
   try {
-    const results = JSON.parse(readFileSync(join(REPORTS, report), 'utf8'))
+    const report = JSON.parse(readFileSync(`${REPORTS}/${name}.json`, 'utf8'))
     // Playwright lists its failures itself at the end.
-    if (count === countVitest) failedTests.push(...failuresInVitest(results))
-    return count(results)
+    return { ...count(report), failures: count === countVitest ? failuresInVitest(report) : [] }
   } catch {
     // A suite without a report did not run.
     return { passed: 0, failed: 1 }
   }
+}
+
+/** @param {Result} result */
+function formatResult({ name, ms, passed, failed }) {
+  const tests = passed > 0 ? `${String(passed + failed).padStart(7)} tests` : ''
+  return `${failed > 0 ? '✗' : '✓'} ${name.padEnd(9)}${(ms / 1000).toFixed(0).padStart(4)} s${tests}`
+}
+
+function printSummary() {
+  const total = { ...sum(results), name: 'total', ms: performance.now() }
+  for (const test of results.flatMap(({ failures = [] }) => failures).slice(0, MAX_FAILURES)) console.log(`\n✗ ${test}`)
+  console.log(`\nWall time (stages overlap):\n${[...results, total].map(formatResult).join('\n')}\n`)
+  if (missing.length > 0) console.log(`Skipped: the tests that need ${missing.join(', ')} (not installed).`)
+  if (!isAll)
+    console.log(
+      'Only with `npm test -- --all`: complete sweeps, real Kafka, installs from a fresh clone and a git URL.',
+    )
+  console.log(`${total.passed} passed, ${total.failed} failed`)
 }

@@ -26,7 +26,7 @@ import { TOLD_FRAMES } from './told-frames.ts'
 
 const story = recordedExchanges('ping')
 const HAS_PYTHON = spawnSync('python3', ['--version']).status === 0
-if (!HAS_PYTHON) console.log('The calculations that need python3 are skipped.')
+const HAS_BASH = spawnSync('bash', ['--version']).status === 0
 const layoutOf = ({ bytes, spec }: RecordedFrame): Layout => decodeAs(bytes, spec)
 
 let folder = ''
@@ -50,7 +50,7 @@ describe.each(TOLD_FRAMES)('$name', ({ frame, passages }) => {
 
   for (const { calculation } of passages)
     if (calculation)
-      it.skipIf(calculation.command.startsWith('python3') && !HAS_PYTHON)(
+      it.skipIf(!HAS_BASH || (calculation.command.startsWith('python3') && !HAS_PYTHON))(
         `prints what the text says: ${calculation.title}`,
         () => {
           writeFileSync(join(folder, 'FILE'), frame.bytes)
