@@ -5,6 +5,7 @@ import reactHooks from 'eslint-plugin-react-hooks'
 import tseslint from 'typescript-eslint'
 import { architectureRule } from './scripts/lint/architecture-rule.mjs'
 import { PLATFORM_GLOBALS } from './scripts/lint/browser-globals.mjs'
+import { cycleRule } from './scripts/lint/cycle-rule.mjs'
 
 const typed = ['**/*.ts', '**/*.tsx']
 const nodeGlobals = {
@@ -58,6 +59,8 @@ export default defineConfig(
       eqeqeq: 'error',
     },
   },
+  // The compatibility layer defines and publishes the deprecated names.
+  { files: ['codec/public/*.ts'], rules: { '@typescript-eslint/no-deprecated': 'off' } },
   { files: ['**/*.js', '**/*.mjs'], languageOptions: { globals: { ...nodeGlobals, ...timers } } },
   {
     files: ['public/**/*.js'],
@@ -76,8 +79,8 @@ export default defineConfig(
   },
   {
     files: ['codec/**/*.{ts,tsx,mjs}', 'app/**/*.{ts,tsx}', 'cli/**/*.ts'],
-    plugins: { wirescope: { rules: { architecture: architectureRule } } },
-    rules: { 'wirescope/architecture': 'error' },
+    plugins: { wirescope: { rules: { architecture: architectureRule, 'no-cycle': cycleRule } } },
+    rules: { 'wirescope/architecture': 'error', 'wirescope/no-cycle': 'error' },
   },
   {
     files: ['app/**/*.{ts,tsx}'],

@@ -11,7 +11,7 @@ const shared = {
 export default defineConfig([
   {
     ...shared,
-    entry: { index: 'codec/library.ts' },
+    entry: { index: 'codec/public/index.ts' },
     outDir: 'lib',
     platform: 'neutral',
     target: 'es2022',

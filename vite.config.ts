@@ -2,13 +2,12 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 import apis from './codec/catalog/apis.json' with { type: 'json' }
-import { MESSAGES } from './codec/catalog/generated/facts.ts'
 import { contentSecurityPolicy } from './scripts/site/content-security-policy.ts'
 import { staticPages } from './scripts/site/static-pages.ts'
 
 export default defineConfig({
   base: './',
-  plugins: [react(), contentSecurityPolicy(), staticPages(apis, MESSAGES)],
+  plugins: [react(), contentSecurityPolicy(), staticPages(apis)],
   build: {
     target: 'es2022',
     // Its polyfill would be an inline script; every browser with these features preloads by itself.
@@ -22,24 +21,7 @@ export default defineConfig({
         hashCharacters: 'hex',
         chunkFileNames: 'assets/[name]-[hash:7].js',
         assetFileNames: 'assets/[name]-[hash:7][extname]',
-        codeSplitting: {
-          groups: [
-            { name: 'start', tags: ['$initial'] },
-            // Otherwise some twenty files of a few hundred bytes: what writes bytes, which most later parts share.
-            {
-              name: 'write',
-              test: /\/codec\/(bytes|schema|message|layout|frame)\/|\/codec\/records\/[^/]+$/,
-              minShareCount: 2,
-            },
-            // The same for texts and small tools. Only of low layers: files that import each other would run in a wrong order.
-            {
-              name: 'tools',
-              test: /\/app\/(ui|text|workers|document|shell\/link)\/[^/]+\.ts$|\/codec\/(output\/|input\/text-in-bytes)/,
-              minShareCount: 2,
-              includeDependenciesRecursively: false,
-            },
-          ],
-        },
+        codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] },
       },
     },
   },

@@ -4,10 +4,10 @@ import {
   decodeFrame,
   diagnose,
   encodeFrame,
+  getMessage,
   hexEncode,
   identifyFrames,
-  plainSampleValue,
-  getMessage,
+  sampleValue,
 } from './index.ts'
 
 /** A frame in a Node Buffer, whose `slice` shares memory. */
@@ -18,7 +18,7 @@ const frame = (): Buffer =>
       apiKey: 3,
       version: 9,
       header: { correlationId: 7, clientId: 'me' },
-      body: plainSampleValue(getMessage('MetadataRequest'), 9, 'smallest'),
+      body: sampleValue(getMessage('MetadataRequest'), 9, 'smallest'),
     }),
   )
 

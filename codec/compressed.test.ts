@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Layout, RecordBatch, RecordValue } from './index.ts'
 import { base64Encode, decodeRecords, encodeRecords, openCompressed, valueOf } from './index.ts'
-import { openedBatches } from './records/record-set.ts'
+import { openBatches } from './records/opened-batches.ts'
 import { anyBatch } from './testdata/arbitrary.ts'
 import type { ExpectedBatch } from './testdata/fixtures.ts'
 import { bytesOf, recordSets } from './testdata/fixtures.ts'
@@ -52,14 +52,14 @@ describe.each(sets.map((set) => [set.case, set] as const))('the record set %s', 
   const layout = decodeRecords(bytesOf(hex))
 
   it('holds the records that Kafka reads', async () => {
-    expect(readRecords(await openedBatches(layout))).toEqual(expectedRecords(expected.batches))
+    expect(readRecords(await openBatches(layout))).toEqual(expectedRecords(expected.batches))
   })
 
   it('still holds them after it is written again', async () => {
-    const batches = await openedBatches(layout)
+    const batches = await openBatches(layout)
     const again = decodeRecords(await encodeRecords(batches))
     expect(again.problems).toEqual([])
-    expect(await openedBatches(again)).toEqual(batches)
+    expect(await openBatches(again)).toEqual(batches)
   })
 })
 
@@ -132,7 +132,7 @@ it('opens nothing that is not compressed', async () => {
 it('gives the records of an opened batch as its value', async () => {
   const layout = decodeRecords(bytesOf(sets.find((set) => set.case === 'magic2-gzip-three')!.hex))
   const opened = await openCompressed(layout, layout.row('records.batch[0]'))
-  const [batch] = await openedBatches(layout)
+  const [batch] = await openBatches(layout)
   expect(valueOf(opened)).toEqual(batch?.records)
 })
 
@@ -167,7 +167,7 @@ describe('any batch', () => {
         const written = some.map((batch) => ({ ...batch, attributes: (batch.attributes ?? 0) | codec }))
         const layout = decodeRecords(await encodeRecords(written))
         expect(layout.problems).toEqual([])
-        const opened = await openedBatches(layout)
+        const opened = await openBatches(layout)
         expect(readRecords(opened)).toEqual(readRecords(written.map(complete)))
         if (codec > 0 || magic === 2) expect(opened.map(header)).toEqual(written.map(complete).map(header))
       }),

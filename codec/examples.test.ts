@@ -12,7 +12,7 @@ import {
   SIDES,
   type Side,
   valueOf,
-} from './library.ts'
+} from './index.ts'
 import { hasSecrets } from './layout/secrets.ts'
 import { WORLD } from './message/world.ts'
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from '@playwright/test'
-import { FrameList, loadMeanings, readConversation } from '../codec/index.ts'
+import { FrameList, readConversation } from '../codec/index.ts'
 import { captureBytes, drop, exchanges, frame, selected } from './support/conversation.ts'
 
 const filter = 'Filter exchanges'
@@ -69,7 +69,6 @@ test('exchanges can be saved as a capture, as JSON Lines, and as raw frames', as
     await page.getByRole('menuitem', { name: item }).first().click()
     return readFileSync(await (await download).path())
   }
-  await loadMeanings()
   const list = new FrameList()
   const capture = new Uint8Array(await read('Capture'))
   await readConversation({ name: 'saved.pcapng', chunks: one(capture) }, list)

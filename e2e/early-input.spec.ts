@@ -1,6 +1,6 @@
-/** Clicks and keys that come before the code for them: they take effect once it is there, whatever arrives first. */
+/** Clicks and keys that come before the code for them: they take effect once it is there. */
 import { expect, test, type Page, type Route } from '@playwright/test'
-import { holdLaterScripts, holdScripts, type Order } from './support/late-parts.ts'
+import { holdLaterScripts, holdScripts } from './support/late-parts.ts'
 import { expectHex, grid, hex, row, tree } from './support/workbench.ts'
 
 const ADDRESS = 'api/OffsetDelete/'
@@ -9,104 +9,81 @@ const withGroup = (size: string, group: string): string =>
   `${size} 002f 0000 00000000 0000 ${group} 00000001 0000 00000001 00000000`
 
 /** Opens the page with nothing but its first script, and gives the way to let the rest arrive. */
-async function openEarly(page: Page, address = ADDRESS): Promise<(order?: Order) => Promise<void>> {
+async function openEarly(page: Page, address = ADDRESS): Promise<() => Promise<void>> {
   const release = await holdLaterScripts(page, address)
   await page.goto(address, { waitUntil: 'commit' })
   await expect(grid(page, 'request').locator('.run').first()).toBeVisible()
   return release
 }
 
-for (const order of ['as they are asked for', 'last first'] as const)
-  test.describe(`while parts arrive ${order}`, () => {
-    test('a click on a byte selects its row', async ({ page }) => {
-      const release = await openEarly(page)
-      await grid(page, 'request').locator('.run').filter({ hasText: '00 2f' }).click()
-      await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'true')
-      await release(order)
-      await expect(page).toHaveURL(/side=request&at=header\.apiKey/)
-      await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'true')
-    })
+test('a click on a byte selects its row', async ({ page }) => {
+  const release = await openEarly(page)
+  await grid(page, 'request').locator('.run').filter({ hasText: '00 2f' }).click()
+  await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'true')
+  await release()
+  await expect(page).toHaveURL(/side=request&at=header\.apiKey/)
+  await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'true')
+})
 
-    test('what is typed right after Enter goes into the value', async ({ page }) => {
-      const release = await openEarly(page)
-      await row(page, 'request', 'body.GroupId').locator('.row-name').click()
-      await page.keyboard.press('Enter')
-      await page.keyboard.type('shop')
-      await page.keyboard.press('Enter')
-      await page.keyboard.press('ArrowDown')
-      await release(order)
-      await expectHex(page, 'request', withGroup('0000001e', '000473686f70'))
-      await expect(row(page, 'request', 'body.Topics')).toHaveAttribute('aria-selected', 'true')
-      await expect(tree(page, 'request')).toBeFocused()
-    })
+test('what is typed right after Enter goes into the value', async ({ page }) => {
+  const release = await openEarly(page)
+  await row(page, 'request', 'body.GroupId').locator('.row-name').click()
+  await page.keyboard.press('Enter')
+  await page.keyboard.type('shop')
+  await page.keyboard.press('Enter')
+  await page.keyboard.press('ArrowDown')
+  await release()
+  await expectHex(page, 'request', withGroup('0000001e', '000473686f70'))
+  await expect(row(page, 'request', 'body.Topics')).toHaveAttribute('aria-selected', 'true')
+  await expect(tree(page, 'request')).toBeFocused()
+})
 
-    test('Escape after Enter does not take back what was typed', async ({ page }) => {
-      const release = await openEarly(page)
-      await row(page, 'request', 'body.GroupId').locator('.row-name').click()
-      for (const key of ['Enter', 's', 'h', 'o', 'p', 'Enter', 'Escape']) await page.keyboard.press(key)
-      await release(order)
-      await expectHex(page, 'request', withGroup('0000001e', '000473686f70'))
-    })
+test('Escape after Enter does not take back what was typed', async ({ page }) => {
+  const release = await openEarly(page)
+  await row(page, 'request', 'body.GroupId').locator('.row-name').click()
+  for (const key of ['Enter', 's', 'h', 'o', 'p', 'Enter', 'Escape']) await page.keyboard.press(key)
+  await release()
+  await expectHex(page, 'request', withGroup('0000001e', '000473686f70'))
+})
 
-    test('keys that change rows take effect in their order', async ({ page }) => {
-      const release = await openEarly(page)
-      await row(page, 'request', 'body.Topics[0]').locator('.row-name').click()
-      await page.keyboard.press('Control+d')
-      await page.keyboard.press('Delete')
-      await page.keyboard.press('Delete')
-      await release(order)
-      await expectHex(
-        page,
-        'request',
-        SMALLEST.replace(/00000001 0000 00000001 00000000$/, '00000000').replace('1a', '10'),
-      )
-    })
+test('keys that change rows take effect in their order', async ({ page }) => {
+  const release = await openEarly(page)
+  await row(page, 'request', 'body.Topics[0]').locator('.row-name').click()
+  await page.keyboard.press('Control+d')
+  await page.keyboard.press('Delete')
+  await page.keyboard.press('Delete')
+  await release()
+  await expectHex(page, 'request', SMALLEST.replace(/00000001 0000 00000001 00000000$/, '00000000').replace('1a', '10'))
+})
 
-    test('a switch that is pressed three times changes three times', async ({ page }) => {
-      const release = await openEarly(page, 'api/Metadata/?v=4')
-      const allows = row(page, 'request', 'body.AllowAutoTopicCreation')
-      const before = await hex(page, 'request')
-      await allows.locator('.row-name').click()
-      await page.keyboard.press('Enter')
-      await page.keyboard.press('Enter')
-      await page.keyboard.press('Enter')
-      await release(order)
-      await expectHex(page, 'request', before.slice(0, -2) + (before.endsWith('00') ? '01' : '00'))
-    })
+test('a switch that is pressed three times changes three times', async ({ page }) => {
+  const release = await openEarly(page, 'api/Metadata/?v=4')
+  const allows = row(page, 'request', 'body.AllowAutoTopicCreation')
+  const before = await hex(page, 'request')
+  await allows.locator('.row-name').click()
+  await page.keyboard.press('Enter')
+  await page.keyboard.press('Enter')
+  await page.keyboard.press('Enter')
+  await release()
+  await expectHex(page, 'request', before.slice(0, -2) + (before.endsWith('00') ? '01' : '00'))
+})
 
-    test('an API is found by keyboard only', async ({ page }) => {
-      const release = await openEarly(page)
-      await page.keyboard.press('/')
-      await page.keyboard.type('metad')
-      await page.keyboard.press('Enter')
-      await release(order)
-      await expect(page.getByRole('heading', { level: 1, name: 'Metadata', exact: true })).toBeVisible()
-    })
+test('an API is found by keyboard only', async ({ page }) => {
+  const release = await openEarly(page)
+  await page.keyboard.press('/')
+  await page.keyboard.type('metad')
+  await page.keyboard.press('Enter')
+  await release()
+  await expect(page.getByRole('heading', { level: 1, name: 'Metadata', exact: true })).toBeVisible()
+})
 
-    test('the keys of the page open what they name, and undo', async ({ page }) => {
-      const release = await openEarly(page, 'api/Fetch/?v=11')
-      for (const key of ['.', '.', 'Control+z', '?']) await page.keyboard.press(key)
-      await release(order)
-      await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible()
-      await expect(page).toHaveURL(/[?&]v=12\b/)
-    })
-
-    test('the controls of a row appear together', async ({ page }) => {
-      const release = await openEarly(page, 'api/Produce/?v=9')
-      const path = 'body.Acks'
-      await row(page, 'request', path).click()
-      await row(page, 'request', path).evaluate((element) => {
-        const controls = () => [...element.querySelectorAll('button, input, select, .row-words')].length
-        const counts = [controls()]
-        Object.assign(window, { counts })
-        new MutationObserver(() => counts.push(controls())).observe(element, { childList: true, subtree: true })
-      })
-      await release(order)
-      await expect(row(page, 'request', path).getByRole('textbox')).toBeVisible()
-      const counts = await page.evaluate(() => (window as unknown as { counts: number[] }).counts)
-      expect(new Set(counts)).toEqual(new Set([0, Math.max(...counts)]))
-    })
-  })
+test('the keys of the page open what they name, and undo', async ({ page }) => {
+  const release = await openEarly(page, 'api/Fetch/?v=11')
+  for (const key of ['.', '.', 'Control+z', '?']) await page.keyboard.press(key)
+  await release()
+  await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible()
+  await expect(page).toHaveURL(/[?&]v=12\b/)
+})
 
 test('a link with edited bytes shows no other bytes before them', async ({ page }) => {
   await page.goto(ADDRESS)
@@ -115,13 +92,14 @@ test('a link with edited bytes shows no other bytes before them', async ({ page 
   await expect(page).toHaveURL(/#1\./)
   const link = page.url()
   await page.goto('about:blank')
-  const release = await holdLaterScripts(page, link)
+  const release = await holdScripts(page, ['before-paint.js'])
   await page.goto(link, { waitUntil: 'commit' })
   const bytes = page.locator('.run').first()
   await expect(bytes).toBeAttached()
   await expect(bytes).toBeHidden()
   await release()
-  await expectHex(page, 'request', withGroup('0000001e', '000473686f70'))
+  await bytes.waitFor()
+  expect(await hex(page, 'request')).toBe(withGroup('0000001e', '000473686f70').replaceAll(' ', ''))
 })
 
 for (const [name, button] of [
@@ -159,7 +137,7 @@ test('Escape after a click counts also before the first script is there', async 
   await page.getByRole('button', { name: 'Copy the request as' }).click()
   await page.keyboard.press('Escape')
   await release()
-  await expect(page.locator('.row-words').first()).toBeAttached()
+  await expect(page.locator('.row-words', { hasText: /request/ }).first()).toBeAttached()
   await page.waitForLoadState('networkidle')
   await expect(page.getByRole('menu')).toHaveCount(0)
 })
@@ -187,7 +165,7 @@ for (const width of [1440, 390])
     await release()
     await expect(page.locator('.title-summary')).not.toBeEmpty()
     await expect(page.locator('.version-changes')).toContainText('adds')
-    await expect(page.locator('.row-words').first()).toBeAttached()
+    await expect(page.locator('.row-words', { hasText: /request/ }).first()).toBeAttached()
     expect(await places()).toEqual(before)
   })
 

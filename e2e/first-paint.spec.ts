@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test'
 import { holdLaterScripts } from './support/late-parts.ts'
-import { grid, tree } from './support/workbench.ts'
+import { grid, hex, openApi, row, tree, type } from './support/workbench.ts'
 
 const heading = (page: Page, name: string) => page.getByRole('heading', { level: 1, name, exact: true })
 
@@ -27,28 +27,26 @@ test('the page of an API paints before any script arrives that its HTML does not
   }
 })
 
-test('the page of another API waits for its facts, and the old page stays until they are there', async ({ page }) => {
-  const release = await holdLaterScripts(page, 'api/OffsetDelete/')
-  await page.goto('api/OffsetDelete/')
-  await expectPage(page, 'OffsetDelete')
+test('the first script alone opens another API', async ({ page }) => {
+  await holdLaterScripts(page, 'api/OffsetDelete/')
+  await openApi(page, 'OffsetDelete')
   await go(page, 'OffsetFetch')
-  await expectPage(page, 'OffsetDelete')
-  expect(page.url()).toContain('/api/OffsetDelete/')
-  await release()
   await expectPage(page, 'OffsetFetch')
   await page.goBack()
   await expectPage(page, 'OffsetDelete')
 })
 
-test('facts that cannot be loaded are said to be missing, and can be loaded again', async ({ page }) => {
-  await page.route('**/all-messages-*.js', (route) => route.abort())
-  await page.goto('api/OffsetDelete/')
-  await expectPage(page, 'OffsetDelete')
-  await go(page, 'OffsetFetch')
-  await expect(page.getByRole('alert').filter({ hasText: 'OffsetFetch' })).toContainText('could not be loaded')
-  await page.unrouteAll()
-  await page.getByRole('button', { name: 'Try again' }).click()
-  await expectPage(page, 'OffsetFetch')
+test('the first script alone edits a record, writes the link and reports a wrong CRC', async ({ page }) => {
+  const batch = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
+  await holdLaterScripts(page, 'api/Produce/')
+  await openApi(page, 'Produce', '?v=9&values=example')
+  await type(page, 'request', `${batch}.records[0].key`, 'abc')
+  await expect.poll(() => hex(page, 'request')).toContain('06616263')
+  await expect(page).toHaveURL(/#1\./)
+  await row(page, 'request', `${batch}.crc`).click()
+  await grid(page, 'request').focus()
+  await page.keyboard.type('0000')
+  await expect(row(page, 'request', `${batch}.crc`)).toHaveClass(/is-error/)
 })
 
 for (const [address, name] of [

@@ -1,6 +1,6 @@
 /** Bytes and tree are always in view together: what is clicked does not move, and the other part shows it whole. */
 import { expect, test, type Page } from '@playwright/test'
-import { listApis } from '../codec/library.ts'
+import { listApis } from '../codec/index.ts'
 import { fill, grid, openApi, row, tree } from './support/workbench.ts'
 
 const WIDTHS = [390, 768, 1440, 2560] as const

@@ -21,19 +21,19 @@ async function openEdited(page: Page): Promise<void> {
 }
 
 test('a part that could not be loaded says so in its place, and comes when it is tried again', async ({ page }) => {
-  const bringBack = await lose(page, 'schema-source')
+  const bringBack = await lose(page, 'about-panel')
   await openEdited(page)
-  const schema = page.getByRole('region', { name: 'Message schema of OffsetDeleteRequest' })
-  await page.getByRole('button', { name: 'Schema', exact: true }).first().click()
-  await expect(schema.getByRole('alert')).toContainText('The schema could not be loaded.')
+  const about = page.locator('#about')
+  await page.getByRole('button', { name: 'About', exact: true }).click()
+  await expect(about.getByRole('alert')).toContainText('More about this API could not be loaded.')
   await bringBack()
-  await schema.getByRole('button', { name: 'Try again' }).click()
-  await expect(schema.getByRole('button', { name: /GroupId/ })).toBeVisible()
+  await about.getByRole('button', { name: 'Try again' }).click()
+  await expect(about.getByRole('heading').first()).toBeVisible()
   await expectHex(page, 'request', EDITED)
 })
 
 for (const [name, script, open, arrived] of [
-  ['a dialog', 'shortcuts-dialog', (page: Page) => page.keyboard.press('?'), (page: Page) => page.getByRole('dialog')],
+  ['a dialog', 'site-dialog', (page: Page) => page.keyboard.press('?'), (page: Page) => page.getByRole('dialog')],
   [
     'a menu',
     'menu-content',
@@ -55,7 +55,7 @@ for (const [name, script, open, arrived] of [
   })
 
 test('a dialog that could not be loaded can be given up and asked for again', async ({ page }) => {
-  const bringBack = await lose(page, 'shortcuts-dialog')
+  const bringBack = await lose(page, 'site-dialog')
   await openApi(page, 'OffsetDelete')
   await page.getByRole('heading', { level: 1 }).click()
   await page.keyboard.press('?')
@@ -65,16 +65,17 @@ test('a dialog that could not be loaded can be given up and asked for again', as
   await expect(page.getByRole('dialog')).toBeVisible()
 })
 
-test('marks that could not be loaded come by themselves, without a word', async ({ page }) => {
+test('descriptions that could not be loaded come by themselves, without a word', async ({ page }) => {
   await page.clock.install()
-  const bringBack = await lose(page, 'marks')
+  const bringBack = await lose(page, 'words')
   await openApi(page, 'OffsetDelete')
   await row(page, 'request', 'body.GroupId').click()
   await expect(page.getByRole('complementary', { name: 'Selected field' })).toContainText('GroupId')
-  await expect(grid(page, 'request').locator('.byte-marks > *')).toHaveCount(0)
+  const description = row(page, 'request', 'body.Topics').locator('.row-words span')
+  await expect(description).toHaveCount(0)
   await bringBack()
   await page.clock.runFor(60_000)
-  await expect(grid(page, 'request').locator('.byte-marks > *').first()).toBeAttached()
+  await expect(description).toBeAttached()
   await expect(message(page)).toHaveCount(0)
 })
 
@@ -90,14 +91,14 @@ test('a worker whose script could not be loaded reads the text when it is tried 
 
 test('after a new release the page offers to reload, and the edits are there again', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
-  await page.route(/\/schema-source-[\w-]+\.js$/, (route) => route.fulfill({ status: 404 }))
+  await page.route(/\/about-panel-[\w-]+\.js$/, (route) => route.fulfill({ status: 404 }))
   await page.route(/\/api\/OffsetDelete\/$/, async (route) => {
     if (route.request().resourceType() !== 'fetch') return route.continue()
     const answer = await route.fetch()
     await route.fulfill({ response: answer, body: (await answer.text()).replace(/index-[\w-]+\.js/, 'index-NEW.js') })
   })
   await type(page, 'request', 'body.GroupId', 'shop')
-  await page.getByRole('button', { name: 'Schema', exact: true }).first().click()
+  await page.getByRole('button', { name: 'About', exact: true }).click()
   await page.getByRole('button', { name: 'Reload' }).click()
   await expect(page.getByText('There is a newer Wirescope')).toHaveCount(0)
   await expectHex(page, 'request', EDITED)
@@ -110,12 +111,12 @@ test('without a network after the first paint the page stays, says what it lacks
   await openApi(page, 'OffsetDelete')
   await context.setOffline(true)
   await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await page.getByRole('button', { name: 'Schema', exact: true }).first().click()
-  await expect(page.getByText('The schema could not be loaded.')).toBeVisible()
+  await page.getByRole('button', { name: 'About', exact: true }).click()
+  await expect(page.getByText('More about this API could not be loaded.')).toBeVisible()
   await expect(grid(page, 'request')).toBeVisible()
   await context.setOffline(false)
-  await page.getByRole('region', { name: 'Request', exact: true }).getByRole('button', { name: 'Try again' }).click()
-  await expect(page.getByRole('button', { name: /"name": "GroupId"/ })).toBeVisible()
+  await page.locator('#about').getByRole('button', { name: 'Try again' }).click()
+  await expect(page.locator('#about').getByRole('heading').first()).toBeVisible()
 })
 
 test('a page that broke can be drawn again, with its edits and their undo', async ({ page }) => {

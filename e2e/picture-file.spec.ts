@@ -12,7 +12,6 @@ import {
   framePicture,
   getApi,
   LEAST_WIDTH,
-  loadMeanings,
   PICTURE_LOOKS,
   pictureToSvg,
 } from '../codec/index.ts'
@@ -77,8 +76,6 @@ async function sizeAsImage(page: Page, file: string): Promise<readonly number[]>
 }
 
 const SIZES = [{ theme: 'light' }, { theme: 'dark', width: LEAST_WIDTH }, { theme: 'dark', width: 1200 }] as const
-
-test.beforeAll(loadMeanings)
 
 for (const [name, layoutOf] of Object.entries(FRAMES))
   test(`a picture of ${name} has each text in its place`, async ({ page }, testInfo) => {

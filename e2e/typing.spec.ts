@@ -22,18 +22,10 @@ test('a click on a value puts the keyboard there, a click on its name only selec
   await expect(row(page, 'request', ID).getByRole('textbox')).not.toBeFocused()
 })
 
-test('letters typed before the editor has loaded are in it when it has', async ({ page }) => {
-  let release = (): void => undefined
-  const typed = new Promise<void>((resolve) => (release = resolve))
-  await page.route(/\/assets\/row-tools-/, async (route) => {
-    await typed
-    await route.continue()
-  })
+test('letters typed right after a click on a value go into it', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await valueOf(page, 'body.GroupId').click()
   await page.keyboard.type('pay')
-  await expect(row(page, 'request', 'body.GroupId').getByRole('textbox')).toHaveCount(0)
-  release()
   await expectHex(page, 'request', request('0000001d', '00000000', '0003706179'))
   await expect(row(page, 'request', 'body.GroupId').getByRole('textbox')).toBeFocused()
 })

@@ -1,6 +1,5 @@
 /** A step to another version: the selection stays or goes to the successor, and rows say what the step did to them. */
 import { expect, test, type Page } from '@playwright/test'
-import { holdLaterScripts } from './support/late-parts.ts'
 import { openApi, row, type } from './support/workbench.ts'
 
 const step = (page: Page, version: number) =>
@@ -37,16 +36,6 @@ test('rows that are new, gone or written in another way are marked until the nex
   await step(page, 12)
   await expect(mark(page, 'body.Topics')).toHaveText('written differently in v12')
   await expect(mark(page, 'body.Topics[0].Topic')).toHaveText('written differently in v12')
-})
-
-test('a step that was made before the code for it has arrived is marked too', async ({ page }) => {
-  const release = await holdLaterScripts(page, 'api/Fetch/?v=11')
-  await openApi(page, 'Fetch', '?v=11')
-  await step(page, 12)
-  await expect(page).toHaveTitle(/v12/)
-  await expect(mark(page, 'body.Topics')).toHaveCount(0)
-  await release()
-  await expect(mark(page, 'body.Topics')).toHaveText('written differently in v12')
 })
 
 test('where the selected field is gone, what came in its place is selected, and the readout says so', async ({

@@ -166,13 +166,12 @@ test('G goes to an offset, and says which there are', async ({ page }) => {
   await expectValue(page, 'request', 'body.GroupId', '"Shop"')
 })
 
-test('keys that are pressed before the code of the grid is there do the same in the same order', async ({ page }) => {
-  const release = await holdLaterScripts(page, 'api/OffsetDelete/')
+test('the keys of the grid need only the first script', async ({ page }) => {
+  await holdLaterScripts(page, 'api/OffsetDelete/')
   await openApi(page, 'OffsetDelete')
   await grid(page, 'request').focus()
   for (const key of ['g', 'f', 'f', 'Backspace', 'Control+a', '0', 'e', 'Enter']) await page.keyboard.press(key)
   await expect(page.locator('.grid-bar')).toHaveCount(0)
-  await release()
   await expect(row(page, 'request', 'body.GroupId')).toHaveAttribute('aria-selected', 'true')
   await expect(grid(page, 'request')).toBeFocused()
 })

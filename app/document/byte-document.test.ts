@@ -1,14 +1,11 @@
-import { beforeAll, describe, expect, it, vi } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { hexDecode, hexEncode, type FrameSpec } from '../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from './byte-document.ts'
 import { KEYSTROKE_PAUSE } from './history.ts'
-import { loadFormats } from './source.ts'
 
 const COMMIT = hexDecode('0003000000000000002affffffff00000000019000000000')!
 const SPEC: FrameSpec = { format: 'reading:OffsetCommitValue' }
 const commit = () => createByteDocument({ id: 'one', bytes: COMMIT, spec: SPEC })
-
-beforeAll(() => loadFormats())
 
 describe('a document', () => {
   it('changes its bytes by an edit, and goes back and forth', async () => {

@@ -1,20 +1,11 @@
 /** One run of bytes that is open: its rows, its edits with undo and redo, and its compressed rows that are open. */
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import {
-  applyEdit,
-  hasSecrets,
-  sameBytes,
-  sameSpec,
-  type Edit,
-  type Layout,
-  type Range,
-  formatValue,
-} from '../../codec/index.ts'
+import { applyEdit, sameBytes, sameSpec, type Edit, type Layout, type Range, formatValue } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
-import type { changedRanges as ChangedRanges } from './changed-ranges.ts'
+import { changedRanges } from './changed-ranges.ts'
 import { createEditQueue } from './edit-queue.ts'
 import { createHistory, type History } from './history.ts'
-import type { OpenedRow, RowOpener } from './opened-rows.ts'
+import { createRowOpener, type OpenedRow } from './opened-rows.ts'
 import { layoutOf, NO_FORMATS, type Source } from './source.ts'
 
 /** How long the marks of the last edit stay, in milliseconds. */
@@ -59,8 +50,6 @@ export interface ByteDocument {
   open(path: string, limit?: number): Promise<void>
   /** Closes it again, also while it is being opened. */
   close(path: string): void
-  /** Makes the rows again after more formats were loaded. */
-  refresh(): void
   undo(): boolean
   redo(): boolean
 }
@@ -79,16 +68,9 @@ interface DocumentParts {
 const LARGE = 1 << 21
 
 const editBytes: typeof applyEdit = async (layout, edit) => {
-  const bytes = await loadCode(() => applyEdit(layout, edit), 'The part that edits')
+  const bytes = await loadCode(() => applyEdit(layout, edit), 'The compression codec')
   if (bytes.length > LARGE) await new Promise((resolve) => setTimeout(resolve))
   return bytes
-}
-
-/** Finds what is marked. The page starts without it, since nothing can be marked before the first change. */
-let changedRanges: typeof ChangedRanges | undefined
-
-const loadMarks = async (what?: string): Promise<void> => {
-  changedRanges ??= (await loadCode(() => import('./changed-ranges.ts'), what)).changedRanges
 }
 
 const UNMARKED = { changed: [], was: null, refusal: null } as const
@@ -97,8 +79,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   const { history = createHistory(), applyEdit: splice = editBytes } = parts
   const begin: Source = { bytes: first.bytes, spec: first.spec, formats: first.formats ?? NO_FORMATS }
   const store = createStore<DocumentState>()(() => ({ ...begin, layout: layoutOf(begin), ...UNMARKED, opened: [] }))
-  /** Opens compressed rows; loaded with the first of them. */
-  let rows: RowOpener | undefined
+  const rows = createRowOpener(store)
   /** Increases when the bytes are replaced, so that edits that were started before are dropped. */
   let epoch = 0
   let unmarking: ReturnType<typeof setTimeout> | undefined
@@ -121,7 +102,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   ): void => {
     const layout = layoutOf(next)
     const comparable = next.bytes !== before.bytes && sameSpec(next.spec, before.spec)
-    const changed = (comparable && changedRanges?.(before.layout, layout)) || []
+    const changed = comparable ? changedRanges(before.layout, layout) : []
     store.setState({
       ...next,
       layout,
@@ -131,7 +112,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     })
     clearTimeout(unmarking)
     unmarking = setTimeout(() => store.setState({ changed: [], was: null }), MARKS_LAST)
-    rows?.follow()
+    rows.follow()
   }
 
   const make = async (edit: Edit): Promise<void> => {
@@ -140,7 +121,6 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     let bytes: Uint8Array
     try {
       bytes = await splice(before.layout, edit)
-      await loadMarks('The part that marks changes')
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error)
       if (started === epoch) store.setState({ refusal: { path: edit.path, message } })
@@ -195,14 +175,14 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     restore,
     async edit(edit) {
       await queue.add(() => make(edit), edit.op === 'set' ? edit.path : undefined)
-      await rows?.settled()
+      await rows.settled()
     },
     settle() {
       void queue.add(leaveField)
     },
     async cancel(path) {
       await queue.add(() => takeBack(path))
-      await rows?.settled()
+      await rows.settled()
     },
     replace(next) {
       const before = source()
@@ -211,7 +191,6 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
         return
       history.record(document, before)
       restore(after, 0)
-      void loadMarks()
     },
     write(bytes, run, path) {
       const before = store.getState()
@@ -226,29 +205,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       const was = isBack || path === undefined ? null : wasAt(base.layout, { op: 'null', path })
       show({ ...source(), bytes: isBack ? from.bytes : bytes }, { ...from, layout: base.layout }, was, 0)
     },
-    async open(path, limit) {
-      const { opened } = store.getState()
-      if (!opened.some((row) => row.path === path))
-        store.setState({ opened: [...opened, { path, layout: null, opening: true, failed: null }] })
-      try {
-        const { createRowOpener } = await loadCode(() => import('./opened-rows.ts'), 'The part that decompresses')
-        rows ??= createRowOpener(store)
-      } catch {
-        // The reader has closed the message about it.
-        document.close(path)
-        return
-      }
-      await rows.open(path, limit)
-    },
-    close(path) {
-      rows?.stop(path)
-      store.setState(({ opened }) => ({ opened: opened.filter((row) => row.path !== path) }))
-    },
-    refresh() {
-      const { layout } = store.getState()
-      const now = layoutOf(source())
-      if (now.rowCount !== layout.rowCount || hasSecrets(now)) store.setState({ layout: now })
-    },
+    open: rows.open,
+    close: rows.close,
     undo: () => history.undo(),
     redo: () => history.redo(),
   }

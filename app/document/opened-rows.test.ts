@@ -1,8 +1,7 @@
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { encodeRecords, sameSpec, utf8Encode, type Edit } from '../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from './byte-document.ts'
 import { layoutShown, layoutWith, shownId } from './shown-bytes.ts'
-import { loadFormats } from './source.ts'
 
 const BATCH = 'records.batch[0]'
 const VALUE = `${BATCH}.records[0].value`
@@ -21,8 +20,6 @@ function compressedRow(document: ByteDocument): string {
 }
 
 const opened = (document: ByteDocument) => document.store.getState().opened
-
-beforeAll(() => loadFormats())
 
 describe('a compressed row', () => {
   it('is open beside the bytes until it is closed', async () => {

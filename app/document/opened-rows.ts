@@ -1,7 +1,8 @@
 /** The compressed rows of a document whose content is open: decompressed here or by a worker, and again after each edit. */
 import type { StoreApi } from 'zustand/vanilla'
-import { loadCode, tryToLoad } from '../ui/load-code.ts'
+import { loadCode } from '../ui/load-code.ts'
 import { decompress, isCompressed, openCompressed, type Decompress, type Layout } from '../../codec/index.ts'
+import { decompressInWorker } from '../workers/decompress-in-worker.ts'
 
 /** The content of a compressed row, as rows over bytes of its own. */
 export interface OpenedRow {
@@ -21,10 +22,10 @@ interface RowsState {
 }
 
 export interface RowOpener {
-  /** Opens the row at `path`, which is in the list of opened rows. Resolves when its content is there. */
+  /** Opens the row at `path`. Resolves when its content is there. */
   readonly open: (path: string, limit?: number) => Promise<void>
-  /** Stops opening it. */
-  readonly stop: (path: string) => void
+  /** Closes it, also while it is being opened. */
+  readonly close: (path: string) => void
   /** Opens the rows again, because the bytes have changed. Closes rows that are no longer compressed. */
   readonly follow: () => void
   /** Resolves when nothing is being opened. */
@@ -56,7 +57,7 @@ export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpe
             ...(limit !== undefined && { limit }),
             decompress: hereOrInWorker(stop.signal),
           })
-        const inner = await loadCode(open, 'The part that decompresses')
+        const inner = await loadCode(open, 'The compression codec')
         if (!stop.signal.aborted) change(path, { layout: inner, opening: false })
       } catch (error) {
         if (!stop.signal.aborted)
@@ -68,30 +69,26 @@ export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpe
     return done
   }
 
-  const stop = (path: string): void => {
+  const close = (path: string): void => {
     running.get(path)?.stop.abort()
     running.delete(path)
+    put(store.getState().opened.filter((row) => row.path !== path))
   }
 
   /** Opens a row of the list, or removes it from the list if it is not compressed. */
   const open = async (path: string): Promise<void> => {
-    const { layout, opened } = store.getState()
-    if (isCompressed(layout, layout.row(path))) {
-      await run(path)
-      return
-    }
-    stop(path)
-    put(opened.filter((row) => row.path !== path))
+    const { layout } = store.getState()
+    if (isCompressed(layout, layout.row(path))) await run(path)
+    else close(path)
   }
 
   return {
     async open(path, limit) {
-      // It may have been closed while this code was loaded.
-      if (!find(path)) return
+      if (!find(path)) put([...store.getState().opened, { path, layout: null, opening: true, failed: null }])
       if (limit !== undefined) change(path, { limit })
       await open(path)
     },
-    stop,
+    close,
     follow() {
       for (const { path } of store.getState().opened) void open(path)
     },
@@ -110,6 +107,5 @@ const hereOrInWorker =
       const content = await decompress(codec, bytes, { ...options, limit })
       if (content.problem?.code !== 'over-limit' || limit === options.limit) return content
     }
-    const { decompressInWorker } = await tryToLoad(() => import('../workers/decompress-in-worker.ts'))
     return decompressInWorker(signal)(codec, bytes, options)
   }

@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import {
   encodeFrame,
   getApi,
@@ -10,9 +10,7 @@ import {
 } from '../../codec/index.ts'
 import { createByteDocument } from './byte-document.ts'
 import { documentHasSecrets } from './secret-content.ts'
-import { loadFormats, NO_FORMATS, type Formats } from './source.ts'
-
-beforeAll(() => loadFormats())
+import { NO_FORMATS, type Formats } from './source.ts'
 
 const request = (name: string, body?: Record<string, Value>): Uint8Array => {
   const { apiKey, versions } = getApi(name)!

@@ -9,7 +9,7 @@ export interface ShownBytes {
   /** What the bytes are called, such as `Request`. */
   readonly title: string
   /** Gives the address that shows them, and the documents whose bytes it has; the default is one with only these bytes. */
-  readonly link?: () => Promise<{ readonly href: string; readonly documents: readonly ByteDocument[] }>
+  readonly link?: () => { readonly href: string; readonly documents: readonly ByteDocument[] }
   /** The path of the compressed row whose content is shown; undefined for the document's own bytes. */
   readonly row?: string
   /** The bytes that most likely caused the error after them. */

@@ -1,6 +1,5 @@
 /** The documents that this site keeps in the browser. Several sites can share an origin, so names begin with the site's path. */
 import { claim, createDatabaseShelf } from '../document/database.ts'
-import { keepNow } from '../ui/keep-now.ts'
 import { createKeptDocuments } from '../document/kept-documents.ts'
 import { rootUrl } from './root-url.ts'
 
@@ -10,8 +9,3 @@ export const keptDocuments = createKeptDocuments(createDatabaseShelf(name))
 
 /** Whether only this tab may write a document, from now until it is closed or loaded again. */
 export const claimDocument = (id: string): Promise<boolean> => claim(`${name} ${id}`)
-
-// The reader may close the tab, or not return to it.
-const onLeave = (): void => void keepNow()
-window.addEventListener('pagehide', onLeave)
-document.addEventListener('visibilitychange', onLeave)

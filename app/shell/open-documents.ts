@@ -1,4 +1,4 @@
-/** The documents of this tab in the browser's history, and which of them hold edits. Loaded after the first paint. */
+/** The documents of this tab in the browser's history, and which of them hold edits. */
 import { EDITED_KEY, editedDocuments, newId, wholeAddress, writeEntry, type HistoryEntry } from './router.ts'
 
 /** The address that shows a kept document, from that of its page. The id leaves it again when the page is there. */

@@ -1,8 +1,7 @@
 /** Which page the address names, and how one moves to another without loading the site again. */
 import { useSyncExternalStore } from 'react'
-import { getApi, hasFacts, loadFacts, type ApiInfo, type Side } from '../../codec/index.ts'
+import { getApi, type ApiInfo, type Side } from '../../codec/index.ts'
 import { keepNow } from '../ui/keep-now.ts'
-import { hasExamples, loadExamples } from '../document/examples.ts'
 import type { Source } from '../document/source.ts'
 import { rootUrl } from './root-url.ts'
 import { asksForExample, routeOf, type Route } from './route-of.ts'
@@ -49,10 +48,6 @@ export const wholeAddress = (href: string): string => new URL(href, rootUrl).hre
 const apiCalled = (name: string): ApiInfo | undefined => getApi(/^\d+$/.test(name) ? Number(name) : name)
 
 const listeners = new Set<() => void>()
-/** Counts moves, so that only the newest is made when several wait. */
-let moves = 0
-/** Whether the address already names the next page while the last one is still shown. */
-let ahead = false
 let current: Visit = { id: 0, document: '', isReturn: false, route: { page: 'front' }, handover: {} }
 
 /** Begins with the page of the browser's address; the build gives the page that it writes. */
@@ -114,30 +109,7 @@ function routeNow(): Visit['route'] {
   return { page: 'api', api }
 }
 
-/**
- * Calls `show` when the page of an address can be drawn: at once where the facts of its API are known, and the example if it
- * asks for one, otherwise after they are loaded. It is also called when that fails, because the page then says so.
- */
-export function whenReady(address: string, show: () => void): void {
-  const move = ++moves
-  const route = routeOf(new URL(address, rootUrl))
-  const api = route.page === 'api' ? apiCalled(route.name) : undefined
-  const waits = [
-    api && !hasFacts(api.name) && loadFacts(),
-    api && asksForExample(address) && !hasExamples() && loadExamples(),
-  ].filter((wait) => wait !== undefined && wait !== false)
-  if (waits.length === 0) {
-    show()
-    return
-  }
-  const go = (): void => {
-    if (move === moves) show()
-  }
-  Promise.all(waits).then(go, go)
-}
-
 function arrive(handover: Handover = {}): void {
-  ahead = false
   current = { id: current.id + 1, ...documentNow(true), route: routeNow(), handover }
   for (const listener of listeners) listener()
 }
@@ -145,13 +117,11 @@ function arrive(handover: Handover = {}): void {
 /** Goes to an address of this site, and hands frames to the page there. */
 export function navigate(to: string, handover?: Handover): void {
   const href = handover ? wholeAddress(to) : withValues(wholeAddress(to))
-  whenReady(href, () => {
-    void keepNow()
-    rememberScroll()
-    history.pushState(null, '', href)
-    arrive(handover)
-    scrollTo(0, 0)
-  })
+  void keepNow()
+  rememberScroll()
+  history.pushState(null, '', href)
+  arrive(handover)
+  scrollTo(0, 0)
 }
 
 /** The address with the choice between smallest instance and example, which goes along from one API to the next. */
@@ -164,7 +134,7 @@ function withValues(href: string): string {
 
 /** Writes the state of a page into its address; does nothing if another page is shown by now. */
 export function replaceAddress(visit: Visit, search: string, hash: string): void {
-  if (visit !== current || ahead) return
+  if (visit !== current) return
   const url = new URL(location.href)
   url.search = search
   url.hash = hash
@@ -172,7 +142,7 @@ export function replaceAddress(visit: Visit, search: string, hash: string): void
 }
 
 function rememberScroll(): void {
-  if (!ahead) writeEntry({ scrollY })
+  writeEntry({ scrollY })
 }
 
 /** Follows plain clicks on links of this site and the browser's back and forward buttons. Returns the way to stop. */
@@ -197,16 +167,13 @@ export function followLinks(): () => void {
     navigate(url.href)
   }
   const onPop = (): void => {
-    ahead = true
     const entry = history.state as HistoryEntry | null
-    whenReady(location.href, () => {
-      arrive()
-      // A link to a place of the same page has made a new entry, and the page goes there itself.
-      if (!entry) return
-      const { scrollY: y = 0 } = entry
-      // Two frames: the page of the entry has to be laid out before it can be scrolled.
-      requestAnimationFrame(() => requestAnimationFrame(() => scrollTo(0, y)))
-    })
+    arrive()
+    // A link to a place of the same page has made a new entry, and the page goes there itself.
+    if (!entry) return
+    const { scrollY: y = 0 } = entry
+    // Two frames: the page of the entry has to be laid out before it can be scrolled.
+    requestAnimationFrame(() => requestAnimationFrame(() => scrollTo(0, y)))
   }
   let timer = 0
   const onScroll = (): void => {

@@ -31,7 +31,7 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
 const APPLE = /Mac|iPhone|iPad/.test(navigator.userAgent)
 
 /** Open as long as it is mounted. */
-export default function ShortcutsDialog({ onClose }: { onClose: () => void }) {
+export function ShortcutsDialog({ onClose }: { onClose: () => void }) {
   return (
     <Dialog title="Keyboard shortcuts" onClose={onClose}>
       <dl className="keys">

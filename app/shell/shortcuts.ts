@@ -1,10 +1,10 @@
 /** The keys that work anywhere on a page; grid, tree and stepper have keys of their own. */
-import { loadCode } from '../ui/load-code.ts'
 import { announce, say } from '../ui/messages.ts'
 import { isOverlayOpen } from '../ui/overlay.ts'
 import { viewStore } from '../ui/view-store.ts'
 import { pageCommands } from './page-commands.ts'
 import { showPasteBox } from './paste/show-paste-box.ts'
+import { takePastes } from './paste/take-pastes.ts'
 
 /** Listens for the page's keys. Returns the way to stop. */
 export function listenForShortcuts(): () => void {
@@ -27,7 +27,7 @@ export function listenForShortcuts(): () => void {
   }
   const stop = new AbortController()
   document.addEventListener('keydown', onKey, { signal: stop.signal })
-  void loadCode(() => import('./paste/take-pastes.ts')).then(({ takePastes }) => takePastes(isTyping, stop.signal))
+  takePastes(isTyping, stop.signal)
   return () => stop.abort()
 }
 

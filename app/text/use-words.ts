@@ -8,7 +8,7 @@ import { loadCode } from '../ui/load-code.ts'
 const store = createStore<{ readonly words: Words | null }>()(() => ({ words: null }))
 
 /** Loads the words; from then on every component has them. */
-export async function fetchWords(): Promise<Words> {
+async function fetchWords(): Promise<Words> {
   const words = await loadWords()
   if (words !== store.getState().words) store.setState({ words })
   return words

@@ -1,8 +1,8 @@
 /** Replaces a page that has failed. */
-import { Component, Suspense, type ErrorInfo, type ReactNode } from 'react'
-import { asPage, lazyPart } from './lazy-part.tsx'
-
-const BrokenPage = lazyPart(async () => (await import('./broken-page.tsx')).default, 'What went wrong', asPage)
+import { Component, type ErrorInfo, type ReactNode } from 'react'
+import { Button } from './button.tsx'
+import { reloadPage } from './load-code.ts'
+import './broken-page.css'
 
 interface Props {
   /** The address of the front page. */
@@ -29,10 +29,40 @@ export class ErrorBoundary extends Component<Props, State> {
   override render(): ReactNode {
     const { error } = this.state
     if (!error) return this.props.children
-    return (
-      <Suspense fallback={null}>
-        <BrokenPage error={error} home={this.props.home} onAgain={() => this.setState({ error: null })} />
-      </Suspense>
-    )
+    return <BrokenPage error={error} home={this.props.home} onAgain={() => this.setState({ error: null })} />
   }
+}
+
+interface BrokenPageProps {
+  readonly error: Error
+  /** The address of the front page. */
+  readonly home: string
+  readonly onAgain: () => void
+}
+
+/** Says what happened and how to go on, the way that loses least first. */
+function BrokenPage({ error, home, onAgain }: BrokenPageProps) {
+  return (
+    <main id="main" className="broke">
+      <h1>This page stopped working</h1>
+      <p>
+        Something in Wirescope went wrong while it drew the page. Your edits are still here, and nothing has left this
+        browser. This is what it said:
+      </p>
+      <pre>{error.message}</pre>
+      <div className="broke-acts">
+        <Button look="solid" onClick={onAgain}>
+          Draw it again
+        </Button>
+        <Button look="line" onClick={() => void reloadPage()}>
+          Reload with the edits
+        </Button>
+        {/* The edits may be what breaks the page. In a tab of its own, the page without them does not replace them. */}
+        <a href={location.pathname} target="_blank" rel="noreferrer">
+          Open it without the edits in a new tab
+        </a>
+        <a href={home}>All APIs</a>
+      </div>
+    </main>
+  )
 }

@@ -1,5 +1,5 @@
 /** Keeps the keys that are pressed while the part of the page that they are meant for is not there yet. */
-import { loadCode } from './load-code.ts'
+import type { OldDocument } from './copy-text.ts'
 
 const KEYS = /^(.|Enter|Escape|Tab|Backspace|Delete|Insert|Home|End|Page.*|Arrow.*)$/
 
@@ -52,11 +52,29 @@ export function forgetKeys(): void {
 function next(): void {
   setTimeout(() => {
     if (waits.size > 0) return
-    if (keys.length === 0) return forgetKeys()
-    void loadCode(() => import('./press-key.ts')).then(({ pressKey }) => {
-      const key = keys.shift()
-      if (key) pressKey(key)
-      next()
-    })
+    const key = keys.shift()
+    if (!key) return forgetKeys()
+    pressKey(key)
+    next()
   })
+}
+
+/** What a field of text does with keys that are not letters, and with letters and Ctrl. */
+const COMMANDS: Readonly<Record<string, string>> = {
+  a: 'selectAll',
+  z: 'undo',
+  Z: 'redo',
+  Backspace: 'delete',
+  Delete: 'forwardDelete',
+}
+
+/** A key that is pressed by a script does nothing by itself, so this does what the browser would do with it. */
+function pressKey(key: KeyboardEvent): void {
+  const focused = document.activeElement ?? document.body
+  if (!focused.dispatchEvent(new KeyboardEvent('keydown', key))) return
+  const isLetter = key.key.length === 1 && !key.ctrlKey && !key.metaKey
+  const command = isLetter ? 'insertText' : COMMANDS[key.key]
+  if (focused instanceof HTMLInputElement && key.key === 'Enter') focused.form?.requestSubmit()
+  else if (focused instanceof HTMLButtonElement && /^(Enter| )$/.test(key.key)) focused.click()
+  else if (command !== undefined) (document as OldDocument).execCommand(command, false, key.key)
 }

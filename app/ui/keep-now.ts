@@ -1,4 +1,4 @@
-/** Writes at once what otherwise waits for a pause. Part of the first script, while the code that writes is loaded later. */
+/** Writes at once what otherwise waits for a pause. */
 
 /** Writes what waits. It starts before it returns; what cannot wait for a promise has to be done by then. */
 type Write = () => void | Promise<void>

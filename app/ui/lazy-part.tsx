@@ -1,7 +1,6 @@
 /** Parts of the page whose code is loaded when they are first drawn, and what is in their place when that fails. */
 import { use, useEffect, useState, useTransition, type ComponentType, type ReactNode } from 'react'
 import { Button } from './button.tsx'
-import { useIsTakenOver } from './use-is-taken-over.ts'
 import { adviceOn, loadCode, LoadFailure, tryToLoad } from './load-code.ts'
 import './lazy-part.css'
 
@@ -26,29 +25,24 @@ export const asPage = (notice: ReactNode): ReactNode => (
 
 /**
  * A part that is loaded by `load`. When that fails, the page says so and offers to try again; `what` begins the sentence,
- * such as `The schema`. A part without `what` only adds to what is shown: it stays away and is tried again by itself.
+ * such as `The schema`.
  */
 export function lazyPart<P extends object>(
   load: () => Promise<ComponentType<P>>,
-  what?: string | ((props: P) => string),
+  what: string,
   place: Place = (notice) => notice,
 ): LazyPart<P> {
   let Part: ComponentType<P> | undefined
   let running: Promise<unknown> | undefined
-  const nameOf = (props: P): string => (typeof what === 'function' ? what(props) : (what ?? ''))
 
   /** Resolves to undefined, or to what went wrong. Places that are drawn at the same time share it. */
-  const begin = (props: P): Promise<unknown> =>
-    (running ??= start(props).then(
+  const begin = (): Promise<unknown> =>
+    (running ??= start().then(
       (loaded) => void (Part = loaded),
       (error: unknown) => error,
     ))
-  const start = (props: P): Promise<ComponentType<P>> =>
-    what === undefined
-      ? loadCode(load)
-      : place === 'away'
-        ? loadCode(load, nameOf(props)).catch(giveUp)
-        : tryToLoad(load)
+  const start = (): Promise<ComponentType<P>> =>
+    place === 'away' ? loadCode(load, what).catch(giveUp) : tryToLoad(load)
   const forget = (): void => (running = undefined)
   /** Nobody waits for the part any more. The next request loads it again. */
   const giveUp = (error: unknown): Promise<never> => {
@@ -60,7 +54,7 @@ export function lazyPart<P extends object>(
   function Lazy(props: P) {
     // Part can be set between two runs of one render, and React asks for the same hooks in both. So `running` decides.
     const [{ attempt, tries }, setAttempt] = useState(() => ({
-      attempt: Part && !running ? undefined : begin(props),
+      attempt: Part && !running ? undefined : begin(),
       tries: 1,
     }))
     const [isTrying, startTrying] = useTransition()
@@ -71,9 +65,8 @@ export function lazyPart<P extends object>(
     }, [failure])
     if (Part) return <Part {...props} />
     if (!(failure instanceof LoadFailure)) throw failure
-    if (what === undefined) return null
-    const retry = (): void => startTrying(() => setAttempt({ attempt: begin(props), tries: tries + 1 }))
-    const { text, actions } = adviceOn(nameOf(props), failure, tries, retry)
+    const retry = (): void => startTrying(() => setAttempt({ attempt: begin(), tries: tries + 1 }))
+    const { text, actions } = adviceOn(what, failure, tries, retry)
     return place === 'away'
       ? null
       : place(
@@ -87,9 +80,7 @@ export function lazyPart<P extends object>(
           </span>,
         )
   }
-  /** The HTML of a page is built without what only adds to it. */
-  const Later = (props: P) => useIsTakenOver() && <Lazy {...props} />
-  return Object.assign(what === undefined ? Later : Lazy, {
+  return Object.assign(Lazy, {
     preload: () =>
       load().then(
         (loaded) => void (Part = loaded),

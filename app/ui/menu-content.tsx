@@ -21,20 +21,20 @@ export interface MenuGroup {
 }
 
 /** What the items of a menu are done with: one of several. */
-export interface MenuSubject<T extends string> {
+export interface MenuSubject {
   readonly title: string
-  readonly value: T
-  readonly options: readonly { readonly value: T; readonly label: string }[]
-  readonly onChange: (value: T) => void
+  readonly value: string
+  readonly options: readonly { readonly value: string; readonly label: string }[]
+  readonly onChange: (value: string) => void
 }
 
-interface MenuContentProps<T extends string> extends MenuWords {
+interface MenuContentProps extends MenuWords {
   readonly groups: readonly MenuGroup[]
-  readonly subject?: MenuSubject<T>
+  readonly subject?: MenuSubject
 }
 
 /** Takes the place of the plain button, with its menu open. */
-export function MenuContent<T extends string>({ label, name, groups, subject }: MenuContentProps<T>) {
+export function MenuContent({ label, name, groups, subject }: MenuContentProps) {
   return (
     // Not modal: the modal kind writes a style element, which the page's security policy refuses.
     <Dropdown.Root defaultOpen modal={false}>
@@ -50,7 +50,7 @@ export function MenuContent<T extends string>({ label, name, groups, subject }: 
               className="menu-subject"
               aria-label={subject.title}
               value={subject.value}
-              onValueChange={(value) => subject.onChange(value as T)}
+              onValueChange={subject.onChange}
             >
               {subject.options.map((option) => (
                 <Dropdown.RadioItem

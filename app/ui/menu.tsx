@@ -1,9 +1,12 @@
 /** A button that opens a menu. The menu's code arrives with the first touch of the button, not with the page. */
-import { useState, useTransition } from 'react'
+import { useState, useTransition, type ComponentType } from 'react'
 import { Icon } from './icons.tsx'
-import type { LazyPart } from './lazy-part.tsx'
+import { lazyPart } from './lazy-part.tsx'
 import { Awaited } from './overlay.ts'
 import './menu.css'
+
+/** The open menu. It brings Radix with it. */
+export const MenuContent = lazyPart(async () => (await import('./menu-content.tsx')).MenuContent, 'The menu', 'away')
 
 /** What the open menu gets too: it has the same button. */
 export interface MenuWords {
@@ -15,7 +18,7 @@ export interface MenuWords {
 
 interface MenuProps extends MenuWords {
   /** `MenuContent` with its items. */
-  readonly Open: LazyPart<MenuWords>
+  readonly Open: ComponentType<MenuWords>
 }
 
 /** The button, closed until it is first used. */
@@ -25,7 +28,7 @@ export function Menu({ Open, ...words }: MenuProps) {
   const [isLoading, startLoading] = useTransition()
   if (wanted) return <Open {...words} />
   const open = (): void => startLoading(() => setWanted(true))
-  const preload = (): void => void Open.preload()
+  const preload = (): void => void MenuContent.preload()
   return (
     <>
       <button

@@ -1,23 +1,21 @@
-/** What came out of the compressed rows of a document, each with a grid and a tree of its own; loaded with the first of them. */
-import { Suspense, useEffect, useEffectEvent, useRef } from 'react'
+/** What came out of the compressed rows of a document, each with a grid and a tree of its own. */
+import { useEffect, useEffectEvent, useRef } from 'react'
 import { isCodec, type Layout } from '../../codec/index.ts'
 import type { OpenedRow } from '../document/opened-rows.ts'
 import { selectionStore } from '../document/selection.ts'
 import { ShownBytesProvider, shownId, useDocument, useShownBytes } from '../document/shown-bytes.ts'
 import { Button, IconButton } from '../ui/button.tsx'
-import { lazyPart } from '../ui/lazy-part.tsx'
 import { Menu } from '../ui/menu.tsx'
-import { CopyMenu } from './copy/lazy-copy-menu.ts'
-import { BytesAndTree } from './frame-pane.tsx'
+import { CopyMenu } from './copy/copy-menu.tsx'
+import { BytesAndTree } from './bytes-and-tree.tsx'
+import { ProblemList } from './problem-list.tsx'
 import './opened-rows.css'
-
-const ProblemList = lazyPart(async () => (await import('./problem-list.tsx')).default)
 
 /** The most bytes that a reader may ask for where the codec's own limit is not enough. */
 const MORE = 256 << 20
 
 /** All that is open of the document around, in the order in which it was opened. */
-export default function OpenedRows() {
+export function OpenedRows() {
   const shown = useShownBytes()
   const opened = useDocument(shown.document, (state) => state.opened)
   return opened.map((row) => (
@@ -84,15 +82,14 @@ function OpenedRowPanel({ path, layout, opening, failed, limit }: OpenedRow) {
       )}
       {layout !== null && (
         <>
-          <Suspense fallback={null}>
-            {layout.problems.length > 0 && <ProblemList />}
-            {/* Together with the list: alone it would move down when the list arrives, under the pointer. */}
-            {canReadOn && (
-              <Button look="line" onClick={() => void document.open(path, MORE)}>
-                Read up to 256 MiB
-              </Button>
-            )}
-          </Suspense>
+          {layout.problems.length > 0 && <ProblemList />}
+
+          {canReadOn && (
+            <Button look="line" onClick={() => void document.open(path, MORE)}>
+              Read up to 256 MiB
+            </Button>
+          )}
+
           <BytesAndTree grid={grid} label={`${isPacked ? 'Decompressed bytes' : 'Bytes'} of ${path}`} />
         </>
       )}

@@ -1,4 +1,4 @@
-/** What is wrong or odd with the bytes of a side, the worst first; a click selects the place. Loaded where something is. */
+/** What is wrong or odd with the bytes of a side, the worst first; a click selects the place. */
 import { bySeverity, formatProblem, isBroken, type Edit, type Problem } from '../../codec/index.ts'
 import { selectionStore } from '../document/selection.ts'
 import { useShownBytes, useShownLayout } from '../document/shown-bytes.ts'
@@ -11,7 +11,7 @@ const SHOWN = 3
 const rightCrc = ({ path, expected }: Problem): Edit => ({ op: 'set', path, value: Number(expected) })
 
 /** The problems; there has to be one. */
-export default function ProblemList() {
+export function ProblemList() {
   const { document, title } = useShownBytes()
   const layout = useShownLayout()
   const problems = [...layout.problems].sort(bySeverity)

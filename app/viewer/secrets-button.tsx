@@ -1,8 +1,8 @@
-/** Shows passwords and tokens, and hides them again; loaded where there are any. */
+/** Shows passwords and tokens, and hides them again. */
 import { useView } from '../ui/view-store.ts'
 
 /** A button that looks like the menus beside it. */
-export default function SecretsButton() {
+export function SecretsButton() {
   const shown = useView((view) => view.secretsShown)
   const show = useView((view) => view.showSecrets)
   return (

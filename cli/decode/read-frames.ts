@@ -1,6 +1,6 @@
 /** The input of `wirescope decode` and `wirescope picture`: the options that say how to read it, and its frames. */
 import type { FindProgress, Format, FoundInput, FrameSpec } from '../../codec/index.ts'
-import { captureForm, decodeAs, findFrames, KNOWN_TOPICS, listInputForms, loadMeanings } from '../../codec/index.ts'
+import { captureForm, decodeAs, findFrames, KNOWN_TOPICS, listInputForms } from '../../codec/index.ts'
 import {
   apiNamed,
   checkVersion,
@@ -45,7 +45,6 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
   const chosen = chosenSpec(args)
   const limit = sizeOption(args, 'limit')
   const topic = choiceOption(args, 'topic', KNOWN_TOPICS)
-  await loadMeanings()
 
   const progress = new Progress(io)
   const input = await io.read(file, (bytes) => progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(1)} MiB`))

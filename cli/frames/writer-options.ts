@@ -1,5 +1,5 @@
 /** The options that say which exchanges are written, and how, for all commands that write some. */
-import { loadMeanings, parseFilter } from '../../codec/index.ts'
+import { parseFilter } from '../../codec/index.ts'
 import type { FrameList } from '../../codec/index.ts'
 import { choiceOption, flagOption, textOption } from '../arguments.ts'
 import { COLOUR_CHOICES, painter } from '../colours.ts'
@@ -53,7 +53,6 @@ export async function openWriter(list: FrameList, args: Arguments, io: Io): Prom
   const filter = parseFilter(textOption(args, 'filter') ?? '')
   if (filter.problem !== undefined) throw new UsageError(filter.problem)
   const paint = painter(choiceOption(args, 'color', COLOUR_CHOICES) ?? 'auto', io)
-  await loadMeanings()
   const form = format === 'text' ? undefined : FRAME_FORMS[format](list, flagOption(args, 'show-secrets'))
   return new ExchangeWriter(list, { filter, form, paint })
 }

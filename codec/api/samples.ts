@@ -5,12 +5,11 @@ import { encodeFrame } from '../frame/encode-frame.ts'
 import { messageOf, type Side } from '../frame/header.ts'
 import { encodeMessage } from '../message/encode.ts'
 import { filledSample } from '../message/populate.ts'
-import type { SampleKind } from '../message/sample.ts'
+import { plainSample, type SampleKind } from '../message/sample.ts'
 import { encodeBatch } from '../records/encode.ts'
-import { SHOP_OPENS, shopRecords } from '../records/samples.ts'
+import { emptyBatch, SHOP_OPENS, shopRecords } from '../records/samples.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import type { MessageSchema, Value } from '../schema/types.ts'
-import { plainSampleValue } from './plain-samples.ts'
 
 /** The first versions with messages of magic 1 and with batches. */
 const RECORD_VERSIONS: Readonly<Record<string, readonly [magic1: number, magic2: number]>> = {
@@ -23,7 +22,8 @@ const RECORD_VERSIONS: Readonly<Record<string, readonly [magic1: number, magic2:
  * with the content of an ordinary message and what is at the path `wanted`. Throws SchemaError for a version that does not exist.
  */
 export function sampleValue(schema: MessageSchema, version: number, kind: SampleKind, wanted?: string): Value {
-  if (kind !== 'populated' && kind !== 'example') return plainSampleValue(schema, version, kind)
+  if (kind !== 'populated' && kind !== 'example')
+    return plainSample(resolveMessage(schema, version), kind, emptyBatch())
   const [magic1 = 0, magic2 = 0] = RECORD_VERSIONS[schema.name] ?? []
   const magic = version >= magic2 ? 2 : version >= magic1 ? 1 : 0
   const isOfCluster = schema.name === 'FetchSnapshotResponse'
@@ -51,3 +51,10 @@ export const exampleFrame = (api: ApiInfo, side: Side, version: number, at = '')
     header: { correlationId: 7, ...(side === 'request' && { clientId: 'shop-1' }) },
     body: sampleValue(messageOf(api, side), version, 'example', at),
   })
+
+/**
+ * A frame with correlation id 0, an empty client id, zeros, empty strings, and one element in each array. Throws
+ * SchemaError for a version that does not exist.
+ */
+export const smallestFrame = (api: ApiInfo, side: Side, version: number): Uint8Array =>
+  encodeFrame({ side, apiKey: api.apiKey, version, body: sampleValue(messageOf(api, side), version, 'smallest') })

@@ -1,7 +1,4 @@
-/**
- * CRC-32C (Castagnoli, RFC 3720 appendix B.4), used by RecordBatch v2. It is computed 16 bytes at a time. It does not
- * share code with CRC-32, which the first script of the page does not need.
- */
+/** CRC-32C (Castagnoli, RFC 3720 appendix B.4), used by RecordBatch v2. It is computed 16 bytes at a time. */
 
 /** Entry `256 * n + byte` is what a byte adds to the checksum when `n` more bytes follow it in the step. */
 const TABLES = new Int32Array(16 * 256)

@@ -1,14 +1,8 @@
-/**
- * Lists every message in Kafka's schemas. Importing this module makes the facts of all messages known. Code that needs
- * more messages than those of the page's own API imports it.
- */
+/** Lists every message in Kafka's schemas. */
 import type { VersionRange } from '../schema/types.ts'
 import { getApi } from './apis.ts'
 import { MESSAGES } from './generated/facts.ts'
-import { provideFacts } from './message-facts.ts'
 import { readHead } from './read-facts.ts'
-
-provideFacts(MESSAGES)
 
 /** An entry of the list of messages. */
 export interface MessageInfo {

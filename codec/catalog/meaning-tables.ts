@@ -1,5 +1,6 @@
 /** The meanings of values: tables of names, and rules that assign a table to a field. */
 import { listApis } from './apis.ts'
+import { MEANING_DATA } from './generated/meanings.ts'
 
 /** The meaning of one value. */
 export interface MeaningValue {
@@ -80,7 +81,7 @@ interface GeneratedBits {
   readonly unsetName?: string
 }
 
-/** All tables and rules, available synchronously after they are loaded. */
+/** All tables and rules. */
 export class Meanings {
   readonly #byPath = new Map<string, FieldMeaning>()
   readonly #byName = new Map<string, Rule>()
@@ -157,3 +158,6 @@ const apiKeyTable = (): MeaningTable => ({
   about: 'The key of an API.',
   values: Object.fromEntries(listApis().map(({ apiKey, name }) => [apiKey, { name }])),
 })
+
+/** The catalog's tables. */
+export const MEANINGS = new Meanings(MEANING_DATA)

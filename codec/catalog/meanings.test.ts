@@ -4,7 +4,7 @@ import type { FieldSchema } from '../schema/types.ts'
 import { listMessages } from './all-messages.ts'
 import { listApis } from './apis.ts'
 import type { FieldMeaning, MeaningTable } from './meaning-tables.ts'
-import { loadedMeanings, loadMeanings } from './meanings.ts'
+import { MEANINGS } from './meaning-tables.ts'
 import { getMessage } from './message-facts.ts'
 
 interface Source {
@@ -34,13 +34,10 @@ const fields = listMessages().flatMap(({ name }): Field[] => {
   return walk(schema.fields, name)
 })
 
-const meaningOfField = async ({ path, name, type }: Field) =>
-  (await loadMeanings()).field(name, type, () => path.split('.'))
+const meaningOfField = ({ path, name, type }: Field) => MEANINGS.field(name, type, () => path.split('.'))
 
-const without = async (wanted: (field: Field) => boolean) => {
-  const found = await Promise.all(
-    fields.filter(wanted).map(async (field) => [field, await meaningOfField(field)] as const),
-  )
+const without = (wanted: (field: Field) => boolean) => {
+  const found = fields.filter(wanted).map((field) => [field, meaningOfField(field)] as const)
   return [
     ...new Set(found.filter(([, meaning]) => meaning === undefined).map(([{ name, path }]) => `${name}: ${path}`)),
   ]
@@ -81,25 +78,22 @@ describe('the tables of meanings', () => {
     expect(retriable.map(({ name }) => name)).toContain('NOT_LEADER_OR_FOLLOWER')
   })
 
-  it('include the APIs from their index', async () => {
-    const table = (await loadMeanings()).table('api-keys')
+  it('include the APIs from their index', () => {
+    const table = MEANINGS.table('api-keys')
     expect(table?.values['47']?.name).toBe('OffsetDelete')
     expect(Object.keys(table?.values ?? {})).toHaveLength(listApis().length)
   })
 
-  it('name records by their ids', async () => {
-    const meanings = await loadMeanings()
-    expect(meanings.recordTypesBeside('OffsetCommitKey')?.values['2']?.name).toBe('GroupMetadataKey')
-    expect(meanings.recordTypesBeside('TopicRecord')?.values['3']?.name).toBe('PartitionRecord')
-    expect(meanings.recordTypesBeside('FetchRequest')).toBeUndefined()
+  it('name records by their ids', () => {
+    expect(MEANINGS.recordTypesBeside('OffsetCommitKey')?.values['2']?.name).toBe('GroupMetadataKey')
+    expect(MEANINGS.recordTypesBeside('TopicRecord')?.values['3']?.name).toBe('PartitionRecord')
+    expect(MEANINGS.recordTypesBeside('FetchRequest')).toBeUndefined()
   })
 
-  it('are available after they are loaded', async () => {
-    const meanings = await loadMeanings()
-    expect(loadedMeanings()).toBe(meanings)
-    expect(meanings.table('constructor')).toBeUndefined()
-    expect(meanings.bits('toString')).toBeUndefined()
-    expect(meanings.node('valueOf')).toBeUndefined()
+  it('have no entries that every object inherits', () => {
+    expect(MEANINGS.table('constructor')).toBeUndefined()
+    expect(MEANINGS.bits('toString')).toBeUndefined()
+    expect(MEANINGS.node('valueOf')).toBeUndefined()
   })
 })
 
@@ -134,31 +128,30 @@ describe('the fields that have a meaning', () => {
     expect(known.filter((table) => !used.includes(table) && !within.includes(table))).toEqual([])
   })
 
-  it('are all error codes', async () => {
+  it('are all error codes', () => {
     const codes = fields.filter(({ name, type }) => /ErrorCode$/.test(name) && /int(8|16)/.test(type))
     expect(codes.length).toBeGreaterThan(120)
-    for (const field of codes)
-      expect(await meaningOfField(field), field.path).toMatchObject({ is: 'code', table: 'errors' })
+    for (const field of codes) expect(meaningOfField(field), field.path).toMatchObject({ is: 'code', table: 'errors' })
   })
 
-  it('are all times, durations, offsets and UUIDs', async () => {
-    expect(await without(({ type }) => type === 'uuid')).toEqual([])
-    expect(await without(({ name, type }) => /int/.test(type) && /(Ms|[Tt]imestamp)$/.test(name))).toEqual([])
-    expect(await without(({ name, type }) => type === 'int64' && /([Oo]ffset|Watermark|Lag)$/.test(name))).toEqual([])
+  it('are all times, durations, offsets and UUIDs', () => {
+    expect(without(({ type }) => type === 'uuid')).toEqual([])
+    expect(without(({ name, type }) => /int/.test(type) && /(Ms|[Tt]imestamp)$/.test(name))).toEqual([])
+    expect(without(({ name, type }) => type === 'int64' && /([Oo]ffset|Watermark|Lag)$/.test(name))).toEqual([])
     for (const field of fields.filter(({ name }) => /[Tt]imestamp(Ms)?$/.test(name)))
-      expect(await meaningOfField(field), field.path).toMatchObject({ is: 'timestamp' })
+      expect(meaningOfField(field), field.path).toMatchObject({ is: 'timestamp' })
   })
 
-  it('are all fields whose names look like codes', async () => {
+  it('are all fields whose names look like codes', () => {
     const sounds = /(Types?|States?|Status|Operation|Mechanism|Code|Mode|Level|Source|Change|Fenced|Shutdown)$/
-    expect(await without(({ name, type }) => /^int/.test(type) && sounds.test(name))).toEqual([])
+    expect(without(({ name, type }) => /^int/.test(type) && sounds.test(name))).toEqual([])
   })
 
-  it('are all single bytes except counts', async () => {
-    expect(await without(({ type }) => type === 'int8')).toEqual(['uniqueField: SubscriptionInfoData.uniqueField'])
+  it('are all single bytes except counts', () => {
+    expect(without(({ type }) => type === 'int8')).toEqual(['uniqueField: SubscriptionInfoData.uniqueField'])
   })
 
-  it('say what -1 means wherever it is the default', async () => {
+  it('say what -1 means wherever it is the default', () => {
     const defaults = listMessages().flatMap(({ name }) => {
       const schema = getMessage(name)
       const walk = (list: readonly FieldSchema[], path: string): string[] =>
@@ -171,12 +164,11 @@ describe('the fields that have a meaning', () => {
         })
       return walk(schema.fields, name)
     })
-    const meanings = await loadMeanings()
     const silent: string[] = []
     for (const path of defaults) {
       const field = fields.find((candidate) => candidate.path === path)
-      const meaning = field && (await meaningOfField(field))
-      const table = meaning?.table === undefined ? undefined : meanings.table(meaning.table)
+      const meaning = field && meaningOfField(field)
+      const table = meaning?.table === undefined ? undefined : MEANINGS.table(meaning.table)
       if (!table?.values['-1']) silent.push(path)
     }
     expect(silent).toEqual([])

@@ -1,30 +1,18 @@
-/** Gives the schema of each message, parsed at the first call. A page starts with only the facts of its own API. */
+/** Gives the schema of each message, parsed at the first call. */
 import type { MessageSchema } from '../schema/types.ts'
-import { getApi } from './apis.ts'
-import { FIRST_MESSAGES } from './generated/apis.ts'
+import { MESSAGES } from './generated/facts.ts'
 import { readMessage } from './read-facts.ts'
 
 const schemas = new Map<string, MessageSchema>()
-const lines = new Map<string, string>()
-provideFacts(FIRST_MESSAGES)
+const lines = new Map(byName(MESSAGES))
 
-/** Makes messages known: one line of the generated facts for each. */
-export function provideFacts(text: string): void {
-  for (const line of text.split('\n')) lines.set(line.slice(0, line.indexOf('\t')), line)
+function byName(text: string): [name: string, line: string][] {
+  return text.split('\n').map((line) => [line.slice(0, line.indexOf('\t')), line])
 }
 
-/**
- * Loads the facts of every message. Rejects if the code cannot be loaded, and can then be called again. Only pages need
- * it: the library and the command have all facts from the start.
- */
-export async function loadFacts(): Promise<void> {
-  await import('./all-messages.ts')
-}
-
-/** Whether both messages of an API are known, so that `getMessage` has them. False for an unknown key or name. */
-export function hasFacts(keyOrName: number | string): boolean {
-  const api = getApi(keyOrName)
-  return api !== undefined && hasMessage(api.request) && hasMessage(api.response)
+/** Adds messages in the catalog's generated form, one per line. Only the deprecated `provideFacts` calls it. */
+export function addMessages(text: string): void {
+  for (const [name, line] of byName(text)) lines.set(name, line)
 }
 
 /** Whether there is a message of this name. */
@@ -32,10 +20,7 @@ export function hasMessage(name: string): boolean {
   return lines.has(name)
 }
 
-/**
- * The schema of a message, the same object each time. Throws a RangeError for an unknown name, and on a page also for a
- * message whose facts are not loaded yet.
- */
+/** The schema of a message, the same object each time. Throws a RangeError for an unknown name. */
 export function getMessage(name: string): MessageSchema {
   let schema = schemas.get(name)
   if (!schema) {

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { loadWords } from '../api/on-demand.ts'
+import { loadWords } from './words.ts'
 import type { FieldSchema } from '../schema/types.ts'
 import { listMessages } from './all-messages.ts'
 import { listApis } from './apis.ts'
 import { NODES } from './generated/words.ts'
-import { loadedMeanings } from './meanings.ts'
 import { getMessage } from './message-facts.ts'
 
 const batch = [
@@ -99,11 +98,6 @@ describe('the words of the catalog', () => {
     for (const { since } of certain) if (since !== undefined) expect(since).toMatch(/^\d+(\.\d+){1,2}$/)
     for (const { kip } of certain) if (kip !== undefined) expect(kip).toBeGreaterThan(0)
     expect(certain.filter(({ kip }) => kip !== undefined).length).toBeGreaterThan(60)
-  })
-
-  it('bring the meanings of values with them', async () => {
-    await loadWords()
-    expect(loadedMeanings()?.table('acks')?.values['0']?.name).toBe('no response')
   })
 
   it('describe fields by their path, also in common structs', async () => {

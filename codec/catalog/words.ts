@@ -1,11 +1,7 @@
-/**
- * Descriptions of fields, of the other parts of a layout, and of APIs. The text is large, so `api/on-demand.ts` imports
- * it only when needed.
- */
+/** Descriptions of fields, of the other parts of a layout, and of APIs. */
 import type { FieldSchema, MessageSchema } from '../schema/types.ts'
-import './all-messages.ts'
 import { getApi } from './apis.ts'
-import * as generated from './generated/words.ts'
+import type * as Generated from './generated/words.ts'
 import { getMessage, hasMessage } from './message-facts.ts'
 
 /** The description of an API. */
@@ -35,7 +31,7 @@ class CatalogWords implements Words {
   readonly #numbers: ReadonlyMap<string, string>
   readonly #fields = new Map<string, ReadonlyMap<FieldSchema, string>>()
 
-  constructor() {
+  constructor(private readonly generated: typeof Generated) {
     this.#sentences = generated.SENTENCES.split('\n')
     this.#numbers = new Map(
       generated.FIELDS.split('\n').map((line) => {
@@ -61,12 +57,12 @@ class CatalogWords implements Words {
   }
 
   node(key: string): string | undefined {
-    return Object.hasOwn(generated.NODES, key) ? generated.NODES[key] : undefined
+    return Object.hasOwn(this.generated.NODES, key) ? this.generated.NODES[key] : undefined
   }
 
   api(apiKey: number | string): ApiWords {
     const api = getApi(apiKey)
-    return (api && generated.API_WORDS[api.apiKey]) ?? {}
+    return (api && this.generated.API_WORDS[api.apiKey]) ?? {}
   }
 
   #sentencesOf(schema: MessageSchema): ReadonlyMap<FieldSchema, string> {
@@ -85,8 +81,13 @@ class CatalogWords implements Words {
   }
 }
 
-/** The descriptions of the catalog. */
-export const WORDS: Words = new CatalogWords()
+let words: Words | undefined
+
+/** Loads the descriptions: 120 kB of text that decoding and editing do not need. */
+export async function loadWords(): Promise<Words> {
+  const generated = await import('./generated/words.ts')
+  return (words ??= new CatalogWords(generated))
+}
 
 /** All fields in the order of the generator: each field is followed by its own fields. */
 const allFields = (fields: readonly FieldSchema[]): FieldSchema[] =>

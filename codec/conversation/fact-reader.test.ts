@@ -1,13 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import {
   ConversationNotes,
   decodeAs,
   exampleFrame,
   FrameList,
   listApis,
-  loadMeanings,
   readConversation,
   SIDES,
   specOf,
@@ -15,8 +14,6 @@ import {
   type Layout,
 } from '../index.ts'
 import { chunksOf } from '../testdata/traffic/found-frames.ts'
-
-beforeAll(loadMeanings)
 
 type Plain = Pick<FrameFacts, 'topics' | 'groups' | 'records' | 'throttle'> & { readonly errors: readonly number[] }
 

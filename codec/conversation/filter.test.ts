@@ -1,13 +1,5 @@
-import { beforeAll, describe, expect, it } from 'vitest'
-import {
-  ConversationNotes,
-  encodeFrame,
-  FrameList,
-  loadMeanings,
-  matchesFilter,
-  parseFilter,
-  type Exchange,
-} from '../index.ts'
+import { describe, expect, it } from 'vitest'
+import { ConversationNotes, encodeFrame, FrameList, matchesFilter, parseFilter, type Exchange } from '../index.ts'
 
 const ID = 'AAAAAAAAAAAAAAAAAAAABw'
 
@@ -23,8 +15,6 @@ const fetchResponse = encodeFrame({
   ...{ side: 'response', apiKey: 1, version: 13, header: { correlationId: 7 } },
   body: { responses: [{ topicId: ID, partitions: [{ partitionIndex: 0, errorCode: 6 }] }] },
 })
-
-beforeAll(loadMeanings)
 
 /** What the notes say of frames in a list. */
 function notesOf(frames: readonly { bytes: Uint8Array; isResponse?: boolean; apiKey: number; version: number }[]) {

@@ -1,5 +1,5 @@
 /** What a frame is about, and how that is kept for millions of frames. */
-import { loadedMeanings } from '../catalog/meanings.ts'
+import { MEANINGS } from '../catalog/meaning-tables.ts'
 import { WHATS, type What } from './fact-fields.ts'
 
 /** An error code that is not 0. */
@@ -112,6 +112,6 @@ function isSame(a: readonly number[], b: readonly number[]): boolean {
   return true
 }
 
-/** `error 35` where the names are not loaded. */
+/** `error 999` for a code without a name. */
 const errorName = (code: number): string =>
-  loadedMeanings()?.table('errors')?.values[String(code)]?.name ?? `error ${String(code)}`
+  MEANINGS.table('errors')?.values[String(code)]?.name ?? `error ${String(code)}`

@@ -1,7 +1,6 @@
 /** Finds out whether bytes are the start of a frame, from the bytes alone. */
 import { int32At, uint16At } from '../bytes/numbers.ts'
 import { getApi } from '../catalog/apis.ts'
-import { hasFacts } from '../catalog/message-facts.ts'
 import { mayFit } from '../diagnose/may-fit.ts'
 
 export const SIZE_LENGTH = 4
@@ -50,7 +49,7 @@ export function isRequestStart(bytes: Uint8Array, at: number, end: number, isLik
   const fitsIn = (one: number): boolean => fits(bytes, at, end, whole, 'request', apiKey, one)
   // Far from all known versions, the numbers alone say nothing.
   if (!isNearVersion(second)) return [versions.hi, versions.hi - 1].some(fitsIn)
-  return version > versions.hi || !hasFacts(apiKey) ? isLikely : fitsIn(version)
+  return version > versions.hi ? isLikely : fitsIn(version)
 }
 
 /** The largest responses that are expected, of Fetch and of others. */
@@ -61,7 +60,7 @@ export function isResponseStart(bytes: Uint8Array, at: number, end: number, apiK
   const whole = SIZE_LENGTH + int32At(bytes, at)
   if (whole < RESPONSE_HEAD || whole > LARGE[apiKey === FETCH ? 0 : 1]) return false
   const { versions } = getApi(apiKey) ?? {}
-  if (!versions || version > versions.hi || !hasFacts(apiKey)) return true
+  if (!versions || version > versions.hi) return true
   // A broker that does not know the version answers in the first one.
   const isOldForm = apiKey === API_VERSIONS && fits(bytes, at, end, whole, 'response', apiKey, 0)
   return isOldForm || fits(bytes, at, end, whole, 'response', apiKey, version)

@@ -1,16 +1,5 @@
-import { beforeAll, describe, expect, it } from 'vitest'
-import {
-  ConversationNotes,
-  encodeFrame,
-  FrameList,
-  getApi,
-  loadMeanings,
-  type FrameFacts,
-  type Side,
-  type Value,
-} from '../index.ts'
-
-beforeAll(loadMeanings)
+import { describe, expect, it } from 'vitest'
+import { ConversationNotes, encodeFrame, FrameList, getApi, type FrameFacts, type Side, type Value } from '../index.ts'
 
 type Body = Record<string, Value>
 

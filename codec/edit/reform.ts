@@ -3,7 +3,8 @@ import { EncodeError } from '../bytes/encode-error.ts'
 import type { Layout } from '../layout/layout.ts'
 import { codecOf, codecWords, compressionOf, isAllowed } from '../records/compression/codecs.ts'
 import { findHolder } from '../records/is-compressed.ts'
-import { decodeRecordSet, encodeRecords, openedBatches } from '../records/record-set.ts'
+import { openBatches } from '../records/opened-batches.ts'
+import { decodeRecordSet, encodeRecords } from '../records/record-set.ts'
 import type { RecordBatch } from '../records/value.ts'
 import { BATCH_HEADER, CRC_START, LOG_APPEND_TIME, NO_TIMESTAMP } from '../records/value.ts'
 import type { Edit } from './edit.ts'
@@ -55,7 +56,7 @@ async function rewrite(
   change: Partial<Pick<RecordBatch, 'attributes' | 'magic'>>,
 ): Promise<Uint8Array | undefined> {
   const set = decodeRecordSet(ownerBytes(layout, { owner }).slice())
-  const batches = await openedBatches(set).catch(() => undefined)
+  const batches = await openBatches(set).catch(() => undefined)
   if (!batches || batches.length === 0) return undefined
   const changed = batches.map((batch) => inForm(batch, change, path))
   const bytes = await atOuterPath(layout.path(owner), 'records.batch[0]', () => encodeRecords(changed))

@@ -6,11 +6,6 @@ import { hasMessage } from '../catalog/message-facts.ts'
 import { listRecordTypes } from '../catalog/record-types.ts'
 import { REQUEST } from '../frame/envelope.ts'
 import type { Layout } from '../layout/layout.ts'
-import { crcProblem } from '../records/crc-problem.ts'
-import { laterProblems } from '../records/later-records.ts'
-import { installRecords } from '../records/read-records.ts'
-import { lateCode } from '../layout/late-code.ts'
-import { explicitDefault } from '../message/explicit-default.ts'
 import type { ChosenFormats, Readers } from '../payloads/annotate.ts'
 import { annotate } from '../payloads/annotate.ts'
 import { carriedFields, KNOWN_TOPICS, userData } from '../payloads/carriers.ts'
@@ -27,11 +22,6 @@ import { SASL_OAUTHBEARER } from '../payloads/sasl-oauthbearer.ts'
 import { SASL_PLAIN } from '../payloads/sasl-plain.ts'
 import { SASL_SCRAM } from '../payloads/sasl-scram.ts'
 import { keyFormat, METADATA_RECORD, REMOTE_LOG_RECORD, schemaFormat } from '../payloads/versioned.ts'
-
-lateCode.tagged = explicitDefault
-lateCode.checksum = crcProblem
-lateCode.records = laterProblems
-installRecords()
 
 /** Formats that are not record types. */
 const GENERAL: readonly NestedFormat[] = [

@@ -1,7 +1,10 @@
 /** Opens the compressed content of batches, wrapper messages and telemetry. */
 import type { Layout } from '../layout/layout.ts'
 import { compressedField } from '../payloads/compressed-field.ts'
-import type { OpenOptions } from '../records/open-compressed.ts'
+import { openCompressedField } from '../payloads/open-field.ts'
+import { TELEMETRY } from '../payloads/telemetry.ts'
+import { openCompressedRecords, type OpenOptions } from '../records/open-compressed.ts'
+import { opened } from './nested-formats.ts'
 
 /**
  * The content of a compressed row, or of the batch or message around it, as a separate layout over the decompressed
@@ -9,12 +12,6 @@ import type { OpenOptions } from '../records/open-compressed.ts'
  * and a problem. Rejects with RangeError if the row holds nothing compressed.
  */
 export async function openCompressed(layout: Layout, row: number, options: OpenOptions = {}): Promise<Layout> {
-  const [{ openCompressedRecords }, { openCompressedField }, { TELEMETRY }, { opened }] = await Promise.all([
-    import('../records/open-compressed.ts'),
-    import('../payloads/open-field.ts'),
-    import('../payloads/telemetry.ts'),
-    import('./nested-formats.ts'),
-  ])
   const field = compressedField(layout, row)
   const plain = field
     ? await openCompressedField(layout, field, TELEMETRY, options)

@@ -1,6 +1,5 @@
 /** The tape that a decoder writes: two integers for each row, in pre-order, and no objects. */
 import { plainBytes } from '../bytes/plain-bytes.ts'
-import { lateCode } from './late-code.ts'
 import type { Problem } from './problem.ts'
 import type { NodeShape } from './shape.ts'
 
@@ -117,10 +116,10 @@ export class Tape {
     return (this.#late ??= this.deferred.flatMap((check) => check()))
   }
 
-  /** Adds records as one row, to be laid out later. */
-  later(shape: number, start: number, end: number): void {
+  /** Adds records as one row, to be laid out later. `check` finds the problems of all such rows. */
+  later(shape: number, start: number, end: number, check?: (tape: Tape) => readonly NotedProblem[]): void {
     this.leaf(shape, start, end)
-    if (!this.hasLater) this.deferred.push(() => lateCode.records(this))
+    if (check && !this.hasLater) this.deferred.push(() => check(this))
     this.hasLater = true
   }
 

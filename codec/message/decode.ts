@@ -1,8 +1,8 @@
 /** The one interpreter that reads messages: it walks a plan over bytes and writes a tape. It never throws on bytes. */
 import { isUtf8 } from '../bytes/utf8.ts'
-import { lateCode } from '../layout/late-code.ts'
 import type { Tape } from '../layout/tape.ts'
 import { Cursor, STOP } from './cursor.ts'
+import { explicitDefault } from './explicit-default.ts'
 import { readFlat } from './flat.ts'
 import type { FieldPlan, MessagePlan, StructPlan } from './plan.ts'
 import { TAG, TAG_COUNT, TAG_DATA, TAG_NUMBER, TAG_SIZE, UNDECODED } from './plan.ts'
@@ -303,7 +303,7 @@ export class Decoder extends Cursor {
             expected: this.pos - start,
             actual: size,
           })
-        else tape.deferred.push(() => lateCode.tagged(tape, from))
+        else tape.deferred.push(() => explicitDefault(tape, from))
       } catch (error) {
         // If the input ends inside the value, nothing follows it.
         if (error !== STOP || end > limit) throw error

@@ -1,7 +1,8 @@
 /** The fast loops for numbers and for structs of numbers add the rows of the plain way, also for damaged and cut bytes. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { decodePlainFrame, encodeFrame } from '../index.ts'
+import { decodePlainFrame } from '../frame/decode-frame.ts'
+import { encodeFrame } from '../index.ts'
 import { anyFrameSubject, anyValue } from '../testdata/arbitrary.ts'
 import { runs } from '../testdata/runs.ts'
 

@@ -8,7 +8,7 @@ import {
   listApis,
   markdownTable,
   type Side,
-} from '../library.ts'
+} from '../index.ts'
 
 const example = (name: string, side: Side, version: number) => {
   const api = getApi(name)!

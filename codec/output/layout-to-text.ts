@@ -10,10 +10,7 @@ import { formatProblem } from '../layout/format-problem.ts'
 import { fieldPathOf } from './field-path.ts'
 import { lengthText, typeText, valueText } from './value-text.ts'
 
-/**
- * One line for each row from `top` on, then one for each problem. Without words there are no descriptions. Codes have their names
- * when the meanings are loaded: `loadWords` loads them, and the library has them from the start.
- */
+/** One line for each row from `top` on, then one for each problem. Without words there are no descriptions. */
 export function layoutToText(layout: Layout, words?: Words, top = 0): string {
   const lines: string[] = []
   const walk = (row: number, own: string, below: string): void => {

@@ -5,7 +5,6 @@ import { crc32 } from '../bytes/crc32.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { hexDigits } from '../bytes/hex.ts'
 import { getApi } from '../catalog/apis.ts'
-import { loadedMeanings } from '../catalog/meanings.ts'
 import type { Layout } from '../layout/layout.ts'
 import { messageOf } from '../layout/message-of.ts'
 import type { Value } from '../schema/types.ts'
@@ -13,13 +12,9 @@ import { compressionOf } from '../records/compression/codecs.ts'
 import { CRC_START, MAGIC_OFFSET } from '../records/value.ts'
 import { packingWords } from './packing.ts'
 import { byteWords, dateWords, durationWords, groupedWords } from './units.ts'
-import type { KnownMeaning } from './value-meaning.ts'
 import { bitsOf, entryOf, knownMeaningOf } from './value-meaning.ts'
 
-/**
- * A few words such as `UNSUPPORTED_VERSION`, `30 s`, `offset 12`; undefined if the value needs no explanation. Names of
- * codes and units of fields are known when the meanings of the catalog are loaded.
- */
+/** A few words such as `UNSUPPORTED_VERSION`, `30 s`, `offset 12`; undefined if the value needs no explanation. */
 export function meaningOf(layout: Layout, row: number): string | undefined {
   const { role, code } = layout.shape(row)
   // Bytes mean nothing by themselves, and their value is a copy.
@@ -67,7 +62,7 @@ export function meaningOfValue(layout: Layout, row: number, value: Value): strin
 }
 
 function tableWords(layout: Layout, row: number, value: Value): string | undefined {
-  const { is, table } = knownMeaningOf(layout, row) ?? fromName(layout, row)
+  const { is, table } = knownMeaningOf(layout, row) ?? {}
   const name = table && entryOf(table, value)?.name
   if (name !== undefined) return name === value ? undefined : name
   if (typeof value !== 'number' && typeof value !== 'bigint') return undefined
@@ -86,10 +81,6 @@ function tableWords(layout: Layout, row: number, value: Value): string | undefin
       return undefined
   }
 }
-
-/** Without the meanings, only the name of a field shows that a number is a date. */
-const fromName = (layout: Layout, row: number): Partial<KnownMeaning> =>
-  !loadedMeanings() && /timestamp(ms)?$/i.test(layout.shape(row).field?.name ?? '') ? { is: 'timestamp' } : {}
 
 /** The names of the bits that are set. */
 function bitWords(layout: Layout, row: number): string | undefined {

@@ -1,17 +1,16 @@
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { decodePlainFrame } from '../frame/decode-frame.ts'
 import type { Layout, StructValue } from '../index.ts'
 import {
   bitsOf,
   decodeFrame,
   decodeMessage,
-  decodePlainFrame,
   decodeRecords,
   encodeFrame,
   encodeMessage,
   encodeRecords,
   getMessage,
   layoutToText,
-  loadMeanings,
   meaningOf,
   meaningsOf,
   sampleValue,
@@ -31,21 +30,7 @@ const at = (layout: Layout, path: string) => {
 }
 const meaning = (layout: Layout, path: string) => meaningOf(layout, at(layout, path))
 
-describe('before the meanings are loaded', () => {
-  it('explains values that need no table', () => {
-    const layout = body('CreateDelegationTokenResponse', 2, { errorCode: 62, issueTimestampMs: 1767225600000n })
-    expect(meaning(layout, 'IssueTimestampMs')).toBe('2026-01-01T00:00:00.000Z')
-    expect(meaning(layout, 'ErrorCode')).toBeUndefined()
-    expect(meaningsOf(layout, at(layout, 'ErrorCode'))).toBeUndefined()
-    expect(bitsOf(layout, at(layout, 'ErrorCode'))).toBeUndefined()
-  })
-})
-
-describe('once the meanings are loaded', () => {
-  beforeAll(async () => {
-    await loadMeanings()
-  })
-
+describe('the meanings of values', () => {
   it.each([
     ['ApiVersionsResponse', 0, { errorCode: 35 }, 'ErrorCode', 'UNSUPPORTED_VERSION'],
     ['ApiVersionsResponse', 0, { errorCode: 0 }, 'ErrorCode', 'NONE'],

@@ -1,6 +1,6 @@
 /** Finds the meaning of a row's value in the tables of the catalog: its name, the other named values, and its bits. */
-import type { BitGroup, FieldMeaning, Meanings, MeaningTable, MeaningValue } from '../catalog/meaning-tables.ts'
-import { loadedMeanings } from '../catalog/meanings.ts'
+import type { BitGroup, FieldMeaning, MeaningTable, MeaningValue } from '../catalog/meaning-tables.ts'
+import { MEANINGS } from '../catalog/meaning-tables.ts'
 import type { Layout } from '../layout/layout.ts'
 import { messageOf } from '../layout/message-of.ts'
 import type { NodeShape } from '../layout/shape.ts'
@@ -47,20 +47,18 @@ export interface RowBits {
   readonly unknown: number
 }
 
-/** The meaning of a row; undefined for rows without one, and until the meanings are loaded. */
+/** The meaning of a row; undefined for rows without one. */
 export function knownMeaningOf(layout: Layout, row: number): KnownMeaning | undefined {
-  const meanings = loadedMeanings()
-  if (!meanings) return undefined
   const { words } = layout.shape(row)
   if (words === 'value.recordType' || words === 'value.apiKey') {
     const message = messageOf(layout.shape(layout.parent(row)))?.schema.name
-    const table = message === undefined ? undefined : meanings.recordTypesBeside(message)
+    const table = message === undefined ? undefined : MEANINGS.recordTypesBeside(message)
     return table && { is: 'code', table, tableName: 'record-types' }
   }
-  const found = ruleOf(meanings, layout, row)
+  const found = ruleOf(layout, row)
   if (found?.table === undefined || found.is === 'bits') return found && { is: found.is }
   const tableName = tableBeside(layout, row, found) ?? found.table
-  const table = meanings.table(tableName)
+  const table = MEANINGS.table(tableName)
   return { is: found.is, ...(table ? { table, tableName } : {}) }
 }
 
@@ -72,12 +70,12 @@ function tableBeside(layout: Layout, row: number, { by }: FieldMeaning): string 
   return typeof value === 'string' && Object.hasOwn(by.tables, value) ? by.tables[value] : undefined
 }
 
-function ruleOf(meanings: Meanings, layout: Layout, row: number): FieldMeaning | undefined {
+function ruleOf(layout: Layout, row: number): FieldMeaning | undefined {
   const shape = layout.shape(row)
-  if (shape.words !== undefined) return meanings.node(shape.words)
+  if (shape.words !== undefined) return MEANINGS.node(shape.words)
   const type = typeOf(shape)
   if (!shape.field || type === undefined || (shape.role !== 'field' && shape.role !== 'element')) return undefined
-  return meanings.field(shape.field.name, type, () => {
+  return MEANINGS.field(shape.field.name, type, () => {
     const path = fieldPathOf(layout, row)
     return path ? [path.message, ...path.names] : []
   })
@@ -120,14 +118,13 @@ function choicesOf(table: MeaningTable, code: NodeShape['code']): MeaningChoice[
 
 /** The bits of a row's value, one by one; undefined for a value that is not a set of bits. */
 export function bitsOf(layout: Layout, row: number): RowBits | undefined {
-  const meanings = loadedMeanings()
-  const rule = meanings && ruleOf(meanings, layout, row)
-  const table = rule?.is === 'bits' && rule.table !== undefined ? meanings?.bits(rule.table) : undefined
+  const rule = ruleOf(layout, row)
+  const table = rule?.is === 'bits' && rule.table !== undefined ? MEANINGS.bits(rule.table) : undefined
   const value = table && layout.value(row)
-  if (!meanings || !table || typeof value !== 'number') return undefined
+  if (!table || typeof value !== 'number') return undefined
   const groups = table.groups.map((group): KnownBits => {
     const held = (value >>> group.bit) & ((1 << group.width) - 1)
-    const names = group.table === undefined ? undefined : meanings.table(group.table)
+    const names = group.table === undefined ? undefined : MEANINGS.table(group.table)
     const valueName = names && entryOf(names, held)?.name
     return {
       ...group,

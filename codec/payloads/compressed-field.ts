@@ -8,7 +8,7 @@ import { contentStart } from '../layout/read-value.ts'
 import type { Codec } from '../records/compression/codecs.ts'
 import { codecWithId } from '../records/compression/codecs.ts'
 import { findHolder } from '../records/is-compressed.ts'
-import { laterIn } from '../records/is-later.ts'
+import { laterIn } from '../records/later-records.ts'
 
 export interface CompressedField {
   readonly row: number

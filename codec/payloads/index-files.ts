@@ -1,5 +1,4 @@
 /** The indexes beside a log segment: entries of one size, without a count before them, and zeros up to the size of the file. */
-import '../catalog/all-messages.ts'
 import { getMessage } from '../catalog/message-facts.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { Decoder } from '../message/decode.ts'

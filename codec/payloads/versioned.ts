@@ -2,7 +2,6 @@
  * Nested formats for structures of the catalog. Numbers before the body give the type and version; records.json says
  * which numbers.
  */
-import '../catalog/all-messages.ts'
 import { getMessage } from '../catalog/message-facts.ts'
 import type { RecordType } from '../catalog/record-types.ts'
 import { listRecordTypes } from '../catalog/record-types.ts'

@@ -1,15 +1,11 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
-import { beforeAll, describe, expect, it } from 'vitest'
-import { decodeAs, decodeFrame, exampleFrame, getApi, loadFacts, loadMeanings, type Layout } from '../index.ts'
+import { describe, expect, it } from 'vitest'
+import { decodeAs, decodeFrame, exampleFrame, getApi, type Layout } from '../index.ts'
 import { COLOURS } from './colours.ts'
 import { framePicture, LEAST_WIDTH, PICTURE_LOOKS } from './frame-picture.ts'
 import { textWidth, type Picture, type Text } from './shapes.ts'
 import { pictureToSvg } from './to-svg.ts'
-
-beforeAll(async () => {
-  await Promise.all([loadFacts(), loadMeanings()])
-})
 
 function example(name: string, version: number, side: 'request' | 'response' = 'request'): Layout {
   const api = getApi(name)!

@@ -1,9 +1,11 @@
 /** Reads one RecordBatch v2 onto a tape. */
 import { int32At } from '../bytes/numbers.ts'
-import { lateCode } from '../layout/late-code.ts'
 import type { Tape } from '../layout/tape.ts'
 import { codecOf, compressionOf } from './compression/codecs.ts'
+import { crcProblem } from './crc-problem.ts'
+import { laterProblems } from './later-records.ts'
 import { oddEncodings } from './odd-encodings.ts'
+import { checkCount, LEAST_RECORD, readRecords } from './read-records.ts'
 import * as S from './shapes.ts'
 import { BATCH_HEADER, CRC_START } from './value.ts'
 
@@ -12,8 +14,6 @@ const COUNT_OFFSET = BATCH_HEADER - 4
 /** The index of the checksum among the header fields. */
 const CRC_INDEX = S.BATCH_FIELDS.findIndex(({ end }) => end === CRC_START)
 
-/** The size of the shortest record: its length and six fields of one byte each. */
-export const LEAST_RECORD = 7
 /** Rows of a record without headers. */
 const ROWS = 10
 
@@ -21,7 +21,7 @@ const ROWS = 10
 export function readBatch(tape: Tape, base: number, start: number, end: number): void {
   const batch = readHeader(tape, base, start, end)
   tape.deferred.push(() => {
-    const wrong = lateCode.checksum(tape, batch + 1 + CRC_INDEX, start, end)
+    const wrong = crcProblem(tape, batch + 1 + CRC_INDEX, start, end)
     const odd = oddEncodings(tape, batch + 1, tape.subtreeEnd(batch))
     return wrong ? [wrong, ...odd] : odd
   })
@@ -31,8 +31,7 @@ export function readBatch(tape: Tape, base: number, start: number, end: number):
   if ((attributes & 7) !== 0) readCompressed(tape, base, from, end, attributes, batch)
   else if (from < end) {
     const rows = ROWS * Math.min(count, (end - from) / LEAST_RECORD)
-    const { readRecords } = lateCode
-    if (!readRecords || (rows > 0 && tape.length + rows > tape.rowsAtOnce)) tape.later(base + S.LATER, from, end)
+    if (rows > 0 && tape.length + rows > tape.rowsAtOnce) tape.later(base + S.LATER, from, end, laterProblems)
     else readRecords(tape, base, from, end, count, start + COUNT_OFFSET)
   }
   if (from === end) checkCount(tape, from, end, count, 0, start + COUNT_OFFSET)
@@ -60,8 +59,8 @@ export function readUnfinishedBatch(tape: Tape, base: number, start: number, end
   const batch = readHeader(tape, base, start, end)
   const from = tape.length === batch + 1 ? start : tape.end(tape.length - 1)
   const attributes = from === start + BATCH_HEADER ? tape.bytes[start + CRC_START + 1]! : 0
-  if (from === start + BATCH_HEADER && (attributes & 7) === 0 && lateCode.readRecords)
-    lateCode.readRecords(tape, base, from, end, undefined, undefined, Infinity, true)
+  if (from === start + BATCH_HEADER && (attributes & 7) === 0)
+    readRecords(tape, base, from, end, undefined, undefined, Infinity, true)
   else if (from < end) tape.leaf(base + ((attributes & 7) === 0 ? S.UNDECODED : S.compressedBy(attributes)), from, end)
   tape.close(batch, end)
 }
@@ -76,35 +75,4 @@ function readHeader(tape: Tape, base: number, start: number, end: number): numbe
   const sizes = end - start < BATCH_HEADER ? FIELD_SIZES.slice(0, fieldsWithin(end - start)) : FIELD_SIZES
   tape.leaves(base + S.BATCH_FIELDS[0]!.shape, start, sizes)
   return batch
-}
-
-/** Covers the remaining bytes with one row, because there are too many rows. */
-export function leaveUnread(tape: Tape, undecoded: number, start: number, end: number): void {
-  const row = tape.openRow()
-  tape.note({
-    code: 'too-many-rows',
-    severity: 'warning',
-    start,
-    end,
-    row,
-    expected: tape.length,
-    actual: end - start,
-  })
-  tape.leaf(undecoded, start, end)
-}
-
-/** Notes a record count that is not that of the records. */
-export function checkCount(tape: Tape, at: number, end: number, count: number, found: number, countAt?: number): void {
-  if (found === count && at === end) return
-  const few = count < 0 || found < count
-  const range = !few ? [at, end] : countAt === undefined ? [end, end] : [countAt, countAt + 4]
-  tape.note({
-    code: 'record-count',
-    severity: 'error',
-    start: range[0]!,
-    end: range[1]!,
-    row: tape.openRow(),
-    expected: count,
-    actual: few ? found : `${String(end - at)} bytes more`,
-  })
 }

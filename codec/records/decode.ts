@@ -1,12 +1,13 @@
 /** Reads record sets onto a tape: batches and messages of every format, back to back. */
 import { int32At } from '../bytes/numbers.ts'
-import { lateCode } from '../layout/late-code.ts'
 import type { Severity } from '../layout/problem.ts'
 import type { NotedProblem, Tape } from '../layout/tape.ts'
 import { MOST_OF_A_KIND } from '../layout/tape.ts'
-import { leaveUnread, readBatch, readUnfinishedBatch } from './decode-batch.ts'
+import { crcProblem } from './crc-problem.ts'
+import { readBatch, readUnfinishedBatch } from './decode-batch.ts'
 import { readMessage } from './decode-message.ts'
 import { CRC_INDEX } from './message-shapes.ts'
+import { leaveUnread } from './read-records.ts'
 import * as S from './shapes.ts'
 import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET, MESSAGE_HEAD } from './value.ts'
 
@@ -142,7 +143,7 @@ function wrongMessages(tape: Tape, first: number, last: number): NotedProblem[] 
     const start = tape.start(row)
     const end = tape.end(row)
     if (end - start < LOG_OVERHEAD + int32At(tape.bytes, start + 8)) continue
-    const wrong = lateCode.checksum(tape, row + 1 + CRC_INDEX, start, end, tape.bytes[start + MAGIC_OFFSET])
+    const wrong = crcProblem(tape, row + 1 + CRC_INDEX, start, end, tape.bytes[start + MAGIC_OFFSET])
     if (wrong) found.push(wrong)
   }
   return found

@@ -5,6 +5,7 @@ import { describe, writeScalar } from '../bytes/scalars.ts'
 import { Writer } from '../bytes/writer.ts'
 import { checkObject } from './check-batch.ts'
 import { codecOf, codecWords, compressionOf, isAllowed } from './compression/codecs.ts'
+import { compress } from './decompress.ts'
 import { largestDelta, lastDelta } from './deltas.ts'
 import { writeInt32Bytes } from './int32-bytes.ts'
 import type { RecordBatch, RecordValue } from './value.ts'
@@ -31,7 +32,6 @@ export async function encodeMessages(batch: RecordBatch, path: string): Promise<
     throw new EncodeError(`${path}.attributes`, `${codecWords(magic)} before magic 2`, compressionOf(attributes))
   const content = encodePlainMessages(batch, path)
   if (!codec) return content
-  const { compress } = await import('./decompress.ts')
   const value = await compress(codec, content, { magic })
   const wrapper = new Writer(value.length + LOG_OVERHEAD + 32)
   const offset = baseOffset + BigInt(batch.lastOffsetDelta ?? lastDelta(records))

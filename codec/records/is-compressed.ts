@@ -1,7 +1,4 @@
-/**
- * Says whether a row holds something compressed that can be opened. The code that opens it is in another file and
- * loaded later.
- */
+/** Says whether a row holds something compressed that can be opened. */
 import type { Layout } from '../layout/layout.ts'
 import type { Codec } from './compression/codecs.ts'
 import { isCodec } from './compression/codecs.ts'

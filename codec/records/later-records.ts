@@ -4,16 +4,26 @@
  */
 import { int32At } from '../bytes/numbers.ts'
 import { Graft } from '../layout/graft.ts'
+import type { Layout } from '../layout/layout.ts'
 import { Places } from '../layout/path.ts'
 import type { NotedProblem } from '../layout/tape.ts'
 import { MOST_OF_A_KIND, Tape } from '../layout/tape.ts'
 import { readPlainRecords } from './decode-plain-record.ts'
 import { readRecord } from './decode-record.ts'
-import { isLater } from './is-later.ts'
 import { oddEncodings } from './odd-encodings.ts'
 import { readRecords } from './read-records.ts'
-import { BATCH_FIELDS, RECORD_SHAPES } from './shapes.ts'
+import { BATCH_FIELDS, LATER, RECORD_SHAPES } from './shapes.ts'
 import { BATCH_HEADER } from './value.ts'
+
+/** Whether the row has records that are not laid out. */
+export const isLater = (tape: Tape, row: number): boolean => tape.shape(row) === RECORD_SHAPES[LATER]
+
+/** The row of such records: `row` itself, or the last one below the batch `row`; -1 for other rows. */
+export function laterIn({ tape }: Layout, row: number): number {
+  if (!(row >= 0 && row < tape.length)) return -1
+  const last = tape.shape(row).role === 'batch' ? tape.subtreeEnd(row) - 1 : row
+  return isLater(tape, last) ? last : -1
+}
 
 /** Adds the records of the row of `old` in its place. Returns what is wrong with them; the old tape has that as late problems. */
 export function layOut(graft: Graft, row: number): NotedProblem[] {

@@ -43,8 +43,3 @@ export async function encodeRecords(batches: readonly (RecordBatch | Uint8Array)
   if (parts.length === 1 && parts[0] !== batches[0]) return parts[0]!
   return concat(parts)
 }
-
-/** The batches and messages of the record set at `row`, with compressed content opened. See opened-batches.ts. */
-export async function openedBatches(layout: Layout, row = 0): Promise<RecordBatch[]> {
-  return (await import('./opened-batches.ts')).openBatches(layout, row)
-}

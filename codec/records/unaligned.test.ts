@@ -1,19 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import {
-  decodeFrame,
-  encodeFrame,
-  encodeRecords,
-  getMessage,
-  plainSampleValue,
-  utf8Encode,
-  type Layout,
-} from '../index.ts'
+import { decodeFrame, encodeFrame, encodeRecords, getMessage, sampleValue, utf8Encode, type Layout } from '../index.ts'
 
 const PATH = 'body.Topics[0].Partitions[0].UnalignedRecords'
 
 /** A FetchSnapshot response that carries these bytes. */
 function chunk(records: Uint8Array): Layout {
-  const body = structuredClone(plainSampleValue(getMessage('FetchSnapshotResponse'), 1, 'smallest')) as {
+  const body = structuredClone(sampleValue(getMessage('FetchSnapshotResponse'), 1, 'smallest')) as {
     topics: { partitions: { unalignedRecords: Uint8Array }[] }[]
   }
   body.topics[0]!.partitions[0]!.unalignedRecords = records

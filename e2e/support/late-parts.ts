@@ -1,7 +1,5 @@
-/** Lets a spec decide when the scripts of a page arrive, and in which order. */
+/** Lets a spec decide when the scripts of a page arrive. */
 import { expect, type Page, type Route } from '@playwright/test'
-
-export type Order = 'as they are asked for' | 'last first'
 
 /** Holds back every script that the HTML of the page at `address` does not name. Call it before going there. */
 export async function holdLaterScripts(page: Page, address: string): ReturnType<typeof holdScripts> {
@@ -15,19 +13,15 @@ export async function holdLaterScripts(page: Page, address: string): ReturnType<
  * Holds back every script except the `free` ones. The result lets the held ones through, each after the one before has
  * arrived, and from then on all others.
  */
-export async function holdScripts(
-  page: Page,
-  free: readonly (string | undefined)[],
-): Promise<(order?: Order) => Promise<void>> {
+export async function holdScripts(page: Page, free: readonly (string | undefined)[]): Promise<() => Promise<void>> {
   const held: Route[] = []
   let isFree = false
   await page.route('**/*.js', async (route) => {
     if (isFree || free.includes(route.request().url().split('/').pop())) await route.continue()
     else held.push(route)
   })
-  return async (order) => {
+  return async () => {
     isFree = true
-    if (order === 'last first') held.reverse()
     for (const route of held) {
       await route.continue()
       await (await route.request().response())?.finished()

@@ -1,13 +1,13 @@
 /**
- * Checks the size of everything that an API page loads before it shows anything. e2e/first-paint.spec.ts proves that
+ * Checks the size of everything that an API page loads before it can be edited. e2e/first-paint.spec.ts proves that
  * the page needs no more.
  */
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { factsIn, initialScripts, pagePaths, readPage } from './site-files.ts'
+import { initialScripts, pagePaths } from './site-files.ts'
 
-const BUDGET = 120_000
+const BUDGET = 300_000
 
 const gzipped = (content: string | Buffer): number => gzipSync(content).length
 
@@ -20,13 +20,11 @@ function sizeOf(file: string): number {
   return size
 }
 
-it('starts every API page with at most 120 kB of scripts and facts, gzipped', () => {
+it('starts every API page with at most 300 kB of scripts, gzipped', () => {
   const pages = pagePaths().filter((path) => path.startsWith('api/'))
   const starts = pages.map((page) => {
-    const facts = factsIn(readPage(page))
-    expect(facts, page).not.toBe('')
     const scripts = initialScripts(page).map((file) => ({ file, bytes: sizeOf(file) }))
-    return { page, scripts, bytes: gzipped(facts) + scripts.reduce((sum, { bytes }) => sum + bytes, 0) }
+    return { page, scripts, bytes: scripts.reduce((sum, { bytes }) => sum + bytes, 0) }
   })
   const [largest] = starts.sort((a, b) => b.bytes - a.bytes)
   const list = JSON.stringify(largest)

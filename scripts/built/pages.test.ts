@@ -12,7 +12,7 @@ import {
   smallestFrame,
   type ApiInfo,
   type FieldSchema,
-} from '../../codec/library.ts'
+} from '../../codec/index.ts'
 import { LESSONS } from '../../app/text/lessons.ts'
 import { policyViolations } from '../site/content-security-policy.ts'
 import { SITE, filesNamedBy, pagePaths, readPage } from './site-files.ts'

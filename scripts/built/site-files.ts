@@ -15,9 +15,6 @@ export function pagePaths(): string[] {
 /** A page's HTML. */
 export const readPage = (path: string): string => readFileSync(join(SITE, path), 'utf8')
 
-/** The facts of messages in a page's HTML, unchanged; empty if there are none. */
-export const factsIn = (html: string): string => /<meta name="facts" content="([^"]*)"/.exec(html)?.[1] ?? ''
-
 /**
  * Files and folders that a page's HTML links to, as paths relative to the project, including those that do not exist. All
  * addresses begin at the page's `<base>`, which is the root of the site.

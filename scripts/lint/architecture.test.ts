@@ -13,8 +13,8 @@ describe('importObjection', () => {
     ['codec/layout/tape.ts', '../message/decode.ts'],
     ['codec/message/decode.ts', '../records/decode-batch.ts'],
     ['codec/frame/decode-frame.ts', '../index.ts'],
-    ['codec/layout/tape.ts', '../../app/shell/main.tsx'],
-    ['codec/layout/tape.test.ts', '../../app/shell/main.tsx'],
+    ['codec/layout/tape.ts', '../../app/main.tsx'],
+    ['codec/layout/tape.test.ts', '../../app/main.tsx'],
     ['codec/layout/tape.ts', '../../scripts/serve.mjs'],
     ['codec/layout/tape.ts', '../testdata/vectors.ts'],
     ['codec/layout/tape.ts', '../somewhere/else.ts'],
@@ -27,11 +27,12 @@ describe('importObjection', () => {
     ['app/viewer/grid/byte-grid.tsx', 'node:fs'],
     ['app/document/byte-document.ts', '../viewer/grid/byte-grid.tsx'],
     ['app/pages/api/api-page.tsx', '../conversation/conversation-page.tsx'],
-    ['app/pages/api/api-page.tsx', '../../shell/page-table.tsx'],
+    ['app/pages/api/api-page.tsx', '../../page-table.tsx'],
+    ['app/shell/page-table.tsx', '../pages/api/api-page.tsx'],
     ['app/ui/button.tsx', '../text/format-value.ts'],
     ['app/somewhere/else.ts', '../ui/button.tsx'],
     ['cli/decode/decode.ts', '../../codec/layout/tape.ts'],
-    ['cli/decode/decode.ts', '../../app/shell/main.tsx'],
+    ['cli/decode/decode.ts', '../../app/main.tsx'],
     ['cli/decode/decode.ts', '../../scripts/serve.mjs'],
     ['cli/main.ts', 'pako'],
     ['cli/main.ts', 'fs'],
@@ -56,7 +57,7 @@ describe('importObjection', () => {
     ['app/viewer/grid/byte-grid.tsx', '../../document/selection.ts'],
     ['app/pages/api/api-page.tsx', '../../shell/router.ts'],
     ['app/pages/api/api-page.tsx', './exchange.ts'],
-    ['app/shell/page-table.tsx', '../pages/api/api-page.tsx'],
+    ['app/page-table.tsx', './pages/api/api-page.tsx'],
     ['scripts/site/static-pages.ts', '../../codec/index.ts'],
     ['cli/decode/decode.ts', '../../codec/index.ts'],
     ['cli/decode/decode.ts', '../io.ts'],
@@ -115,15 +116,12 @@ describe('the lint configuration', () => {
     return config.rules
   }
 
-  it.each([
-    'codec/layout/tape.ts',
-    'codec/index.ts',
-    'app/shell/main.tsx',
-    'app/viewer/grid/byte-grid.tsx',
-    'cli/main.ts',
-  ])('checks the architecture in %s', async (file) => {
-    expect((await rulesFor(file))['wirescope/architecture']).toEqual([2])
-  })
+  it.each(['codec/layout/tape.ts', 'codec/index.ts', 'app/main.tsx', 'app/viewer/grid/byte-grid.tsx', 'cli/main.ts'])(
+    'checks the architecture in %s',
+    async (file) => {
+      expect((await rulesFor(file))['wirescope/architecture']).toEqual([2])
+    },
+  )
 
   it('forbids globals of browser and Node in the codec, except in its tests', async () => {
     const names = (await rulesFor('codec/layout/tape.ts'))['no-restricted-globals']

@@ -27,6 +27,7 @@ export const CODEC_LAYERS = [
   'output',
   'picture',
   'api',
+  'public',
   'index',
 ]
 
@@ -43,10 +44,10 @@ export const APP_LAYERS = [
   'viewer',
   'shell',
   'pages',
-  'shell/page-table.tsx',
-  'shell/app.tsx',
-  'shell/main.tsx',
-  'shell/render-page.tsx',
+  'page-table.tsx',
+  'app.tsx',
+  'main.tsx',
+  'render-page.tsx',
 ]
 
 /** Packages that `codec/` may import: pure libraries that run anywhere. */

@@ -5,7 +5,6 @@
 import { readFile } from 'node:fs/promises'
 // Not from index.ts: Vite bundles its configuration at every start, and the whole codec would delay that by seconds.
 import { hexEncode } from '../../codec/bytes/hex.ts'
-import '../../codec/catalog/all-messages.ts'
 import { getApi } from '../../codec/catalog/apis.ts'
 import { decodePlainFrame } from '../../codec/frame/decode-frame.ts'
 import { encodeFrame } from '../../codec/frame/encode-frame.ts'

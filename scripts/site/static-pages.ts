@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { build, minify, type Plugin, type ResolvedConfig } from 'vite'
-import type * as Renderer from '../../app/shell/render-page.tsx'
+import type * as Renderer from '../../app/render-page.tsx'
 import { LESSONS, STORY } from '../../app/text/lessons.ts'
 import { filesOf } from './bundle-files.ts'
 import { policyViolations, withStyle } from './content-security-policy.ts'
@@ -18,8 +18,6 @@ export interface PageParts {
   readonly path?: string
   /** The way from the page's folder to the root of the site: `../../`. Without it, the page does not know how deep it is. */
   readonly base?: string
-  /** More elements of the head. */
-  readonly head?: string
   /** Attributes of the document. */
   readonly attributes?: string
   /** What the root element holds. */
@@ -29,7 +27,7 @@ export interface PageParts {
 }
 
 /** A page from the template. */
-export function pageFrom(template: string, { title, description, path, base, head = '', ...parts }: PageParts): string {
+export function pageFrom(template: string, { title, description, path, base, ...parts }: PageParts): string {
   // First, because it decides what all other addresses mean.
   const first = base === undefined ? '' : `\n    <base href="${base}" />`
   return (
@@ -45,8 +43,7 @@ export function pageFrom(template: string, { title, description, path, base, hea
       .replace(/(<meta charset="[^"]*" \/>)/, (charset: string) => charset + first)
       .replace(
         /<title>[^<]*<\/title>/,
-        () =>
-          `<title>${escapeHtml(title)}</title>${path === undefined ? '' : linkPreview(title, description, path)}${head}`,
+        () => `<title>${escapeHtml(title)}</title>${path === undefined ? '' : linkPreview(title, description, path)}`,
       )
       .replace(/(<meta\s+name="description"\s+content=")[^"]*/, (_, start: string) => start + escapeHtml(description))
       .replace('<div id="root"></div>', () => `<div id="root">${parts.root ?? ''}</div>`)
@@ -94,22 +91,10 @@ const SITE_URL = (process.env.SITE_URL ?? 'http://localhost:4180').replace(/\/*$
 interface Api {
   readonly name: string
   readonly apiKey: number
-  readonly request: string
-  readonly response: string
 }
 
-/**
- * Writes the pages after the build has written the front page, and fails the build if one of them breaks the policy.
- * `messages` holds the generated facts, one message in each line.
- */
-export function staticPages(apis: readonly Api[], messages: string): Plugin {
-  const lines = messages.split('\n')
-  /** The facts of the messages of an API, which its page needs before any other. */
-  const factsOf = (name: string): string => {
-    const { request, response } = apis.find((api) => api.name === name)!
-    const facts = lines.filter((line) => [request, response].includes(line.slice(0, line.indexOf('\t'))))
-    return `\n    <meta name="facts" content="${escapeHtml(facts.join('\n'))}" />`
-  }
+/** Writes the pages after the build has written the front page, and fails the build if one of them breaks the policy. */
+export function staticPages(apis: readonly Api[]): Plugin {
   let config: ResolvedConfig
   return {
     name: 'wirescope:static-pages',
@@ -129,8 +114,6 @@ export function staticPages(apis: readonly Api[], messages: string): Plugin {
         description: FRONT_DESCRIPTION,
         path: '',
         base: './',
-        // It explains a request of this API.
-        head: factsOf('ApiVersions'),
         root: (await renderFrontPage()).html,
         after: front.scripts.map((file) => `<link rel="modulepreload" crossorigin href="./${file}" />`).join(''),
       })
@@ -142,7 +125,6 @@ export function staticPages(apis: readonly Api[], messages: string): Plugin {
           description: `Kafka's ${api.name} request and response (API key ${api.apiKey}), byte by byte at every version. ${summary}`,
           path: `api/${api.name}/`,
           base: '../../',
-          head: factsOf(api.name),
           attributes: ` data-version="${version}"`,
           root: html,
           after: `\n    <article class="page-reference reference" aria-label="About ${api.name}">${reference}</article>`,
@@ -197,7 +179,7 @@ async function loadRenderer(root: string): Promise<typeof Renderer> {
     configFile: false,
     logLevel: 'error',
     plugins: [react()],
-    build: { ssr: 'app/shell/render-page.tsx', outDir, emptyOutDir: true, target: 'es2022' },
+    build: { ssr: 'app/render-page.tsx', outDir, emptyOutDir: true, target: 'es2022' },
   })
   return (await import(pathToFileURL(join(outDir, 'render-page.js')).href)) as typeof Renderer
 }

@@ -2,27 +2,26 @@
 import { SIDES } from '../../../codec/index.ts'
 import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { selectionStore } from '../../document/selection.ts'
-import { loadFormats } from '../../document/source.ts'
 import { usePageCommands } from '../../shell/page-commands.ts'
 import { Rail } from '../../shell/apis/rail.tsx'
 import type { Visit } from '../../shell/router.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
-import { loadCode } from '../../ui/load-code.ts'
 import { announce } from '../../ui/messages.ts'
 import { Awaited } from '../../ui/overlay.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
-import { preloadReadout, ReadoutSlot } from '../../viewer/readout-slot.tsx'
+import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
 import { ExchangeProvider, useExchange, useVersion } from './exchange.ts'
 import { Facts } from './facts.tsx'
+import { followVersion } from './follow-version.ts'
 import { Legend } from './legend.tsx'
 import { Notice } from './notice.tsx'
-import { beginExchange, followAddress } from './open-address.ts'
+import { beginExchange, followAddress } from './follow-address.ts'
 import { shownSide } from './pane.tsx'
 import { Panes } from './panes.tsx'
 import { TitleBlock } from './title-block.tsx'
 import './api-page.css'
 
-const ShareDialog = lazyPart(async () => (await import('./share-page.tsx')).default(), 'The link', 'away')
+const ShareDialog = lazyPart(async () => (await import('./share-page.tsx')).SharePage, 'The link', 'away')
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
 
@@ -30,23 +29,9 @@ const closeDialog = (): void => viewStore.getState().openDialog(null)
 export function ApiPage({ visit }: { readonly visit: Visit }) {
   const [exchange] = useState(() => beginExchange(visit))
   const { api } = exchange
-  useEffect(() => followAddress(exchange, visit), [exchange, visit])
-  useEffect(() => {
-    // Without them nested formats stay closed, and everything else goes on working.
-    void loadCode(loadFormats).then(() => SIDES.forEach((side) => exchange[side].refresh()))
-  }, [exchange])
-  useEffect(() => {
-    let stop: (() => void) | undefined
-    let isGone = false
-    const seen = SIDES.map((side) => exchange[side].store.getState())
-    void loadCode(() => import('./follow-version.ts')).then(({ followVersion }) => {
-      if (!isGone) stop = followVersion(exchange, seen)
-    })
-    return () => {
-      isGone = true
-      stop?.()
-    }
-  }, [exchange])
+  // Before the first paint, so that a link never shows other bytes first.
+  useLayoutEffect(() => followAddress(exchange, visit), [exchange, visit])
+  useLayoutEffect(() => followVersion(exchange), [exchange])
   useLayoutEffect(
     () =>
       selectionStore.subscribe(({ selected }, before) => {
@@ -59,7 +44,7 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
     useMemo(
       () => ({
         undo: (redo) => (redo ? exchange.history.redo() : exchange.history.undo()),
-        stepVersion: (by) => void exchange.stepVersion(by),
+        stepVersion: (by) => exchange.stepVersion(by),
         showOneSide: (alone) => exchange.store.setState(({ isAlone }) => ({ isAlone: alone ?? !isAlone })),
       }),
       [exchange],
@@ -73,14 +58,7 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
       <div className="shell is-fixed">
         <Rail current={api.name} />
         <div className="column">
-          <main
-            id="main"
-            className="workbench"
-            tabIndex={-1}
-            data-page="api"
-            onPointerEnter={preloadReadout}
-            onFocus={preloadReadout}
-          >
+          <main id="main" className="workbench" tabIndex={-1} data-page="api">
             <TitleBlock api={api} />
             <Facts api={api} />
             <Panes api={api} />

@@ -14,11 +14,11 @@ export default function BrokenSide({ side }: { readonly side: Side }) {
   const exchange = useExchange()
   const { bytes, layout, spec } = useDocument(exchange[side], (state) => state)
   const state = useDiagnosis(bytes, spec)
-  return <DiagnosisPanel {...state} layout={layout} onStep={(next) => void follow(next, exchange, side)} />
+  return <DiagnosisPanel {...state} layout={layout} onStep={(next) => follow(next, exchange, side)} />
 }
 
 /** Edits the document where the bytes are of its API and side; else goes to where they can be shown. */
-async function follow(next: NextStep, exchange: Exchange, side: Side): Promise<void> {
+function follow(next: NextStep, exchange: Exchange, side: Side): void {
   const frame = { ...next, formats: NO_FORMATS }
   if (!isWhole(frame)) {
     const found = {
@@ -35,7 +35,7 @@ async function follow(next: NextStep, exchange: Exchange, side: Side): Promise<v
     navigate(PASTE_HREF)
   } else if (frame.spec.apiKey !== exchange.api.apiKey || frame.spec.side !== side) openExchange(frame)
   else {
-    await exchange.setVersion(frame.spec.version)
+    exchange.setVersion(frame.spec.version)
     exchange[side].replace({ bytes: next.bytes })
     // What was carried over to the other version has just been replaced.
     exchange.store.setState({ notice: null })

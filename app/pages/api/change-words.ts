@@ -75,3 +75,9 @@ function named(paths: readonly string[]): string {
   const rest = paths.length - names.length
   return rest > 0 ? `${names.join(', ')} and ${String(rest)} more` : names.join(', ')
 }
+
+/** What a version changes, in sentences. */
+export function changeSummary(api: ApiInfo, version: number): string {
+  const changes = changeWords(api, version)
+  return changes.length === 0 ? 'Laid out as before.' : `${changes.join('. ')}.`
+}

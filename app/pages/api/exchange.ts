@@ -4,19 +4,17 @@ import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { sameBytes, SIDES, type ApiInfo, type applyEdit, type SampleKind, type Side } from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
-import { frameOf, hasExamples, loadExamples, type Filling } from '../../document/examples.ts'
+import { frameOf, type Filling } from '../../document/examples.ts'
 import { createHistory, type History } from '../../document/history.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, type Source } from '../../document/source.ts'
-import { loadCode } from '../../ui/load-code.ts'
+import { filledFrame, frameAtVersion, headerOf, startedAfresh } from './frame-values.ts'
 
 export interface ExchangeState {
   /** What both sides began with. A link carries only the bytes of sides that differ from it. */
   readonly filling: Filling
   /** A sentence about something that the page did not do as asked, or null. */
   readonly notice: string | null
-  /** Whether the bytes of the address are still to come. */
-  readonly isWaiting: boolean
   /** The side that is shown where there is room for one, and that of the selection. */
   readonly shownSide: Side
   /** Whether only that side is shown although there is room for both. */
@@ -38,19 +36,19 @@ export interface Exchange extends Readonly<Record<Side, ByteDocument>> {
   /** Whether a side differs from what it began with, so that a link has to carry its bytes. */
   readonly isEdited: (side: Side) => boolean
   /** Goes to another version (brought into the range of the API) and keeps what was edited as far as that version has it. */
-  readonly setVersion: (version: number) => Promise<void>
-  /** Goes so many versions up or down, also while the version before is still being loaded. */
-  readonly stepVersion: (by: number) => Promise<void>
+  readonly setVersion: (version: number) => void
+  /** Goes so many versions up or down. */
+  readonly stepVersion: (by: number) => void
   /** Fills both sides, as a step that can be undone. */
-  readonly begin: (filling: Filling) => Promise<void>
+  readonly begin: (filling: Filling) => void
   /** Fills the body of a side with a sample; its header stays, except for the smallest instance and the example. */
-  readonly fill: (side: Side, kind: SampleKind) => Promise<void>
+  readonly fill: (side: Side, kind: SampleKind) => void
   /** Brings both sides back to what they began with, as a step that can be undone. */
   readonly reset: () => void
 }
 
 interface ExchangeParts {
-  /** The default is the smallest instance. Examples have to be loaded. */
+  /** The default is the smallest instance. */
   readonly filling?: Filling
   /** Replaces the codec's function in tests. */
   readonly applyEdit?: typeof applyEdit
@@ -64,7 +62,6 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
   const store = createStore<ExchangeState>()(() => ({
     filling: firstFilling,
     notice: null,
-    isWaiting: false,
     shownSide: 'request',
     isAlone: false,
     steps: {},
@@ -96,39 +93,26 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
   // After an undo, both sides can be what they were before another filling was chosen.
   const noticeFilling = (): void => {
     const other = store.getState().filling === 'example' ? 'smallest' : 'example'
-    if (!SIDES.some(isEdited) || (other === 'example' && !hasExamples())) return
+    if (!SIDES.some(isEdited)) return
     if (!SIDES.some((side) => differs(side, other))) store.setState({ filling: other })
   }
   for (const side of SIDES) sides[side].store.subscribe((now, before) => now.bytes !== before.bytes && noticeFilling())
-  /** The version that was asked for last, until it is shown. */
-  let wanted: number | undefined
 
-  const setVersion = async (asked: number): Promise<void> => {
-    const next = clamp(asked)
-    if (next === (wanted ?? version())) return
-    wanted = next
-    let notice: string | null = null
-    let move = (side: Side): Source => sourceOf(side, next)
-    if (SIDES.some(isEdited)) {
-      const { frameAtVersion, startedAfresh } = await loadValues().catch((error: unknown) => {
-        wanted = undefined
-        throw error
-      })
-      // Another version was asked for meanwhile.
-      if (wanted !== next) return
-      move = (side) => {
-        if (!isEdited(side)) return sourceOf(side, next)
-        const { layout, formats } = sides[side].store.getState()
-        const bytes = frameAtVersion(api, side, layout, next)
-        if (bytes === undefined) notice = startedAfresh(notice, side, version(), next, store.getState().filling)
-        return bytes === undefined ? sourceOf(side, next) : { ...sourceOf(side, next), bytes, formats }
-      }
-    }
-    wanted = undefined
-    const old = version()
+  const setVersion = (asked: number): void => {
+    const [old, next] = [version(), clamp(asked)]
     if (next === old) return
+    let notice: string | null = null
+    const move = (side: Side): Source => {
+      if (!isEdited(side)) return sourceOf(side, next)
+      const { layout, formats } = sides[side].store.getState()
+      const bytes = frameAtVersion(api, side, layout, next)
+      if (bytes === undefined) notice = startedAfresh(notice, side, old, next, store.getState().filling)
+      return bytes === undefined ? sourceOf(side, next) : { ...sourceOf(side, next), bytes, formats }
+    }
+    // Both first: replacing the request changes the version that the response is compared with.
+    const moved = { request: move('request'), response: move('response') }
     history.group(() => {
-      for (const side of SIDES) sides[side].replace(move(side))
+      for (const side of SIDES) sides[side].replace(moved[side])
     })
     store.setState({ notice })
   }
@@ -141,25 +125,19 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
     version,
     isEdited,
     setVersion,
-    stepVersion: (by) => setVersion((wanted ?? version()) + by),
-    async begin(filling) {
-      if (filling === 'example') await loadCode(loadExamples, 'The example')
+    stepVersion: (by) => setVersion(version() + by),
+    begin(filling) {
       history.group(() => {
         for (const side of SIDES) sides[side].replace(sourceOf(side, version(), filling))
       })
       store.setState({ filling })
     },
-    async fill(side, kind) {
-      const at = version()
-      if (kind === 'smallest' || kind === 'example') {
-        if (kind === 'example') await loadCode(loadExamples, 'The example')
-        sides[side].replace({ bytes: sourceOf(side, version(), kind).bytes })
-        return
-      }
-      const { headerOf, filledFrame } = await loadValues()
-      if (version() !== at) return
-      const header = headerOf(sides[side].store.getState().layout)
-      sides[side].replace({ bytes: filledFrame(api, side, at, kind, header) })
+    fill(side, kind) {
+      const bytes =
+        kind === 'smallest' || kind === 'example'
+          ? sourceOf(side, version(), kind).bytes
+          : filledFrame(api, side, version(), kind, headerOf(sides[side].store.getState().layout))
+      sides[side].replace({ bytes })
     },
     reset() {
       history.group(() => {
@@ -168,8 +146,6 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
     },
   }
 }
-
-const loadValues = () => loadCode(() => import('./frame-values.ts'), 'The part that fills in values')
 
 const Context = createContext<Exchange | null>(null)
 

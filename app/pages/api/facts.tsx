@@ -1,16 +1,13 @@
 /** The facts of an API in one line, and what can be done with both sides together. */
-import { Suspense } from 'react'
 import type { ApiInfo } from '../../../codec/index.ts'
 import { FILLING_WORDS, type Filling } from '../../document/examples.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { useEdited, useExchange, useExchangeState, useVersion } from './exchange.ts'
-import { lazyPart } from '../../ui/lazy-part.tsx'
 import { Segmented, type SegmentedOption } from '../../ui/segmented.tsx'
 import { announce } from '../../ui/messages.ts'
+import { HistoryButtons } from './history-buttons.tsx'
 import { flexibleWords, rangeWords } from './range-words.ts'
 import './facts.css'
-
-const HistoryButtons = lazyPart(async () => (await import('./history-buttons.tsx')).default)
 
 const FILLINGS: readonly SegmentedOption<Filling>[] = [
   { value: 'smallest', label: 'Smallest' },
@@ -45,16 +42,15 @@ export function Facts({ api }: { api: ApiInfo }) {
         ))}
       </dl>
       <div className="history-place">
-        <Suspense fallback={null}>
-          <HistoryButtons />
-        </Suspense>
+        <HistoryButtons />
       </div>
       <Segmented
         label="Values of both sides"
         options={FILLINGS}
         value={isEdited ? undefined : filling}
         onChange={(next) => {
-          void exchange.begin(next).then(() => announce(`Both sides are ${FILLING_WORDS[next]}`))
+          exchange.begin(next)
+          announce(`Both sides are ${FILLING_WORDS[next]}`)
         }}
       />
     </section>

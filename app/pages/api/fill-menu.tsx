@@ -1,8 +1,7 @@
-/** The menu that fills a side with ready-made values; loaded when somebody is about to open it. */
+/** The menu that fills a side with ready-made values. */
 import { SIDES, type SampleKind } from '../../../codec/index.ts'
 import { useShownBytes } from '../../document/shown-bytes.ts'
-import { MenuContent } from '../../ui/menu-content.tsx'
-import type { MenuWords } from '../../ui/menu.tsx'
+import { MenuContent, type MenuWords } from '../../ui/menu.tsx'
 import { announce } from '../../ui/messages.ts'
 import { useExchange } from './exchange.ts'
 
@@ -14,7 +13,7 @@ const KINDS: readonly { readonly kind: SampleKind; readonly label: string; reado
 ]
 
 /** Undo brings back what was there. */
-export default function FillMenu(words: MenuWords) {
+export function FillMenu(words: MenuWords) {
   const exchange = useExchange()
   const { document } = useShownBytes()
   const items = KINDS.map(({ kind, label, hint }) => ({
@@ -22,7 +21,7 @@ export default function FillMenu(words: MenuWords) {
     hint,
     onSelect: () => {
       const side = SIDES.find((known) => exchange[known] === document)!
-      void exchange.fill(side, kind)
+      exchange.fill(side, kind)
       announce(`The ${side} is filled: ${label}`)
     },
   }))

@@ -1,20 +1,43 @@
-/** Puts what the address says into the exchange, and the exchange into the address as it changes; loaded after the first paint. */
-import { SIDES, type Side } from '../../../codec/index.ts'
+/** Puts what the address says into the exchange, and the exchange into the address as it changes. */
+import { SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
 import { onKeepNow } from '../../ui/keep-now.ts'
-import { FILLING_WORDS, frameOf } from '../../document/examples.ts'
+import { FILLING_WORDS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { loadFormats, type Formats } from '../../document/source.ts'
-import { defaultVersion } from '../../shell/route-of.ts'
+import { type Formats } from '../../document/source.ts'
+import { asksForExample, defaultVersion } from '../../shell/route-of.ts'
 import { replaceAddress, type Visit } from '../../shell/router.ts'
 import { currentState } from './current-link.ts'
-import type { Exchange } from './exchange.ts'
-import { keepExchange, showKept } from './keep-exchange.ts'
+import { createExchange, type Exchange } from './exchange.ts'
+import { keepExchange, openExchanges, showKept } from './keep-exchange.ts'
 import { decodeLink, encodeLink, type BrokenLink, type LinkParts, type LinkState } from '../../shell/link/link.ts'
 import { ADDRESS_LIMIT } from '../../shell/link/link-fragment.ts'
-import { statedFilling, statedVersion } from './open-address.ts'
 
 /** How long the address waits for the next change before it is written, in milliseconds. */
 const WAIT = 300
+
+/** The exchange that a page begins with: the one that was there, or of the frames handed to it, or what the address asks for. */
+export function beginExchange({ route, document, handover }: Visit): Exchange {
+  if (route.page !== 'api') throw new RangeError('This address does not name an API')
+  const known = openExchanges.get(document)
+  if (known) return known
+  const { api } = route
+  const exchange = createExchange(api, statedVersion(api) ?? defaultVersion(api), { filling: statedFilling() })
+  exchange.history.group(() => {
+    for (const side of SIDES) if (handover[side]) exchange[side].replace(handover[side])
+  })
+  openExchanges.set(document, exchange)
+  return exchange
+}
+
+/** The version in the address, or undefined where it has none or one that this API does not have. */
+function statedVersion({ versions }: ApiInfo): number | undefined {
+  const stated = new URLSearchParams(location.search).get('v')
+  const version = stated !== null && /^\d{1,4}$/.test(stated) ? Number(stated) : NaN
+  return version >= versions.lo && version <= versions.hi ? version : undefined
+}
+
+/** The values that the address asks for. */
+const statedFilling = (): Filling => (asksForExample(location.search) ? 'example' : 'smallest')
 
 /** Whether the page shows all that the address asks for already. */
 function saysNoMore({ api, store }: Exchange): boolean {
@@ -33,17 +56,16 @@ const begun = new WeakMap<Exchange, Promise<void>>()
  * smallest instance stays. Then keeps the address up to date. Returns the way to stop.
  */
 export function followAddress(exchange: Exchange, visit: Visit): () => void {
+  selectionStore.getState().clear()
   let stopped = false
-  const isStopped = (): boolean => stopped
   let stopWriting = (): void => undefined
   const follow = async (): Promise<void> => {
     const { hash } = location
     const link = saysNoMore(exchange) ? undefined : decodeLink(location)
-    if (isStopped()) return
     if (!begun.has(exchange)) begun.set(exchange, begin(exchange, visit, hash, link))
     await begun.get(exchange)
     // Meanwhile the reader may have gone to another page.
-    if (isStopped()) return
+    if (stopped) return
     if (link) showSelection(exchange, link)
     stopWriting = writeAddress(exchange, visit)
   }
@@ -57,8 +79,7 @@ export function followAddress(exchange: Exchange, visit: Visit): () => void {
 type Link = LinkState | BrokenLink
 
 async function begin(exchange: Exchange, visit: Visit, hash: string, link?: Link): Promise<void> {
-  if (link) await showBytes(exchange, link)
-  exchange.store.setState({ isWaiting: false })
+  if (link) showBytes(exchange, link)
   const readAt = await showKept(exchange, visit, hash)
   if (link && !('broken' in link))
     await Promise.all((link.open ?? []).map(({ side, path }) => exchange[side].open(path)))
@@ -71,7 +92,7 @@ async function begin(exchange: Exchange, visit: Visit, hash: string, link?: Link
   )
 }
 
-async function showBytes(exchange: Exchange, link: Link): Promise<void> {
+function showBytes(exchange: Exchange, link: Link): void {
   if ('broken' in link) {
     exchange.store.setState({
       notice: `${link.broken} What you see is ${FILLING_WORDS[exchange.store.getState().filling]} instead.`,
@@ -79,9 +100,7 @@ async function showBytes(exchange: Exchange, link: Link): Promise<void> {
     return
   }
   const { filling = 'smallest', side: shownSide = 'request', at } = link
-  if (filling !== exchange.store.getState().filling) await exchange.begin(filling)
-  // Paths of the link may lead into nested formats.
-  await loadFormats().catch(() => undefined)
+  if (filling !== exchange.store.getState().filling) exchange.begin(filling)
   const formatsOf = (side: Side): Formats =>
     new Map((link.formats ?? []).filter((chosen) => chosen.side === side).map(({ path, format }) => [path, format]))
   exchange.history.group(() => {
@@ -152,7 +171,7 @@ function writeAddress(exchange: Exchange, visit: Visit): () => void {
       if (now.selected !== before.selected) later()
     }),
   ]
-  // The reader may have changed something before this code was loaded.
+  // The reader may have changed something while the stored document was read.
   const moved = exchange.version() !== (statedVersion(exchange.api) ?? defaultVersion(exchange.api))
   if (
     moved ||

@@ -1,4 +1,4 @@
-/** Follows a step to another version: which fields are new, gone or written in another way, and where the selection goes. Loaded after the first paint. */
+/** Follows a step to another version: which fields are new, gone or written in another way, and where the selection goes. */
 import {
   changesBetween,
   getMessage,
@@ -20,12 +20,9 @@ export interface VersionStep {
   readonly to: number
 }
 
-/**
- * Marks the rows that a step changed until the next edit, and keeps the selection. `seen` is how the sides were when this
- * code was asked for: a step since then is marked too. Returns the way to stop.
- */
-export function followVersion({ api, store, ...sides }: Exchange, seen: readonly DocumentState[]): () => void {
-  const stops = SIDES.map((side, i) => {
+/** Marks the rows that a step changed until the next edit, and keeps the selection. Returns the way to stop. */
+export function followVersion({ api, store, ...sides }: Exchange): () => void {
+  const stops = SIDES.map((side) => {
     const follow = (now: DocumentState, before: DocumentState): void => {
       if (now.bytes === before.bytes && now.spec === before.spec) return
       const [from, to] = [before.spec.version, now.spec.version]
@@ -38,7 +35,6 @@ export function followVersion({ api, store, ...sides }: Exchange, seen: readonly
       const next = successorOf(before.layout, now.layout, selected.path, { from, to })
       if (next) select(sides[side].id, next.path, 'link', false, next.note)
     }
-    follow(sides[side].store.getState(), seen[i]!)
     return sides[side].store.subscribe(follow)
   })
   return () => stops.forEach((stop) => stop())

@@ -1,9 +1,8 @@
-/** Values read back from frames: moved to another version, or kept as header; loaded when there is something edited to read. */
+/** Values read back from frames: moved to another version, or kept as header. */
 import {
-  decodePlainFrame,
+  decodeFrame,
   encodeFrame,
   getMessage,
-  plainSampleValue,
   resolveMessage,
   sampleValue,
   smallestFrame,
@@ -39,9 +38,7 @@ export function frameAtVersion(api: ApiInfo, side: Side, layout: Layout, version
   const old = frameValue(layout)
   if (old === undefined) return undefined
   const schema = getMessage(api[side])
-  const smallest = frameValue(
-    decodePlainFrame(smallestFrame(api, side, version), { side, apiKey: api.apiKey, version }),
-  )
+  const smallest = frameValue(decodeFrame(smallestFrame(api, side, version), { side, apiKey: api.apiKey, version }))
   const headerSchema = getMessage(side === 'request' ? 'RequestHeader' : 'ResponseHeader')
   const headerVersion = side === 'request' ? api.requestHeaderVersion(version) : api.responseHeaderVersion(version)
   const header = carryOver(resolveMessage(headerSchema, headerVersion), old.header, smallest?.header ?? {})
@@ -49,7 +46,7 @@ export function frameAtVersion(api: ApiInfo, side: Side, layout: Layout, version
   const body = carryOver(
     resolveMessage(schema, version),
     old.body,
-    plainSampleValue(schema, version, 'smallest') as StructValue,
+    sampleValue(schema, version, 'smallest') as StructValue,
   )
   try {
     return encodeFrame({ side, apiKey: api.apiKey, version, header, body })

@@ -6,7 +6,7 @@ import { FILLING_WORDS } from '../../document/examples.ts'
 import { useEdited, useExchange, useExchangeState } from './exchange.ts'
 
 /** The three buttons; what there is nothing to do for is disabled. */
-export default function HistoryButtons() {
+export function HistoryButtons() {
   const { history, reset } = useExchange()
   const { canUndo, canRedo } = useStore(history.store)
   const requestEdited = useEdited('request')

@@ -2,13 +2,14 @@
 import { sameBytes, SIDES } from '../../../codec/index.ts'
 import { createKeeper, type Draft } from '../../document/keeper.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
-import { loadFormats } from '../../document/source.ts'
 import { claimDocument, keptDocuments } from '../../shell/kept.ts'
 import { isShown, noteEdited, renameDocument } from '../../shell/open-documents.ts'
 import { apiHref, type Visit } from '../../shell/router.ts'
 import type { Exchange } from './exchange.ts'
 import { addressChecksum, isAhead, readExchange, type KeptExchange } from './kept-exchange.ts'
-import { openExchanges } from './open-address.ts'
+
+/** The exchanges of this tab by document. Going back to one shows it as it was left, with its undo. */
+export const openExchanges = new Map<string, Exchange>()
 
 /** How many exchanges without an edit this tab remembers. */
 const MOST_UNCHANGED = 20
@@ -26,8 +27,8 @@ export async function showKept(exchange: Exchange, visit: Visit, hash: string): 
   if (isSame(exchange, kept)) return found.info.changedAt
   if (!isAhead(kept, hash)) return undefined
   const { filling = 'smallest' } = kept
-  if (filling !== exchange.store.getState().filling) await exchange.begin(filling)
-  await exchange.setVersion(kept.version)
+  if (filling !== exchange.store.getState().filling) exchange.begin(filling)
+  exchange.setVersion(kept.version)
   exchange.history.group(() => {
     for (const side of SIDES) if (kept[side]) exchange[side].replace(kept[side])
   })
@@ -57,7 +58,7 @@ export function keepExchange(exchange: Exchange, first: string, readAt: number |
     documents: keptDocuments,
     ...(readAt !== undefined && { readAt }),
     claim: claimDocument,
-    async draft() {
+    draft() {
       noteAddress()
       return draftOf(exchange, addressed)
     },
@@ -87,17 +88,12 @@ export function keepExchange(exchange: Exchange, first: string, readAt: number |
 }
 
 /** What to keep; null where nothing is edited, and where a side may hold secrets. */
-async function draftOf(exchange: Exchange, addressed: number): Promise<Draft | null> {
+function draftOf(exchange: Exchange, addressed: number): Draft | null {
   const edited = SIDES.filter(exchange.isEdited)
-  // Nested formats can hold passwords, so nothing is kept without them.
-  const canTell = await loadFormats().then(
-    () => true,
-    () => false,
-  )
   const states = edited.map((side) => exchange[side].store.getState())
-  const hasSecrets = canTell && states.some(documentHasSecrets)
+  const hasSecrets = states.some(documentHasSecrets)
   exchange.store.setState({ hasSecrets })
-  if (edited.length === 0 || !canTell || hasSecrets) return null
+  if (edited.length === 0 || hasSecrets) return null
   const version = exchange.version()
   const { name } = exchange.api
   const sides = states.map(({ bytes, formats }, i) => [edited[i]!, { bytes, formats }] as const)

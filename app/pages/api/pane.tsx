@@ -4,11 +4,15 @@ import { hasSecrets, isBroken, SIDES, type ApiInfo, type Side } from '../../../c
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { lazyPart } from '../../ui/lazy-part.tsx'
-import { loadCode } from '../../ui/load-code.ts'
 import { Menu } from '../../ui/menu.tsx'
-import { CopyMenu } from '../../viewer/copy/lazy-copy-menu.ts'
+import { CopyMenu } from '../../viewer/copy/copy-menu.tsx'
 import { FramePane, PaneMessage } from '../../viewer/frame-pane.tsx'
+import { ProblemList } from '../../viewer/problem-list.tsx'
+import { SecretsButton } from '../../viewer/secrets-button.tsx'
+import { currentLink } from './current-link.ts'
 import { useExchange, useExchangeState, useVersion, type Exchange } from './exchange.ts'
+import { FillMenu } from './fill-menu.tsx'
+import { SchemaPanel } from './schema/schema-panel.tsx'
 
 interface PaneProps {
   readonly api: ApiInfo
@@ -22,18 +26,13 @@ export const SIDE_WORDS: Readonly<Record<Side, string>> = { request: 'Request', 
 export const shownSide = (exchange: Exchange, side: Side): ShownBytes => ({
   document: exchange[side],
   title: SIDE_WORDS[side],
-  link: async () => {
-    const { currentLink } = await loadCode(() => import('./current-link.ts'), 'The link')
+  link: () => {
     const documents = SIDES.filter(exchange.isEdited).map((edited) => exchange[edited])
     return { href: currentLink(exchange, side).href, documents }
   },
 })
 
-const FillMenu = lazyPart(async () => (await import('./fill-menu.tsx')).default, 'The menu', 'away')
-const SecretsButton = lazyPart(async () => (await import('../../viewer/secrets-button.tsx')).default)
 const BrokenSide = lazyPart(async () => (await import('./broken-side.tsx')).default, 'The diagnosis')
-const SchemaPanel = lazyPart(async () => (await import('./schema/schema-panel.tsx')).default, 'The schema')
-const ProblemList = lazyPart(async () => (await import('../../viewer/problem-list.tsx')).default)
 
 /** The pane; its parts read the document themselves. */
 export function Pane({ api, side }: PaneProps) {
@@ -60,13 +59,7 @@ export function Pane({ api, side }: PaneProps) {
             Schema
           </button>
         }
-        insteadOfTree={
-          schema && (
-            <Suspense fallback={null}>
-              <SchemaPanel side={side} onClose={() => setSchema(false)} />
-            </Suspense>
-          )
-        }
+        insteadOfTree={schema && <SchemaPanel side={side} onClose={() => setSchema(false)} />}
       />
     </ShownBytesProvider>
   )
@@ -93,7 +86,7 @@ function PaneHead({ api, side }: PaneProps) {
         <b>{layout.bytes.length.toLocaleString('en')}</b> bytes
       </span>
       <span className="pane-tools">
-        <Suspense fallback={null}>{hasSecrets(layout) && <SecretsButton />}</Suspense>
+        {hasSecrets(layout) && <SecretsButton />}
         <Menu label="Fill with" name={`Fill the ${side} with`} Open={FillMenu} />
         <Menu label="Copy as" name={`Copy the ${side} as`} Open={CopyMenu} />
         <IconButton

@@ -11,14 +11,13 @@ import './panes.css'
 export function Panes({ api }: { api: ApiInfo }) {
   const hasTabs = useMedia(ONE_SIDE)
   const shown = useExchangeState((state) => state.shownSide)
-  const isWaiting = useExchangeState((state) => state.isWaiting)
   const isAlone = useExchangeState((state) => state.isAlone)
   return (
     <>
       <SideTabs shown={shown} />
       <div
         id="side-panel"
-        className={['panes', isWaiting && 'is-waiting', isAlone && 'is-alone'].filter(Boolean).join(' ')}
+        className={isAlone ? 'panes is-alone' : 'panes'}
         data-shown={shown}
         {...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `tab-${shown}` })}
       >

@@ -11,7 +11,7 @@ import {
 } from '../../../codec/index.ts'
 import { lessonHref } from '../../shell/router.ts'
 import { lessonsFor, STORY } from '../../text/lessons.ts'
-import { versionNotes } from './version-notes.ts'
+import { changeSummary } from './change-words.ts'
 
 interface ReferenceProps {
   readonly api: ApiInfo
@@ -26,7 +26,7 @@ export function Reference({ api, words, children }: ReferenceProps) {
   const { name } = api
   const { sentBy, errors, logs } = apiHelp(api.apiKey)
   const { about, summary, since, kip } = words?.api(api.apiKey) ?? {}
-  const notes = [...versionNotes(api).words]
+  const laterVersions = Array.from({ length: api.versions.hi - api.versions.lo }, (_, i) => api.versions.lo + 1 + i)
   return (
     <>
       <h2>What {name} is for</h2>
@@ -63,10 +63,10 @@ export function Reference({ api, words, children }: ReferenceProps) {
           <Terms terms={logs.map(({ text, by, why }) => [<code key="text">{text}</code>, `${upper(by)}: ${why}`])} />
         </>
       )}
-      {notes.length > 0 && (
+      {laterVersions.length > 0 && (
         <>
           <h2>What each version of {name} changed</h2>
-          <Terms terms={notes.map(([version, words]) => [`v${String(version)}`, words])} />
+          <Terms terms={laterVersions.map((version) => [`v${String(version)}`, changeSummary(api, version)])} />
         </>
       )}
       {[api.request, api.response].map((message) => (

@@ -3,20 +3,13 @@ import { useState } from 'react'
 import { SIDES } from '../../../codec/index.ts'
 import { FILLING_WORDS } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { loadFormats } from '../../document/source.ts'
 import { ShareDialog } from '../../shell/share/share-dialog.tsx'
 import { currentLink } from './current-link.ts'
 import { useExchange, type Exchange } from './exchange.ts'
 import { shownSide } from './pane.tsx'
 
-/** Resolves to the dialog. Until all formats are loaded, nobody knows which bytes are secret. */
-export default async function loadSharePage(): Promise<typeof SharePage> {
-  await loadFormats()
-  return SharePage
-}
-
 /** Open as long as it is mounted. */
-function SharePage({ onClose }: { readonly onClose: () => void }) {
+export function SharePage({ onClose }: { readonly onClose: () => void }) {
   const exchange = useExchange()
   const [{ shown, link }] = useState(() => ({
     shown: SIDES.map((side) => shownSide(exchange, side)),

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { getApi } from '../../../codec/index.ts'
-import { differentVersions } from './different-versions.ts'
 import { versionMarks, versionWords } from './version-marks.ts'
 
 const marks = (name: string) => {
   const api = getApi(name)
   if (!api) throw new Error(`no API ${name}`)
-  return versionMarks(api, differentVersions(api))
+  return versionMarks(api)
 }
 
 describe('versionMarks', () => {

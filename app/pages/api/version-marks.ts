@@ -1,5 +1,5 @@
 /** What the version stepper marks: where bytes change, where flexible versions begin, what brokers no longer speak. */
-import type { ApiInfo } from '../../../codec/index.ts'
+import { bytesDiffer, getMessage, type ApiInfo } from '../../../codec/index.ts'
 
 export interface VersionMark {
   readonly version: number
@@ -10,14 +10,14 @@ export interface VersionMark {
   readonly gone: boolean
 }
 
-/** One mark for each version of an API, the lowest first; `different` are the versions whose bytes changed. */
-export function versionMarks(api: ApiInfo, different?: ReadonlySet<number>): VersionMark[] {
+/** One mark for each version of an API, the lowest first. */
+export function versionMarks(api: ApiInfo): VersionMark[] {
   const { lo, hi } = api.versions
   return Array.from({ length: hi - lo + 1 }, (_, index) => {
     const version = lo + index
     return {
       version,
-      differs: different?.has(version) === true,
+      differs: version > lo && differs(api, version),
       flexible: api.flexible !== null && version >= api.flexible.lo,
       gone: api.brokerVersions === null || version < api.brokerVersions.lo || version > api.brokerVersions.hi,
     }
@@ -31,4 +31,13 @@ export function versionWords({ version, differs, flexible, gone }: VersionMark):
   if (differs) words.push(`differs from version ${version - 1}`)
   if (gone) words.push('no longer in brokers')
   return words.join(', ')
+}
+
+function differs(api: ApiInfo, version: number): boolean {
+  const before = version - 1
+  return (
+    api.requestHeaderVersion(before) !== api.requestHeaderVersion(version) ||
+    api.responseHeaderVersion(before) !== api.responseHeaderVersion(version) ||
+    [api.request, api.response].some((name) => bytesDiffer(getMessage(name), before, version))
+  )
 }

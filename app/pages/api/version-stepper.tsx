@@ -1,20 +1,21 @@
 /** The version stepper: one cell a version, one tab stop, arrows to step. */
-import { useEffect, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react'
+import { useLayoutEffect, useMemo, useRef, type KeyboardEvent } from 'react'
 import type { ApiInfo } from '../../../codec/index.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { loadCode } from '../../ui/load-code.ts'
+import { changesInShort, changeSummary } from './change-words.ts'
 import { useExchange, useVersion } from './exchange.ts'
 import { versionMarks, versionWords, type VersionMark } from './version-marks.ts'
-import type { VersionNotes } from './version-notes.ts'
 import './version-stepper.css'
 
 /** Steps through all versions that Kafka ever gave this API. */
 export function VersionStepper({ api }: { api: ApiInfo }) {
   const version = useVersion()
   const { setVersion, stepVersion } = useExchange()
-  const notes = useVersionNotes(api)
-  const different = notes?.different
-  const marks = useMemo(() => versionMarks(api, different), [api, different])
+  const marks = useMemo(() => versionMarks(api), [api])
+  const titles = useMemo(
+    () => marks.map((mark, i) => (i > 0 ? changeSummary(api, mark.version) : undefined)),
+    [api, marks],
+  )
   const track = useRef<HTMLDivElement>(null)
   const cells = useRef<HTMLDivElement>(null)
   const { lo, hi } = api.versions
@@ -33,7 +34,7 @@ export function VersionStepper({ api }: { api: ApiInfo }) {
 
   const go = (wanted: number): void => {
     const next = Math.min(Math.max(wanted, lo), hi)
-    void setVersion(next)
+    setVersion(next)
     cells.current?.querySelector<HTMLElement>(`[data-version="${next}"]`)?.focus({ preventScroll: true })
   }
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -58,7 +59,7 @@ export function VersionStepper({ api }: { api: ApiInfo }) {
           label="Previous version"
           tabIndex={-1}
           disabled={version === lo}
-          onClick={() => void stepVersion(-1)}
+          onClick={() => stepVersion(-1)}
         />
         <div ref={track} className="stepper-track">
           <div ref={cells} className="stepper-cells" role="radiogroup" aria-label="Version" onKeyDown={onKeyDown}>
@@ -71,9 +72,9 @@ export function VersionStepper({ api }: { api: ApiInfo }) {
                 aria-label={versionWords(mark)}
                 tabIndex={mark.version === version ? 0 : -1}
                 data-version={mark.version}
-                title={notes?.words.get(mark.version)}
+                title={titles[index]}
                 className={cellClass(mark, marks[index - 1])}
-                onClick={() => void setVersion(mark.version)}
+                onClick={() => setVersion(mark.version)}
               >
                 {mark.version}
               </button>
@@ -85,35 +86,20 @@ export function VersionStepper({ api }: { api: ApiInfo }) {
           label="Next version"
           tabIndex={-1}
           disabled={version === hi}
-          onClick={() => void stepVersion(1)}
+          onClick={() => stepVersion(1)}
         />
       </div>
-      <p className="version-changes" title={notes?.words.get(version)}>
+      <p className="version-changes" title={titles[version - lo]}>
         {version > lo && (
           <b>
             v{version - 1} to v{version}
           </b>
         )}
-        {version > lo && shortWords(notes, version).map((words) => <span key={words}> {words}</span>)}
+        {version > lo && shortWords(api, version).map((words) => <span key={words}> {words}</span>)}
         {lo === hi && <span>the only version</span>}
       </p>
     </div>
   )
-}
-
-/** The differences between versions; undefined until the code that compares them is loaded. */
-function useVersionNotes(api: ApiInfo): VersionNotes | undefined {
-  const [found, setFound] = useState<VersionNotes>()
-  useEffect(() => {
-    let wanted = true
-    void loadCode(() => import('./version-notes.ts')).then(({ versionNotes }) => {
-      if (wanted) setFound(versionNotes(api))
-    })
-    return () => {
-      wanted = false
-    }
-  }, [api])
-  return found?.api === api ? found : undefined
 }
 
 function cellClass(mark: VersionMark, before: VersionMark | undefined): string {
@@ -128,7 +114,7 @@ function cellClass(mark: VersionMark, before: VersionMark | undefined): string {
 }
 
 /** What a version changes, in a few words for each change. */
-function shortWords(notes: VersionNotes | undefined, version: number): readonly string[] {
-  const changes = notes?.short.get(version)
-  return changes?.length === 0 ? ['laid out as before'] : (changes ?? [])
+function shortWords(api: ApiInfo, version: number): readonly string[] {
+  const changes = changesInShort(api, version)
+  return changes.length === 0 ? ['laid out as before'] : changes
 }

@@ -1,13 +1,11 @@
 /** One frame: how it is read, its bytes and its tree beside those of its partner, and what is wrong with it. */
-import { Suspense, useLayoutEffect, useMemo } from 'react'
+import { useLayoutEffect, useMemo } from 'react'
 import { createPortal } from 'react-dom'
 import { bareSpec, formatForeign, isBroken, specWords, type Range } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { usePageCommands } from '../../shell/page-commands.ts'
-import { lazyPart } from '../../ui/lazy-part.tsx'
-import { Awaited } from '../../ui/overlay.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { DiagnosisPanel } from '../../viewer/diagnosis/diagnosis-panel.tsx'
 import { useDiagnosis } from '../../viewer/diagnosis/use-diagnosis.ts'
@@ -16,9 +14,8 @@ import type { FoundFrame, ToldDiagnosis } from '../../workers/paste-types.ts'
 import { documentOf } from './frame-documents.ts'
 import { PastedFrame } from './pasted-frame.tsx'
 import { LeftOut, Others } from './other-candidates.tsx'
+import { ShareFrames } from './share-frames.tsx'
 import { SpecChoice } from './spec-choice.tsx'
-
-const ShareFrames = lazyPart(async () => (await import('./share-frames.tsx')).default, 'The link', 'away')
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
 
@@ -70,9 +67,9 @@ export function FrameView({ frame, partner, place }: FrameViewProps) {
         <PastedFrame shown={shown} isGuess={isGuess} partner={other} notes={notes} />
         {other && <PastedFrame shown={other} isGuess={partner?.sure === false} partner={shown} />}
       </div>
-      <Suspense fallback={<Awaited onLeave={closeDialog} />}>
-        {isSharing && <ShareFrames shown={other ? [shown, other] : [shown]} onClose={closeDialog} />}
-      </Suspense>
+
+      {isSharing && <ShareFrames shown={other ? [shown, other] : [shown]} onClose={closeDialog} />}
+
       {place && createPortal(<ReadoutSlot shown={other ? [shown, other] : [shown]} />, place)}
     </ShownBytesProvider>
   )

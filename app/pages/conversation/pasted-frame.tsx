@@ -1,17 +1,15 @@
 /** The bytes and the tree of one frame, and of what is open of its compressed rows. */
-import { Suspense, type ReactNode } from 'react'
+import { type ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { hasSecrets, isFramed, specTitle, type Layout } from '../../../codec/index.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { isWhole, openExchange } from '../../shell/open-exchange.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { lazyPart } from '../../ui/lazy-part.tsx'
 import { Menu } from '../../ui/menu.tsx'
 import { viewStore } from '../../ui/view-store.ts'
-import { CopyMenu } from '../../viewer/copy/lazy-copy-menu.ts'
+import { CopyMenu } from '../../viewer/copy/copy-menu.tsx'
 import { FramePane, PaneMessage } from '../../viewer/frame-pane.tsx'
-
-const SecretsButton = lazyPart(async () => (await import('../../viewer/secrets-button.tsx')).default)
+import { SecretsButton } from '../../viewer/secrets-button.tsx'
 
 interface PastedFrameProps {
   readonly shown: ShownBytes
@@ -60,7 +58,7 @@ function FrameHead({ id, shown: { document, title }, isGuess, partner, isListed 
       />
       {isGuess && <span className="exchange-guess">best guess</span>}
       <span className="pane-tools" role="group" aria-label="Edits">
-        <Suspense fallback={null}>{hasSecrets(layout) && <SecretsButton />}</Suspense>
+        {hasSecrets(layout) && <SecretsButton />}
         <IconButton icon="undo" label="Undo" disabled={!canUndo} onClick={() => document.undo()} />
         <IconButton icon="redo" label="Redo" disabled={!canRedo} onClick={() => document.redo()} />
         <Menu label="Copy as" name={`Copy ${title} as`} Open={CopyMenu} />

@@ -1,7 +1,7 @@
 /** What the pasted text was recognised as, how many bytes there are now, and the way back to the text. */
 import { useEffect, useSyncExternalStore } from 'react'
 import { openFiles } from '../../shell/conversation/open-files.ts'
-import Recognised from '../../shell/paste/recognised.tsx'
+import { Recognised } from '../../shell/paste/recognised.tsx'
 import { pasteStore } from '../../shell/paste/paste-store.ts'
 import { showPasteBox } from '../../shell/paste/show-paste-box.ts'
 import type { Visit } from '../../shell/router.ts'

@@ -10,7 +10,7 @@ interface ShareFramesProps {
 }
 
 /** Open as long as it is mounted. */
-export default function ShareFrames({ shown, onClose }: ShareFramesProps) {
+export function ShareFrames({ shown, onClose }: ShareFramesProps) {
   const frames = shown.map(({ document }) => document.store.getState().bytes)
   const isTooLarge = frames.reduce((sum, { length }) => sum + length, 0) > LINK_LIMIT
   const link = {

@@ -1,8 +1,8 @@
 /** Finds what an address with `?embed` shows: one frame, or a part of it. */
-import { getApi, loadMeanings, visibleText, type FrameSpec, type Layout, type Range } from '../../../codec/index.ts'
+import { getApi, visibleText, type FrameSpec, type Layout, type Range } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
-import { frameOf, loadExamples } from '../../document/examples.ts'
-import { loadFormats, type Source } from '../../document/source.ts'
+import { frameOf } from '../../document/examples.ts'
+import { type Source } from '../../document/source.ts'
 import { bytesInAddress } from '../../shell/link/bytes-in-address.ts'
 import { decodeLink } from '../../shell/link/link.ts'
 import { tryToLoad } from '../../ui/load-code.ts'
@@ -20,12 +20,11 @@ type Address = Pick<Location, 'pathname' | 'search' | 'hash'>
 
 /** Rejects with an Error whose message is a sentence for the reader. */
 export async function embeddedFrame(address: Address): Promise<EmbeddedFrame> {
-  await Promise.all([loadFormats(), loadMeanings()])
   const query = new URLSearchParams(address.search)
   const pasted = bytesInAddress(address.hash)
   const source = pasted
     ? await (await tryToLoad(() => import('./found-frame.ts'))).foundFrame(pasted, query)
-    : await linkedFrame(address)
+    : linkedFrame(address)
   const document = createByteDocument({ id: 'embedded', ...source })
   await Promise.all(query.getAll('open').map((path) => document.open(path.replace(/^response~/, ''))))
   const { layout, opened } = document.store.getState()
@@ -46,12 +45,11 @@ function bytesIn(query: URLSearchParams, layout: Layout): Pick<EmbeddedFrame, 'b
   return { bytes: { start, end } }
 }
 
-async function linkedFrame(address: Address): Promise<Source> {
+function linkedFrame(address: Address): Source {
   const link = decodeLink(address)
   if ('broken' in link) throw new Error(link.broken)
   const { side = 'request', version, filling = 'smallest', formats = [] } = link
   const api = getApi(link.api)!
-  if (filling === 'example') await loadExamples()
   return {
     bytes: link[side] ?? frameOf(filling, api, side, version, link.at),
     spec: { format: 'size+header+body', side, apiKey: api.apiKey, version },

@@ -1,5 +1,5 @@
 /** The figure of the front page: the first request of every connection, encoded here and taken apart field by field. */
-import { decodePlainFrame, encodeFrame, getApi, hexEncode, type Layout } from '../../../codec/index.ts'
+import { decodeFrame, encodeFrame, getApi, hexEncode, type Layout } from '../../../codec/index.ts'
 import { OpenLink } from '../../shell/open-link.tsx'
 import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'
 
@@ -23,7 +23,7 @@ function firstRequest(): Layout {
   const { apiKey } = SPEC
   const header = { requestApiKey: apiKey, requestApiVersion: VERSION, correlationId: 1, clientId: 'lab' }
   const body = { clientSoftwareName: 'wirescope', clientSoftwareVersion: '1.0' }
-  return decodePlainFrame(encodeFrame({ side: 'request', apiKey, version: VERSION, header, body }), {
+  return decodeFrame(encodeFrame({ side: 'request', apiKey, version: VERSION, header, body }), {
     side: 'request',
     apiKey,
   })

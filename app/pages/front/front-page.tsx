@@ -1,15 +1,13 @@
 /** The front page: one real request taken apart, a box for bytes of one's own, four places to begin, and every API by what it is for. */
-import { Suspense, useEffect } from 'react'
+import { useEffect } from 'react'
 import { listApis } from '../../../codec/index.ts'
 import { PasteBox } from '../../shell/paste/paste-box.tsx'
+import { RecentDocuments } from '../../shell/recent/recent-documents.tsx'
 import { apiHref, lessonHref } from '../../shell/router.ts'
 import { captureHref, SAMPLES } from '../../shell/conversation/samples.ts'
 import { groupedApis } from '../../shell/apis/grouped-apis.ts'
 import { FirstRequest } from './first-request.tsx'
-import { lazyPart } from '../../ui/lazy-part.tsx'
 import './front-page.css'
-
-const RecentDocuments = lazyPart(async () => (await import('../../shell/recent/recent-documents.tsx')).default)
 
 const BEGINNINGS: readonly {
   readonly name: string
@@ -85,9 +83,9 @@ export default function FrontPage() {
           </li>
         </ul>
       </section>
-      <Suspense fallback={null}>
-        <RecentDocuments />
-      </Suspense>
+
+      <RecentDocuments />
+
       <section className="front-begin" aria-labelledby="begin">
         <h2 id="begin">Good places to begin</h2>
         <ul>

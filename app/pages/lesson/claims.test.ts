@@ -1,6 +1,6 @@
 /** Compares what the sentences of the lessons say in words, such as “no error”, with the recorded bytes and the catalog. */
 import { readFileSync } from 'node:fs'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import {
   compressionsFor,
   decodeAs,
@@ -8,8 +8,6 @@ import {
   getApi,
   headerVersionOf,
   hexEncode,
-  loadFacts,
-  loadMeanings,
   type Layout,
 } from '../../../codec/index.ts'
 import { fillText } from './fill-text.ts'
@@ -90,8 +88,6 @@ const hexAt = (layout: Layout, path: string): string => {
   const row = layout.row(path)
   return hexEncode(layout.bytes.subarray(layout.start(row), layout.end(row)))
 }
-
-beforeAll(() => Promise.all([loadFacts(), loadMeanings()]))
 
 describe.each(Object.entries(CLAIMS))('%s', (name, claims) => {
   it.each(Object.entries(claims))('says “%s”, as the bytes do', (words, values) => {

@@ -5,15 +5,7 @@ import { readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import {
-  decodeAs,
-  FrameList,
-  getApi,
-  loadFacts,
-  loadMeanings,
-  readConversation,
-  type Layout,
-} from '../../../codec/index.ts'
+import { decodeAs, FrameList, getApi, readConversation, type Layout } from '../../../codec/index.ts'
 import { NO_FORMATS } from '../../document/source.ts'
 import { isWhole } from '../../shell/open-exchange.ts'
 import { LESSONS } from '../../text/lessons.ts'
@@ -31,7 +23,6 @@ const layoutOf = ({ bytes, spec }: RecordedFrame): Layout => decodeAs(bytes, spe
 
 let folder = ''
 beforeAll(async () => {
-  await Promise.all([loadFacts(), loadMeanings()])
   folder = mkdtempSync(join(tmpdir(), 'lesson-'))
 })
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -5,7 +5,7 @@ import { searchApis } from '../../shell/search/search-apis.ts'
 import { apiHref, FRONT_HREF, type Visit } from '../../shell/router.ts'
 import './unknown-page.css'
 
-export default function UnknownPage({ visit: { route } }: { readonly visit: Visit }) {
+export function UnknownPage({ visit: { route } }: { readonly visit: Visit }) {
   const wanted = route.page === 'unknown' ? route.wanted : ''
   useEffect(() => {
     document.title = 'Not found · Wirescope'

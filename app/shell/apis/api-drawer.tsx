@@ -9,7 +9,7 @@ interface ApiDrawerProps {
 }
 
 /** Open as long as it is mounted; following a link closes it. */
-export default function ApiDrawer({ current, onClose }: ApiDrawerProps) {
+export function ApiDrawer({ current, onClose }: ApiDrawerProps) {
   return (
     <Dialog title="APIs" shape="drawer" onClose={onClose}>
       <nav

@@ -1,19 +1,17 @@
 /** The one box for bytes in any form: text typed, pasted, dropped or from a file, and below it what was recognised. */
-import { Suspense, useLayoutEffect, useRef, type KeyboardEvent } from 'react'
+import { useLayoutEffect, useRef, type KeyboardEvent } from 'react'
 import { visibleText } from '../../../codec/index.ts'
 import { navigate, PASTE_HREF } from '../router.ts'
-import { lazyPart } from '../../ui/lazy-part.tsx'
 import { Button } from '../../ui/button.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
 import { pasteStore, usePaste } from './paste-store.ts'
+import { Recognised } from './recognised.tsx'
 import { PASTE_FIELD } from './show-paste-box.ts'
 import { take, takeFrames } from './take.ts'
 import './paste-box.css'
 
 const HINT =
   'Paste bytes in any form: hex, hexdump -C, xxd, tcpdump -X, base64, a Go, Java, Python or C literal, a Wireshark copy, a line of a request log'
-
-const Recognised = lazyPart(async () => (await import('./recognised.tsx')).default, 'The part that reads text')
 
 interface PasteBoxProps {
   /** Called when the frames are about to be shown. */
@@ -115,11 +113,7 @@ export function PasteBox({ onRead, autoFocus = false }: PasteBoxProps) {
         </div>
       </div>
       <div id="paste-found" className="paste-found" aria-live="polite">
-        {(text.trim() !== '' || data) && (
-          <Suspense fallback={null}>
-            <Recognised onPlace={select} />
-          </Suspense>
-        )}
+        {(text.trim() !== '' || data) && <Recognised onPlace={select} />}
       </div>
     </div>
   )

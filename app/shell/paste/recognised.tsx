@@ -29,7 +29,7 @@ interface RecognisedProps {
 }
 
 /** Nothing while there is no text. */
-export default function Recognised({ onPlace, brief = false, size }: RecognisedProps) {
+export function Recognised({ onPlace, brief = false, size }: RecognisedProps) {
   const status = usePaste((state) => state.status)
   const step = usePaste((state) => state.step)
   const failure = usePaste((state) => state.failure)

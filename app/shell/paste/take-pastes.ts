@@ -1,7 +1,8 @@
 /** Takes what is pasted outside a field, or dropped anywhere, and opens the paste box with it. */
 import { isOverlayOpen } from '../../ui/overlay.ts'
-import { loadCode } from '../../ui/load-code.ts'
+import { prepareConversation } from '../conversation/conversation-store.ts'
 import { showPasteBox } from './show-paste-box.ts'
+import { take } from './take.ts'
 
 /** Listens until `signal` is given; `isTyping` tells whether a paste belongs to a field. */
 export function takePastes(isTyping: (target: EventTarget | null) => boolean, signal: AbortSignal): void {
@@ -11,7 +12,7 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
     const files = [...(event.clipboardData?.files ?? [])]
     if (text.trim() === '' && files.length === 0) return
     event.preventDefault()
-    void take(text.trim() === '' ? files : text)
+    void takeAndShow(text.trim() === '' ? files : text)
   }
   let isPrepared = false
   const onDragOver = (event: DragEvent): void => {
@@ -25,7 +26,7 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
     event.preventDefault()
     if (!isPrepared && types.includes('Files')) {
       isPrepared = true
-      void loadCode(() => import('./take.ts')).then(({ prepare }) => prepare())
+      prepareConversation()
     }
   }
   const onDrop = (event: DragEvent): void => {
@@ -33,15 +34,14 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
     const text = event.dataTransfer?.getData('text/plain') ?? ''
     if (event.defaultPrevented || (files.length === 0 && (text === '' || isTyping(event.target)))) return
     event.preventDefault()
-    void take(files.length > 0 ? files : text)
+    void takeAndShow(files.length > 0 ? files : text)
   }
   document.addEventListener('paste', onPaste, { signal })
   document.addEventListener('dragover', onDragOver, { signal })
   document.addEventListener('drop', onDrop, { signal })
 }
 
-/** Opens a box if the page has none. Loads what it needs only now: the keys are part of the first script. */
-async function take(from: string | readonly File[]): Promise<void> {
-  const taking = await loadCode(() => import('./take.ts'), 'The part that reads text')
-  if (await taking.take(from)) showPasteBox()
+/** Opens a box if the page has none. */
+async function takeAndShow(from: string | readonly File[]): Promise<void> {
+  if (await take(from)) showPasteBox()
 }

@@ -1,6 +1,5 @@
-/** Gives what was pasted, dropped or chosen to the paste box; loaded with the box, or before it with the first paste. */
+/** Gives what was pasted, dropped or chosen to the paste box. */
 import { captureForm, hexText, storedKind, textInBytes } from '../../../codec/index.ts'
-import { prepareConversation } from '../conversation/conversation-store.ts'
 import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { openFiles } from '../conversation/open-files.ts'
@@ -58,11 +57,6 @@ export async function take(from: string | readonly File[], open = openFiles): Pr
   if (text === undefined) setFile(file)
   else setText(text, true)
   return true
-}
-
-/** Gets ready for files that are being dragged over the page. */
-export function prepare(): void {
-  prepareConversation()
 }
 
 async function isConversation(file: File): Promise<boolean> {

@@ -12,7 +12,7 @@ import './recent-documents.css'
 const FIRST = 5
 
 /** The list with its heading. Draws nothing if nothing is kept. */
-export default function RecentDocuments() {
+export function RecentDocuments() {
   const [kept, setKept] = useState<readonly KeptInfo[]>([])
   const [isWhole, setWhole] = useState(false)
   const [now] = useState(Date.now)

@@ -16,7 +16,7 @@ const exceptionOf = ({ name, exception }: MeaningValue): string =>
     .toLowerCase()
     .replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase())}Exception`
 
-export default function ErrorDialog({ onClose }: { readonly onClose: () => void }) {
+export function ErrorDialog({ onClose }: { readonly onClose: () => void }) {
   const code = useView((view) => view.errorCode)
   const [index, setIndex] = useState<SearchIndex>()
   useEffect(() => void loadCode(loadIndex, 'The error code').then(setIndex), [])

@@ -10,7 +10,7 @@ import './search.css'
 const load = (what?: string) => loadCode(() => import('./search-combobox.tsx'), what)
 
 /** What the field says before anything is typed. */
-export const SEARCH_HINT = 'Find an API, a field, an error or an idea'
+const SEARCH_HINT = 'Find an API, a field, an error or an idea'
 
 interface SearchBoxProps {
   /** The first box of the page is the one that the slash key goes to. */
@@ -37,7 +37,7 @@ export function SearchBox({ id }: SearchBoxProps) {
   return (
     <div className="search" role="search">
       {Combobox ? (
-        <Combobox id={id} startText={text} />
+        <Combobox id={id} hint={SEARCH_HINT} startText={text} />
       ) : (
         <div className="search-field">
           <Icon name="search" />

@@ -8,11 +8,11 @@ import { loadCode } from '../../ui/load-code.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { navigate } from '../router.ts'
 import { KINDS, searchAll, type Match } from './search-all.ts'
-import { SEARCH_HINT } from './search-box.tsx'
 import { loadIndex, type SearchIndex } from './search-index.ts'
 
 interface SearchComboboxProps {
   readonly id: string
+  readonly hint: string
   /** What was typed before this code had arrived. */
   readonly startText: string
 }
@@ -21,7 +21,7 @@ interface SearchComboboxProps {
 const NO_LIST = { 'aria-activedescendant': undefined, 'aria-expanded': false } as const
 
 /** The field with its list; takes the focus when it appears, because a focused field is what it replaces. */
-export default function SearchCombobox({ id, startText }: SearchComboboxProps) {
+export default function SearchCombobox({ id, hint, startText }: SearchComboboxProps) {
   const [text, setText] = useState(startText)
   const [index, setIndex] = useState<SearchIndex | null>(null)
   useEffect(() => {
@@ -74,7 +74,7 @@ export default function SearchCombobox({ id, startText }: SearchComboboxProps) {
   }, [id, startText])
 
   const input = combobox.getInputProps({
-    'aria-label': SEARCH_HINT,
+    'aria-label': hint,
     // Here and not in onInputValueChange, which comes a moment later, when the next letter may have been typed.
     onChange: (event) => setText(event.currentTarget.value),
     onFocus: () => combobox.openMenu(),
@@ -94,7 +94,7 @@ export default function SearchCombobox({ id, startText }: SearchComboboxProps) {
           {...input}
           {...(matches.length === 0 && NO_LIST)}
           type="text"
-          placeholder={SEARCH_HINT}
+          placeholder={hint}
           autoComplete="off"
           spellCheck={false}
         />

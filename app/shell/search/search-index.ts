@@ -2,9 +2,8 @@
 import {
   getMessage,
   listApis,
-  loadFacts,
-  loadMeanings,
   loadWords,
+  MEANINGS,
   SIDES,
   type ApiInfo,
   type FieldSchema,
@@ -42,8 +41,8 @@ export function loadIndex(): Promise<SearchIndex> {
 }
 
 async function makeIndex(): Promise<SearchIndex> {
-  const [words, meanings] = await Promise.all([loadWords(), loadMeanings(), loadFacts()])
-  const errors = Object.entries(meanings.table('errors')?.values ?? {})
+  const words = await loadWords()
+  const errors = Object.entries(MEANINGS.table('errors')?.values ?? {})
   return {
     fields: listApis()
       .flatMap((api) =>

@@ -11,7 +11,7 @@ import {
   type Layout,
 } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
-import { frameOf, hasExamples } from '../../document/examples.ts'
+import { frameOf } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutShown, layoutWith, type ShownBytes } from '../../document/shown-bytes.ts'
 import { bytesHref, fileNameOf, partOfFrame, type SelectedPart } from '../../viewer/copy/copy-forms.ts'
@@ -68,9 +68,7 @@ export function embedHref({ state, layout, part }: Shared): string | undefined {
   }
   const { side, version, apiKey } = state.spec
   const api = getApi(apiKey)!
-  const filling = (['smallest', 'example'] as const).find(
-    (one) => (one === 'smallest' || hasExamples()) && sameBytes(frameOf(one, api, side, version), bytes),
-  )
+  const filling = (['smallest', 'example'] as const).find((one) => sameBytes(frameOf(one, api, side, version), bytes))
   const { search, hash, omitted } = encodeLink({
     api: api.name,
     version,

@@ -6,8 +6,8 @@ import { documentHasSecrets } from '../../document/secret-content.ts'
 import { useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
-import { MenuContent, type MenuGroup, type MenuSubject } from '../../ui/menu-content.tsx'
-import type { MenuWords } from '../../ui/menu.tsx'
+import type { MenuGroup, MenuSubject } from '../../ui/menu-content.tsx'
+import { MenuContent, type MenuWords } from '../../ui/menu.tsx'
 import { say, warn } from '../../ui/messages.ts'
 import { useView } from '../../ui/view-store.ts'
 import { bytesHref, copyOf, fileNameOf, partOfFrame, type CopyForm } from './copy-forms.ts'
@@ -15,18 +15,16 @@ import { bytesHref, copyOf, fileNameOf, partOfFrame, type CopyForm } from './cop
 /** Languages that many clients are written in. The command has more. */
 const LANGUAGES = LITERAL_LANGUAGES.filter((language) => !['node', 'erlang', 'elixir'].includes(language))
 
-type Subject = 'frame' | 'selection'
-
 const plural = (count: number): string => `${count.toLocaleString('en')} ${count === 1 ? 'byte' : 'bytes'}`
 
-export default function CopyMenu(words: MenuWords) {
+export function CopyMenu(words: MenuWords) {
   const shown = useShownBytes()
   const spec = useDocument(shown.document, (state) => state.spec)
   const layout = useShownLayout()
   const secretsShown = useView((view) => view.secretsShown)
   const { selected, range } = useSelection((state) => state)
   const selection = partOfFrame(layout, shown.document.id, selected, range?.row === shown.row ? range : null)
-  const [subject, setSubject] = useState<Subject>('frame')
+  const [subject, setSubject] = useState('frame')
   const part = (subject === 'selection' && selection) || { start: 0, end: layout.bytes.length, row: 0, name: '' }
 
   /** Whether the page masks a part of the bytes, which then do not leave it; says so. */
@@ -51,7 +49,7 @@ export default function CopyMenu(words: MenuWords) {
   })
   const copyLink = async (): Promise<void> => {
     const bytesOnly = { href: bytesHref(layout.bytes), documents: [shown.document] }
-    const { href, documents } = (await shown.link?.()) ?? bytesOnly
+    const { href, documents } = shown.link?.() ?? bytesOnly
     const hasSecret = documents.some(({ store }) => documentHasSecrets(store.getState()))
     if (!refuses('copied', hasSecret)) await copyAndSay('Link', href)
   }
@@ -89,7 +87,7 @@ export default function CopyMenu(words: MenuWords) {
       ],
     },
   ]
-  const choice: MenuSubject<Subject> | undefined = selection && {
+  const choice: MenuSubject | undefined = selection && {
     title: 'What to copy',
     value: subject,
     options: [

@@ -11,7 +11,6 @@ import {
   plural,
 } from '../../../codec/index.ts'
 import { useShownLayout } from '../../document/shown-bytes.ts'
-import { useWords } from '../../text/use-words.ts'
 import { BitSwitches } from './bit-switches.tsx'
 import { DraftField } from './draft-field.tsx'
 import { useEditorHost } from './editor-host.ts'
@@ -54,7 +53,7 @@ export function LineEditor({ shape, path, label, value }: LineEditorProps) {
   const layout = useShownLayout()
   const row = layout.row(path)
   // The names come with the words.
-  const ready = useWords() !== null && row >= 0
+  const ready = row >= 0
   const choices = ready ? (meaningsOf(layout, row)?.values ?? []) : []
   const bits = ready ? bitsOf(layout, row) : undefined
   const tagged = role === 'field' && field !== undefined && field.tag >= 0

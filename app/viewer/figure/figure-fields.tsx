@@ -1,10 +1,9 @@
 /** The fields of a frame like a text with its translation between the lines: name, bytes and value of each. */
-import { Suspense, useMemo } from 'react'
+import { useMemo } from 'react'
 import { hexPairs, secretsIn, type FramePart, type Layout } from '../../../codec/index.ts'
-import { lazyPart } from '../../ui/lazy-part.tsx'
+import { NodeDetails } from '../readout/node-details.tsx'
+import '../readout/readout.css'
 import './figure-fields.css'
-
-const FieldDetails = lazyPart(async () => (await import('./field-details.tsx')).default, 'The explanation')
 
 /** Bytes that are shown of a field. */
 const MOST_BYTES = 32
@@ -55,11 +54,21 @@ export function FigureFields({ layout, parts, hrefOf, chosen, choose }: FigureFi
           </li>
         ))}
       </ul>
-      {row >= 0 && (
-        <Suspense fallback={null}>
-          <FieldDetails layout={layout} row={row} />
-        </Suspense>
-      )}
+      {row >= 0 && <FieldDetails layout={layout} row={row} />}
     </>
+  )
+}
+
+/** How the bytes of a field become its value, since when it exists, and what it is for. */
+function FieldDetails({ layout, row }: { readonly layout: Layout; readonly row: number }) {
+  return (
+    <div className="field-details" data-region={layout.shape(row).region} role="region" aria-label="About this field">
+      <p className="mono">
+        {layout.path(row)} <span>{layout.shape(row).type}</span>
+      </p>
+      <div className="readout-columns">
+        <NodeDetails layout={layout} row={row} />
+      </div>
+    </div>
   )
 }

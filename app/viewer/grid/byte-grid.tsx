@@ -1,6 +1,5 @@
 /** The bytes of one side as a grid: one tab stop, walked by arrows, linked by hover and selection with the tree. */
 import {
-  Suspense,
   useCallback,
   useEffectEvent,
   useLayoutEffect,
@@ -13,8 +12,6 @@ import {
 import type { Layout, Range } from '../../../codec/index.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
-import { keepKeys } from '../../ui/keep-keys.ts'
-import { lazyPart } from '../../ui/lazy-part.tsx'
 import { showRows } from '../../ui/show-rows.ts'
 import { useView } from '../../ui/view-store.ts'
 import { ByteRows, CHUNK_BYTES } from './byte-rows.tsx'
@@ -22,12 +19,10 @@ import { bytesWidth, columnAt, gutterWidth, offsetDigits } from './columns.ts'
 import { createGridCursor } from './grid-cursor.ts'
 import type { GridTools } from './marks-and-keys.tsx'
 import { leafAt } from './leaves.ts'
+import { MarksAndKeys } from './marks-and-keys.tsx'
 import { chunkHeight, useDrawnChunks } from './use-drawn-chunks.ts'
 import { useGridSize, type GridSize } from './use-grid-size.ts'
 import './byte-grid.css'
-
-/** What is drawn over the bytes, and what keys do. */
-const MarksAndKeys = lazyPart(async () => (await import('./marks-and-keys.tsx')).default)
 
 /** Bytes that a grid draws at most: browsers draw nothing higher than some 17 million pixels. */
 const MOST_BYTES = 450_000 * 8
@@ -95,8 +90,7 @@ export function ByteGrid({ label, scroller }: ByteGridProps) {
   )
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Tab') return
-    if (tools === null) keepKeys(MarksAndKeys.preload(), event.nativeEvent)
-    else if (tools.editor.key(event)) {
+    if (tools?.editor.key(event)) {
       event.preventDefault()
       event.stopPropagation()
     }
@@ -154,17 +148,15 @@ export function ByteGrid({ label, scroller }: ByteGridProps) {
             ))}
           </div>
           {measured && (
-            <Suspense fallback={null}>
-              <MarksAndKeys
-                {...area}
-                cursor={cursor}
-                scroller={scroller}
-                length={length}
-                offsetAt={offsetAt}
-                show={show}
-                onReady={setTools}
-              />
-            </Suspense>
+            <MarksAndKeys
+              {...area}
+              cursor={cursor}
+              scroller={scroller}
+              length={length}
+              offsetAt={offsetAt}
+              show={show}
+              onReady={setTools}
+            />
           )}
         </div>
       </div>

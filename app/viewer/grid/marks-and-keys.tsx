@@ -34,15 +34,7 @@ const KEYS =
   'Arrow keys go by byte and row, [ and ] by field, Enter goes to the tree. Hexadecimal digits write over the bytes. ' +
   'I inserts bytes, T writes text, G goes to an offset, Control F finds, Escape takes back what was written.'
 
-export default function MarksAndKeys({
-  cursor,
-  scroller,
-  length,
-  offsetAt,
-  show,
-  onReady,
-  ...area
-}: MarksAndKeysProps) {
+export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady, ...area }: MarksAndKeysProps) {
   const shown = useShownBytes()
   const { layout, columns, rowHeight } = area
   const [editor] = useState(

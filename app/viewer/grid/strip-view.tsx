@@ -1,4 +1,4 @@
-/** The strip as a map of the grid: a frame shows which bytes are in view, and a click or a drag goes to others. Loaded after the first paint. */
+/** The strip as a map of the grid: a frame shows which bytes are in view, and a click or a drag goes to others. */
 import { useEffect, useEffectEvent, useRef, type PointerEvent, type RefObject } from 'react'
 import { offsetAt, placeOf, type Stretch } from './strip-scale.ts'
 import { arrangementOf } from './use-grid-size.ts'
@@ -11,7 +11,7 @@ interface StripViewProps {
 }
 
 /** Scrolling renders nothing, it only moves the frame. For the keyboard, the grid itself scrolls. */
-export default function StripView({ grid, stretches, width }: StripViewProps) {
+export function StripView({ grid, stretches, width }: StripViewProps) {
   const map = useRef<HTMLDivElement>(null)
   const frame = useRef<HTMLDivElement>(null)
   const size = useRef({ columns: 16, rowHeight: 30 })

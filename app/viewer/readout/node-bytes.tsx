@@ -12,7 +12,6 @@ import {
 import { prefixLength } from '../grid/leaves.ts'
 import { useView } from '../../ui/view-store.ts'
 import { shortType } from '../../text/short-type.ts'
-import { useWords } from '../../text/use-words.ts'
 
 /** Bytes shown before the rest is only counted. */
 const SHOWN = 8
@@ -29,7 +28,7 @@ export function NodeBytes({ layout, row }: { readonly layout: Layout; readonly r
   const shownEnd = Math.min(end, content + SHOWN)
   const masked = !secretsShown && secretsIn(layout, row).some((range) => range.start < shownEnd && range.end > content)
   // If the details are folded, the name is here.
-  const name = useWords() === null || masked ? undefined : valueWords(layout, row)?.name
+  const name = masked ? undefined : valueWords(layout, row)?.name
   const childCount = leaf ? 0 : layout.children(row).length
   return (
     <div className="node-bytes">

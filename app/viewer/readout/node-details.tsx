@@ -1,7 +1,6 @@
 /** The other columns of the readout: how the bytes become the value, which versions have the field, and what it means. */
 import { secretsIn, type Layout } from '../../../codec/index.ts'
 import { useView } from '../../ui/view-store.ts'
-import { useWords } from '../../text/use-words.ts'
 import { derivation } from './derivation.ts'
 import { NodeMeaning } from './node-meaning.tsx'
 import { NodeVersions } from './node-versions.tsx'
@@ -25,8 +24,6 @@ export function NodeDetails(props: NodeProps) {
 }
 
 function Derivation({ layout, row, masked }: NodeProps & { readonly masked: boolean }) {
-  // The meanings of bits and dates are loaded with the words.
-  useWords()
   const { steps } = derivation(layout, row, masked)
   if (steps.length === 0) return null
   const whole = ['none', 'struct'].includes(layout.shape(row).code)

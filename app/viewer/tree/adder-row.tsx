@@ -1,14 +1,12 @@
 /** The row after the last element of a list, which offers to add one. */
 import { memo } from 'react'
+import { SeveralForm } from '../editors/several-form.tsx'
 import type { FlatTree } from './flatten.ts'
 import { addedNoun } from './growth.ts'
 import { useTreeCommands } from './tree-commands.ts'
 import { RowMargin } from './tree-row.tsx'
-import type { RowTools } from './use-row-tools.ts'
 
 interface AdderRowProps {
-  /** Null until they have arrived. */
-  readonly tools: RowTools | null
   /** Whether the form that adds several is open. */
   readonly open: boolean
   readonly flat: FlatTree
@@ -16,7 +14,7 @@ interface AdderRowProps {
   readonly active: boolean
 }
 
-export const AdderRow = memo(function AdderRow({ flat, entry, active, tools, open }: AdderRowProps) {
+export const AdderRow = memo(function AdderRow({ flat, entry, active, open }: AdderRowProps) {
   const commands = useTreeCommands()
   const label = `+ Add ${addedNoun(flat.shape(entry))}`
   return (
@@ -35,7 +33,7 @@ export const AdderRow = memo(function AdderRow({ flat, entry, active, tools, ope
       <button type="button" tabIndex={-1} onMouseDown={commands.keepKeyboard} onClick={() => void commands.add(entry)}>
         {label}
       </button>
-      {tools && <tools.SeveralForm flat={flat} entry={entry} open={open} />}
+      <SeveralForm flat={flat} entry={entry} open={open} />
     </div>
   )
 })

@@ -1,4 +1,4 @@
-/** The rows of a long tree: only those in view are in the page, and all of them on paper; loaded when a tree is long. */
+/** The rows of a long tree: only those in view are in the page, and all of them on paper. */
 import { useEffect, useEffectEvent, type ReactElement, type RefObject } from 'react'
 import { Virtualizer, type VirtualizerHandle } from 'virtua'
 import { usePrinting } from '../../ui/use-printing.ts'

@@ -1,6 +1,5 @@
 /** The object tree of the bytes around: every row of the layout, selected, opened and edited in place. */
 import {
-  Suspense,
   useCallback,
   useEffect,
   useEffectEvent,
@@ -15,8 +14,6 @@ import type { Range } from '../../../codec/index.ts'
 import { selectionStore, useSelection, type Selection } from '../../document/selection.ts'
 import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { useWords } from '../../text/use-words.ts'
-import { keepKeys } from '../../ui/keep-keys.ts'
-import { lazyPart } from '../../ui/lazy-part.tsx'
 import { showRows } from '../../ui/show-rows.ts'
 import { useResized } from '../../ui/use-resized.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
@@ -24,18 +21,17 @@ import { offsetDigits } from '../grid/columns.ts'
 import { AdderRow } from './adder-row.tsx'
 import { ALL_CLOSED, ALL_OPEN, ancestorKeys, openTest, withOpen } from './expansion.ts'
 import { flatten, type FlatTree } from './flatten.ts'
+import { LongTree } from './long-tree.tsx'
 import { problemsByPath, touches } from './row-marks.ts'
 import { TreeCommands, TreeCommandsProvider } from './tree-commands.ts'
+import { treeKey, treePaste } from './tree-keys.ts'
 import { TreeRow } from './tree-row.tsx'
-import { loadRowTools, useRowTools } from './use-row-tools.ts'
 import './tree.css'
 
 /** Rows up to which all are in the page; beyond, the page has only those in view. */
 const MOST_ROWS = 300
 
 const NOTHING: readonly Range[] = []
-
-const LongTree = lazyPart(async () => (await import('./long-tree.tsx')).LongTree, 'This long list')
 
 interface ObjectTreeProps {
   /** Further buttons for the head. */
@@ -45,14 +41,13 @@ interface ObjectTreeProps {
 }
 
 /** The head with its columns, and the tree. */
-export function ObjectTree({ tools: headTools, hidden }: ObjectTreeProps) {
+export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
   const bytes = useShownBytes()
   const { id: documentId } = bytes.document
   const layout = useShownLayout()
   const was = useDocument(bytes.document, (state) => state.was)
   const changed = useDocument(bytes.document, (state) => (bytes.row === undefined ? state.changed : NOTHING))
   const selection = useSelection(({ selected }) => (selected?.document === documentId ? selected : null))
-  const tools = useRowTools()
   const words = useWords()
   const [expansion, setExpansion] = useState(ALL_OPEN)
   const [pointed, setPointed] = useState<string | null>(null)
@@ -120,9 +115,7 @@ export function ObjectTree({ tools: headTools, hidden }: ObjectTreeProps) {
   const row = (entry: number) => {
     if (flat.adds(entry)) {
       const key = flat.key(entry)
-      return (
-        <AdderRow key={key} flat={flat} entry={entry} active={entry === active} tools={tools} open={tagsAt === key} />
-      )
+      return <AdderRow key={key} flat={flat} entry={entry} active={entry === active} open={tagsAt === key} />
     }
     const at = flat.row(entry)
     const path = flat.path(entry)
@@ -138,7 +131,7 @@ export function ObjectTree({ tools: headTools, hidden }: ObjectTreeProps) {
         problem={problems.get(path)}
         step={bytes.stepOf?.(layout, at)}
         tagsOpen={tagsAt === path}
-        tools={tools}
+
         words={words}
       />
     )
@@ -159,7 +152,7 @@ export function ObjectTree({ tools: headTools, hidden }: ObjectTreeProps) {
             <span className="row-offset">offset</span>
             <span className="row-size">size</span>
             <span className="tree-head-fields">field, type, value</span>
-            {headTools}
+            {tools}
             <button type="button" onClick={() => setExpansion(expansion.open ? ALL_CLOSED : ALL_OPEN)}>
               {expansion.open ? 'Collapse all' : 'Expand all'}
             </button>
@@ -178,20 +171,12 @@ export function ObjectTree({ tools: headTools, hidden }: ObjectTreeProps) {
             onKeyDown={(event) => {
               // Keys in an editor or a choice of a row are not meant for the tree.
               if (event.target !== event.currentTarget) return
-              if (tools?.treeKey(event, flat, active, commands, typed.current)) event.preventDefault()
-              else if (tools === null && event.key !== 'Tab')
-                keepKeys(loadRowTools('The part that edits'), event.nativeEvent)
+              if (treeKey(event, flat, active, commands, typed.current)) event.preventDefault()
             }}
-            onPaste={(event) => tools?.treePaste(event, flat, active, commands)}
+            onPaste={(event) => treePaste(event, flat, active, commands)}
             onMouseLeave={() => selectionStore.getState().hover(documentId, null)}
           >
-            {long ? (
-              <Suspense fallback={null}>
-                <LongTree ref={scroller} entries={entries} row={row} active={active} />
-              </Suspense>
-            ) : (
-              entries.map(row)
-            )}
+            {long ? <LongTree ref={scroller} entries={entries} row={row} active={active} /> : entries.map(row)}
           </div>
         </div>
       </EditorHostProvider>

@@ -2,11 +2,11 @@
 import type { MouseEvent, SyntheticEvent } from 'react'
 import { getApi, type ShownValue } from '../../../codec/index.ts'
 import { contentWord, editKind, holdsApiKey } from '../editors/edit-kind.ts'
+import { FieldEditor } from '../editors/field-editor.tsx'
 import { NullSwitch } from '../editors/null-switch.tsx'
 import type { FlatTree } from './flatten.ts'
 import { rowName } from './row-name.ts'
 import { useTreeCommands } from './tree-commands.ts'
-import type { RowTools } from './use-row-tools.ts'
 
 interface RowValueProps {
   readonly flat: FlatTree
@@ -16,15 +16,14 @@ interface RowValueProps {
   readonly masked: boolean
   /** Why it cannot be edited, if it cannot. */
   readonly fixed: string | undefined
-  /** While the row is edited. */
-  readonly Editor: RowTools['FieldEditor'] | undefined
+  readonly editing: boolean
 }
 
 /** Clicks and keys in an editor are not meant for the row around it. */
 const keep = (event: SyntheticEvent): void => event.stopPropagation()
 
 /** A click on a value that can be typed in puts the keyboard there. */
-export function RowValue({ flat, entry, shown, masked, fixed, Editor }: RowValueProps) {
+export function RowValue({ flat, entry, shown, masked, fixed, editing }: RowValueProps) {
   const commands = useTreeCommands()
   const { layout } = flat
   const row = flat.row(entry)
@@ -32,7 +31,7 @@ export function RowValue({ flat, entry, shown, masked, fixed, Editor }: RowValue
   const path = flat.path(entry)
   const kind = editKind(shape, path)
   // Only the field of a text needs all of it as text; bytes are never copied to be drawn.
-  const value = Editor && kind === 'line' ? layout.value(row) : (layout.content(row) ?? layout.value(row))
+  const value = editing && kind === 'line' ? layout.value(row) : (layout.content(row) ?? layout.value(row))
   const label = rowName(flat, entry)
   const isNull = value === null && kind !== null && shape.nullable === true
   const api = holdsApiKey(shape) || path === 'header.apiKey' ? getApi(Number(value)) : undefined
@@ -53,10 +52,10 @@ export function RowValue({ flat, entry, shown, masked, fixed, Editor }: RowValue
   )
   return (
     <>
-      {(Editor || isNull) && (
+      {(editing || isNull) && (
         <span className="row-editor" onClick={keep} onDoubleClick={keep}>
-          {Editor && kind !== null ? (
-            <Editor
+          {editing && kind !== null ? (
+            <FieldEditor
               kind={kind}
               shape={shape}
               path={path}
@@ -74,7 +73,7 @@ export function RowValue({ flat, entry, shown, masked, fixed, Editor }: RowValue
           )}
         </span>
       )}
-      {shown.look !== 'none' && !isNull && (!Editor || kind === 'null') && text}
+      {shown.look !== 'none' && !isNull && (!editing || kind === 'null') && text}
     </>
   )
 }

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { encodeFrame, getMessage, plainSampleValue } from '../../../codec/index.ts'
+import { encodeFrame, getMessage, sampleValue } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { ALL_OPEN, openTest } from './expansion.ts'
@@ -13,7 +13,7 @@ const PRODUCE = 0
 /** A tree without a page: what it draws is computed again before each command. */
 function treeOf(apiKey: number, version: number) {
   const schema = getMessage(apiKey === PRODUCE ? 'ProduceRequest' : 'OffsetDeleteRequest')
-  const body = plainSampleValue(schema, version, 'smallest')
+  const body = sampleValue(schema, version, 'smallest')
   const bytes = encodeFrame({ side: 'request', apiKey, version, body })
   const spec = { format: 'size+header+body', side: 'request', apiKey, version } as const
   const document = createByteDocument({ id: 'request', bytes, spec })

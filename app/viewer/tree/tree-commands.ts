@@ -8,7 +8,7 @@ import type { EditorHost } from '../editors/editor-host.ts'
 import { editKind } from '../editors/edit-kind.ts'
 import { withOpen, type Expansion } from './expansion.ts'
 import type { FlatTree } from './flatten.ts'
-import { loadRowTools, type RowTools } from './use-row-tools.ts'
+import * as edits from './tree-edits.ts'
 
 /** What commands see of the tree and can change in it; read again for each command. */
 export interface TreeView {
@@ -97,11 +97,10 @@ export class TreeCommands implements EditorHost {
     else this.toggle(entry)
   }
 
-  /** Lets the keyboard into the editor of a row; what is typed before the editor is there goes into it too. */
+  /** Lets the keyboard into the editor of a row. */
   focusEditor(entry: number, scroll = true): void {
     const { flat, element } = this.look()
     const path = flat.path(entry)
-    keepKeys(loadRowTools('The part that edits'))
     this.go(entry, scroll)
     this.#wanted = path
     const input = element?.querySelector<HTMLElement>(`#tree-${this.id}-${entry} [data-editor]`)
@@ -188,31 +187,30 @@ export class TreeCommands implements EditorHost {
       this.go(entry, false)
       if (editKind(flat.shape(entry), path) !== 'null') this.#wanted = path
     }
-    return this.change((edits) => edits.setNull(this, flat, entry, isNull))
+    return this.change(() => edits.setNull(this, flat, entry, isNull))
   }
 
   /** Adds to the list that this entry offers to add to, that it is, or that it is an element of. */
   add(entry: number): Promise<void> {
-    return this.change((edits, flat) => edits.add(this, flat, entry))
+    return this.change((flat) => edits.add(this, flat, entry))
   }
 
   duplicate(entry: number): Promise<void> {
-    return this.change((edits, flat) => edits.duplicate(this, flat, entry))
+    return this.change((flat) => edits.duplicate(this, flat, entry))
   }
 
   move(entry: number, by: -1 | 1): Promise<void> {
-    return this.change((edits, flat) => edits.move(this, flat, entry, by))
+    return this.change((flat) => edits.move(this, flat, entry, by))
   }
 
   /** Takes an element or a tagged field out, or makes a nullable field null. */
   remove(entry: number): Promise<void> {
-    return this.change((edits, flat) => edits.remove(this, flat, entry))
+    return this.change((flat) => edits.remove(this, flat, entry))
   }
 
   /** Keys that are pressed meanwhile are meant for the rows that the change leaves, and wait for them. */
-  private change(make: (edits: RowTools['edits'], flat: FlatTree) => Promise<void>): Promise<void> {
-    const { flat } = this.look()
-    const done = loadRowTools('The part that edits').then(({ edits }) => make(edits, flat))
+  private change(make: (flat: FlatTree) => Promise<void>): Promise<void> {
+    const done = make(this.look().flat)
     keepKeys(done)
     return done
   }

@@ -1,4 +1,4 @@
-/** The edits that a tree makes by key or by button; loaded after the first paint, before anybody can have asked for one. */
+/** The edits that a tree makes by key or by button. */
 import { elementsFromJson, type Edit, type Layout } from '../../../codec/index.ts'
 import { editKind } from '../editors/edit-kind.ts'
 import {

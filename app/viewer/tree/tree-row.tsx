@@ -6,13 +6,15 @@ import { useSelection } from '../../document/selection.ts'
 import type { RowStep } from '../../document/shown-bytes.ts'
 import { useView } from '../../ui/view-store.ts'
 import { Twist } from '../../ui/icons.tsx'
+import { TagForm } from '../editors/tag-form.tsx'
 import type { FlatTree } from './flatten.ts'
+import { RowActions } from './row-actions.tsx'
 import { rowName } from './row-name.ts'
+import { RowProblem } from './row-problem.tsx'
 import { RowValue } from './row-value.tsx'
 import { shortType } from '../../text/short-type.ts'
-import type { RowWords as RowTexts } from './describe-row.ts'
+import { describeRow, type RowWords as RowTexts } from './describe-row.ts'
 import { useTreeCommands } from './tree-commands.ts'
-import type { RowTools } from './use-row-tools.ts'
 
 interface TreeRowProps {
   readonly flat: FlatTree
@@ -28,14 +30,12 @@ interface TreeRowProps {
   readonly step: RowStep | undefined
   /** Whether the form for tagged fields is open below. */
   readonly tagsOpen: boolean
-  /** Null until they have arrived: a row shows its value and offers nothing. */
-  readonly tools: RowTools | null
   readonly words: Words | null
 }
 
 /** Offset, size, region spine, guides, name, type, value and description; the editor in place of the value while selected. */
 export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
-  const { flat, entry, active, selected, changed, was, problem, step, tagsOpen, tools, words } = props
+  const { flat, entry, active, selected, changed, was, problem, step, tagsOpen, words } = props
   const commands = useTreeCommands()
   const { id } = commands.bytes.document
   const { layout } = flat
@@ -60,11 +60,11 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
     shape.role === 'record'
   const plainType = shape.words === 'frame' && shape.type === '' ? 'size prefix' : shortType(shape.type, shape.nullable)
   const type = shape.carries === undefined ? plainType : `${plainType}, ${shape.carries}`
-  const texts = useMemo(() => tools?.describeRow(flat, entry, words), [flat, entry, tools, words])
+  const texts = useMemo(() => describeRow(flat, entry, words), [flat, entry, words])
   const masked = shape.secret === true && !secretsShown
   // What is typed can become a secret before all of it is there. Its editor stays open then.
   const [typing, setTyping] = useState(false)
-  const editable = tools !== null && selected && kind !== null && (shape.nullable === true || kind !== 'null')
+  const editable = selected && kind !== null && (shape.nullable === true || kind !== 'null')
   const editing = editable && (!masked || typing)
   if (typing !== (editing && !secretsShown)) setTyping(!typing)
   const look = [
@@ -126,8 +126,8 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
             entry={entry}
             shown={shown}
             masked={masked}
-            fixed={texts?.fixed ?? undefined}
-            Editor={editing ? tools.FieldEditor : undefined}
+            fixed={texts.fixed ?? undefined}
+            editing={editing}
           />
         </span>
         {(kind === 'line' || kind === 'bytes') && editing && (
@@ -146,12 +146,12 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
         )}
         {step && <span className={`row-step is-${step.kind}`}>{step.words}</span>}
         {problem !== undefined ? (
-          tools && <tools.RowProblem problem={problem} path={path} />
+          <RowProblem problem={problem} path={path} />
         ) : (
-          <RowWords meaning={texts?.meaning} about={(selected && texts?.fixed) || texts?.about} />
+          <RowWords meaning={texts.meaning} about={(selected && texts.fixed) || texts.about} />
         )}
-        {tagsOpen && tools && (
-          <tools.TagForm
+        {tagsOpen && (
+          <TagForm
             layout={layout}
             path={path.replace(/\.?_tags$/, '')}
             row={flat.row(flat.parent(entry))}
@@ -159,7 +159,7 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
           />
         )}
       </span>
-      {tools && (hovered || selected || active) && !tagsOpen && <tools.RowActions flat={flat} entry={entry} />}
+      {(hovered || selected || active) && !tagsOpen && <RowActions flat={flat} entry={entry} />}
     </div>
   )
 })

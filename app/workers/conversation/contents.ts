@@ -3,7 +3,6 @@ import {
   ConversationNotes,
   decodeAs,
   frameHasSecrets,
-  loadMeanings,
   NO_FACTS,
   specOf,
   usualError,
@@ -149,7 +148,6 @@ export class Contents {
   /** Reads exchanges that are visible, so that the list shows their contents at once. */
   async look(exchanges: readonly number[]): Promise<void> {
     const { list } = this
-    await loadMeanings()
     const strips = new Map<number, readonly StripPart[]>()
     const facts = new Map<number, FrameFacts>()
     const frames = exchanges.flatMap((first) => framesOf(list, first)).filter((one) => list.size(one) <= MOST_STRIP)

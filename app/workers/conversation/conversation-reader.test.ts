@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import { beforeAll, describe, expect, it } from 'vitest'
-import { FrameList, loadMeanings, readConversation } from '../../../codec/index.ts'
+import { describe, expect, it } from 'vitest'
+import { FrameList, readConversation } from '../../../codec/index.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import {
@@ -12,8 +12,6 @@ import {
   type ConversationState,
   type ReadExchange,
 } from './types.ts'
-
-beforeAll(loadMeanings)
 
 const bytesOf = (name: string): Uint8Array<ArrayBuffer> =>
   new Uint8Array(gunzipSync(readFileSync(new URL(`../../../codec/testdata/captures/${name}.gz`, import.meta.url))))

@@ -1,5 +1,4 @@
 /** Brings files into a conversation: first all frames are listed, then their contents are searched. */
-import { loadMeanings } from '../../../codec/index.ts'
 import { inOrderOfTime } from './file-order.ts'
 import type { Reading, ReadingParts, ReadingState } from './reading.ts'
 import { storedFile } from './turns.ts'
@@ -39,7 +38,6 @@ export class FileReading implements Reading {
     this.#phase = 'searching'
     shown.rebuild()
     progress(true)
-    await loadMeanings()
     await stored
       .readAll((index, bytes, gaps) => {
         contents.search(index, bytes, gaps)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
-import { FrameList, loadMeanings, PcapngWriter, readConversation, type Connection } from '../../../codec/index.ts'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { FrameList, PcapngWriter, readConversation, type Connection } from '../../../codec/index.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import {
@@ -13,7 +13,6 @@ import {
   type TapInfo,
 } from './types.ts'
 
-beforeAll(loadMeanings)
 afterEach(() => vi.unstubAllGlobals())
 
 const SECRET = 'kettle'

@@ -1,5 +1,5 @@
 /** Brings the frames of a running `wirescope tap` into a conversation, keeps the newest, and drops older ones. */
-import { loadMeanings, type StoredInput } from '../../../codec/index.ts'
+import { type StoredInput } from '../../../codec/index.ts'
 import { NewestBytes } from './newest-bytes.ts'
 import type { Reading, ReadingParts, ReadingState } from './reading.ts'
 import { isFirst } from './sides.ts'
@@ -65,7 +65,6 @@ export class LiveReading implements Reading {
     this.#stop = new AbortController()
     this.#tap = tap
     this.#change('connecting')
-    await loadMeanings()
     const answer = await this.#ask('frames')
     if (this.#tap !== tap) return
     const info = answer?.headers.get('X-Wirescope-Tap')

@@ -1,7 +1,7 @@
 /** The tap: listens on this machine, at one port for the first connection and one for each broker, and forwards to the brokers. */
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
-import { type Broker, type BrokerAddress, loadFacts } from '../../../codec/index.ts'
+import { type Broker, type BrokerAddress } from '../../../codec/index.ts'
 import type { TapWatcher } from '../tap-watcher.ts'
 import { addressText, arrivesAt, connectTo, SOCKET_OPTIONS, type TlsOptions } from './broker-link.ts'
 import { forward } from './forwarded-connection.ts'
@@ -48,7 +48,6 @@ interface Node {
 
 /** Rejects if the port is taken or the address cannot be used. */
 export async function startTap(options: TapOptions, watcher: TapWatcher): Promise<Tap> {
-  await loadFacts()
   const { brokers, listen, port = 0, tls, memory } = options
   const remarks = new Remarks((text) => watcher.remark(text))
   const servers = new Set<Server>()

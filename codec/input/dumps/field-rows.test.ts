@@ -12,7 +12,7 @@ import {
   markdownTable,
   parseInput,
   type Side,
-} from '../../library.ts'
+} from '../../index.ts'
 
 const read = (text: string): string => {
   const answer = parseInput(text)

@@ -1,6 +1,5 @@
 /** Reads log lines that print whole messages: of Kafka's Java client at DEBUG, of Kroxylicious and of kafka-python. */
 import { EncodeError } from '../../bytes/encode-error.ts'
-import '../../catalog/all-messages.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { encodeWithHoles } from '../../frame/encode-frame.ts'
 import { messageOf } from '../../frame/header.ts'

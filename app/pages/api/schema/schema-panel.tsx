@@ -1,12 +1,9 @@
-/** The message schema of one side as Kafka's JSON, in place of the tree. Loaded when it is first opened. */
-import { Suspense } from 'react'
+/** The message schema of one side as Kafka's JSON, in place of the tree. */
 import { getMessage, type FieldSchema, type MessageSchema, type Side } from '../../../../codec/index.ts'
-import { lazyPart } from '../../../ui/lazy-part.tsx'
 import { useFocusAfter } from '../../../ui/use-focus-after.ts'
 import { useExchange } from '../exchange.ts'
+import { SchemaSource } from './schema-source.tsx'
 import './schema-panel.css'
-
-const SchemaSource = lazyPart(async () => (await import('./schema-source.tsx')).SchemaSource, 'The schema')
 
 interface SchemaPanelProps {
   readonly side: Side
@@ -14,7 +11,7 @@ interface SchemaPanelProps {
 }
 
 /** A head that leads back to the fields, and the source. */
-export default function SchemaPanel({ side, onClose }: SchemaPanelProps) {
+export function SchemaPanel({ side, onClose }: SchemaPanelProps) {
   const { api } = useExchange()
   const schema = getMessage(api[side])
   const { lo, hi } = api.versions
@@ -32,9 +29,8 @@ export default function SchemaPanel({ side, onClose }: SchemaPanelProps) {
           Fields of these bytes
         </button>
       </div>
-      <Suspense fallback={<p className="schema-wait">Loading</p>}>
-        <SchemaSource key={schema.name} schema={schema} side={side} />
-      </Suspense>
+
+      <SchemaSource key={schema.name} schema={schema} side={side} />
     </section>
   )
 }

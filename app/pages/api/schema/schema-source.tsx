@@ -1,4 +1,4 @@
-/** A message schema as JSON in Kafka's form, line by line; loaded when first opened. */
+/** A message schema as JSON in Kafka's form, line by line. */
 import { useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react'
 import { schemaLines, schemaToJson, type MessageSchema, type Side } from '../../../../codec/index.ts'
 import { selectionStore, useSelection } from '../../../document/selection.ts'

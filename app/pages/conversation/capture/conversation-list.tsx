@@ -8,7 +8,6 @@ import {
   useConversation,
 } from '../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
-import { lazyPart } from '../../../ui/lazy-part.tsx'
 import { Menu } from '../../../ui/menu.tsx'
 import { NARROW, useMedia } from '../../../ui/use-media.ts'
 import type { ConversationState, Counted } from '../../../workers/conversation/types.ts'
@@ -16,11 +15,10 @@ import { LiveHead } from '../live/live-head.tsx'
 import { FirstFrames } from '../live/first-frames.tsx'
 import { ConversationRows, focusList } from './conversation-rows.tsx'
 import { FileHead } from './file-head.tsx'
+import { FilterMenu } from './filter-menu.tsx'
 import { lanePlaces } from './lane-places.ts'
 import { ListMap } from './list-map.tsx'
 import { plural } from './row-words.ts'
-
-const FilterMenu = lazyPart(async () => (await import('./filter-menu.tsx')).default, 'The menu', 'away')
 
 /** The field of the filter. */
 export const FILTER_FIELD = 'exchange-filter'

@@ -1,6 +1,6 @@
 /** The selected exchange: who asked whom, and the frames with their bytes and fields. */
 import { numberText } from '../../../ui/number-text.ts'
-import { Suspense, useLayoutEffect, useMemo, useState } from 'react'
+import { useLayoutEffect, useMemo, useState } from 'react'
 import { isBroken, specWords, visibleText } from '../../../../codec/index.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../../document/shown-bytes.ts'
@@ -8,8 +8,6 @@ import { stepExchange } from '../../../shell/conversation/conversation-store.ts'
 import { isWhole, openExchange } from '../../../shell/open-exchange.ts'
 import { usePageCommands } from '../../../shell/page-commands.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
-import { lazyPart } from '../../../ui/lazy-part.tsx'
-import { Awaited } from '../../../ui/overlay.ts'
 import { useView, viewStore } from '../../../ui/view-store.ts'
 import { DiagnosisPanel } from '../../../viewer/diagnosis/diagnosis-panel.tsx'
 import { useDiagnosis } from '../../../viewer/diagnosis/use-diagnosis.ts'
@@ -18,9 +16,8 @@ import type { ReadExchange } from '../../../workers/conversation/types.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { documentOf } from '../frame-documents.ts'
 import { PastedFrame } from '../pasted-frame.tsx'
+import { ShareFrames } from '../share-frames.tsx'
 import { latencyText } from './row-words.ts'
-
-const ShareFrames = lazyPart(async () => (await import('../share-frames.tsx')).default, 'The link', 'away')
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
 
@@ -67,9 +64,8 @@ export function ExchangeView({ exchange, onBack }: ExchangeViewProps) {
         ))}
       </div>
       <ReadoutSlot shown={shown} />
-      <Suspense fallback={<Awaited onLeave={closeDialog} />}>
-        {isSharing && <ShareFrames shown={shown} onClose={closeDialog} />}
-      </Suspense>
+
+      {isSharing && <ShareFrames shown={shown} onClose={closeDialog} />}
     </ShownBytesProvider>
   )
 }

@@ -1,8 +1,7 @@
 /** Saves the exchanges of the list as a file for other programs. */
 import { numberText } from '../../../ui/number-text.ts'
 import { exportConversation, useConversation } from '../../../shell/conversation/conversation-store.ts'
-import { MenuContent } from '../../../ui/menu-content.tsx'
-import type { MenuWords } from '../../../ui/menu.tsx'
+import { MenuContent, type MenuWords } from '../../../ui/menu.tsx'
 import { say, warn } from '../../../ui/messages.ts'
 import { saveBlob } from '../../../ui/save-bytes.ts'
 import type { ExportForm } from '../../../workers/conversation/types.ts'
@@ -18,7 +17,7 @@ const FORMS: readonly {
   { form: 'raw', end: 'bin', label: 'Raw frames', hint: 'only their bytes, one after another' },
 ]
 
-export default function ExportMenu(words: MenuWords) {
+export function ExportMenu(words: MenuWords) {
   const state = useConversation((conversation) => conversation.state)
   const selected = useConversation((conversation) => conversation.selected)
   const save = async (form: ExportForm, end: string, frame?: number): Promise<void> => {

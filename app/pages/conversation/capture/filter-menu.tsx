@@ -1,8 +1,7 @@
 /** Filters that do not fit beside the field, and what can be written in it. */
 import { numberText } from '../../../ui/number-text.ts'
 import { filterConversation, useConversation } from '../../../shell/conversation/conversation-store.ts'
-import { MenuContent } from '../../../ui/menu-content.tsx'
-import type { MenuWords } from '../../../ui/menu.tsx'
+import { MenuContent, type MenuWords } from '../../../ui/menu.tsx'
 import type { Counted } from '../../../workers/conversation/types.ts'
 
 const FILTERS: readonly { readonly filter: Counted; readonly label: string; readonly hint?: string }[] = [
@@ -22,7 +21,7 @@ const WORDS: readonly (readonly [string, string])[] = [
   ['"kettle"', 'a text in the bytes; -"kettle" leaves it out'],
 ]
 
-export default function FilterMenu(words: MenuWords) {
+export function FilterMenu(words: MenuWords) {
   const counts = useConversation((state) => state.state?.counts)
   return (
     <MenuContent

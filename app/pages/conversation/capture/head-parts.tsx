@@ -1,10 +1,8 @@
 /** What the heads of lists have in common, whether they are about a file or about live traffic. */
 import { visibleText } from '../../../../codec/index.ts'
-import { lazyPart } from '../../../ui/lazy-part.tsx'
 import { Menu } from '../../../ui/menu.tsx'
+import { ExportMenu } from './export-menu.tsx'
 import { plural } from './row-words.ts'
-
-const ExportMenu = lazyPart(async () => (await import('./export-menu.tsx')).default, 'The menu', 'away')
 
 export const SaveMenu = () => <Menu label="Save" name="Save exchanges" Open={ExportMenu} />
 

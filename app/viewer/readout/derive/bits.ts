@@ -2,7 +2,7 @@
 import { bitsOf, type Layout } from '../../../../codec/index.ts'
 import { binary, type Step } from './step.ts'
 
-/** The meaning of each group of bits that is set, lowest first; empty until the meanings are loaded. */
+/** The meaning of each group of bits that is set, lowest first. */
 export function bitSteps(layout: Layout, row: number, bytes: Uint8Array): Step[] {
   const bits = bitsOf(layout, row)
   if (!bits) return []

@@ -1,12 +1,12 @@
 /** Writes the HTML of pages when the site is built (scripts/site/static-pages.ts). No browser loads this module. */
 import { renderToStaticMarkup, renderToString } from 'react-dom/server'
-import { getApi, loadWords } from '../../codec/index.ts'
-import { Reference } from '../pages/api/reference.tsx'
-import { provideSummary } from '../text/use-words.ts'
+import { getApi, loadWords } from '../codec/index.ts'
+import { Reference } from './pages/api/reference.tsx'
+import { provideSummary } from './text/use-words.ts'
 import { App } from './app.tsx'
 import { PAGES } from './page-table.tsx'
-import { defaultVersion } from './route-of.ts'
-import { beginVisits } from './router.ts'
+import { defaultVersion } from './shell/route-of.ts'
+import { beginVisits } from './shell/router.ts'
 
 export interface RenderedPage {
   /** What is in the page's root element. */
@@ -31,7 +31,7 @@ export async function renderFrontPage(): Promise<RenderedPage> {
   return { html: renderToString(<App />) }
 }
 
-/** A lesson. It comes after all APIs, whose pages begin without the meanings of values. */
+/** A lesson. */
 export async function renderLesson(chapter?: string): Promise<RenderedPage> {
   await PAGES.lesson.preload?.()
   beginVisits({ document: '', route: { page: 'lesson', chapter } })

@@ -1,24 +1,16 @@
 /** The frame around every page: skip link, top bar, the page that the address names, dialogs, and the live region. */
 import { Suspense, useEffect, useLayoutEffect } from 'react'
-import { loadFacts } from '../../codec/index.ts'
-import { lazyPart } from '../ui/lazy-part.tsx'
-import { loadCode } from '../ui/load-code.ts'
-import { MessageArea } from '../ui/message-area.tsx'
-import { Awaited } from '../ui/overlay.ts'
-import { useView, viewStore, type DialogName } from '../ui/view-store.ts'
+import { lazyPart } from './ui/lazy-part.tsx'
+import { MessageArea } from './ui/message-area.tsx'
+import { Awaited } from './ui/overlay.ts'
+import { useView, viewStore } from './ui/view-store.ts'
 import { PAGES } from './page-table.tsx'
-import { followLinks, useVisit } from './router.ts'
-import { listenForShortcuts } from './shortcuts.ts'
-import { TopBar } from './top-bar.tsx'
-import './app.css'
+import { followLinks, useVisit } from './shell/router.ts'
+import { listenForShortcuts } from './shell/shortcuts.ts'
+import { TopBar } from './shell/top-bar.tsx'
+import './shell/app.css'
 
-/** Dialogs that are the same on every page; a page draws its own. */
-const DIALOGS = {
-  apis: lazyPart(async () => (await import('./apis/api-drawer.tsx')).default, 'The list of APIs', 'away'),
-  error: lazyPart(async () => (await import('./search/error-dialog.tsx')).default, 'The error code', 'away'),
-  help: lazyPart(async () => (await import('./shortcuts-dialog.tsx')).default, 'The list of keys', 'away'),
-  paste: lazyPart(async () => (await import('./paste/paste-dialog.tsx')).default, 'The box for bytes', 'away'),
-}
+const SiteDialog = lazyPart(async () => (await import('./shell/site-dialog.tsx')).SiteDialog, 'The dialog', 'away')
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
 
@@ -37,13 +29,10 @@ export function App({ onDrawn }: AppProps) {
     return listenForShortcuts()
   }, [])
   useEffect(() => {
-    // For the page of another API.
-    void loadCode(loadFacts)
     // A file is on its way to the page that shows it.
     document.addEventListener('dragenter', () => void PAGES.paste.preload?.(), { once: true })
   }, [])
   const Page = PAGES[visit.route.page]
-  const Dialog = isShared(dialog) ? DIALOGS[dialog] : undefined
   const current = visit.route.page === 'api' ? visit.route.api.name : ''
   return (
     <>
@@ -66,7 +55,7 @@ export function App({ onDrawn }: AppProps) {
         {visit.id > 0 && <Arrival key={`arrival ${visit.id}`} />}
       </Suspense>
       <Suspense fallback={<Awaited onLeave={closeDialog} />}>
-        {Dialog && <Dialog current={current} onClose={closeDialog} />}
+        {dialog !== null && dialog !== 'share' && <SiteDialog name={dialog} current={current} onClose={closeDialog} />}
       </Suspense>
     </>
   )
@@ -86,5 +75,3 @@ function Arrival() {
   }, [])
   return null
 }
-
-const isShared = (dialog: DialogName | null): dialog is keyof typeof DIALOGS => dialog !== null && dialog in DIALOGS

@@ -1,23 +1,28 @@
 /** Starts the page: takes over the HTML that the build wrote, or draws what the address names instead. */
 import { StrictMode } from 'react'
 import { createRoot, hydrateRoot } from 'react-dom/client'
-import { provideFacts } from '../../codec/index.ts'
-import { provideSummary } from '../text/use-words.ts'
-import { ErrorBoundary } from '../ui/error-boundary.tsx'
-import { keepKeys } from '../ui/keep-keys.ts'
-import { loadCode, LoadFailure } from '../ui/load-code.ts'
+import { provideSummary } from './text/use-words.ts'
+import { ErrorBoundary } from './ui/error-boundary.tsx'
+import { keepKeys } from './ui/keep-keys.ts'
+import { keepNow } from './ui/keep-now.ts'
+import { LoadFailure } from './ui/load-code.ts'
 import { App } from './app.tsx'
 import { Embed, PAGES } from './page-table.tsx'
-import { rootUrl } from './root-url.ts'
-import { beginVisits, FRONT_HREF, whenReady } from './router.ts'
-import '../theme/fonts.css'
-import '../theme/tokens.css'
-import '../theme/base.css'
+import { rootUrl } from './shell/root-url.ts'
+import { beginVisits, FRONT_HREF } from './shell/router.ts'
+import './theme/fonts.css'
+import './theme/tokens.css'
+import './theme/base.css'
 
 // The reader has seen and closed the message about these.
 addEventListener('unhandledrejection', (event) => {
   if (event.reason instanceof LoadFailure) event.preventDefault()
 })
+
+// The reader may close the tab, or not return to it.
+const onLeave = (): void => void keepNow()
+window.addEventListener('pagehide', onLeave)
+document.addEventListener('visibilitychange', onLeave)
 
 const place = document.getElementById('root')
 if (!place) throw new Error('The page has no element to draw into.')
@@ -29,20 +34,24 @@ if (!document.querySelector('base')) {
   document.head.append(base)
 }
 
-// The HTML of an API's page carries the facts of its two messages (scripts/site/static-pages.ts).
-const facts = document.querySelector<HTMLMetaElement>('meta[name="facts"]')
-if (facts) provideFacts(facts.content)
-
 const { route } = beginVisits()
 if (route.page === 'api') provideSummary(route.api, place.querySelector('.title-summary')?.textContent ?? '')
 
 /** How long after its load a page counts as at rest, in milliseconds: what it loads late comes first. */
 const REST = 4000
 
-if (import.meta.env.PROD)
-  addEventListener('load', () => {
-    setTimeout(() => void loadCode(() => import('./keep-site.ts')).then(({ keepSite }) => keepSite()), REST)
-  })
+// The service worker caches the site for offline use. The CLI serves its pages without a manifest, because what it shows
+// must never come from an older release.
+if (import.meta.env.PROD && document.querySelector('link[rel="manifest"]'))
+  addEventListener('load', () => setTimeout(() => void registerServiceWorker(), REST))
+
+async function registerServiceWorker(): Promise<void> {
+  try {
+    await navigator.serviceWorker.register('offline.js')
+  } catch {
+    // Private windows, sandboxed frames and plain HTTP have none. The site then needs the network.
+  }
+}
 
 // What is clicked and pressed in the HTML takes effect as soon as React has taken it over (public/before-paint.js).
 const { clicked, pressed = [] } = document as { clicked?: MouseEvent; pressed?: KeyboardEvent[] }
@@ -62,4 +71,4 @@ const site = (
 )
 if (place.firstElementChild && !('other' in document.documentElement.dataset))
   void Promise.resolve(PAGES[route.page].preload?.()).then(() => hydrateRoot(place, site))
-else whenReady(location.href, () => createRoot(place).render(site))
+else createRoot(place).render(site)

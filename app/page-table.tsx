@@ -1,0 +1,26 @@
+/** The pages of the site, by the route that leads to each. The editor is part of the first script. */
+import { type ComponentType } from 'react'
+import { ApiPage } from './pages/api/api-page.tsx'
+import { UnknownPage } from './pages/unknown/unknown-page.tsx'
+import { asPage, lazyPart, type LazyPart } from './ui/lazy-part.tsx'
+import type { Visit } from './shell/router.ts'
+
+interface PageProps {
+  readonly visit: Visit
+}
+
+/** Shows one frame in the page of somebody else. */
+export const Embed = lazyPart(async () => (await import('./pages/embed/embed.tsx')).loadEmbed(), 'This frame', asPage)
+
+export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PageProps> & Partial<LazyPart<PageProps>>>> =
+  {
+    api: ApiPage,
+    front: lazyPart(async () => (await import('./pages/front/front-page.tsx')).default, 'The front page', asPage),
+    lesson: lazyPart(async () => (await import('./pages/lesson/lesson-page.tsx')).default, 'This lesson', asPage),
+    paste: lazyPart(
+      async () => (await import('./pages/conversation/conversation-page.tsx')).default,
+      'The page of pasted bytes',
+      asPage,
+    ),
+    unknown: UnknownPage,
+  }

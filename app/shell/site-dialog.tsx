@@ -1,0 +1,32 @@
+/** The dialogs that are the same on every page. Each page draws its own dialog for sharing. */
+import { Dialog } from '../ui/dialog.tsx'
+import type { DialogName } from '../ui/view-store.ts'
+import { ApiDrawer } from './apis/api-drawer.tsx'
+import { PasteBox } from './paste/paste-box.tsx'
+import { ErrorDialog } from './search/error-dialog.tsx'
+import { ShortcutsDialog } from './shortcuts-dialog.tsx'
+
+interface SiteDialogProps {
+  readonly name: Exclude<DialogName, 'share'>
+  /** The API of the page below, or an empty string. */
+  readonly current: string
+  readonly onClose: () => void
+}
+
+/** Open as long as it is mounted. */
+export function SiteDialog({ name, current, onClose }: SiteDialogProps) {
+  switch (name) {
+    case 'apis':
+      return <ApiDrawer current={current} onClose={onClose} />
+    case 'error':
+      return <ErrorDialog onClose={onClose} />
+    case 'help':
+      return <ShortcutsDialog onClose={onClose} />
+    case 'paste':
+      return (
+        <Dialog title="Paste bytes" onClose={onClose}>
+          <PasteBox autoFocus onRead={onClose} />
+        </Dialog>
+      )
+  }
+}
