@@ -59,8 +59,11 @@ export default defineConfig(
       eqeqeq: 'error',
     },
   },
-  // The compatibility layer defines and publishes the deprecated names.
-  { files: ['codec/public/*.ts'], rules: { '@typescript-eslint/no-deprecated': 'off' } },
+  // The compatibility layer defines the deprecated names, and one property that has to fit the types of two releases.
+  {
+    files: ['codec/public/compatibility.ts'],
+    rules: { '@typescript-eslint/no-deprecated': 'off', '@typescript-eslint/no-explicit-any': 'off' },
+  },
   { files: ['**/*.js', '**/*.mjs'], languageOptions: { globals: { ...nodeGlobals, ...timers } } },
   {
     files: ['public/**/*.js'],

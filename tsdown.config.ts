@@ -11,7 +11,9 @@ const shared = {
 export default defineConfig([
   {
     ...shared,
-    entry: { index: 'codec/public/index.ts' },
+    entry: { index: 'codec/public/index.ts', codec: 'codec/public/codec.ts' },
+    // In a file of its own, so that a bundle that needs only the checksum leaves out the catalog.
+    outputOptions: { codeSplitting: { groups: [{ name: 'crc32c', test: /crc32c\.ts$/ }] } },
     outDir: 'lib',
     platform: 'neutral',
     target: 'es2022',

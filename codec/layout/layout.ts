@@ -18,6 +18,8 @@ export interface LayoutSubject {
   readonly readPlain?: ReadBytes
   /** Nested formats chosen by hand, by path. */
   readonly formats?: ReadonlyMap<string, string>
+  /** @deprecated Use `formats`. */
+  readonly readings?: ReadonlyMap<string, string>
   /** The topic of Kafka's own that the records show, if nothing names their topic. */
   readonly topic?: string
   /** A topic of Kafka's own that the records could be of. Their keys and values are closed, because this is not sure. */

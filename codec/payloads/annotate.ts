@@ -51,6 +51,7 @@ export function annotate(plain: Layout, readers: Readers, chosen: ChosenFormats 
       read: (bytes, rowsAtOnce) => annotate(subject.read(bytes, rowsAtOnce), readers, chosen),
       readPlain: subject.read,
       formats: chosen,
+      readings: chosen,
       ...(found && { [found.sure ? 'topic' : 'possibleTopic']: found.name }),
     },
     plain.origin,

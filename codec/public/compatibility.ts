@@ -36,3 +36,119 @@ export const plainSampleValue: (
   version: number,
   kind: codec.PlainSampleKind,
 ) => codec.Value = codec.sampleValue
+
+/** @deprecated Use `Format`. */
+export type LayoutName = codec.Format
+/** @deprecated Use `FormatInfo`. */
+export type ReadingInfo = codec.FormatInfo
+/** @deprecated Use `listFormats`. */
+export const listReadings: typeof codec.listFormats = codec.listFormats
+/** @deprecated Use `formatsFor`. */
+export const readingsFor: typeof codec.formatsFor = codec.formatsFor
+
+// Older programs read this as a Format, and newer ones build specs without it. Only an optional `any` compiles for both.
+interface WithLayoutName {
+  /** @deprecated Use `format`. */
+  readonly layoutName?: any
+}
+
+/** @deprecated Use `FrameSpec`. */
+export type ReadingSpec = Partial<codec.FrameSpec> & WithLayoutName
+
+/** @deprecated Use `FrameSpec`. */
+export interface DecodeAsOptions extends Partial<codec.FrameSpec> {
+  /** @deprecated Use `format`. */
+  readonly layout: LayoutName
+}
+
+/** @deprecated Use `Partial<FrameSpec>`. */
+export type DiagnosisContext = Partial<DecodeAsOptions>
+
+/** @deprecated Use `Explanation`, in which the code `other-layout` is `other-format`. */
+export interface Reading extends Omit<codec.Explanation, 'code'> {
+  readonly code: codec.Explanation['code'] | 'other-layout'
+  readonly layoutName: LayoutName
+  readonly fixedSpec?: codec.FrameSpec & WithLayoutName
+}
+
+export interface Candidate extends codec.Candidate {
+  readonly spec: codec.FrameSpec & WithLayoutName
+}
+
+export interface IdentifiedFrame extends codec.IdentifiedFrame, WithLayoutName {
+  readonly candidates: readonly Candidate[]
+}
+
+export interface Diagnosis extends codec.Diagnosis {
+  readonly spec: codec.FrameSpec & WithLayoutName
+  /** @deprecated Use `explanations`. */
+  readonly readings: readonly Reading[]
+}
+
+/** Options under today's names. `layout` wins: a caller may have spread a result, which has both other names. */
+function toSpec(
+  options: Partial<codec.FrameSpec> & { layout?: unknown; layoutName?: LayoutName },
+): Partial<codec.FrameSpec> {
+  const { layout, layoutName, ...spec } = options
+  const format = typeof layout === 'string' ? (layout as LayoutName) : (spec.format ?? layoutName)
+  return format === undefined ? spec : { ...spec, format }
+}
+
+const addLayoutName = <T extends codec.FrameSpec>(spec: T): T & { layoutName: LayoutName } => ({
+  ...spec,
+  layoutName: spec.format,
+})
+
+const toCode = (code: Reading['code']): codec.Explanation['code'] => (code === 'other-layout' ? 'other-format' : code)
+
+const addReadings = (diagnosis: codec.Diagnosis): Diagnosis => ({
+  ...diagnosis,
+  spec: addLayoutName(diagnosis.spec),
+  readings: diagnosis.explanations.map((explanation) => ({
+    ...addLayoutName(explanation),
+    code: explanation.code === 'other-format' ? 'other-layout' : explanation.code,
+    ...(explanation.fixedSpec && { fixedSpec: addLayoutName(explanation.fixedSpec) }),
+  })),
+})
+
+/** Rows over bytes in the format of `spec`. Never throws on bytes; throws RangeError for an unknown format. */
+export const decodeAs = (bytes: Uint8Array, spec: codec.FrameSpec | DecodeAsOptions): codec.Layout =>
+  codec.decodeAs(bytes, toSpec(spec) as codec.FrameSpec)
+
+/** What the bytes are, what is wrong with them, and which explanations fit. */
+export const diagnose = (
+  bytes: Uint8Array,
+  chosen: Partial<codec.FrameSpec> | DiagnosisContext = {},
+  known?: Parameters<typeof codec.diagnose>[2],
+): Diagnosis => addReadings(codec.diagnose(bytes, toSpec(chosen), known))
+
+/** The diagnosis of a frame from `findFrames`. */
+export const diagnoseFound = (frame: codec.FoundFrame, chosen: Partial<codec.FrameSpec> = {}): Diagnosis =>
+  addReadings(codec.diagnoseFound(frame, toSpec(chosen)))
+
+/** Splits chunks into frames, and says how to decode each. */
+export const identifyFrames = (chunks: readonly codec.Chunk[], chosen: ReadingSpec = {}): IdentifiedFrame[] =>
+  codec.identifyFrames(chunks, toSpec(chosen)).map((frame) => ({
+    ...addLayoutName(frame),
+    candidates: frame.candidates.map((candidate) => ({ ...candidate, spec: addLayoutName(candidate.spec) })),
+  }))
+
+/** The root cause as a sentence; `best` is the first explanation of the diagnosis. */
+export const formatRootCause = (cause: codec.RootCause, best?: codec.Explanation | Reading): string =>
+  codec.formatRootCause(cause, best && { ...best, code: toCode(best.code) })
+
+/** @deprecated Use `formatExplanation`. */
+export const formatReading = (reading: Reading | codec.Explanation): string =>
+  codec.formatExplanation({ ...reading, code: toCode(reading.code) })
+
+/** @deprecated Use `explanationTitle`. */
+export const readingTitle = (reading: Pick<Reading, 'code' | 'version'>): string =>
+  codec.explanationTitle({ ...reading, code: toCode(reading.code) })
+
+/** The path of each row, in row order. */
+export function allPaths(layout: codec.Layout): string[] {
+  const paths = [...codec.allPaths(layout)]
+  // One release returned a generator.
+  const iterator = paths.values()
+  return Object.defineProperty(paths, 'next', { value: () => iterator.next() })
+}

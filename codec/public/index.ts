@@ -1,13 +1,7 @@
 /** The entry `wirescope`. Names listed here take the place of those in `released.ts`. */
 export * from './released.ts'
-export {
-  decodePlainFrame,
-  hasFacts,
-  loadFacts,
-  loadMeanings,
-  loadPayloads,
-  loadRecords,
-  plainSampleValue,
-  provideFacts,
-  type PayloadOpener,
-} from './compatibility.ts'
+export * from './compatibility.ts'
+export { allPaths, decodeAs, diagnose, diagnoseFound, formatRootCause, identifyFrames } from './compatibility.ts'
+export type { Candidate, Diagnosis, IdentifiedFrame } from './compatibility.ts'
+export type { Meanings } from '../catalog/meaning-tables.ts'
+export type { StopSignal } from '../find-frames/found-frame.ts'

@@ -1,12 +1,14 @@
-/** Tests the built library in plain Node, and its types without those of a browser or Node. */
-import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import ts from 'typescript'
+/** Tests the built library as users import it: in plain Node, with its types alone, and through a bundler. */
+import { readFileSync } from 'node:fs'
+import { build, type Rolldown } from 'vite'
 import { expect, it } from 'vitest'
+import { runProgram, typeErrors, writeProgram } from './programs.ts'
+
+const MANUAL = readFileSync('docs/library.md', 'utf8')
 
 const EXAMPLE = `
-import { decodeFrame, encodeFrame, encodeMessage, getMessage, layoutToText, sampleValue } from '../../lib/index.js'
+import { layoutToText } from 'wirescope'
+import { decodeFrame, encodeFrame, encodeMessage, getMessage, sampleValue } from 'wirescope/codec'
 
 const schema = getMessage('OffsetDeleteRequest')
 const body = sampleValue(schema, 0, 'smallest')
@@ -15,60 +17,48 @@ const layout = decodeFrame(frame, { side: 'request' })
 export const seen = [encodeMessage(schema, 0, body).length, frame.length, layout.problems.length, layoutToText(layout).length > 0]
 `
 
-const inFolder = (use: (folder: string) => void): void => {
-  mkdirSync('.cache', { recursive: true })
-  const folder = mkdtempSync('.cache/library-')
-  try {
-    use(folder)
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
-}
-
-it('encodes and decodes in plain Node', () => {
-  inFolder((folder) => {
-    writeFileSync(join(folder, 'example.mjs'), `${EXAMPLE}\nprocess.stdout.write(JSON.stringify(seen))`)
-    const output = execFileSync(process.execPath, [join(folder, 'example.mjs')], { encoding: 'utf8' })
-    expect(JSON.parse(output)).toEqual([16, 30, 0, true])
-  })
-})
-
-/** What each example in the README prints, in order. */
-const README_PRINTS = [
-  ['GroupId string = "payments"'],
-  ['The size says 19, but 15 bytes follow it', '00 00 00 0f 00 12 00 00 00 00 00 01 00 05 68 65 6c 6c 6f'],
-  ['value bytes = 3 bytes: 6f 6e 65', 'CRC-32C, matches'],
-]
-
-it('runs the examples of the README', () => {
-  const examples = [...readFileSync('README.md', 'utf8').matchAll(/^```js\n(.*?)^```$/gms)].map(([, code = '']) => code)
-  expect(examples).toHaveLength(README_PRINTS.length)
-  inFolder((folder) => {
-    for (const [i, code] of examples.entries()) {
-      const file = join(folder, `readme-${i}.mjs`)
-      writeFileSync(file, code.replace('./lib/', '../../lib/'))
-      const output = execFileSync(process.execPath, [file], { encoding: 'utf8' })
-      for (const text of README_PRINTS[i]!) expect(output).toContain(text)
-    }
-  })
+it('encodes and decodes in plain Node, with both entries together', () => {
+  expect(JSON.parse(runProgram(`${EXAMPLE}\nconsole.log(JSON.stringify(seen))`))).toEqual([16, 30, 0, true])
 })
 
 it('declares types that need neither browser nor Node', () => {
-  inFolder((folder) => {
-    const file = join(folder, 'example.ts')
-    writeFileSync(file, EXAMPLE)
-    const program = ts.createProgram([file], {
-      strict: true,
-      noEmit: true,
-      lib: ['lib.es2023.d.ts'],
-      types: [],
-      target: ts.ScriptTarget.ES2022,
-      module: ts.ModuleKind.ESNext,
-      moduleResolution: ts.ModuleResolutionKind.Bundler,
-    })
-    const problems = ts
-      .getPreEmitDiagnostics(program)
-      .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, ' '))
-    expect(problems).toEqual([])
+  expect(typeErrors(EXAMPLE)).toEqual([])
+})
+
+it('names error codes and verifies CRCs without a load call', () => {
+  const output = runProgram(`
+    import { decodeMessage, decodeRecords, encodeRecords, getMessage, meaningOf } from 'wirescope/codec'
+    const layout = decodeMessage(getMessage('HeartbeatResponse'), 0, Uint8Array.of(0, 25))
+    const batch = await encodeRecords([{ records: [] }])
+    batch[17] ^= 1
+    console.log(meaningOf(layout, layout.row('body.ErrorCode')), decodeRecords(batch).problems[0].code)`)
+  expect(output).toBe('UNKNOWN_MEMBER_ID crc-mismatch')
+})
+
+it('prints what the examples in the manual say', () => {
+  const examples = [...MANUAL.matchAll(/^```js\n(.*?)^```$/gms)].map(([, code = '']) => code)
+  expect(examples.length).toBeGreaterThan(2)
+  for (const code of examples)
+    expect(runProgram(code).split('\n')).toEqual(
+      [...code.matchAll(/console\.log.* \/\/ (.*)/g)].map(([, line]) => line),
+    )
+})
+
+it.each(['wirescope/codec'])('exports from %s exactly what the manual lists', (entry) => {
+  const section = MANUAL.split('\n## ').find((text) => text.startsWith(`Reference: \`${entry}\``))!
+  const listed = [...section.matchAll(/^\| `(\w+)/gm)].map(([, name]) => name)
+  expect(runProgram(`console.log(Object.keys(await import('${entry}')).join())`).split(',')).toEqual(listed.sort())
+})
+
+it('bundles crc32c alone to under 3 kB', async () => {
+  const entry = writeProgram("export { crc32c } from 'wirescope/codec'", 'mjs')
+  const built = await build({
+    configFile: false,
+    logLevel: 'error',
+    build: { write: false, lib: { entry, formats: ['es'] } },
   })
+  const [{ code, imports }] = (built as Rolldown.RolldownOutput[])[0]!.output
+  expect(imports).toEqual([])
+  expect(code).toContain('Int32Array')
+  expect(code.length).toBeLessThan(3000)
 })

@@ -1,0 +1,36 @@
+/** The entry `wirescope/codec`. Every name here is a promise to users, and is described in docs/library.md. */
+export { getApi, getMessage, listApis, parseSchema, sampleValue, SchemaError } from './released.ts'
+export { EncodeError, encodeFrame, encodeMessage, encodeRecords } from './released.ts'
+export { decodeAs, decodeFrame, decodeMessage, decodeRecords, openCompressed, readAs } from './released.ts'
+export { applyEdit, fromKafkaJson, meaningOf, toKafkaJson, UnreadableError, valueOf } from './released.ts'
+export { crc32c, diagnose, findFrames, formatProblem, formatRootCause, spliced } from './released.ts'
+export type {
+  ApiInfo,
+  Diagnosis,
+  Edit,
+  Explanation,
+  FindOptions,
+  Fix,
+  Format,
+  FoundFrame,
+  FoundInput,
+  FrameContext,
+  FrameSpec,
+  FrameValue,
+  Layout,
+  LayoutNode,
+  MessageSchema,
+  OpenOptions,
+  Problem,
+  RecordBatch,
+  RecordHeader,
+  RecordValue,
+  RootCause,
+  SampleKind,
+  Severity,
+  Side,
+  Splice,
+  StructValue,
+  Value,
+} from './released.ts'
+export type { StopSignal } from '../find-frames/found-frame.ts'

@@ -1,0 +1,36 @@
+/** Programs written for earlier releases compile and run. The surfaces and outputs come from those releases' builds. */
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { runProgram, typeErrors } from '../programs.ts'
+import { readSurface } from './library-surface.mjs'
+
+const RELEASES = ['a2f8dc3', 'fea7e06']
+const read = (release: string, name: string) =>
+  readFileSync(new URL(`${release}/library-${name}.txt`, import.meta.url), 'utf8').trimEnd()
+const surfaceOf = (release: string) =>
+  read(release, 'surface')
+    .split('\n')
+    .map((line) => line.split('\t'))
+const today = readSurface('lib/index.d.ts')
+
+describe.each(RELEASES)('release %s', (release) => {
+  it('has lost no export, parameter, option, property or literal', () => {
+    const lost = surfaceOf(release).flatMap(([name = '', ...members]) =>
+      members.filter((member) => !today.get(name)?.includes(member)).map((member) => `${name} ${member}`),
+    )
+    // Its parameter was widened to any object.
+    expect(lost.filter((line) => !line.startsWith('isInputProblem 0.'))).toEqual([])
+  })
+
+  it('has a program that still compiles and prints the same', () => {
+    expect(typeErrors(read(release, 'program'))).toEqual([])
+    expect(runProgram(read(release, 'program'))).toBe(read(release, 'output'))
+  })
+})
+
+it('exports the released values from the root entry, and no others', () => {
+  const released = RELEASES.flatMap(surfaceOf).flatMap(([name, kind]) => (kind === 'value' ? [name] : []))
+  expect(runProgram("console.log(Object.keys(await import('wirescope')).join())").split(',')).toEqual(
+    [...new Set(released)].sort(),
+  )
+})
