@@ -10,6 +10,8 @@ export default defineConfig({
   plugins: [react(), contentSecurityPolicy(), staticPages(apis)],
   build: {
     target: 'es2022',
+    // The editor is one script; scripts/built/budget.test.ts limits its size.
+    chunkSizeWarningLimit: 1000,
     // Its polyfill would be an inline script; every browser with these features preloads by itself.
     modulePreload: { polyfill: false },
     // A data: font would break the policy's `font-src 'self'`.

@@ -172,10 +172,13 @@ describe('the style sheets', () => {
     }
   })
 
-  it('inside a page find their files from the root of the site', () => {
-    const [, style = ''] = /<style>([^]*?)<\/style>/.exec(readPage('index.html')) ?? []
+  it('find their fonts', () => {
+    const style = readFileSync(
+      filesNamedBy('index.html').find((file) => file.endsWith('.css'))!,
+      'utf8',
+    )
     const files = [...style.matchAll(/url\(["']?(?!data:)([^"')]+)/g)].map(([, file = '']) => file)
     expect(files.length).toBeGreaterThanOrEqual(2)
-    for (const file of files) expect(existsSync(join(SITE, file)), file).toBe(true)
+    for (const file of files) expect(existsSync(join(SITE, 'assets', file)), file).toBe(true)
   })
 })

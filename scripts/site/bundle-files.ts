@@ -1,12 +1,9 @@
 /** Finds out which files of a build a page begins with. */
-import { dirname } from 'node:path'
 import type { Rolldown } from 'vite'
 
 export interface PageFiles {
   readonly scripts: readonly string[]
   readonly styles: readonly string[]
-  /** The style sheets as one text, which finds its files from the root of the site. */
-  readonly style: string
 }
 
 /** The files of the chunks with these modules, and of those that they import statically. */
@@ -23,13 +20,5 @@ export function filesOf(bundle: Rolldown.OutputBundle, ...modules: readonly RegE
   for (const module of modules)
     for (const [file, chunk] of Object.entries(bundle))
       if (chunk.type === 'chunk' && chunk.moduleIds.some((id) => module.test(id))) visit(file)
-  return { scripts: [...scripts], styles: [...styles], style: [...styles].map((file) => textOf(bundle, file)).join('') }
-}
-
-function textOf(bundle: Rolldown.OutputBundle, file: string): string {
-  const asset = bundle[file]
-  if (asset?.type !== 'asset') throw new Error(`The build has no ${file}`)
-  return String(asset.source)
-    .trim()
-    .replaceAll(/url\((["']?)\.\//g, `url($1${dirname(file)}/`)
+  return { scripts: [...scripts], styles: [...styles] }
 }

@@ -1,12 +1,12 @@
 /** Tests that one built page becomes many, each with its own parts and with nothing that the policy forbids. */
 import { describe, expect, it } from 'vitest'
-import { contentSecurityPolicyFor, policyViolations, withStyle } from './content-security-policy.ts'
+import { POLICY, policyViolations } from './content-security-policy.ts'
 import { pageForWrongAddress, pageFrom } from './static-pages.ts'
 
 const TEMPLATE = `<!doctype html>
 <html lang="en">
   <head>
-    <meta http-equiv="Content-Security-Policy" content="${contentSecurityPolicyFor()}" />
+    <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
     <meta charset="utf-8" />
     <meta name="description" content="All of it." />
     <title>Wirescope</title>
@@ -40,17 +40,11 @@ describe('pageFrom', () => {
     expect(page).toContain('<div id="root"><p>$& $1</p></div><noscript></noscript><p>$$</p>')
     expect(page).toContain('<html lang="en" data-x="$&">')
   })
-})
 
-describe('withStyle', () => {
-  it('puts the style sheet into the page and its hash into the policy', () => {
-    const page = withStyle(TEMPLATE, { style: 'p { color: red }', styles: ['assets/index-1.css'] })
-    expect(page).toContain('<style>p { color: red }</style>')
-    expect(page.match(/<link rel="stylesheet"[^>]*>/g)).toEqual([
-      '<link rel="stylesheet" disabled href="./assets/index-1.css" />',
-    ])
+  it('names each style sheet once, before the script that blocks the parser', () => {
+    const page = pageFrom(TEMPLATE, { ...text, styles: ['assets/index-1.css', 'assets/front-1.css'] })
+    expect(page.match(/[\w-]+\.(css|js)/g)).toEqual(['index-1.js', 'index-1.css', 'front-1.css', 'before-paint.js'])
     expect(policyViolations(page)).toEqual([])
-    expect(policyViolations(page.replace('red', 'blue'))).toHaveLength(1)
   })
 })
 

@@ -1,4 +1,4 @@
-/** Writes the HTML of all pages, with what React would draw and the style sheet inside, from the built front page. */
+/** Writes the HTML of all pages, with what React would draw, from the built front page. */
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -7,7 +7,7 @@ import { build, minify, type Plugin, type ResolvedConfig } from 'vite'
 import type * as Renderer from '../../app/render-page.tsx'
 import { LESSONS, STORY } from '../../app/text/lessons.ts'
 import { filesOf } from './bundle-files.ts'
-import { policyViolations, withStyle } from './content-security-policy.ts'
+import { policyViolations } from './content-security-policy.ts'
 import { OFFLINE_PAGE, offlineWorker } from './offline-files.ts'
 
 /** What is different in each page; the rest is the HTML of the built front page. */
@@ -18,6 +18,8 @@ export interface PageParts {
   readonly path?: string
   /** The way from the page's folder to the root of the site: `../../`. Without it, the page does not know how deep it is. */
   readonly base?: string
+  /** Style sheets of the page's route, from the root of the site. */
+  readonly styles?: readonly string[]
   /** Attributes of the document. */
   readonly attributes?: string
   /** What the root element holds. */
@@ -28,17 +30,17 @@ export interface PageParts {
 
 /** A page from the template. */
 export function pageFrom(template: string, { title, description, path, base, ...parts }: PageParts): string {
+  const styles = (parts.styles ?? [])
+    .filter((file) => !template.includes(file))
+    .map((file) => `<link rel="stylesheet" crossorigin href="./${file}">`)
   // First, because it decides what all other addresses mean.
   const first = base === undefined ? '' : `\n    <base href="${base}" />`
   return (
     template
       // Whether they are worth it is for public/before-paint.js to say.
       .replaceAll(/rel="preload"(?=\s+as="font")/g, 'rel="font"')
-      // The parser waits for the first of them, and browsers look no further ahead behind a policy.
-      .replace(
-        /(<script src="[^"]*before-paint.js"><\/script>)([^]*?)(<script type="module"[^>]*><\/script>)/,
-        '$3$1$2',
-      )
+      // The parser waits for this script, and browsers look no further ahead behind a policy. So it comes last.
+      .replace(/(<script src="[^"]*before-paint.js"><\/script>)([^]*?)(?=<\/head>)/, `$2${styles.join('')}$1`)
       .replace('<html lang="en">', () => `<html lang="en"${parts.attributes ?? ''}>`)
       .replace(/(<meta charset="[^"]*" \/>)/, (charset: string) => charset + first)
       .replace(
@@ -107,17 +109,17 @@ export function staticPages(apis: readonly Api[]): Plugin {
       const template = await readFile(join(folder, 'index.html'), 'utf8')
       const { renderApi, renderFrontPage, renderLesson } = await loadRenderer(config.root)
       const pages = new Map<string, string>()
-      const start = filesOf(bundle, /\/main\.tsx$/)
       const front = filesOf(bundle, /\/main\.tsx$/, /\/front-page\.tsx$/)
       const frontPage = pageFrom(template, {
         title: 'Wirescope · Apache Kafka on the wire',
         description: FRONT_DESCRIPTION,
         path: '',
         base: './',
+        styles: front.styles,
         root: (await renderFrontPage()).html,
         after: front.scripts.map((file) => `<link rel="modulepreload" crossorigin href="./${file}" />`).join(''),
       })
-      pages.set('index.html', withStyle(frontPage, front))
+      pages.set('index.html', frontPage)
       for (const api of apis) {
         const { html, summary, version, reference } = await renderApi(api.name)
         const page = pageFrom(template, {
@@ -129,7 +131,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
           root: html,
           after: `\n    <article class="page-reference reference" aria-label="About ${api.name}">${reference}</article>`,
         })
-        pages.set(`api/${api.name}/index.html`, withStyle(page, start))
+        pages.set(`api/${api.name}/index.html`, page)
       }
       const lesson = filesOf(bundle, /\/main\.tsx$/, /\/lesson-page\.tsx$/)
       for (const { id, title, about } of [STORY, ...LESSONS]) {
@@ -139,12 +141,13 @@ export function staticPages(apis: readonly Api[]): Plugin {
           description: id === undefined ? about : `${title}, explained on one real message of Apache Kafka. ${about}`,
           path,
           base: id === undefined ? '../' : '../../',
+          styles: lesson.styles,
           root: (await renderLesson(id)).html,
         })
-        pages.set(`${path}index.html`, withStyle(page, lesson))
+        pages.set(`${path}index.html`, page)
       }
       pages.set('404.html', pageForWrongAddress(template, WRONG_ADDRESS))
-      pages.set(OFFLINE_PAGE, withStyle(pageFrom(template, { ...WITHOUT_NETWORK, base: './' }), start))
+      pages.set(OFFLINE_PAGE, pageFrom(template, { ...WITHOUT_NETWORK, base: './' }))
       for (const [path, html] of pages) {
         for (const violation of policyViolations(html)) this.error(`${path} cannot be published: ${violation}`)
         await mkdir(join(folder, dirname(path)), { recursive: true })
