@@ -15,13 +15,13 @@ import { useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { showRows } from '../../ui/show-rows.ts'
 import { useView } from '../../ui/view-store.ts'
 import { ByteRows, CHUNK_BYTES } from './byte-rows.tsx'
-import { bytesWidth, columnAt, gutterWidth, offsetDigits } from './columns.ts'
+import { bytesWidth, columnAt, offsetDigits } from './columns.ts'
 import { createGridCursor } from './grid-cursor.ts'
 import type { GridTools } from './marks-and-keys.tsx'
 import { leafAt } from './leaves.ts'
 import { MarksAndKeys } from './marks-and-keys.tsx'
 import { chunkHeight, useDrawnChunks } from './use-drawn-chunks.ts'
-import { useGridSize, type GridSize } from './use-grid-size.ts'
+import { measureGrid, useGridSize, type GridSize } from './use-grid-size.ts'
 import './byte-grid.css'
 
 /** Bytes that a grid draws at most: browsers draw nothing higher than some 17 million pixels. */
@@ -46,12 +46,10 @@ export function ByteGrid({ label, scroller }: ByteGridProps) {
   const layout = useShownLayout()
   const secretsShown = useView((view) => view.secretsShown)
   const { bytes } = layout
-  const heads = useRef<HTMLDivElement>(null)
-  const pressedAt = useRef({ x: 0, y: 0 })
+  const pressedAt = useRef({ x: 0, y: 0, offset: -1 })
   const [cursor] = useState(createGridCursor)
   const [tools, setTools] = useState<GridTools | null>(null)
-  const gutter = gutterWidth(bytes.length)
-  const measured = useGridSize(heads)
+  const measured = useGridSize(scroller)
   const { columns, ch, rowHeight } = measured ?? UNMEASURED
   const length = Math.min(bytes.length, MOST_BYTES)
   const rowCount = Math.ceil(length / columns)
@@ -68,14 +66,8 @@ export function ByteGrid({ label, scroller }: ByteGridProps) {
   useShowSelection(id, layout, scroller, measured)
 
   const offsetAt = (event: Pick<MouseEvent, 'clientX' | 'clientY'>): number => {
-    const rows = scroller.current?.firstElementChild?.getBoundingClientRect()
-    if (rows === undefined) return -1
-    const x = (event.clientX - rows.left) / ch - gutter
-    const row = Math.floor((event.clientY - rows.top) / rowHeight)
-    const inText = Math.floor(x - bytesWidth(columns))
-    const column = inText >= 0 && inText < columns ? inText : columnAt(x, columns)
-    const offset = row * columns + column
-    return row >= 0 && column >= 0 && offset < length ? offset : -1
+    const offset = scroller.current ? findByte(scroller.current, event.clientX, event.clientY) : -1
+    return offset < length ? offset : -1
   }
   const pathAt = (offset: number): string | null => {
     const row = offset < 0 ? -1 : leafAt(layout, offset)
@@ -99,19 +91,21 @@ export function ByteGrid({ label, scroller }: ByteGridProps) {
     if (event.pointerType !== 'touch') selectionStore.getState().hover(id, pathAt(offsetAt(event)))
   }
   const onClick = (event: React.MouseEvent): void => {
-    const offset = offsetAt(event)
-    const path = pathAt(offset)
     const { x, y } = pressedAt.current
     // Text can be marked without a drag: by a click before this one, or because the page moved under a still pointer.
     const isDrag = Math.hypot(event.clientX - x, event.clientY - y) > STEADY
+    // Rows can move between press and release, when a bar below them opens or closes.
+    const offset = isDrag ? offsetAt(event) : pressedAt.current.offset
+    const path = pathAt(offset)
     if (path === null || (isDrag && document.getSelection()?.isCollapsed === false)) return
     tools?.editor.leave()
     cursor.setState({ caret: offset, anchor: null })
     selectionStore.getState().select(id, path, 'grid')
   }
   return (
-    <div className="byte-grid">
-      <div ref={heads} className="byte-heads" aria-hidden="true">
+    <div className="byte-grid" data-offset-digits={offsetDigits(bytes.length)}>
+      <div className="byte-ruler" />
+      <div className="byte-heads" aria-hidden="true">
         <span className="offset">{' '.repeat(offsetDigits(bytes.length))}</span>
         <span className="bytes">{HEADS[0]}</span>
         <span className="bytes">{HEADS[1]}</span>
@@ -126,8 +120,8 @@ export function ByteGrid({ label, scroller }: ByteGridProps) {
         aria-rowcount={Math.ceil(length / 16)}
         aria-description="Arrow keys go by byte and row, [ and ] by field, Enter goes to the tree."
         onKeyDown={onKeyDown}
-        onPointerDown={({ clientX: x, clientY: y }) => {
-          pressedAt.current = { x, y }
+        onPointerDown={(event) => {
+          pressedAt.current = { x: event.clientX, y: event.clientY, offset: offsetAt(event) }
         }}
         onPointerMove={onPointerMove}
         onPointerLeave={() => {
@@ -168,6 +162,21 @@ export function ByteGrid({ label, scroller }: ByteGridProps) {
       )}
     </div>
   )
+}
+
+/** The offset at a point of the viewport, or -1. It comes from the row that is drawn there, never from a stored size. */
+function findByte(scroller: Element, clientX: number, clientY: number): number {
+  const { columns, ch, rowHeight } = measureGrid(scroller)
+  for (const row of scroller.querySelectorAll('.byte-row')) {
+    const { top, bottom } = row.getBoundingClientRect()
+    if (clientY < top || clientY >= bottom) continue
+    const x = (clientX - row.querySelector('.bytes')!.getBoundingClientRect().left) / ch
+    const inText = Math.floor(x - bytesWidth(columns))
+    const column = inText >= 0 && inText < columns ? inText : columnAt(x, columns)
+    const secondLine = columns === 8 && clientY >= top + rowHeight ? 8 : 0
+    return column < 0 ? -1 : (Number(row.ariaRowIndex) - 1) * 16 + secondLine + column
+  }
+  return -1
 }
 
 /** The box around bytes of the last row is a little lower than the row. */

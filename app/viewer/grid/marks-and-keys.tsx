@@ -42,7 +42,7 @@ export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady
   )
   useLayoutEffect(() => {
     const element = scroller.current
-    const pageRows = Math.max(1, Math.floor((element?.clientHeight ?? 0) / rowHeight) - 1)
+    const pageRows = (): number => Math.max(1, Math.floor((element?.clientHeight ?? 0) / rowHeight) - 1)
     editor.see({ layout, columns, length, pageRows, show, element })
   }, [editor, scroller, layout, columns, rowHeight, length, show])
   const byteAt = useEffectEvent(offsetAt)

@@ -21,10 +21,11 @@ export interface MarkArea {
   readonly lastRow: number
 }
 
+/** In pixels: the `ch` of a mark with a font of its own is not that of the bytes. */
 export const place = (area: MarkArea, row: number, x: number, width: number): CSSProperties =>
   ({
-    '--x': gutterWidth(area.layout.bytes.length) + x,
-    '--w': width,
+    left: (gutterWidth(area.layout.bytes.length) + x) * area.ch,
+    '--w': `${width * area.ch}px`,
     top: row * area.rowHeight + LABEL_LINE,
   }) as CSSProperties
 
@@ -108,7 +109,7 @@ function NodeBoxes({ range, name, kind, ...area }: NodeBoxesProps) {
     return (
       <div key={box.row}>
         <div className={`mark ${kind}${open}`} style={place(area, box.row, x, spanWidth(box.from, box.count))}>
-          {box.continued || name === '' ? null : <NodeName name={name} box={box} columns={columns} />}
+          {box.continued || name === '' ? null : <NodeName name={name} box={box} {...area} />}
         </div>
         {box.count > 0 && (
           <div className={`mark-ascii ${kind}`} style={place(area, box.row, asciiX + box.from, box.count)} />
@@ -119,11 +120,11 @@ function NodeBoxes({ range, name, kind, ...area }: NodeBoxesProps) {
 }
 
 /** The name in the label line, shifted to the left as far as it would stick out of the grid. */
-function NodeName({ name, box, columns }: { readonly name: string; readonly box: Box; readonly columns: Columns }) {
+function NodeName({ name, box, columns, ch }: MarkArea & { readonly name: string; readonly box: Box }) {
   const room = bytesWidth(columns) + columns - columnX(box.from)
   const shift = Math.max(0, Math.min(columnX(box.from), name.length * 0.8 + 2 - room))
   return (
-    <span className="mark-name" style={shift > 0 ? { left: `calc(${String(-shift)}ch - 2px)` } : undefined}>
+    <span className="mark-name" style={shift > 0 ? { left: -shift * ch - 2 } : undefined}>
       {name}
     </span>
   )

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { moveCursor } from './move-cursor.ts'
 
-const extent = { columns: 16 as const, length: 40, pageRows: 2 }
+const extent = { columns: 16 as const, length: 40, pageRows: () => 2 }
 
 test.each([
   ['ArrowRight', 3, 4],

@@ -8,7 +8,7 @@ export interface GridExtent {
   /** Bytes of the document. */
   readonly length: number
   /** Rows that Page Up and Page Down pass over. */
-  readonly pageRows: number
+  readonly pageRows: () => number
 }
 
 /** The offset that a key leads to from `cursor`, or null for a key that moves nothing. `far` is Ctrl or Command. */
@@ -35,9 +35,9 @@ export function moveCursor(
     case 'End':
       return far ? last : Math.min(last, row + columns - 1)
     case 'PageUp':
-      return Math.max(column, cursor - pageRows * columns)
+      return Math.max(column, cursor - pageRows() * columns)
     case 'PageDown':
-      return Math.min(last, cursor + pageRows * columns)
+      return Math.min(last, cursor + pageRows() * columns)
     default:
       return null
   }

@@ -11,6 +11,8 @@ export function selectByPointer(
   /** The end that stays; -1 while no button is pressed. */
   let from = -1
   let isRange = false
+  /** Whether the press was in the text column; null if it only extends a range. */
+  let isText: boolean | null = null
   const extend = (event: MouseEvent): void => {
     const to = offsetAt(event)
     if (to < 0 || (to === from && !isRange)) return
@@ -27,11 +29,12 @@ export function selectByPointer(
       document.getSelection()?.removeAllRanges()
       // The drag goes on beyond the edges, where the grid scrolls.
       element.setPointerCapture(event.pointerId)
+      isText = event.shiftKey ? null : (event.target as Element).closest('.ascii') !== null
       if (event.shiftKey) {
         from = editor.cursor.getState().anchor ?? editor.caret()
         isRange = true
         extend(event)
-      } else editor.write((event.target as Element).closest('.ascii') !== null)
+      }
     },
     { signal },
   )
@@ -47,6 +50,8 @@ export function selectByPointer(
   element.addEventListener(
     'click',
     (event) => {
+      // Not on the press: the bar of the text mode would move the rows under the pointer.
+      if (from >= 0 && isText !== null) editor.write(isText)
       // What was selected stays selected.
       if (isRange) event.stopPropagation()
       from = -1

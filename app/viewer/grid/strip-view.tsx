@@ -1,7 +1,7 @@
 /** The strip as a map of the grid: a frame shows which bytes are in view, and a click or a drag goes to others. */
 import { useEffect, useEffectEvent, useRef, type PointerEvent, type RefObject } from 'react'
 import { offsetAt, placeOf, type Stretch } from './strip-scale.ts'
-import { arrangementOf } from './use-grid-size.ts'
+import { measureGrid } from './use-grid-size.ts'
 
 interface StripViewProps {
   readonly grid: RefObject<HTMLElement | null>
@@ -37,7 +37,7 @@ export function StripView({ grid, stretches, width }: StripViewProps) {
     const scroller = grid.current!
     const shown = map.current!
     const measure = (): void => {
-      size.current = arrangementOf(scroller)
+      size.current = measureGrid(scroller)
       // Both are rounded.
       shown.hidden = scroller.scrollHeight <= scroller.clientHeight + 1
       if (!shown.hidden) draw()

@@ -1,5 +1,6 @@
 /** Measures how the style sheet has arranged a grid: sixteen columns or eight, how wide a character is, how high a row. */
 import { useLayoutEffect, useState, type RefObject } from 'react'
+import { shallow } from 'zustand/vanilla/shallow'
 import type { Columns } from './columns.ts'
 
 /** What was measured. */
@@ -11,36 +12,31 @@ export interface GridSize {
   readonly rowHeight: number
 }
 
-/** What the style sheet has chosen for the grid that `element` is in. */
-export function arrangementOf(element: Element): Omit<GridSize, 'ch'> {
-  const style = getComputedStyle(element)
-  return {
-    columns: style.getPropertyValue('--columns').trim() === '8' ? 8 : 16,
-    rowHeight: parseFloat(style.getPropertyValue('--row')),
-  }
+/** The ruler of a grid is one row high and one character per column wide, so any rearrangement resizes it. */
+const findRuler = (scroller: Element): Element => scroller.parentElement!.querySelector('.byte-ruler')!
+
+/** Measures the grid of `scroller`. This forces a layout. */
+export function measureGrid(scroller: Element): GridSize {
+  const ruler = findRuler(scroller)
+  const { width, height } = ruler.getBoundingClientRect()
+  const columns = getComputedStyle(ruler).getPropertyValue('--columns').trim() === '8' ? 8 : 16
+  return { columns, ch: width / columns, rowHeight: height }
 }
 
-/** The size of the grid whose heads are in `heads`; null before the first measurement, so that the first render needs none. */
-export function useGridSize(heads: RefObject<HTMLElement | null>): GridSize | null {
+/** Null before the first measurement, so that the first render needs none. */
+export function useGridSize(scroller: RefObject<HTMLElement | null>): GridSize | null {
   const [size, setSize] = useState<GridSize | null>(null)
   useLayoutEffect(() => {
-    const element = heads.current
-    const bytes = element?.querySelector('.bytes')
-    if (!element || !bytes) return
+    const element = scroller.current!
     const measure = (): void => {
-      const ch = bytes.getBoundingClientRect().width / 25
-      if (ch === 0) return
-      const { columns, rowHeight } = arrangementOf(element)
-      setSize((old) =>
-        old?.columns === columns && old.ch === ch && old.rowHeight === rowHeight ? old : { columns, ch, rowHeight },
-      )
+      const now = measureGrid(element)
+      // A hidden grid has no size.
+      if (now.ch > 0) setSize((old) => (shallow(old, now) ? old : now))
     }
     measure()
-    // A font that arrives changes the width of the bytes.
     const observer = new ResizeObserver(measure)
-    observer.observe(element)
-    observer.observe(bytes)
+    observer.observe(findRuler(element))
     return () => observer.disconnect()
-  }, [heads])
+  }, [scroller])
   return size
 }
