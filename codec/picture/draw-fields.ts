@@ -80,7 +80,8 @@ function drawBytes(
     if (lengths > 0) shapes.push({ ...box, width: prefixWidth, fill: prefix })
     const write = (from: number, to: number): void => {
       const middle = { x: x + PADDING + ((from + to) / 2) * PITCH, y: top + 20.5, isCentred: true }
-      if (from < to) shapes.push({ text: pairs.slice(from, to).join(' '), ...BYTE, ...middle, fill: ink })
+      const textLength = (to - from - 1 / 3) * PITCH
+      if (from < to) shapes.push({ text: pairs.slice(from, to).join(' '), ...BYTE, ...middle, textLength, fill: ink })
     }
     write(0, lengths)
     write(lengths, pairs.length)

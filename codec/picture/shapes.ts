@@ -39,6 +39,8 @@ export interface Text {
   readonly fill: string
   readonly isBold?: boolean
   readonly isCentred?: boolean
+  /** The width to fit the text to. Glyph widths vary by font, and WebKit rounds them to whole pixels. */
+  readonly textLength?: number
   /** Follows the text after a space, in the usual weight. */
   readonly more?: { readonly text: string; readonly fill: string }
 }

@@ -24,11 +24,12 @@ function shapeText(shape: Shape): string {
   const [x, y] = [number(shape.x), number(shape.y)]
   if (!('text' in shape))
     return `<rect x="${x}" y="${y}" width="${number(shape.width)}" height="${number(shape.height)}" fill="${shape.fill}"/>`
-  const { text, font, size, fill, isBold, isCentred, more } = shape
+  const { text, font, size, fill, isBold, isCentred, textLength, more } = shape
   const family = font === 'sans' ? '' : ` font-family="${FONTS[font]}"`
   const weight = isBold === true ? ' font-weight="600"' : ''
   const anchor = isCentred === true ? ' text-anchor="middle"' : ''
-  return `<text x="${x}" y="${y}"${family} font-size="${String(size)}"${weight}${anchor} fill="${fill}">${escaped(text)}${more ? moreText(more) : ''}</text>`
+  const length = textLength === undefined ? '' : ` textLength="${number(textLength)}"`
+  return `<text x="${x}" y="${y}"${family} font-size="${String(size)}"${weight}${anchor}${length} fill="${fill}">${escaped(text)}${more ? moreText(more) : ''}</text>`
 }
 
 const moreText = ({ text, fill }: { readonly text: string; readonly fill: string }): string =>

@@ -24,7 +24,7 @@ export async function pictureToPng({ width, height, shapes }: Picture): Promise<
     const fontOf = (weight: number): string => `${String(weight)} ${String(size)}px ${FONTS[font]}`
     context.font = fontOf(isBold === true ? 600 : 400)
     context.textAlign = isCentred === true ? 'center' : 'left'
-    context.fillText(text, x, y)
+    context.fillText(text, x, y, shape.textLength)
     if (!more) continue
     const { width: before } = context.measureText(`${text} `)
     context.font = fontOf(400)
