@@ -1,0 +1,190 @@
+/** The main jobs of the site in Firefox and WebKit. The specs in e2e/ cover the details, in Chromium. */
+import { once } from 'node:events'
+import { existsSync } from 'node:fs'
+import type { AddressInfo } from 'node:net'
+import { resolve } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { decompress } from 'fzstd'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { createStaticServer } from '../../cli/tap/page/static-server.mjs'
+import { clippedTextWidth, hasOldByteAbove, locateByte } from '../support/grid-geometry.ts'
+import { largeRequestUrl } from '../support/link.ts'
+import { Launcher } from './launch.ts'
+import { KEY, Page } from './page.ts'
+
+const PRODUCE = 'api/Produce/?v=9&values=example'
+/** Offsets in that request. */
+const [CRC, ATTRIBUTES, RECORDS] = [0x3c, 0x40, 0x68]
+const MAXIMISE = '[aria-label^="Show only the request"]'
+
+const server = createStaticServer(resolve('dist'), '/wirescope/')
+beforeAll(async () => {
+  if (!existsSync('dist')) throw new Error('There is no dist/ to test: run npm run build:site first.')
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+})
+afterAll(() => void server.close())
+
+describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
+  let launcher: Launcher
+  let page: Page
+  beforeAll(async () => {
+    launcher = new Launcher()
+    const { port } = server.address() as AddressInfo
+    page = new Page(await launcher.start(name), `http://127.0.0.1:${port}/wirescope/`)
+  })
+  afterAll(() => launcher.close())
+  beforeEach(() => page.resize(1440))
+  afterEach(async () => expect(await page.error()).toBe(''))
+
+  const readHex = async (pane = '[data-side=request]') => (await page.text(`${pane} .run`)).replaceAll(' ', '')
+  const readBytes = async () => Buffer.from(await readHex(), 'hex')
+  const expectHex = (hex: string, pane?: string) => expect.poll(() => readHex(pane)).toBe(hex.replaceAll(' ', ''))
+  const expectText = (selector: string, text: string) => expect.poll(() => page.text(selector)).toContain(text)
+  const clickByte = (offset: number, column: 'bytes' | 'ascii' = 'bytes') =>
+    page.clickAt(() => page.evaluate(locateByte, offset, column), `byte ${offset}`)
+  const expectOldByteAt = (offset: number) =>
+    expect.poll(async () => page.evaluate(hasOldByteAbove, await page.evaluate(locateByte, offset))).toBe(true)
+
+  async function openProduce(): Promise<Buffer> {
+    await page.goto(PRODUCE)
+    await expect.poll(readBytes).toHaveLength(245)
+    return readBytes()
+  }
+
+  test('search for an API and step its version', async () => {
+    await page.goto('')
+    await page.click('[role=search] input')
+    await page.type('saslhand')
+    await page.click('[role=option]', 'SaslHandshake')
+    await expectHex('0000000c 0011 0001 00000000 0000 0000')
+    await page.click('[role=radio][aria-label^="Version 0"]')
+    await expectHex('0000000c 0011 0000 00000000 0000 0000')
+  })
+
+  test('edit a field, add an element, undo, and open the link', async () => {
+    const edited = '0000001e 002f 0000 00000000 0000 000473686f70 00000001 0000 00000001 00000000'
+    await page.goto('api/OffsetDelete/')
+    await page.click('[data-path="body.GroupId"] .row-name')
+    await page.click('.editor-input')
+    await page.type(`shop${KEY.enter}`)
+    await expectHex(edited)
+    await page.click('button', 'Add topic')
+    await expectHex('00000024 002f 0000 00000000 0000 000473686f70 00000002 0000 00000001 00000000 0000 00000000')
+    await page.click('[aria-label^=Undo]')
+    await expectHex(edited)
+    await page.click('button', 'Share')
+    const readLink = () =>
+      page.evaluate(() => document.querySelector<HTMLInputElement>('[role=dialog] [readonly]')?.value ?? '')
+    await expect.poll(readLink).toContain('#')
+    await page.goto(await readLink())
+    await expectHex(edited)
+  })
+
+  test('overwrite the clicked byte, also after maximising and resizing', async () => {
+    const before = await openProduce()
+    const changedOffsets = async () => [...(await readBytes())].flatMap((byte, i) => (byte === before[i] ? [] : [i]))
+    for (const rearrange of [() => undefined, () => page.click(MAXIMISE), () => page.resize(560)]) {
+      await rearrange()
+      for (const [offset, column, keys] of [
+        [0x80, 'bytes', '41'],
+        [0x8f, 'ascii', 'x'],
+      ] as const) {
+        await clickByte(offset, column)
+        await page.type(keys)
+        await expect.poll(changedOffsets).toEqual([CRC, CRC + 1, CRC + 2, CRC + 3, offset])
+        expect((await readBytes())[offset]).toBe(column === 'bytes' ? 0x41 : 0x78)
+        await expectOldByteAt(offset)
+        await expectOldByteAt(CRC)
+        await page.press(KEY.control, 'z')
+        await expect.poll(changedOffsets).toEqual([])
+      }
+      expect(await page.evaluate(clippedTextWidth)).toBe(0)
+    }
+  })
+
+  test('overwrite a byte far down a large frame', async () => {
+    await page.goto(largeRequestUrl())
+    await clickByte(0x100)
+    expect(await page.evaluate(clippedTextWidth)).toBe(0)
+    await page.click(MAXIMISE)
+    await clickByte(0x1800e)
+    await page.type('41')
+    await expectHex(`${'61'.repeat(14)} 41 61`, `[aria-rowindex="${0x1800 + 1}"]`)
+    await expectOldByteAt(0x1800e)
+  })
+
+  test('compress a batch with gzip and zstd', async () => {
+    // Three empty tag buffers follow the records.
+    const records = (await openProduce()).subarray(RECORDS, -3)
+    await page.click('[data-path$="batch[0].attributes"] .row-name')
+    for (const [codec, inflate] of [
+      [1, gunzipSync],
+      [4, decompress],
+    ] as const) {
+      await expectText('[aria-label=Compression]', 'zstd')
+      // The list of a select is a native window, which WebDriver's pointer does not reach.
+      await page.evaluate((value) => {
+        const select = document.querySelector<HTMLSelectElement>('[aria-label=Compression]')!
+        select.value = value
+        select.dispatchEvent(new Event('change', { bubbles: true }))
+      }, String(codec))
+      await expect.poll(async () => (await readBytes()).readInt16BE(ATTRIBUTES)).toBe(codec)
+      expect(Buffer.from(inflate((await readBytes()).subarray(RECORDS, -3)))).toEqual(records)
+    }
+  })
+
+  test('copy bytes and paste them over others', async () => {
+    await page.goto('api/Heartbeat/?v=0')
+    await expectHex('00000012 000c 0000 00000000 0000 0000 00000000 0000')
+    await clickByte(0)
+    await page.press(KEY.control, 'c')
+    await clickByte(8)
+    await page.press(KEY.control, 'v')
+    await expectHex('00000012 000c 0000 00000012 0000 0000 00000000 0000')
+  })
+
+  test('diagnose and fix a broken frame', async () => {
+    await page.goto('#hex=0000001300000001000001001200000004000000000000')
+    await page.click('button', 'How to fix it')
+    await page.click('button', 'Change these bytes')
+    await expectHex('00000013 00000001 0000 02 0012 0000 0004 00 00000000 00', '[role=grid]')
+  })
+
+  test('open a gzip-compressed capture, filter it and select an exchange', async () => {
+    await page.goto('')
+    await page.chooseFile(resolve('codec/testdata/captures/kcat-group-sll.pcap.gz'))
+    await expectText('.list-chips', '38')
+    await expect.poll(() => page.text('.list-progress')).toBe('')
+    await page.click('#exchange-filter')
+    await page.type('joingroup')
+    await expectText('[data-filter=joingroup]', 'JoinGroup')
+    await page.click('[role=option]:not([aria-disabled])', 'JoinGroup')
+    await expect.poll(() => readHex('[role=grid]')).toMatch(/^.{8}000b0005/)
+    expect(await page.evaluate(clippedTextWidth)).toBe(0)
+  })
+
+  test('save a picture as PNG', async () => {
+    await page.goto('api/ApiVersions/?v=3&values=example')
+    await expectText('[role=tree]', 'shop-1')
+    // Takes the place of the download, for which WebKit would open a native dialog.
+    await page.evaluate(() => {
+      const { dataset } = document.body
+      const createUrl = window.URL.createObjectURL.bind(window.URL)
+      window.HTMLAnchorElement.prototype.click = () => undefined
+      window.URL.createObjectURL = (blob: Blob) => {
+        void createImageBitmap(blob).then(({ width }) => (dataset.png = String(width)))
+        return createUrl(blob)
+      }
+    })
+    for (const label of ['Share', 'Picture', 'Save PNG']) await page.click('button', label)
+    await expect.poll(() => page.evaluate(() => Number(document.body.dataset.png ?? 0))).toBeGreaterThan(1000)
+  })
+
+  test('show an embed, and the lesson with the service worker', async () => {
+    await page.goto('?embed#hex=00000010001200000000000100066d792d617070')
+    await expectText('main', '"my-app"')
+    await page.goto('learn/')
+    await expectText('main', 'ApiVersions')
+    await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state)).toBe('activated')
+  })
+})
