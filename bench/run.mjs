@@ -1,6 +1,6 @@
 /**
  * `npm run bench`: one table with the speed of Wirescope beside other programs and beside its goals. `-- --json` prints the
- * rows as JSON, `-- --only records,metadata` measures only these groups. README.md says how to read the table.
+ * rows as JSON, `-- --only records,metadata` measures only these groups. docs/performance.md explains the table.
  */
 // @ts-check
 import { spawnSync } from 'node:child_process'

@@ -14,7 +14,7 @@ function digits(value) {
   return value.toFixed(value < 1 ? 2 : value < 100 ? 1 : 0)
 }
 
-/** In Markdown, as in the README. @param {readonly (Row & { missed?: boolean })[]} rows */
+/** In Markdown, as in docs/performance.md. @param {readonly (Row & { missed?: boolean })[]} rows */
 export function table(rows) {
   const cells = rows.map(({ what, against = '', value, clock, unit, goal, isLeast, missed }) => [
     what,
@@ -24,7 +24,7 @@ export function table(rows) {
     goal === undefined ? '' : `${isLeast === true ? 'at least' : 'at most'} ${goal}`,
     missed === undefined ? '' : missed ? '**missed**' : 'reached',
   ])
-  const heads = ['what', 'compared with', 'figure', 'by the clock', 'goal', '']
+  const heads = ['Task', 'Compared with', 'Result', 'Wall time', 'Goal', '']
   const widths = heads.map((head, i) => Math.max(3, head.length, ...cells.map((row) => row[i]?.length ?? 0)))
   const line = (/** @type {readonly string[]} */ row) =>
     `| ${row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' | ')} |`

@@ -96,8 +96,8 @@ for (const address of [
     await expect(page.getByRole('grid', { name: 'Bytes of ApiVersions v0 request' })).toContainText('mo-app')
   })
 
-test('the addresses in the README open their bytes', async ({ page }) => {
-  const links = [...readFileSync('README.md', 'utf8').matchAll(/\?paste#\S+/g)]
+test('the links in the manual open their bytes', async ({ page }) => {
+  const links = [...readFileSync('docs/site.md', 'utf8').matchAll(/\?paste#\S+/g)]
   expect(links).toHaveLength(2)
   for (const [link] of links) {
     await page.goto('')

@@ -48,7 +48,7 @@ beforeAll(async () => {
 })
 
 describe('decode --format json', () => {
-  it('has the fields in the README, in the same order', async () => {
+  it('has the fields in docs/json-output.md, in the same order', async () => {
     const { status, json } = await decode(HELLO)
     expect(status).toBe(0)
     expect(Object.keys(json)).toEqual(['form', 'frames', 'skipped'])

@@ -1,4 +1,4 @@
-/** Applies the `fix` of the JSON as in the README: `hex` replaces the bytes from `start` to `end`. */
+/** Applies the `fix` of the JSON as in docs/json-output.md: `hex` replaces the bytes from `start` to `end`. */
 import { describe, expect, it } from 'vitest'
 import { decodeFrame, encodeFrame, getMessage, hexEncode, isBroken, sampleValue, spliced } from '../../codec/index.ts'
 import { decodePlain } from '../../codec/inside/decode.ts'

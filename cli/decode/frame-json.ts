@@ -1,4 +1,4 @@
-/** A decoded frame as the JSON that the README documents. Programs depend on the names of the fields. */
+/** A decoded frame as the JSON that docs/json-output.md documents. Programs depend on the names of the fields. */
 import type { Fix, Foreign, Layout, Problem, Range, Explanation, Value } from '../../codec/index.ts'
 import {
   allPaths,

@@ -1,4 +1,4 @@
-/** A frame of the list as the JSON that the README documents. Programs depend on the names. */
+/** A frame of the list as the JSON that docs/json-output.md documents. Programs depend on the names. */
 import {
   diagnose,
   formatProblem,
