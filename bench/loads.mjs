@@ -2,8 +2,11 @@
 // @ts-check
 /* global document, HTMLElement, PerformanceObserver, PointerEvent -- in functions that the browser runs */
 
-const BITS_PER_SECOND = 1_600_000
-const LATENCY = 150
+/** @typedef {{ bitsPerSecond: number, latency: number }} Connection */
+/** @type {Connection} */
+const MOBILE = { bitsPerSecond: 1_600_000, latency: 150 }
+/** So slow that the network decides, not the CPU. @type {Connection} */
+const SLOW = { bitsPerSecond: 400_000, latency: 600 }
 const SLOWER = 4
 
 const SCREENS = {
@@ -37,10 +40,31 @@ function tryToUse({ target, effect }) {
   setTimeout(tryToUse, 50, { target, effect })
 }
 
+/** Runs in the page from its start: types a letter into the client id as soon as it can, until the bytes have it. */
+function tryToEdit() {
+  const row = document.querySelector('[data-path="header.clientId"]')
+  if (row?.querySelector('.row-size')?.textContent === '3') {
+    performance.mark('usable')
+    return
+  }
+  const input = /** @type {HTMLInputElement | null | undefined} */ (row?.querySelector('[data-editor]'))
+  if (!input) row?.dispatchEvent(new PointerEvent('click', { bubbles: true }))
+  else if (input.value === '') {
+    input.focus()
+    document.execCommand('insertText', false, 'a')
+  }
+  setTimeout(tryToEdit, 50)
+}
+
 /** Runs in the page. @returns {Figures | undefined} nothing until `tryToUse` is done */
 function readUsable() {
   const [mark] = performance.getEntriesByName('usable')
-  return mark && { usable: mark.startTime }
+  return (
+    mark && {
+      usable: mark.startTime,
+      'first paint': performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? NaN,
+    }
+  )
 }
 
 /** Runs in the page. @returns {Figures | undefined} nothing until the page has rested for three seconds */
@@ -75,16 +99,17 @@ function readAtRest() {
  * @param {import('@playwright/test').BrowserContextOptions} screen
  * @param {string} address
  * @param {() => Figures | undefined} read
- * @param {typeof BYTES} [use]
+ * @param {[script: (argument: any) => void, argument?: unknown]} [use] runs in the page from its start
+ * @param {Connection} [connection]
  */
-async function load(browser, screen, address, read, use) {
+async function load(browser, screen, address, read, use, { bitsPerSecond, latency } = MOBILE) {
   const context = await browser.newContext(screen)
   const page = await context.newPage()
   const session = await context.newCDPSession(page)
-  const line = { latency: LATENCY, downloadThroughput: BITS_PER_SECOND / 8, uploadThroughput: -1 }
+  const line = { latency, downloadThroughput: bitsPerSecond / 8, uploadThroughput: -1 }
   await session.send('Network.emulateNetworkConditions', { offline: false, ...line })
   await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWER })
-  if (use) await page.addInitScript(tryToUse, use)
+  if (use) await page.addInitScript(...use)
   await page.goto(address, { waitUntil: 'commit' })
   const figures = await page.waitForFunction(read, undefined, { polling: 500, timeout: 120_000 })
   const values = await figures.jsonValue()
@@ -108,7 +133,7 @@ export async function measureLoads(browser, site, count) {
       while (loads.length < count) {
         const atRest = await load(browser, options, site + page, readAtRest)
         // In a load of its own, because the code that a click or the focus loads delays the largest paint.
-        loads.push({ ...atRest, ...(await load(browser, options, site + page, readUsable, use)) })
+        loads.push({ ...atRest, ...(await load(browser, options, site + page, readUsable, [tryToUse, use])) })
       }
       const figures = Object.keys(loads[0] ?? {}).map((name) => {
         const values = loads.map(({ [name]: value = NaN }) => value).sort((a, b) => a - b)
@@ -116,6 +141,27 @@ export async function measureLoads(browser, site, count) {
       })
       results.push({ screen, page, figures })
     }
+  return results
+}
+
+/**
+ * The median times from a cold start to the first paint and to the first edited byte, in ms, on each connection.
+ *
+ * @param {import('@playwright/test').Browser} browser
+ * @param {string} site
+ * @param {number} count
+ */
+export async function measureFirstEdit(browser, site, count) {
+  const results = []
+  for (const connection of [MOBILE, SLOW]) {
+    /** @type {(Figures | undefined)[]} */
+    const loads = []
+    while (loads.length < count)
+      loads.push(await load(browser, SCREENS.desktop, `${site}api/OffsetDelete/`, readUsable, [tryToEdit], connection))
+    const median = (/** @type {string} */ name) =>
+      Math.round(loads.map((figures) => figures?.[name] ?? NaN).sort((a, b) => a - b)[count >> 1] ?? NaN)
+    results.push({ ...connection, firstPaint: median('first paint'), firstEdit: median('usable') })
+  }
   return results
 }
 
@@ -131,7 +177,7 @@ export function loadTable(results) {
   const heads = results[0]?.figures.map(({ name }) => name.padStart(17)) ?? []
   return [
     'Loading of pages, best and median, in ms, with nothing cached:',
-    `${BITS_PER_SECOND / 1e6} Mbit/s, ${LATENCY} ms latency, a processor slowed ${SLOWER} times\n`,
+    `${MOBILE.bitsPerSecond / 1e6} Mbit/s, ${MOBILE.latency} ms latency, a processor slowed ${SLOWER} times\n`,
     ' '.repeat(26) + heads.join(''),
     ...rows,
   ].join('\n')

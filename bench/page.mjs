@@ -1,8 +1,8 @@
 /**
  * `npm run bench:page`: how long the page's main thread works between a key and the painted bytes, for a small document and
  * for a large one; how a capture of 500 MB is read; and how pages load on a slow line. Prints tables, or with `-- --json` the
- * figures as JSON. `--only keys`, `--only capture` or `--only loads` measures one of them; `--loads 9` loads each page nine
- * times in place of five.
+ * figures as JSON. `--only` measures one of `keys`, `capture`, `loads` and `first-edit`; `--loads 9` loads each page nine
+ * times in place of five; `--site FOLDER` measures another build.
  */
 // @ts-check
 /* global document -- in functions that the browser runs */
@@ -14,7 +14,7 @@ import { findBrowser } from '../e2e/support/find-browser.mjs'
 import { encodeFrame, encodeRecords } from '../lib/index.js'
 import { createStaticServer } from '../cli/tap/page/static-server.mjs'
 import { captureTable, measureCapture } from './conversation.mjs'
-import { loadTable, measureLoads } from './loads.mjs'
+import { loadTable, measureFirstEdit, measureLoads } from './loads.mjs'
 
 const KEYS = 30
 const CLIENT_ID = '[data-side=request] [data-path="header.clientId"]'
@@ -96,14 +96,21 @@ const {
   json,
   loads: count,
   only,
+  site: folder,
 } = parseArgs({
-  options: { json: { type: 'boolean' }, loads: { type: 'string', default: '5' }, only: { type: 'string' } },
+  options: {
+    json: { type: 'boolean' },
+    loads: { type: 'string', default: '5' },
+    only: { type: 'string' },
+    site: { type: 'string' },
+  },
 }).values
 if (!/^[1-9]\d*$/.test(count)) throw new Error(`--loads must be a number from 1, not ${count}`)
-if (!/^(keys|capture|loads)?$/.test(only ?? '')) throw new Error(`--only must be keys, capture or loads, not ${only}`)
+if (!/^(keys|capture|loads|first-edit)?$/.test(only ?? ''))
+  throw new Error(`--only must be keys, capture, loads or first-edit, not ${only}`)
 const found = findBrowser()
 if ('problem' in found) throw new Error(found.problem)
-const server = createStaticServer(fileURLToPath(new URL('../dist', import.meta.url)), '/')
+const server = createStaticServer(folder ?? fileURLToPath(new URL('../dist', import.meta.url)), '/')
 await new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(undefined)))
 const at = server.address()
 const site = `http://127.0.0.1:${typeof at === 'object' ? at?.port : ''}/`
@@ -113,10 +120,11 @@ const isWanted = (part) => only === undefined || only === part
 const keys = isWanted('keys') ? await measureKeys(browser, site) : undefined
 const capture = isWanted('capture') ? await measureCapture(browser, site) : undefined
 const loads = isWanted('loads') ? await measureLoads(browser, site, Number(count)) : undefined
+const firstEdit = isWanted('first-edit') ? await measureFirstEdit(browser, site, Number(count)) : undefined
 await browser.close()
 server.close()
 
-if (json) console.log(JSON.stringify({ keys, capture, loads }, null, 2))
+if (json) console.log(JSON.stringify({ keys, capture, loads, firstEdit }, null, 2))
 else {
   if (keys) console.log('Work of the main thread from a key to painted bytes, in ms\n')
   for (const { name, median = NaN, slowest = NaN } of keys ?? [])
@@ -125,4 +133,5 @@ else {
     )
   if (capture) console.log(`${keys ? '\n' : ''}${captureTable(capture)}`)
   if (loads) console.log(`${(keys ?? capture) ? '\n' : ''}${loadTable(loads)}`)
+  if (firstEdit) console.table(firstEdit)
 }
