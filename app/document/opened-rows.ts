@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { loadCode } from '../ui/load-code.ts'
 import { decompress, isCompressed, openCompressed, type Decompress, type Layout } from '../../codec/index.ts'
-import { decompressInWorker } from '../workers/decompress-in-worker.ts'
+import { decompressInWorker } from '../workers/run-job.ts'
 
 /** The content of a compressed row, as rows over bytes of its own. */
 export interface OpenedRow {

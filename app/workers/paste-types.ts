@@ -2,9 +2,7 @@
 import type {
   Diagnosis,
   FoundFrame as FrameWithRows,
-  FrameSpec,
   InputChunk,
-  InputForm,
   InputProblem,
   ParsedInput,
 } from '../../codec/index.ts'
@@ -29,17 +27,3 @@ export interface ReadText {
 
 /** A diagnosis without its layout, which stays where it was made. */
 export type ToldDiagnosis = Omit<Diagnosis, 'layout'>
-
-/** What the worker can be asked to do. */
-export type PasteJob =
-  | { readonly kind: 'read'; readonly input: string | Blob; readonly form?: InputForm }
-  | { readonly kind: 'bytes'; readonly input: string }
-  | { readonly kind: 'diagnose'; readonly bytes: Uint8Array; readonly spec: Partial<FrameSpec> }
-
-/** What it says in return: any number of steps, then the result. */
-export type PasteReply =
-  | { readonly step: string }
-  | { readonly read: ReadText }
-  | { readonly bytes: Uint8Array }
-  | { readonly diagnosis: ToldDiagnosis }
-  | { readonly failed: string }

@@ -1,18 +1,16 @@
 /** Reads pasted text and diagnoses frames away from the page, so that neither holds it up. */
+import { expose, wrap, type Endpoint } from 'comlink'
+import type { InputForm } from '../../codec/index.ts'
 import { diagnoseFrame, readBytes, readText } from './engine.ts'
-import type { PasteJob, PasteReply } from './paste-types.ts'
+import type { ReadText } from './paste-types.ts'
 
-const reply = (message: PasteReply): void => postMessage(message)
+const emitStep = wrap<(step: string) => void>(self as Endpoint)
 
-addEventListener('message', ({ data }: MessageEvent<PasteJob>) => {
-  const work = async (): Promise<void> => {
-    if (data.kind === 'diagnose') reply({ diagnosis: diagnoseFrame(data.bytes, data.spec) })
-    else if (data.kind === 'bytes') reply({ bytes: await readBytes(data.input) })
-    else {
-      const { input, form } = data
-      const content = typeof input === 'string' ? input : new Uint8Array(await input.arrayBuffer())
-      reply({ read: await readText(content, form, (step) => reply({ step })) })
-    }
-  }
-  work().catch((error: unknown) => reply({ failed: error instanceof Error ? error.message : String(error) }))
-})
+async function read(input: string | Blob, form: InputForm | undefined): Promise<ReadText> {
+  const content = typeof input === 'string' ? input : new Uint8Array(await input.arrayBuffer())
+  return readText(content, form, (step) => void emitStep(step))
+}
+
+const api = { read, readBytes, diagnoseFrame }
+export type PasteApi = typeof api
+expose(api)

@@ -1,71 +1,51 @@
-/** Gives work to the paste worker. Each kind of work has a worker that stays, and is stopped when its work is no longer wanted. */
-import { loadCode, workerError } from '../ui/load-code.ts'
-import type { PasteJob, PasteReply, ReadText, ToldDiagnosis } from './paste-types.ts'
+/** Single jobs for workers. Each rejects with Stopped when its signal ends it. */
+import type { Remote } from 'comlink'
+import type { Decompress, FrameSpec, InputForm } from '../../codec/index.ts'
+import { loadCode } from '../ui/load-code.ts'
+import type { ReadText, ToldDiagnosis } from './paste-types.ts'
+import type { PasteApi } from './paste-worker.ts'
+import { WorkerClient } from './worker-client.ts'
 
-/** Says that work was given up. */
-export class Stopped extends Error {}
-
-const idle: Partial<Record<PasteJob['kind'], Worker>> = {}
+/** Workers that have finished a job, and take the next one without starting anew. */
+const idle: WorkerClient<PasteApi, string>[] = []
+const MAX_IDLE = 2
 
 interface Watch {
   readonly signal: AbortSignal
   readonly onStep?: (words: string) => void
 }
 
-function run(job: PasteJob, { signal, onStep }: Watch): Promise<PasteReply> {
-  return new Promise((resolve, reject) => {
-    const worker =
-      idle[job.kind] ?? new Worker(new URL('./paste-worker.ts', import.meta.url), { type: 'module', name: job.kind })
-    idle[job.kind] = undefined
-    const leave = (): void => {
-      worker.onmessage = worker.onerror = null
-      signal.removeEventListener('abort', stop)
-    }
-    const stop = (): void => {
-      leave()
-      worker.terminate()
-      reject(new Stopped('Stopped'))
-    }
-    signal.addEventListener('abort', stop)
-    worker.onmessage = ({ data }: MessageEvent<PasteReply>) => {
-      if ('step' in data) {
-        onStep?.(data.step)
-        return
-      }
-      leave()
-      if (idle[job.kind]) worker.terminate()
-      else idle[job.kind] = worker
-      resolve(data)
-    }
-    worker.onerror = (event) => {
-      leave()
-      worker.terminate()
-      reject(workerError(event))
-    }
-    worker.postMessage(job)
-  })
+async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onStep }: Watch): Promise<T> {
+  const client =
+    idle.pop() ??
+    new WorkerClient<PasteApi, string>(new Worker(new URL('./paste-worker.ts', import.meta.url), { type: 'module' }))
+  client.onUpdate = onStep
+  try {
+    return await client.call(job, signal)
+  } finally {
+    if (!client.isClosed && idle.length < MAX_IDLE) idle.push(client)
+    else client.close()
+  }
 }
 
-/** Reads a text; rejects with Stopped where `signal` ended it. */
-export async function readInWorker(job: Extract<PasteJob, { kind: 'read' }>, watch: Watch): Promise<ReadText> {
-  const answer = await loadCode(() => run(job, watch), 'The part that reads text')
-  if ('read' in answer) return answer.read
-  throw new Error('failed' in answer ? answer.failed : 'No answer')
-}
+/** The frames in a text or a file. */
+export const readInWorker = (input: string | Blob, form: InputForm | undefined, watch: Watch): Promise<ReadText> =>
+  loadCode(() => run((api) => api.read(input, form), watch), 'The part that reads text')
 
-/** All bytes of a text in any form. Rejects with a sentence if the text has no bytes, and with Stopped. */
-export async function bytesInWorker(input: string, watch: Watch): Promise<Uint8Array> {
-  const answer = await loadCode(() => run({ kind: 'bytes', input }, watch), 'The part that reads text')
-  if ('bytes' in answer) return answer.bytes
-  throw new Error('failed' in answer ? answer.failed : 'No answer')
-}
+/** All bytes of a text in any form. Rejects with a sentence if the text has no bytes. */
+export const bytesInWorker = (input: string, watch: Watch): Promise<Uint8Array> =>
+  loadCode(() => run((api) => api.readBytes(input), watch), 'The part that reads text')
 
-/** Diagnoses a frame; rejects with Stopped where `signal` ended it. */
-export async function diagnoseInWorker(
-  job: Extract<PasteJob, { kind: 'diagnose' }>,
-  watch: Watch,
-): Promise<ToldDiagnosis> {
-  const answer = await loadCode(() => run(job, watch), 'The diagnosis')
-  if ('diagnosis' in answer) return answer.diagnosis
-  throw new Error('failed' in answer ? answer.failed : 'No answer')
-}
+export const diagnoseInWorker = (bytes: Uint8Array, spec: Partial<FrameSpec>, watch: Watch): Promise<ToldDiagnosis> =>
+  loadCode(() => run((api) => api.diagnoseFrame(bytes, spec), watch), 'The diagnosis')
+
+/** As the codec's own decompress. */
+export const decompressInWorker =
+  (signal: AbortSignal): Decompress =>
+  (codec, bytes, options) => {
+    const client = new WorkerClient<Decompress>(
+      new Worker(new URL('./decompress-worker.ts', import.meta.url), { type: 'module' }),
+    )
+    // A view would take its whole buffer along.
+    return client.call((decompress) => decompress(codec, bytes.slice(), options), signal).finally(() => client.close())
+  }

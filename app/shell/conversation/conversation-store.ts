@@ -1,18 +1,19 @@
 /** The conversation of a capture, of another file with many frames, or of live traffic: what the worker has told of it, and what is selected. */
+import type { Remote } from 'comlink'
+import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
-import { workerError } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
+import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
+import type { TapAddress } from '../../workers/conversation/live-reading.ts'
 import type {
-  ConversationOrder,
-  ConversationQuestion,
   ConversationReply,
   ConversationRow,
   ConversationState,
-  ExportForm,
   FoundRow,
   ReadExchange,
 } from '../../workers/conversation/types.ts'
+import { Stopped, WorkerClient } from '../../workers/worker-client.ts'
 
 export interface OpenConversation {
   /** Empty for live traffic. */
@@ -42,184 +43,189 @@ const NOTHING: OpenConversation = {
   ...{ selected: null, exchange: null, wanted: null },
 }
 
-export const conversationStore = createStore<OpenConversation>()(() => NOTHING)
-
-/** A part of the open conversation. */
-export const useConversation = <T>(pick: (state: OpenConversation) => T): T => useStore(conversationStore, pick)
-
-type Answer = ReadExchange | FoundRow | Blob | null
-
-let worker: Worker | undefined
-let questions = 0
-const asked = new Map<number, { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void }>()
-
-/** Loads the code of the worker, so that a file that is about to come is read at once. */
-export function prepareConversation(): Worker {
-  worker ??= new Worker(new URL('../../workers/conversation/conversation-worker.ts', import.meta.url), {
-    type: 'module',
-    name: 'conversation',
-  })
-  return worker
-}
-
-const order = (message: ConversationOrder): void => worker?.postMessage(message)
-
-function ask<T extends Answer>(question: ConversationQuestion): Promise<T> {
-  const { files, isLive } = conversationStore.getState()
-  if (files.length === 0 && !isLive) return Promise.reject(new Error('Nothing is open'))
-  return new Promise((resolve, reject) => {
-    const id = questions++
-    asked.set(id, { resolve: (answer) => resolve(answer as T), reject })
-    order({ ...question, id })
-  })
-}
-
 /** What is shown of a conversation at first. */
 export interface FirstView {
   readonly filter: string
   readonly selected: number | null
 }
 
-/** Reads files in place of what is open. */
-export function openConversation(files: readonly File[], { filter, selected }: FirstView): void {
-  begin({ files, filter }, selected)
-  order({ do: 'open', files, filter })
-}
+type Client = WorkerClient<ConversationReader, ConversationReply>
+type Call<T> = (reader: Remote<ConversationReader>) => Promise<T>
 
-/** Shows the frames of a tap in place of what is open. If they are open already, it connects again and keeps them. */
-export function openTap(tap: { readonly url: string; readonly secret: string }, filter: string): void {
-  if (!conversationStore.getState().isLive) begin({ isLive: true, filter }, null)
-  order({ do: 'connect', ...tap, filter })
-}
+const startWorker = (): Worker =>
+  new Worker(new URL('../../workers/conversation/conversation-worker.ts', import.meta.url), { type: 'module' })
 
-function begin(what: Partial<OpenConversation>, selected: number | null): void {
-  const { files, isLive } = conversationStore.getState()
-  if (files.length > 0 || isLive) closeConversation()
-  const own = prepareConversation()
-  conversationStore.setState({ ...NOTHING, ...what })
-  own.onmessage = ({ data }: MessageEvent<ConversationReply>) => take(data, selected)
-  own.onerror = (event) => conversationStore.setState({ failure: workerError(event).message })
-}
+/** One conversation with its own worker, filter and selection. A page can have several. */
+export class Conversation {
+  readonly store = createStore<OpenConversation>()(() => NOTHING)
+  /** Exchanges that were shown. Their frames can have edits. */
+  readonly #seen = new Map<number, ReadExchange>()
+  #client: Client | undefined
+  #steps = Promise.resolve()
 
-/** Forgets the conversation. */
-export function closeConversation(): void {
-  worker?.terminate()
-  worker = undefined
-  conversationStore.setState(NOTHING)
-  for (const { reject } of asked.values()) reject(new Error('Closed'))
-  asked.clear()
-  read.clear()
-}
+  constructor(private readonly start: () => Worker = startWorker) {}
 
-function take(reply: ConversationReply, first: number | null): void {
-  if ('rows' in reply) {
-    conversationStore.setState(reply)
-    showAnswer(reply.rows)
-    // The one that the address names, as soon as it is listed.
-    if (first !== null && conversationStore.getState().selected === null) void openFirst(first)
-  } else if ('map' in reply) conversationStore.setState({ map: reply.map })
-  else {
-    const question = asked.get(reply.id ?? -1)
-    asked.delete(reply.id ?? -1)
-    if ('answer' in reply) question?.resolve(reply.answer)
-    else if (question) question.reject(new Error(reply.failed))
-    else conversationStore.setState({ failure: reply.failed })
+  /** Starts the worker, so that a file that is about to come is read at once. */
+  prepare(): Client {
+    if (!this.#client || this.#client.isClosed) this.#client = new WorkerClient(this.start())
+    return this.#client
+  }
+
+  /** Reads files in place of what is open. */
+  open(files: readonly File[], { filter, selected }: FirstView): void {
+    this.#begin({ files, filter }, selected)
+    this.#send((reader) => reader.open(files, filter))
+  }
+
+  /** Shows the frames of a tap in place of what is open. If they are open already, it reconnects and keeps them. */
+  openTap(tap: TapAddress, filter: string): void {
+    if (!this.store.getState().isLive) this.#begin({ isLive: true, filter }, null)
+    this.#send((reader) => reader.connect(tap, filter))
+  }
+
+  /** Ends the worker and forgets what it read. */
+  close(): void {
+    this.#client?.close()
+    this.#seen.clear()
+    this.store.setState(NOTHING)
+  }
+
+  /** Shows an exchange; `wanted` brings its row into view. */
+  async select(selected: number, wanted?: FoundRow): Promise<void> {
+    const { store } = this
+    store.setState({ selected, ...(wanted && { wanted }) })
+    const now = await this.#call((reader) => reader.read(selected)).catch((error: unknown) => {
+      if (store.getState().selected === selected) warn(`The bytes of this exchange cannot be read: ${messageOf(error)}`)
+      return null
+    })
+    const { request, response } = (now && this.#seen.get(now.frame)) ?? {}
+    const exchange = now && { ...now, ...(request && { request }), ...(response && { response }) }
+    if (exchange) this.#seen.set(exchange.frame, exchange)
+    if (store.getState().selected === selected) store.setState({ exchange })
+  }
+
+  /** Moves the selection by so many exchanges; without a selection, the first step leads to the first one. */
+  step(by: number): void {
+    const move = async (): Promise<void> => {
+      const { selected } = this.store.getState()
+      const from = selected ?? (await this.#call((reader) => reader.find(0)))?.frame
+      if (from === undefined) return
+      const left = selected === null ? by - 1 : by
+      const found = await this.#call((reader) => (left === 0 ? reader.find(from) : reader.step(from, left)))
+      if (found) void this.select(found.frame, found)
+    }
+    // Keystrokes can come faster than results, and each continues from the one before.
+    this.#steps = this.#steps.then(move).catch(this.#fail)
+  }
+
+  /** Brings the selected exchange into view, or the one after it if the filter leaves it out and `onlyItself` is not set. */
+  showSelected(onlyItself = false): void {
+    const { selected } = this.store.getState()
+    if (selected === null) return
+    this.#send(async (reader) => {
+      const wanted = await reader.find(selected)
+      if (wanted && (!onlyItself || wanted.frame === selected)) this.store.setState({ wanted })
+    })
+  }
+
+  /** Shows only exchanges that match. */
+  filter(filter: string): void {
+    this.store.setState({ filter })
+    this.#send((reader) => reader.filter(filter))
+  }
+
+  /** Asks for these rows now and whenever they change; with `isEnd`, for as many of the newest. */
+  look(from: number, to: number, isEnd = false): void {
+    this.#send((reader) => reader.look(from, to, isEnd))
+  }
+
+  /** Asks for a map of the whole list with so many lines. */
+  map(lines: number): void {
+    this.#send((reader) => reader.map(lines))
+  }
+
+  pause(isPaused: boolean): void {
+    this.#send((reader) => reader.pause(isPaused))
+  }
+
+  /** Keeps what was read, and reads no more. */
+  stop(): void {
+    this.#send((reader) => reader.stop())
+  }
+
+  /** Forgets the frames of a tap, here and there. */
+  clear(): void {
+    this.store.setState({ selected: null, exchange: null })
+    this.#seen.clear()
+    this.#send((reader) => reader.clear())
+  }
+
+  /** The exchanges of the list as a file, or only one. */
+  export(...options: Parameters<ConversationReader['export']>): Promise<Blob> {
+    return this.#call((reader) => reader.export(...options))
+  }
+
+  get #isOpen(): boolean {
+    const { files, isLive } = this.store.getState()
+    return files.length > 0 || isLive
+  }
+
+  #call<T>(call: Call<T>): Promise<T> {
+    return this.#client && this.#isOpen ? this.#client.call(call) : Promise.reject(new Stopped('Nothing is open'))
+  }
+
+  #send(call: Call<unknown>): void {
+    this.#call(call).catch(this.#fail)
+  }
+
+  readonly #fail = (error: unknown): void => {
+    if (!(error instanceof Stopped)) this.store.setState({ failure: messageOf(error) })
+  }
+
+  #begin(what: Partial<OpenConversation>, first: number | null): void {
+    if (this.#isOpen) this.close()
+    this.store.setState({ ...NOTHING, ...what })
+    this.prepare().onUpdate = (update) => {
+      this.store.setState(update)
+      if ('rows' in update) this.#showResponse(update.rows)
+      if ('state' in update && first !== null) this.#selectIfListed(first)
+    }
+  }
+
+  /** Reads the selected exchange again once its response has arrived. */
+  #showResponse(rows: readonly ConversationRow[]): void {
+    const { exchange, selected } = this.store.getState()
+    if (exchange?.row.answer !== 'awaited' || exchange.frame !== selected) return
+    const row = rows.find((one) => one.kind === 'exchange' && one.frame === selected)
+    if (row?.kind === 'exchange' && row.answer !== 'awaited') void this.select(selected)
+  }
+
+  /** Selects the exchange that the URL names, unless the user has chosen one meanwhile. */
+  #selectIfListed(frame: number): void {
+    const isFree = (): boolean => this.store.getState().selected === null
+    if (!isFree()) return
+    this.#send(async (reader) => {
+      const exchange = await reader.read(frame)
+      if (!exchange || !isFree()) return
+      await this.select(exchange.frame)
+      this.showSelected(true)
+    })
   }
 }
 
-/** Shows the answer of the selected exchange, if it had no answer when it was selected. */
-function showAnswer(rows: readonly ConversationRow[]): void {
-  const { exchange, selected } = conversationStore.getState()
-  if (exchange?.row.answer !== 'awaited' || exchange.frame !== selected) return
-  const row = rows.find((one) => one.kind === 'exchange' && one.frame === selected)
-  if (row?.kind === 'exchange' && row.answer !== 'awaited') void selectExchange(selected)
-}
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
-let isOpening = false
+/** The conversation that `?capture` and `?live` show. It stays open while the user visits other pages. */
+export const captureConversation = new Conversation()
 
-async function openFirst(frame: number): Promise<void> {
-  if (isOpening) return
-  isOpening = true
-  try {
-    const exchange = await ask<ReadExchange | null>({ do: 'read', frame })
-    if (!exchange || conversationStore.getState().selected !== null) return
-    await selectExchange(exchange.frame)
-    await showSelected(true)
-  } catch {
-    // It was closed meanwhile.
-  } finally {
-    isOpening = false
-  }
-}
+const Context = createContext(captureConversation)
 
-/** Exchanges that somebody has looked at. */
-const read = new Map<number, ReadExchange>()
+/** Gives the components inside another conversation than the capture's. */
+export const ConversationProvider = Context.Provider
 
-const frameParts = ({ request, response }: ReadExchange): Pick<ReadExchange, 'request' | 'response'> => ({
-  ...(request && { request }),
-  ...(response && { response }),
-})
+/** The conversation around the calling component. */
+export const useConversation = (): Conversation => useContext(Context)
 
-/** Shows an exchange; `wanted` brings its row into view. */
-export async function selectExchange(selected: number, wanted?: FoundRow): Promise<void> {
-  conversationStore.setState({ selected, ...(wanted && { wanted }) })
-  const now = await ask<ReadExchange | null>({ do: 'read', frame: selected }).catch((error: unknown) => {
-    if (conversationStore.getState().selected === selected)
-      warn(`The bytes of this exchange cannot be read: ${error instanceof Error ? error.message : String(error)}`)
-    return null
-  })
-  const known = now && read.get(now.frame)
-  // Its frames can have edits.
-  const exchange = known ? { ...now, ...frameParts(known) } : now
-  if (exchange) read.set(exchange.frame, exchange)
-  if (conversationStore.getState().selected === selected) conversationStore.setState({ exchange })
-}
-
-/** Goes so many exchanges on in the list; without a selection to the first one. */
-export function stepExchange(by: number): void {
-  // Keys can come faster than answers, and each goes on from the one before.
-  steps = steps.then(() => step(by)).catch(() => undefined)
-}
-
-let steps = Promise.resolve()
-
-async function step(by: number): Promise<void> {
-  const { selected } = conversationStore.getState()
-  const from = selected ?? (await ask<FoundRow | null>({ do: 'find', frame: 0 }))?.frame
-  if (from === undefined) return
-  // Without a selection, the first step leads to the first exchange.
-  const left = selected === null ? by - 1 : by
-  const question =
-    left === 0 ? ({ do: 'find', frame: from } as const) : ({ do: 'step', frame: from, by: left } as const)
-  const found = await ask<FoundRow | null>(question)
-  if (found) void selectExchange(found.frame, found)
-}
-
-/** Brings the selected exchange into view, or the one after it if the filter leaves it out and `onlyItself` is not set. */
-export async function showSelected(onlyItself = false): Promise<void> {
-  const { selected } = conversationStore.getState()
-  if (selected === null) return
-  const wanted = await ask<FoundRow | null>({ do: 'find', frame: selected })
-  if (wanted && (!onlyItself || wanted.frame === selected)) conversationStore.setState({ wanted })
-}
-
-/** Shows only exchanges that match. */
-export function filterConversation(filter: string): void {
-  conversationStore.setState({ filter })
-  order({ do: 'filter', text: filter })
-}
-export const lookAtRows = (from: number, to: number, isEnd = false): void => order({ do: 'look', from, to, isEnd })
-export const pauseList = (isPaused: boolean): void => order({ do: 'pause', isPaused })
-export const askForMap = (lines: number): void => order({ do: 'map', lines })
-export const stopReading = (): void => order({ do: 'stop' })
-
-/** Forgets the frames of a tap, here and there. */
-export function clearFrames(): void {
-  conversationStore.setState({ selected: null, exchange: null })
-  read.clear()
-  order({ do: 'clear' })
-}
-
-/** The exchanges of the list as a file, or only one. */
-export const exportConversation = (form: ExportForm, frame?: number): Promise<Blob> =>
-  ask<Blob>({ do: 'export', form, ...(frame !== undefined && { frame }) })
+/** A part of its state. */
+export const useConversationState = <T>(pick: (state: OpenConversation) => T): T =>
+  useStore(useConversation().store, pick)

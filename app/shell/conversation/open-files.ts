@@ -1,6 +1,6 @@
 /** Brings files to the page of conversations. */
 import { navigate } from '../router.ts'
-import { openConversation, type FirstView } from './conversation-store.ts'
+import { captureConversation, type FirstView } from './conversation-store.ts'
 import { captureHref } from './samples.ts'
 
 /** Files that the next visit shows. */
@@ -26,7 +26,7 @@ export function openFiles(files: readonly File[]): void {
   // The address can wait for this very file, with a filter and a selected exchange.
   const isAwaited = new URLSearchParams(location.search).get('capture') === name
   // The worker reads while the page is being drawn.
-  openConversation(files, isAwaited ? addressedView() : { filter: '', selected: null })
+  captureConversation.open(files, isAwaited ? addressedView() : { filter: '', selected: null })
   coming = files
   navigate(isAwaited ? `./${location.search}` : captureHref(name))
 }

@@ -3,7 +3,7 @@ import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import type { InputForm } from '../../../codec/index.ts'
 import type { FoundFrame, ReadText } from '../../workers/paste-types.ts'
-import { readInWorker, Stopped } from '../../workers/run-job.ts'
+import { readInWorker } from '../../workers/run-job.ts'
 
 /** How long the text must stay unchanged before it is read, in milliseconds. */
 const REST = 250
@@ -74,11 +74,13 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
       const { text, file, form } = get()
       set({ status: 'reading', step: 'Reading', failure: '' })
       try {
-        const job = { kind: 'read' as const, input: file ?? text, ...(form && { form }) }
-        const found = await readInWorker(job, { signal: stop.signal, onStep: (step) => set({ step }) })
+        const found = await readInWorker(file ?? text, form ?? undefined, {
+          signal: stop.signal,
+          onStep: (step) => set({ step }),
+        })
         if (!stop.signal.aborted) set({ status: 'read', found, selected: 0, hasSecrets: found.hasSecrets })
       } catch (error) {
-        if (error instanceof Stopped || stop.signal.aborted) return
+        if (stop.signal.aborted) return
         set({ status: 'failed', failure: error instanceof Error ? error.message : String(error), found: null })
       }
     }

@@ -1,6 +1,6 @@
 /** Takes what is pasted outside a field, or dropped anywhere, and opens the paste box with it. */
 import { isOverlayOpen } from '../../ui/overlay.ts'
-import { prepareConversation } from '../conversation/conversation-store.ts'
+import { captureConversation } from '../conversation/conversation-store.ts'
 import { showPasteBox } from './show-paste-box.ts'
 import { take } from './take.ts'
 
@@ -26,7 +26,7 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
     event.preventDefault()
     if (!isPrepared && types.includes('Files')) {
       isPrepared = true
-      prepareConversation()
+      captureConversation.prepare()
     }
   }
   const onDrop = (event: DragEvent): void => {

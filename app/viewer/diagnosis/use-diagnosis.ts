@@ -2,7 +2,8 @@
 import { useEffect, useState } from 'react'
 import type { FrameSpec } from '../../../codec/index.ts'
 import type { ToldDiagnosis } from '../../workers/paste-types.ts'
-import { diagnoseInWorker, Stopped } from '../../workers/run-job.ts'
+import { diagnoseInWorker } from '../../workers/run-job.ts'
+import { Stopped } from '../../workers/worker-client.ts'
 
 /** What is known so far. */
 export interface DiagnosisState {
@@ -29,7 +30,7 @@ export function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec): Diagnos
       if (!stop.signal.aborted) setKnown({ ...state, bytes, spec })
     }
     const ask = (): void =>
-      void diagnoseInWorker({ kind: 'diagnose', bytes, spec }, stop).then(
+      void diagnoseInWorker(bytes, spec, stop).then(
         (diagnosis) => tell({ diagnosis, failure: null }),
         (error: unknown) => {
           if (!(error instanceof Stopped)) tell({ diagnosis: null, failure: String(error) })

@@ -4,14 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { FrameList, readConversation } from '../../../codec/index.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
-import {
-  COUNTED,
-  MARKS,
-  type ConversationReply,
-  type ConversationRow,
-  type ConversationState,
-  type ReadExchange,
-} from './types.ts'
+import { COUNTED, MARKS, type ConversationReply, type ConversationRow, type ConversationState } from './types.ts'
 
 const bytesOf = (name: string): Uint8Array<ArrayBuffer> =>
   new Uint8Array(gunzipSync(readFileSync(new URL(`../../../codec/testdata/captures/${name}.gz`, import.meta.url))))
@@ -95,10 +88,10 @@ it('finds a text in the bytes, and goes from one match to the next', async () =>
   const rows = framesIn(await page.filtered('"events" Produce'))
   expect(rows.length).toBeGreaterThan(1)
   expect(rows.length).toBeLessThan(framesIn(all).length)
-  expect(await page.reader.answer({ do: 'step', frame: rows[0]!, by: 1 })).toMatchObject({ frame: rows[1] })
-  expect(await page.reader.answer({ do: 'step', frame: rows[1]!, by: -99 })).toMatchObject({ frame: rows[0] })
-  expect(await page.reader.answer({ do: 'find', frame: 0 })).toMatchObject({ frame: rows[0] })
-  const exchange = (await page.reader.answer({ do: 'read', frame: rows[0]! })) as ReadExchange | null
+  expect(page.reader.step(rows[0]!, 1)).toMatchObject({ frame: rows[1] })
+  expect(page.reader.step(rows[1]!, -99)).toMatchObject({ frame: rows[0] })
+  expect(page.reader.find(0)).toMatchObject({ frame: rows[0] })
+  const exchange = await page.reader.read(rows[0]!)
   expect(Buffer.from(exchange!.request!.bytes).includes('events')).toBe(true)
   expect(exchange!.response!.spec).toMatchObject({ side: 'response', apiKey: 0 })
 })

@@ -12,15 +12,7 @@ import type { Reading, ReadingParts } from './reading.ts'
 import { ShownList } from './shown-list.ts'
 import { framesOf } from './sides.ts'
 import { pause } from './turns.ts'
-import type {
-  ConversationQuestion,
-  ConversationReply,
-  ConversationState,
-  ExportForm,
-  FoundRow,
-  ReadExchange,
-  SentRows,
-} from './types.ts'
+import type { ConversationReply, ConversationState, ExportForm, FoundRow, ReadExchange, SentRows } from './types.ts'
 import { VisibleRows } from './visible-rows.ts'
 
 /** How often the page is told how far things are, in milliseconds. */
@@ -119,17 +111,19 @@ export class ConversationReader {
     this.#sendMap()
   }
 
-  async answer(question: ConversationQuestion): Promise<ReadExchange | FoundRow | Blob | null> {
-    switch (question.do) {
-      case 'read':
-        return readExchange(this.#stored, this.#visible, question.frame)
-      case 'find':
-        return this.#shown.rows.find(question.frame)
-      case 'step':
-        return this.#shown.rows.step(question.frame, question.by)
-      case 'export':
-        return this.export(question.form, question.frame)
-    }
+  /** The bytes of an exchange. */
+  read(frame: number): Promise<ReadExchange | null> {
+    return readExchange(this.#stored, this.#visible, frame)
+  }
+
+  /** The row of an exchange, or of the next one that is in the list. */
+  find(frame: number): FoundRow | null {
+    return this.#shown.rows.find(frame)
+  }
+
+  /** The exchange that is `by` exchanges further in the list. */
+  step(frame: number, by: number): FoundRow | null {
+    return this.#shown.rows.step(frame, by)
   }
 
   /** The exchanges of the list as a file, or only one of them. */

@@ -4,14 +4,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { FrameList, PcapngWriter, readConversation, type Connection } from '../../../codec/index.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
-import {
-  COUNTED,
-  type ConversationReply,
-  type ConversationRow,
-  type ConversationState,
-  type ReadExchange,
-  type TapInfo,
-} from './types.ts'
+import { COUNTED, type ConversationReply, type ConversationRow, type ConversationState, type TapInfo } from './types.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -181,8 +174,8 @@ it('drops the oldest frames, counts only the others, and says how many there wer
   // The first row can be a rebalance, or an answer whose request is gone.
   const shown = page.rows.flatMap((row) => (row.kind === 'exchange' && row.answer !== 'alone' ? [row.frame] : []))
   for (const frame of [shown[0]!, shown.at(-1)!])
-    expect(await page.reader.answer({ do: 'read', frame })).toMatchObject({ frame, request: { worst: 'none' } })
-  expect(await page.reader.answer({ do: 'read', frame: 0 })).toBeNull()
+    expect(await page.reader.read(frame)).toMatchObject({ frame, request: { worst: 'none' } })
+  expect(await page.reader.read(0)).toBeNull()
 })
 
 it('lets the list stay as it is while it is paused, and counts what waits', async () => {
@@ -235,7 +228,7 @@ it('has the whole of a frame that was arriving when the others were cleared', as
   await vi.waitUntil(() => page.state!.exchanges > 0)
   page.reader.look(0, 10)
   const found = page.rows.flatMap((row) => (row.kind === 'exchange' ? [row.frame] : [])).at(-1)!
-  const read = (await page.reader.answer({ do: 'read', frame: found })) as ReadExchange | null
+  const read = await page.reader.read(found)
   expect(read!.request!.bytes.length).toBe(size)
   expect(read!.request!.spec.holes ?? []).toEqual([])
 })

@@ -148,35 +148,6 @@ export type ConversationRow = ExchangeRow | BetweenRow
 
 export type ExportForm = 'pcapng' | 'jsonl' | 'raw'
 
-/** What has an answer. */
-export type ConversationQuestion =
-  /** The bytes of an exchange. */
-  | { readonly do: 'read'; readonly frame: number }
-  /** The row of an exchange, or of the next one that is in the list. */
-  | { readonly do: 'find'; readonly frame: number }
-  /** The exchange that is so many exchanges further in the list. */
-  | { readonly do: 'step'; readonly frame: number; readonly by: number }
-  /** All exchanges of the list as a file, or one of them. */
-  | { readonly do: 'export'; readonly form: ExportForm; readonly frame?: number }
-
-/** What the page wants. */
-export type ConversationOrder =
-  | { readonly do: 'open'; readonly files: readonly File[]; readonly filter: string }
-  /** Shows live traffic, and goes on with it after it has ended. `url` is where the tap gives its frames. */
-  | { readonly do: 'connect'; readonly url: string; readonly secret: string; readonly filter: string }
-  /** Lets the list stay as it is, or go on. */
-  | { readonly do: 'pause'; readonly isPaused: boolean }
-  /** Forgets all frames, here and in the tap. */
-  | { readonly do: 'clear' }
-  /** Keeps what was read, and reads no more. */
-  | { readonly do: 'stop' }
-  | { readonly do: 'filter'; readonly text: string }
-  /** Wants these rows now, and whenever they change; with `isEnd` as many of the newest rows. */
-  | { readonly do: 'look'; readonly from: number; readonly to: number; readonly isEnd?: boolean }
-  /** Wants a map of the whole list with so many lines. */
-  | { readonly do: 'map'; readonly lines: number }
-  | (ConversationQuestion & { readonly id: number })
-
 export interface ReadExchange {
   readonly frame: number
   readonly request?: FoundFrame
@@ -205,9 +176,6 @@ export type ConversationReply =
   | SentRows
   /** For each line: 0, or what the gravest exchange there is (`MARKS`). */
   | { readonly map: Uint8Array }
-  | { readonly id: number; readonly answer: ReadExchange | FoundRow | Blob | null }
-  /** Why reading ended, or why there is no answer. */
-  | { readonly id?: number; readonly failed: string }
 
 /** Marks in the map of the list, the gravest last. */
 export const MARKS = ['none', 'rebalance', 'unanswered', 'error'] as const

@@ -1,14 +1,7 @@
 /** The page of a capture, of another file with many frames, or of live traffic: the list of exchanges, and the one that is selected. */
 import { useEffect, useRef, useState } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
-import {
-  conversationStore,
-  filterConversation,
-  pauseList,
-  showSelected,
-  stepExchange,
-  useConversation,
-} from '../../../shell/conversation/conversation-store.ts'
+import { captureConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
 import { keepFiles } from '../../../shell/conversation/kept-files.ts'
 import { replaceAddress, type Visit } from '../../../shell/router.ts'
 import { isOverlayOpen } from '../../../ui/overlay.ts'
@@ -23,9 +16,9 @@ import './capture-page.css'
 import '../live/live-page.css'
 
 export function CapturePage({ visit }: { readonly visit: Visit }) {
-  const state = useConversation((conversation) => conversation.state)
-  const failure = useConversation((conversation) => conversation.failure)
-  const exchange = useConversation((conversation) => conversation.exchange)
+  const state = useConversationState((open) => open.state)
+  const failure = useConversationState((open) => open.failure)
+  const exchange = useConversationState((open) => open.exchange)
   const [isMissing, setMissing] = useState(false)
   /** On a phone the exchange covers the list. */
   const [isOpen, setOpen] = useState(false)
@@ -43,7 +36,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
   useEffect(() => listenForKeys(), [])
   const isDone = state?.phase === 'done'
   useEffect(() => {
-    const { state: now } = conversationStore.getState()
+    const { state: now } = captureConversation.store.getState()
     if (isDone && now) keepFiles(visit.document, now)
   }, [visit, isDone])
   const name = state?.name
@@ -108,7 +101,7 @@ function Hint({ isLive }: { readonly isLive: boolean }) {
 
 /** Writes filter and selection into the address. */
 function followAddress(visit: Visit): () => void {
-  return conversationStore.subscribe(({ files, isLive, filter, state, selected }, before) => {
+  return captureConversation.store.subscribe(({ files, isLive, filter, state, selected }, before) => {
     if ((files.length > 0 || isLive) && (filter !== before.filter || selected !== before.selected)) {
       const search = new URLSearchParams(location.search)
       const set = (name: string, value: string): void => (value === '' ? search.delete(name) : search.set(name, value))
@@ -117,7 +110,7 @@ function followAddress(visit: Visit): () => void {
       set('exchange', selected === null || isLive ? '' : String(selected))
       replaceAddress(visit, search.toString().replace(/\b(live|serve)=/, '$1'), location.hash)
     }
-    if (state && before.state && state.filter !== before.state.filter) void showSelected()
+    if (state && before.state && state.filter !== before.state.filter) captureConversation.showSelected()
   })
 }
 
@@ -129,12 +122,12 @@ function listenForKeys(): () => void {
       return
     if (target.matches('input, textarea, select, [contenteditable]')) return
     if (!event.altKey && target.closest('[role=tree], [role=grid]')) return
-    const tap = conversationStore.getState().state?.tap
-    if (key === 'j') stepExchange(1)
-    else if (key === 'k') stepExchange(-1)
+    const tap = captureConversation.store.getState().state?.tap
+    if (key === 'j') captureConversation.step(1)
+    else if (key === 'k') captureConversation.step(-1)
     else if (key === 'f') document.getElementById(FILTER_FIELD)?.focus()
-    else if (key === 'p' && tap) pauseList(!tap.isPaused)
-    else if (key === 'Escape' && conversationStore.getState().filter !== '') filterConversation('')
+    else if (key === 'p' && tap) captureConversation.pause(!tap.isPaused)
+    else if (key === 'Escape' && captureConversation.store.getState().filter !== '') captureConversation.filter('')
     else return
     event.preventDefault()
   }

@@ -2,11 +2,7 @@
 import { numberText } from '../../../ui/number-text.ts'
 import { useCallback, useMemo, useState } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
-import {
-  conversationStore,
-  filterConversation,
-  useConversation,
-} from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Menu } from '../../../ui/menu.tsx'
 import { NARROW, useMedia } from '../../../ui/use-media.ts'
@@ -36,6 +32,7 @@ interface ConversationListProps {
 
 /** The list. */
 export function ConversationList({ state, onOpen }: ConversationListProps) {
+  const conversation = useConversation()
   const { clients, servers, rows, tap } = state
   const isNarrow = useMedia(NARROW)
   const places = useMemo(() => lanePlaces(clients, servers, isNarrow), [clients, servers, isNarrow])
@@ -70,7 +67,7 @@ export function ConversationList({ state, onOpen }: ConversationListProps) {
           count={rows}
           {...{ places, onScroll, onOpen, tap }}
         />
-        <ListMap count={rows} {...view} onGo={(row) => conversationStore.setState({ wanted: { row, frame: -1 } })} />
+        <ListMap count={rows} {...view} onGo={(row) => conversation.store.setState({ wanted: { row, frame: -1 } })} />
         {rows === 0 && <Nothing state={state} />}
       </div>
     </section>
@@ -78,7 +75,8 @@ export function ConversationList({ state, onOpen }: ConversationListProps) {
 }
 
 function FilterField({ state }: { readonly state: ConversationState }) {
-  const text = useConversation(({ filter }) => filter)
+  const conversation = useConversation()
+  const text = useConversationState(({ filter }) => filter)
   const words =
     state.problem ??
     (state.filter === ''
@@ -97,11 +95,11 @@ function FilterField({ state }: { readonly state: ConversationState }) {
         spellCheck={false}
         autoComplete="off"
         value={text}
-        onChange={(event) => filterConversation(event.target.value)}
+        onChange={(event) => conversation.filter(event.target.value)}
         onKeyDown={(event) => {
           if (event.key === 'Escape' && text !== '') {
             event.preventDefault()
-            filterConversation('')
+            conversation.filter('')
           } else if (event.key === 'Enter' || event.key === 'ArrowDown') {
             event.preventDefault()
             focusList()
@@ -124,11 +122,12 @@ const CHIPS: readonly { readonly filter: Counted; readonly label: string }[] = [
 ]
 
 function Chips({ state }: { readonly state: ConversationState }) {
+  const conversation = useConversation()
   const { filter, counts, exchanges, searched, phase } = state
   const isSearching = phase === 'reading' || searched < 1
   return (
     <div className="list-chips" role="group" aria-label="Common filters">
-      <button type="button" aria-pressed={filter === ''} onClick={() => filterConversation('')}>
+      <button type="button" aria-pressed={filter === ''} onClick={() => conversation.filter('')}>
         All <b>{numberText(exchanges)}</b>
       </button>
       {CHIPS.map(({ filter: word, label }) => (
@@ -136,7 +135,7 @@ function Chips({ state }: { readonly state: ConversationState }) {
           key={word}
           type="button"
           aria-pressed={filter === word}
-          onClick={() => filterConversation(filter === word ? '' : word)}
+          onClick={() => conversation.filter(filter === word ? '' : word)}
         >
           {label} <b>{numberText(counts[word])}</b>
         </button>
@@ -151,6 +150,7 @@ function Chips({ state }: { readonly state: ConversationState }) {
 
 /** What the list says when it has no row. */
 function Nothing({ state }: { readonly state: ConversationState }) {
+  const conversation = useConversation()
   const { phase, filter, isFiltering, tap } = state
   const isOnePart = useMedia(ONE_PART)
   if (phase === 'reading' || isFiltering) return null
@@ -166,7 +166,7 @@ function Nothing({ state }: { readonly state: ConversationState }) {
           <Button
             look="line"
             onClick={() => {
-              filterConversation('')
+              conversation.filter('')
               focusList()
             }}
           >

@@ -1,12 +1,7 @@
 /** The list of exchanges: only the rows in view are drawn, however many there are. One tab stop; arrows go from one to the next. */
 import { memo, useEffect, useEffectEvent, useLayoutEffect, useRef, type KeyboardEvent } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
-import {
-  lookAtRows,
-  selectExchange,
-  stepExchange,
-  useConversation,
-} from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
 import type { ConversationRow, ExchangeRow, StripPart, TapState } from '../../../workers/conversation/types.ts'
 import { NewRows } from '../live/new-rows.tsx'
 import { useFollowing } from '../live/use-following.ts'
@@ -36,10 +31,11 @@ interface ConversationRowsProps {
 
 /** The list. */
 export function ConversationRows({ filter, count, moved, places, tap, onScroll, onOpen }: ConversationRowsProps) {
-  const from = useConversation((state) => state.from)
-  const rows = useConversation((state) => state.rows)
-  const selected = useConversation((state) => state.selected)
-  const wanted = useConversation((state) => state.wanted)
+  const conversation = useConversation()
+  const from = useConversationState((state) => state.from)
+  const rows = useConversationState((state) => state.rows)
+  const selected = useConversationState((state) => state.selected)
+  const wanted = useConversationState((state) => state.wanted)
   const scroller = useRef<HTMLDivElement>(null)
   const looked = useRef({ from: 0, to: 0, isEnd: false })
   const { isFollowing, newRows, follow, onReach } = useFollowing(tap !== undefined, count, moved, selected)
@@ -52,7 +48,7 @@ export function ConversationRows({ filter, count, moved, places, tap, onScroll, 
     looked.current = isEnd
       ? { from: 0, to: Math.ceil(visible) + AROUND, isEnd }
       : { from: Math.max(0, Math.floor(first) - AROUND), to: Math.ceil(first + visible) + AROUND, isEnd }
-    lookAtRows(looked.current.from, looked.current.to, isEnd)
+    conversation.look(looked.current.from, looked.current.to, isEnd)
   }
   const { height, shift, show, moveBy } = useRowScroller(scroller, count, ROW_HEIGHT, onView)
   const before = useRef(moved)
@@ -77,13 +73,13 @@ export function ConversationRows({ filter, count, moved, places, tap, onScroll, 
     if (wanted) show(wanted.row)
   })
   useLayoutEffect(() => showWanted(), [wanted])
-  useEffect(() => () => lookAtRows(0, 0), [])
+  useEffect(() => () => conversation.look(0, 0), [conversation])
   const isDrawn = rows.some((row) => row.kind === 'exchange' && row.frame === selected)
   const page = (): number => Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / ROW_HEIGHT) - 1)
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return
     const by = { ArrowDown: 1, ArrowUp: -1, PageDown: page(), PageUp: -page(), Home: -count, End: count }[event.key]
-    if (by !== undefined) stepExchange(by)
+    if (by !== undefined) conversation.step(by)
     else if (event.key === 'Enter') onOpen()
     else return
     event.preventDefault()
@@ -133,6 +129,7 @@ interface RowProps {
 }
 
 const Row = memo(function Row({ row, index, count, top, places, isSelected, onOpen }: RowProps) {
+  const conversation = useConversation()
   const classes = ['exchange-row', `is-${row.kind}`, row.isRebalance && 'in-rebalance'].filter(Boolean).join(' ')
   const common = { className: classes, style: { transform: `translateY(${String(top)}px)` } }
   const position = { 'aria-posinset': index + 1, 'aria-setsize': count }
@@ -158,7 +155,7 @@ const Row = memo(function Row({ row, index, count, top, places, isSelected, onOp
       aria-selected={isSelected}
       title={[whoOf(row, places), ...errors.map(({ name }) => name), ...notes].filter(Boolean).join('\n')}
       onClick={() => {
-        void selectExchange(frame)
+        void conversation.select(frame)
         onOpen()
       }}
     >

@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useState } from 'react'
 import { isBroken, specWords, visibleText } from '../../../../codec/index.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../../document/shown-bytes.ts'
-import { stepExchange } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { isWhole, openExchange } from '../../../shell/open-exchange.ts'
 import { usePageCommands } from '../../../shell/page-commands.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
@@ -75,6 +75,7 @@ interface ExchangeHeadProps extends ExchangeViewProps {
 }
 
 function ExchangeHead({ exchange, shown, onBack }: ExchangeHeadProps) {
+  const conversation = useConversation()
   const { row, client, server, clock, request, response } = exchange
   const id = (request ?? response)?.correlationId
   const open = (): void => {
@@ -98,8 +99,8 @@ function ExchangeHead({ exchange, shown, onBack }: ExchangeHeadProps) {
         {clock !== '' && <time dateTime={clock}>, {clock.replace('T', ' ').replace('Z', ' UTC')}</time>}
       </p>
       <span className="exchange-steps">
-        <IconButton icon="up" label="Exchange before (K)" onClick={() => stepExchange(-1)} />
-        <IconButton icon="down" label="Next exchange (J)" onClick={() => stepExchange(1)} />
+        <IconButton icon="up" label="Exchange before (K)" onClick={() => conversation.step(-1)} />
+        <IconButton icon="down" label="Next exchange (J)" onClick={() => conversation.step(1)} />
         {canOpen && (
           <Button look="line" onClick={open}>
             Open and change

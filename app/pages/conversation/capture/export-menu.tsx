@@ -1,6 +1,6 @@
 /** Saves the exchanges of the list as a file for other programs. */
 import { numberText } from '../../../ui/number-text.ts'
-import { exportConversation, useConversation } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
 import { MenuContent, type MenuWords } from '../../../ui/menu.tsx'
 import { say, warn } from '../../../ui/messages.ts'
 import { saveBlob } from '../../../ui/save-bytes.ts'
@@ -18,14 +18,15 @@ const FORMS: readonly {
 ]
 
 export function ExportMenu(words: MenuWords) {
-  const state = useConversation((conversation) => conversation.state)
-  const selected = useConversation((conversation) => conversation.selected)
+  const conversation = useConversation()
+  const state = useConversationState((open) => open.state)
+  const selected = useConversationState((open) => open.selected)
   const save = async (form: ExportForm, end: string, frame?: number): Promise<void> => {
     const name = (state?.name ?? 'frames').replace(/\.(pcap|pcapng|cap|log)$/i, '')
     say('Writing the file')
     try {
       saveBlob(
-        await exportConversation(form, frame),
+        await conversation.export(form, frame),
         `${name}${frame !== undefined ? `-${String(frame)}` : state?.filter === '' ? '' : '-part'}.${end}`,
       )
     } catch (error) {

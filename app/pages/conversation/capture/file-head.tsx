@@ -1,7 +1,7 @@
 /** The head of the list of a file: what was read, how far it is, and what was left out. */
 import { useEffect, useRef } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
-import { closeConversation, stopReading } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { FRONT_HREF, navigate } from '../../../shell/router.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
@@ -10,6 +10,7 @@ import { Remarks, SaveMenu } from './head-parts.tsx'
 import { plural } from './row-words.ts'
 
 export function FileHead({ state }: { readonly state: ConversationState }) {
+  const conversation = useConversation()
   const { phase, name, exchanges, connections, servers, remarks, size, bytesRead, hasSecrets } = state
   const isReading = phase === 'reading'
   const title = useRef<HTMLHeadingElement>(null)
@@ -37,7 +38,7 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
           <Button
             icon="close"
             onClick={() => {
-              stopReading()
+              conversation.stop()
               focusList()
             }}
           >
@@ -50,7 +51,7 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
               icon="close"
               label="Close the file"
               onClick={() => {
-                closeConversation()
+                conversation.close()
                 navigate(FRONT_HREF)
               }}
             />

@@ -1,6 +1,6 @@
 /** Filters that do not fit beside the field, and what can be written in it. */
 import { numberText } from '../../../ui/number-text.ts'
-import { filterConversation, useConversation } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
 import { MenuContent, type MenuWords } from '../../../ui/menu.tsx'
 import type { Counted } from '../../../workers/conversation/types.ts'
 
@@ -22,7 +22,8 @@ const WORDS: readonly (readonly [string, string])[] = [
 ]
 
 export function FilterMenu(words: MenuWords) {
-  const counts = useConversation((state) => state.state?.counts)
+  const conversation = useConversation()
+  const counts = useConversationState((state) => state.state?.counts)
   return (
     <MenuContent
       {...words}
@@ -31,12 +32,12 @@ export function FilterMenu(words: MenuWords) {
           items: FILTERS.map(({ filter, label, hint }) => ({
             label: `${label} ${numberText(counts?.[filter] ?? 0)}`,
             ...(hint !== undefined && { hint }),
-            onSelect: () => filterConversation(filter),
+            onSelect: () => conversation.filter(filter),
           })),
         },
         {
           title: 'You can also write',
-          items: WORDS.map(([label, hint]) => ({ label, hint, onSelect: () => filterConversation(label) })),
+          items: WORDS.map(([label, hint]) => ({ label, hint, onSelect: () => conversation.filter(label) })),
         },
       ]}
     />

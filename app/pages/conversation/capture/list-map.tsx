@@ -1,6 +1,6 @@
 /** The whole list in a narrow line: errors, missing answers and rebalances, and which part is in view. Click it to go there. */
 import { useLayoutEffect, useRef, useState } from 'react'
-import { askForMap, useConversation } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
 import { MARKS } from '../../../workers/conversation/types.ts'
 
 interface ListMapProps {
@@ -12,7 +12,8 @@ interface ListMapProps {
 
 /** For the eye only: chips and filters say the same. Hidden while the list does not scroll. */
 export function ListMap({ count, first, visible, onGo }: ListMapProps) {
-  const map = useConversation((state) => state.map)
+  const conversation = useConversation()
+  const map = useConversationState((state) => state.map)
   const line = useRef<HTMLDivElement>(null)
   const [height, setHeight] = useState(0)
   useLayoutEffect(() => {
@@ -20,11 +21,11 @@ export function ListMap({ count, first, visible, onGo }: ListMapProps) {
     const observer = new ResizeObserver(([entry]) => {
       const lines = Math.floor(entry?.contentRect.height ?? 0)
       setHeight(lines)
-      askForMap(lines)
+      conversation.map(lines)
     })
     observer.observe(line.current)
     return () => observer.disconnect()
-  }, [])
+  }, [conversation])
   const go = (y: number): void => {
     const top = line.current?.getBoundingClientRect().top ?? 0
     onGo(Math.max(0, Math.min(count - 1, Math.floor(((y - top) / height) * count))))

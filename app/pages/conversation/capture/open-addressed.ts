@@ -1,11 +1,5 @@
 /** Opens what the address of a conversation names, if this browser has it. */
-import {
-  conversationStore,
-  filterConversation,
-  openConversation,
-  selectExchange,
-  showSelected,
-} from '../../../shell/conversation/conversation-store.ts'
+import { captureConversation } from '../../../shell/conversation/conversation-store.ts'
 import { filesOf, rememberFiles } from '../../../shell/conversation/kept-files.ts'
 import { addressedView } from '../../../shell/conversation/open-files.ts'
 import { sampleCalled } from '../../../shell/conversation/samples.ts'
@@ -22,18 +16,19 @@ export async function openAddressed({ document }: Visit): Promise<boolean> {
     connect(filter)
     return true
   }
-  const open = conversationStore.getState()
+  const open = captureConversation.store.getState()
   const files = (await filesOf(document)) ?? (await loadSample(name))
   if (!files) return false
   if (open.files === files) {
     // Back from another page.
-    if (open.filter !== filter) filterConversation(filter)
-    if (selected !== null && open.selected !== null && open.selected !== selected) void selectExchange(selected)
-    void showSelected(true)
+    if (open.filter !== filter) captureConversation.filter(filter)
+    if (selected !== null && open.selected !== null && open.selected !== selected)
+      void captureConversation.select(selected)
+    captureConversation.showSelected(true)
     return true
   }
   rememberFiles(document, files)
-  openConversation(files, { filter, selected })
+  captureConversation.open(files, { filter, selected })
   return true
 }
 

@@ -1,5 +1,5 @@
 /** Connects the page to the tap that serves it. */
-import { conversationStore, openTap } from '../../../shell/conversation/conversation-store.ts'
+import { captureConversation } from '../../../shell/conversation/conversation-store.ts'
 import { tapSecret } from '../../../shell/conversation/tap-secret.ts'
 import { rootUrl } from '../../../shell/root-url.ts'
 
@@ -8,13 +8,14 @@ export const isLiveAddress = (): boolean => new URLSearchParams(location.search)
 /** Where the tap answers. */
 const url = new URL('live/', rootUrl).href
 
-export const connectAgain = (): void => openTap({ url, secret: tapSecret() }, conversationStore.getState().filter)
+export const connectAgain = (): void =>
+  captureConversation.openTap({ url, secret: tapSecret() }, captureConversation.store.getState().filter)
 
 /** Connects with the secret of the address. A connection that is there stays, if the address brings no new secret. */
 export function connect(filter: string): void {
-  const { isLive, state } = conversationStore.getState()
+  const { isLive, state } = captureConversation.store.getState()
   const isNew = location.hash !== ''
   const secret = tapSecret()
   const isOpen = isLive && (state === null || state.phase === 'live')
-  if (isNew || !isOpen) openTap({ url, secret }, filter)
+  if (isNew || !isOpen) captureConversation.openTap({ url, secret }, filter)
 }

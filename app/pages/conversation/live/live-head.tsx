@@ -1,7 +1,7 @@
 /** The head of the list of live traffic: where it comes from, whether it goes on, and what can be done about it. */
 import { useEffect, useRef } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
-import { clearFrames, pauseList } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { numberText } from '../../../ui/number-text.ts'
 import type { ConversationState, TapState } from '../../../workers/conversation/types.ts'
@@ -24,6 +24,7 @@ const ENDS: Readonly<Partial<Record<TapState['status'], string>>> = {
 }
 
 export function LiveHead({ state, tap }: LiveHeadProps) {
+  const conversation = useConversation()
   const { status, isPaused, dropped, keep, perSecond } = tap
   const title = useRef<HTMLHeadingElement>(null)
   // The page was drawn before the tap had answered.
@@ -50,14 +51,18 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
         </span>
         <span className="list-tools">
           {isOpen && (
-            <Button aria-keyshortcuts="p" title={isPaused ? 'Go on (P)' : 'Pause (P)'} onClick={togglePause(isPaused)}>
+            <Button
+              aria-keyshortcuts="p"
+              title={isPaused ? 'Go on (P)' : 'Pause (P)'}
+              onClick={() => conversation.pause(!isPaused)}
+            >
               {isPaused ? 'Go on' : 'Pause'}
             </Button>
           )}
           <Button
             title="Forget all frames, here and in the tap"
             onClick={() => {
-              clearFrames()
+              conversation.clear()
               focusList()
             }}
           >
@@ -90,5 +95,3 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
     </>
   )
 }
-
-const togglePause = (isPaused: boolean) => (): void => pauseList(!isPaused)

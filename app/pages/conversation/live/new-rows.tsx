@@ -1,5 +1,5 @@
 /** Says at the foot of the list how many rows came that are not in view, and leads to them. */
-import { pauseList } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { numberText } from '../../../ui/number-text.ts'
 import type { TapState } from '../../../workers/conversation/types.ts'
@@ -11,6 +11,7 @@ interface NewRowsProps {
 }
 
 export function NewRows({ tap: { isPaused, waiting }, count, onFollow }: NewRowsProps) {
+  const conversation = useConversation()
   const all = count + waiting
   if (all === 0) return null
   return (
@@ -19,7 +20,7 @@ export function NewRows({ tap: { isPaused, waiting }, count, onFollow }: NewRows
       icon="down"
       className="live-foot"
       onClick={() => {
-        if (isPaused) pauseList(false)
+        if (isPaused) conversation.pause(false)
         onFollow()
       }}
     >

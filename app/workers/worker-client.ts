@@ -1,0 +1,49 @@
+/** The one way to call a worker: Comlink, with calls that reject when the worker fails or is closed. */
+import { expose, wrap, type Remote } from 'comlink'
+import { workerError } from '../ui/load-code.ts'
+
+/** The worker was closed before it had finished. */
+export class Stopped extends Error {}
+
+/** `Api` is what the worker exposes, and `Update` what it sends unasked through `wrap(self)`. */
+export class WorkerClient<Api, Update = never> {
+  onUpdate: ((update: Update) => void) | undefined
+  readonly #worker: Worker
+  readonly #remote: Remote<Api>
+  readonly #pending = new Set<(error: Error) => void>()
+  #error: Error | undefined
+
+  constructor(worker: Worker) {
+    this.#worker = worker
+    this.#remote = wrap<Api>(worker)
+    // On the worker's own port, so that updates and results arrive in order. A proxied callback would get another port.
+    expose((update: Update) => this.onUpdate?.(update), worker)
+    worker.addEventListener('error', (event) => this.close(workerError(event)))
+  }
+
+  get isClosed(): boolean {
+    return this.#error !== undefined
+  }
+
+  /** `signal` terminates the worker, because synchronous work cannot be interrupted otherwise. */
+  call<T>(send: (remote: Remote<Api>) => Promise<T>, signal?: AbortSignal): Promise<T> {
+    const stop = (): void => this.close()
+    if (signal?.aborted) stop()
+    if (this.#error) return Promise.reject(this.#error)
+    signal?.addEventListener('abort', stop)
+    return new Promise<T>((resolve, reject) => {
+      this.#pending.add(reject)
+      send(this.#remote)
+        .finally(() => this.#pending.delete(reject))
+        .then(resolve, reject)
+    }).finally(() => signal?.removeEventListener('abort', stop))
+  }
+
+  close(error: Error = new Stopped('Stopped')): void {
+    this.#error ??= error
+    this.onUpdate = undefined
+    this.#worker.terminate()
+    for (const reject of this.#pending) reject(error)
+    this.#pending.clear()
+  }
+}
