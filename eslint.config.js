@@ -64,6 +64,8 @@ export default defineConfig(
     files: ['codec/public/compatibility.ts'],
     rules: { '@typescript-eslint/no-deprecated': 'off', '@typescript-eslint/no-explicit-any': 'off' },
   },
+  // It fills `LayoutSubject.readings`, which no wrapper at the entry could reach in every layout.
+  { files: ['codec/payloads/annotate.ts'], rules: { '@typescript-eslint/no-deprecated': 'off' } },
   { files: ['**/*.js', '**/*.mjs'], languageOptions: { globals: { ...nodeGlobals, ...timers } } },
   {
     files: ['public/**/*.js'],

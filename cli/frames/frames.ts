@@ -35,7 +35,7 @@ export const FRAMES: Command = {
 
 async function frames(args: Arguments, io: Io): Promise<number> {
   const list = new FrameList()
-  const writer = await openWriter(list, args, io)
+  const writer = openWriter(list, args, io)
   const progress = new Progress(io)
   const flush = async (): Promise<void> => {
     const output = writer.output()

@@ -46,7 +46,7 @@ ${columns([
 ])}`
 
 /** Writes the exchanges of a list as the options say. Rejects with UsageError. */
-export async function openWriter(list: FrameList, args: Arguments, io: Io): Promise<ExchangeWriter> {
+export function openWriter(list: FrameList, args: Arguments, io: Io): ExchangeWriter {
   const format = choiceOption(args, 'format', FORMATS) ?? 'text'
   if (BINARY_FORMS.includes(format) && io.outIsTerminal)
     throw new UsageError(`--format ${format} is binary: redirect the output with > FILE`)

@@ -77,7 +77,7 @@ async function tap(args: Arguments, io: Io): Promise<number> {
     note: (text) => io.note(text),
   })
   const { kept } = conversation
-  const writer = await openWriter(conversation.list, args, io)
+  const writer = openWriter(conversation.list, args, io)
   const forwarding = await startTap(options, conversation).catch((error: unknown) => {
     throw new UsageError((error as Error).message)
   })

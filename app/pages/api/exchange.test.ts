@@ -143,12 +143,14 @@ describe('an exchange', () => {
   test('steps that follow each other quickly add up, and keep what was edited', async () => {
     const exchange = open(PRODUCE, 5)
     await exchange.request.edit(set('body.TopicData[0].Name', 'orders'))
-    await Promise.all([exchange.stepVersion(1), exchange.stepVersion(1), exchange.stepVersion(1)])
+    exchange.stepVersion(1)
+    exchange.stepVersion(1)
+    exchange.stepVersion(1)
     expect(exchange.version()).toBe(8)
     expect(valueAt(exchange, 'body.TopicData[0].Name')).toBe('orders')
   })
 
-  test('bytes that do not decode start from the smallest instance at another version, and the page says so', async () => {
+  test('bytes that do not decode start from the smallest instance at another version, and the page says so', () => {
     const exchange = open(PRODUCE, 8)
     exchange.request.replace({ bytes: Uint8Array.of(0, 0, 0, 9, 0, 0, 0, 8, 1) })
     exchange.setVersion(9)

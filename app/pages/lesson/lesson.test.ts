@@ -22,7 +22,7 @@ const HAS_BASH = spawnSync('bash', ['--version']).status === 0
 const layoutOf = ({ bytes, spec }: RecordedFrame): Layout => decodeAs(bytes, spec)
 
 let folder = ''
-beforeAll(async () => {
+beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'lesson-'))
 })
 afterAll(() => rmSync(folder, { recursive: true }))
