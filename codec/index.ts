@@ -2,3 +2,5 @@
 export * from './public/released.ts'
 export { MEANINGS } from './catalog/meaning-tables.ts'
 export { openedAs } from './inside/choose-format.ts'
+export type { ConnectionClose, PeerClose } from './net/byte-stream.ts'
+export { formatSkipped } from './net/skipped.ts'

@@ -17,7 +17,7 @@ export function exchangeLine(exchange: Exchange, paint: Paint): string {
   const records = facts.reduce((sum, one) => sum + one.records, 0)
   const errors = [...new Set(facts.flatMap((one) => one.errors.map(({ name }) => name)))]
   const parts = [
-    paint('dim', list.start === 0 ? '' : (list.time(first) / 1e6).toFixed(6).padStart(11)),
+    paint('dim', !list.hasTimes ? '' : (list.time(first) / 1e6).toFixed(6).padStart(11)),
     peers,
     paint('bold', nameOf(exchange).padEnd(24)),
     (isMessage ? `${sizeText(exchange, request)} → ${sizeText(exchange, response)}` : sizeText(exchange, first)).padEnd(
@@ -69,7 +69,7 @@ function answerText(exchange: Exchange, isOneWay: boolean): string {
       : isOneWay
         ? 'acks=0'
         : 'no answer'
-  return exchange.list.start === 0
+  return !exchange.list.hasTimes
     ? ''
     : latency < 1e6
       ? `${(latency / 1e3).toFixed(1)} ms`

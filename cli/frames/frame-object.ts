@@ -60,7 +60,7 @@ export function frameObject(
     version: isKnown ? list.version(index) : null,
     correlationId: isMessage ? list.correlationId(index) : null,
     ...(request !== undefined && { request }),
-    t: list.start === 0 ? null : Math.round(list.time(index)) / 1e6,
+    t: !list.hasTimes ? null : Math.round(list.time(index)) / 1e6,
     hex: hexPairs(bytes, showSecrets ? [] : secretsIn(diagnosis.layout)).join(''),
     size: list.size(index),
     complete: isComplete,

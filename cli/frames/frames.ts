@@ -1,5 +1,5 @@
 /** `wirescope frames`: every frame of captures, logs and other files, as exchanges or as JSON Lines. */
-import { FrameList, readConversation } from '../../codec/index.ts'
+import { formatSkipped, FrameList, readConversation } from '../../codec/index.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { columns } from '../help.ts'
@@ -62,6 +62,9 @@ async function frames(args: Arguments, io: Io): Promise<number> {
     })
   writer.end()
   await flush()
+  const skipped = formatSkipped(list.skipped)
+  progress.clear()
+  if (skipped !== undefined) io.note(skipped)
   if (list.length === 0) io.note('There is no frame to show.')
   return list.connections.length === 0 ? EXIT.broken : EXIT.decoded
 }

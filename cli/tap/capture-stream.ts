@@ -16,6 +16,7 @@ export async function* captureStream(kept: KeptFrames, skipsCleared = false): As
       return writer.frame(list.connections[list.connection(index)]!, list.isResponse(index), time, bytes)
     }
     if ('lost' in step) return writer.remark(lostText(step.lost), time)
+    if (step.closed?.closed) time = list.start + step.closed.closed.time
     return step.closed ? writer.close(step.closed, time) : writer.remark(step.remark ?? '', time)
   }
   yield writer.head

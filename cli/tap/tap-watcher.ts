@@ -10,6 +10,8 @@ export interface TappedConnection {
 export interface ConnectionWatcher {
   /** The next bytes of one side, as that side sent them: addresses are not rewritten yet. They must not be changed or kept. */
   readonly bytes: (isResponse: boolean, data: Uint8Array) => void
+  /** A side has sent FIN or RST. Only the first call counts: the tap passes it on, and the other side follows. */
+  readonly closing?: (by: 'client' | 'broker', reset: boolean) => void
   readonly closed: () => void
 }
 

@@ -1,5 +1,5 @@
 /** Divides the bytes that go through a tap into frames, masks their secrets, and keeps them. */
-import { FrameList, KafkaStream, maskFrame } from '../../codec/index.ts'
+import { FrameList, KafkaStream, maskFrame, type PeerClose } from '../../codec/index.ts'
 import { plainBytes } from '../io.ts'
 import { KeptFrames } from './kept-frames.ts'
 import type { ConnectionWatcher, TappedConnection, TapWatcher } from './tap-watcher.ts'
@@ -36,6 +36,7 @@ export class TappedConversation implements TapWatcher {
     stream.begin(0)
     const origin = { time: 0, place: 0, mark: 0 }
     let isKafka = true
+    let close: PeerClose | undefined
     return {
       bytes: (isResponse, data) => {
         if (!isKafka) return
@@ -48,8 +49,11 @@ export class TappedConversation implements TapWatcher {
         this.#others.add(other)
         this.remark(notKafka(client, connection.protocol))
       },
+      closing: (by, reset) => {
+        close ??= { peer: by === 'client' ? 0 : 1, reset, time: this.#now() }
+      },
       closed: () => {
-        stream.end(this.#now())
+        stream.end(this.#now(), close)
         this.kept.tell({ closed: connection })
       },
     }

@@ -3,29 +3,10 @@
  * traffic. A frame takes 40 bytes, so that millions of them fit; bytes and fields are read when somebody asks for them. Where
  * frames come without an end, old ones can be dropped; the others keep their indices.
  */
+import type { Connection } from '../net/byte-stream.ts'
+import type { SkippedCounts, SkippedReason } from '../net/skipped.ts'
 
-/** One side of a connection: 0 is the one that was seen first. */
-export type Peer = 0 | 1
-
-/** Who talks to whom, and what is known of it. */
-export interface Connection {
-  /** Its place in the order of the first packets, which is Wireshark's number of a TCP stream too. */
-  readonly index: number
-  /** `10.0.0.7:43122` for each side; empty where the source does not tell. */
-  readonly names: readonly [string, string]
-  /** The side that sends requests, once that is known. */
-  client?: Peer
-  /** What it carries if that is not Kafka. */
-  protocol?: 'tls' | 'other'
-  /** As its first request says; empty if that has none. */
-  clientId?: string
-  /** When it was first seen, in microseconds since the start of the list. */
-  readonly time?: number
-  /** Why it was never open: the other side refused it, or did not answer. */
-  failure?: 'refused' | 'unanswered' | undefined
-  /** Whether more frames can come, as far as the source tells. */
-  readonly isOpen?: boolean
-}
+export type { Connection, Peer } from '../net/byte-stream.ts'
 
 /** What a frame is: a request or response, a token without a header, or a part of a file of a broker. */
 export const FRAME_KINDS = [
@@ -101,6 +82,9 @@ export class FrameList {
   readonly connections: Connection[] = []
   /** Microseconds since 1970 at which the times begin; 0 where the source has no clock. */
   start = 0
+  /** What the input holds besides frames. `formatSkipped` words it. */
+  readonly skipped: SkippedCounts = {}
+  #hasTimes = false
   #length = 0
   #first = 0
   readonly #blocks: Block[] = []
@@ -110,6 +94,23 @@ export class FrameList {
     const connection: Connection = { index: this.connections.length, names }
     this.connections.push(connection)
     return connection
+  }
+
+  /** Counts something that is in no frame. */
+  skip(reason: SkippedReason, count = 1, connection?: Connection): void {
+    if (count === 0) return
+    this.skipped[reason] = (this.skipped[reason] ?? 0) + count
+    if (!connection) return
+    const own = (connection.skipped ??= {})
+    own[reason] = (own[reason] ?? 0) + count
+  }
+
+  /** Whether frames have times. JSON Lines and dumps have relative times, but no `start`. */
+  get hasTimes(): boolean {
+    return this.#hasTimes || this.start !== 0
+  }
+  set hasTimes(hasTimes: boolean) {
+    this.#hasTimes = hasTimes
   }
 
   /** The index behind the newest frame. Dropped frames count. */

@@ -20,6 +20,10 @@ const FORMATS: Readonly<Record<Exclude<FrameKind, 'message'>, Format>> = {
   'text-file': 'reading:text',
 }
 
+/** The kind of the frames that have this format; undefined for messages and for formats that no list holds. */
+export const kindOfFormat = (format: Format): FrameKind | undefined =>
+  (Object.keys(FORMATS) as (keyof typeof FORMATS)[]).find((kind) => FORMATS[kind] === format)
+
 const API_VERSIONS = 18
 const UNSUPPORTED_VERSION = 35
 

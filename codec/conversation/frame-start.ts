@@ -1,5 +1,6 @@
 /** Finds out whether bytes are the start of a frame, from the bytes alone. */
 import { int32At, uint16At } from '../bytes/numbers.ts'
+import { utf8Decode } from '../bytes/utf8.ts'
 import { getApi } from '../catalog/apis.ts'
 import { mayFit } from '../diagnose/may-fit.ts'
 
@@ -77,4 +78,13 @@ function fits(
 ): boolean {
   const frame = bytes.subarray(at, Math.min(at + whole, end))
   return mayFit(frame, { format: 'size+header+body', side, apiKey, version }, at + whole > end ? whole : undefined)
+}
+
+/** The client id of the request that begins here; undefined if it is not whole. All headers have it at the same place. */
+export function clientIdAt(data: Uint8Array, at: number, end: number): string | undefined {
+  const start = at + REQUEST_HEAD + 2
+  if (start > end || !isRequest(int32At(data, at), int32At(data, at + SIZE_LENGTH))) return undefined
+  const length = uint16At(data, start - 2)
+  if (length === 0xffff) return ''
+  return start + length > end ? undefined : utf8Decode(data.subarray(start, start + length))
 }

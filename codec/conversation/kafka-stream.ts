@@ -1,9 +1,11 @@
 /** Divides what both sides of a connection send into frames, and finds the request of each response. */
-import { int32At, uint16At } from '../bytes/numbers.ts'
-import { utf8Decode } from '../bytes/utf8.ts'
+import { int32At } from '../bytes/numbers.ts'
 import { concat } from '../bytes/byte-arrays.ts'
+import { PendingRequests } from '../frame/pairing.ts'
+import { type ByteStream, type Origin, type PeerClose, PEERS } from '../net/byte-stream.ts'
 import type { Connection, FrameList, NewFrame, Peer } from './frame-list.ts'
 import {
+  clientIdAt,
   isRequest,
   isRequestStart,
   isResponseStart,
@@ -23,21 +25,11 @@ export interface Gap {
 /** Gets the bytes of a frame that was added to the list, and where some are missing in them. They can change after the call. */
 export type FrameSink = (index: number, bytes: Uint8Array, gaps: readonly Gap[]) => void
 
-/** Where bytes come from. A source changes one object for all of them. */
-export interface Origin {
-  /** Microseconds since the start of the list. */
-  time: number
-  place: number
-  /** The number of the first byte in its place or in its stream. */
-  mark: number
-}
+export type { Origin }
 
-const PEERS: readonly Peer[] = [0, 1]
 const NO_GAPS: readonly Gap[] = []
 const NO_BYTES: Uint8Array = new Uint8Array(0)
 const SASL_HANDSHAKE = 17
-/** Requests that wait for an answer. Where there are more, they were sent with acks=0, or the answers are missing. */
-const MOST_WAITING = 100_000
 /** Bytes of responses that wait for the first request, with so many more for each. */
 const MOST_EARLY = 1 << 24
 const EARLY_HEAD = 200
@@ -94,7 +86,7 @@ interface Early {
   readonly gaps: readonly Gap[]
 }
 
-export class KafkaStream {
+export class KafkaStream implements ByteStream {
   readonly #list: FrameList
   readonly #connection: Connection
   readonly #sink: FrameSink | undefined
@@ -106,8 +98,7 @@ export class KafkaStream {
   #earlySize = 0
   /** Whether the client has sent something that is no request. */
   #isDoubtful = false
-  /** Requests without an answer, oldest first. */
-  readonly #waiting: number[] = []
+  readonly #pending = new PendingRequests<number>()
   /** Whether tokens can follow without a header, as after SaslHandshake v0 (KIP-43), and how many have no answer. */
   #hasTokens = false
   #tokens = 0
@@ -186,13 +177,16 @@ export class KafkaStream {
   }
 
   /** No more bytes come. What is there of the last frames is added. */
-  end(time: number): void {
+  end(time: number, close?: PeerClose): void {
     for (const peer of PEERS) {
       const half = this.#halves[peer]
       if (half.size > 0) this.#finish(peer, half, time)
     }
     this.#decide()
     this.#early = []
+    if (!close) return
+    const by = close.peer === (this.#connection.client ?? this.#likelyClient) ? 'client' : 'broker'
+    this.#connection.closed = { by, reset: close.reset, time: close.time }
   }
 
   /** Adds the frames that wait if they are responses without a request: each has a higher id than the one before. */
@@ -246,7 +240,7 @@ export class KafkaStream {
   #finish(peer: Peer, half: Half, time: number, last = NO_BYTES): void {
     const isResponse = peer !== this.#connection.client
     const isToken = isResponse
-      ? this.#tokens > 0 && this.#placeOf(half.second) < 0
+      ? this.#tokens > 0 && this.#pending.peek(half.second) === undefined
       : this.#hasTokens && (half.headLength < REQUEST_HEAD || !isRequest(half.first, half.second))
     const hasHead = half.headLength === (isResponse ? RESPONSE_HEAD : REQUEST_HEAD) && !isToken
     const frame = {
@@ -283,27 +277,15 @@ export class KafkaStream {
   #add(frame: NewFrame, bytes: Uint8Array, gaps: readonly Gap[]): void {
     const index = this.#list.add(frame)
     if (frame.kind === 'sasl-token') this.#tokens += frame.isResponse ? -1 : 1
-    else if (frame.isResponse) this.#answer(index)
-    else {
+    else if (frame.isResponse) {
+      const request = this.#pending.take(frame.correlationId)
+      if (request !== undefined) this.#list.pair(request, index)
+    } else {
       // Some clients send the first token before they have the answer.
       this.#hasTokens = frame.apiKey === SASL_HANDSHAKE && frame.version === 0
-      this.#waiting.push(index)
-      if (this.#waiting.length > MOST_WAITING) this.#waiting.shift()
+      this.#pending.add(frame.correlationId, index)
     }
     this.#sink?.(index, bytes, gaps)
-  }
-
-  /** Finds the request of a response. */
-  #answer(response: number): void {
-    const place = this.#placeOf(this.#list.correlationId(response))
-    if (place < 0) return
-    const [request] = place === 0 ? [this.#waiting.shift()!] : this.#waiting.splice(place, 1)
-    this.#list.pair(request!, response)
-  }
-
-  /** Where the request with this correlation id waits; -1 if there is none. Mostly it is the first. */
-  #placeOf(id: number): number {
-    return this.#waiting.findIndex((request) => this.#list.correlationId(request) === id)
   }
 
   /**
@@ -341,7 +323,7 @@ export class KafkaStream {
     if (client === undefined) return false
     if (client === peer) return isRequestStart(data, start, end, true)
     const list = this.#list
-    const request = this.#waiting[this.#placeOf(int32At(data, start + SIZE_LENGTH))]
+    const request = this.#pending.peek(int32At(data, start + SIZE_LENGTH))
     return request !== undefined && isResponseStart(data, start, end, list.apiKey(request), list.version(request))
   }
 
@@ -357,15 +339,6 @@ export class KafkaStream {
     this.#connection.client = peer === 0 ? 1 : 0
     return true
   }
-}
-
-/** The client id of the request that begins here; undefined if it is not whole. All headers have it at the same place. */
-function clientIdAt(data: Uint8Array, at: number, end: number): string | undefined {
-  const start = at + REQUEST_HEAD + 2
-  if (start > end || !isRequest(int32At(data, at), int32At(data, at + SIZE_LENGTH))) return undefined
-  const length = uint16At(data, start - 2)
-  if (length === 0xffff) return ''
-  return start + length > end ? undefined : utf8Decode(data.subarray(start, start + length))
 }
 
 /** The start of a handshake record, or of application data. */

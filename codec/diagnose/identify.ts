@@ -1,6 +1,7 @@
 /** Finds the frames in pasted bytes, and the API, version and side of each. */
 import { int32At } from '../bytes/numbers.ts'
 import { plainBytes } from '../bytes/plain-bytes.ts'
+import { PendingByConnection, type PendingRequests } from '../frame/pairing.ts'
 import type { Candidate } from './candidates.ts'
 import type { Chosen } from './possible-specs.ts'
 import { requestAt } from './possible-specs.ts'
@@ -23,6 +24,8 @@ export interface Chunk {
   readonly bytes: Uint8Array
   /** `client` or `server`, or 0 and 1 for two sides if it is not known which is the client. */
   readonly direction?: 'client' | 'server' | 0 | 1
+  /** Frames pair only within a connection. */
+  readonly connection?: { readonly id: number }
 }
 
 /** One frame, or another piece of a chunk. */
@@ -31,6 +34,8 @@ export interface IdentifiedFrame extends FrameSpec {
   readonly start: number
   readonly end: number
   readonly correlationId?: number
+  /** For a response, the index of its request among all frames. */
+  readonly partner?: number
   /** Whether the bytes or their request show it; otherwise it is the best of `candidates`. */
   readonly sure: boolean
   /** All candidates, best first, to choose from. */
@@ -50,6 +55,7 @@ export interface Part extends Piece {
   readonly chunk: number
   readonly bytes: Uint8Array
   readonly direction: Chunk['direction']
+  readonly connection: number | undefined
   /** Whether it is the only piece of its chunk. */
   readonly alone: boolean
 }
@@ -64,12 +70,19 @@ export function identifyFrames(given: readonly Chunk[], chosen: Chosen = {}): Id
 /** Splits chunks by the sizes in them, without reading the bytes between. */
 export function partsOf(chunks: readonly Chunk[], chosen: Chosen): Part[] {
   const { format = 'size+header+body' } = chosen
-  return chunks.flatMap(({ bytes: given, direction }, chunk) => {
+  return chunks.flatMap(({ bytes: given, direction, connection }, chunk) => {
     const bytes = plainBytes(given)
     const whole = bytes.length > 0 && (format !== 'size+header+body' || startsSoundRecords(bytes))
     const pieces = whole ? [{ start: 0, end: bytes.length, sized: false }] : splitFrames(bytes, chosen)
     const alone = pieces.length === 1
-    return pieces.map((piece) => ({ ...piece, chunk, direction, alone, bytes: bytes.subarray(piece.start, piece.end) }))
+    return pieces.map((piece) => ({
+      ...piece,
+      chunk,
+      direction,
+      connection: connection?.id,
+      alone,
+      bytes: bytes.subarray(piece.start, piece.end),
+    }))
   })
 }
 
@@ -84,42 +97,44 @@ export interface Step {
 
 /** Identifies the parts one after another, when the next one is requested. A frame that names its API is decoded only once. */
 export function* identify(parts: readonly Part[], chosen: Chosen = {}): Generator<Step> {
-  const clients = new Set<Chunk['direction']>()
+  const clients = new Set<string>()
   const known = new Map<Part, Read | undefined>()
   // Only all parts together show which of two unnamed sides sends the requests.
   if (chosen.side === undefined && parts.some(({ direction }) => typeof direction === 'number'))
     for (const part of parts) {
       const request = requestOf(part, chosen)
       known.set(part, request)
-      if (request?.clean === true) clients.add(part.direction)
+      if (request?.clean === true) clients.add(senderOf(part))
       yield { steps: request?.layout.steps ?? 0, tried: request ? 1 : 0 }
     }
-  const waiting = new Map<number, FrameSpec[]>()
+  const connections = new PendingByConnection<Request>()
   /** The sides that send SASL messages without a header now. */
-  const logins = new Set<Chunk['direction']>()
+  const logins = new Set<string>()
   const alike = new Alike()
-  for (const part of parts) {
-    const side = chosen.side ?? sideOf(part.direction, clients)
+  for (const [index, part] of parts.entries()) {
+    const pending = connections.of(part.connection)
+    const sender = senderOf(part)
+    const side = chosen.side ?? sideOf(part, clients)
     const request = side === 'response' ? undefined : known.has(part) ? known.get(part) : requestOf(part, chosen)
     known.delete(part)
-    const paired = side === 'request' ? undefined : answerOf(part, waiting)
+    const paired = side === 'request' ? undefined : answerOf(part, pending)
     const read = choose(request, paired)
     const meter = alike.meter.part()
     for (const one of [request, paired]) if (one) meter.count(one.layout)
-    const token = !read && logins.has(part.direction) && chosen.format === undefined ? tokenIn(part) : undefined
+    const token = !read && logins.has(sender) && chosen.format === undefined ? tokenIn(part) : undefined
     const found: Recognised = read
       ? { spec: read.spec, sure: read.clean, candidates: [candidateOf(read)] }
       : (token ?? alike.recognise(part, side === undefined ? chosen : { ...chosen, side }, meter))
     const { spec, sure, candidates, foreign } = found
     const isHandshake = spec.apiKey === HANDSHAKE.apiKey && spec.version === HANDSHAKE.version
-    if (isHandshake || spec.format === `reading:${SASL_FRAME.name}`) logins.add(part.direction)
-    else if (!token) logins.delete(part.direction)
+    if (isHandshake || spec.format === `reading:${SASL_FRAME.name}`) logins.add(sender)
+    else if (!token) logins.delete(sender)
     const correlationId = foreign ? undefined : correlationOf(part, spec)
-    if (correlationId !== undefined && hasSize(spec)) {
-      const sameId = waiting.get(correlationId)
-      if (spec.side !== 'request') sameId?.shift()
-      else if (sameId) sameId.push(spec)
-      else waiting.set(correlationId, [spec])
+    let partner: number | undefined
+    if (correlationId !== undefined) {
+      if (spec.side === 'request') pending.add(correlationId, { index, spec })
+      else if (hasSize(spec) || pending.peek(correlationId)?.spec.apiKey === spec.apiKey)
+        partner = pending.take(correlationId)?.index
     }
     const place = { chunk: part.chunk, start: part.start, end: part.end }
     const frame = {
@@ -127,6 +142,7 @@ export function* identify(parts: readonly Part[], chosen: Chosen = {}): Generato
       ...spec,
       ...(!foreign && namedIn(part, spec)),
       correlationId,
+      ...(partner !== undefined && { partner }),
       sure,
       candidates,
       ...(foreign && { foreign }),
@@ -134,6 +150,15 @@ export function* identify(parts: readonly Part[], chosen: Chosen = {}): Generato
     yield { steps: meter.steps, tried: meter.tried, found: { frame, ...(read && { layout: read.layout }) } }
   }
 }
+
+interface Request {
+  readonly index: number
+  readonly spec: FrameSpec
+}
+
+/** Names one direction of one connection. */
+const senderOf = ({ connection, direction }: Pick<Part, 'connection' | 'direction'>): string =>
+  `${String(connection)} ${String(direction)}`
 
 /** A part as the SASL message that it must be after SaslHandshake v0; undefined if the login is over. */
 function tokenIn({ bytes, sized }: Part): Recognised | undefined {
@@ -173,11 +198,13 @@ class Alike {
 }
 
 /** Requests go in one direction and responses in the other. */
-function sideOf(direction: Chunk['direction'], clients: ReadonlySet<Chunk['direction']>): Chosen['side'] {
+function sideOf({ connection, direction }: Part, clients: ReadonlySet<string>): Chosen['side'] {
   if (direction === 'client') return 'request'
   if (direction === 'server') return 'response'
-  if (direction === undefined || clients.size !== 1) return undefined
-  return clients.has(direction) ? 'request' : 'response'
+  if (direction === undefined) return undefined
+  const isClient = clients.has(senderOf({ connection, direction }))
+  if (isClient === clients.has(senderOf({ connection, direction: direction === 0 ? 1 : 0 }))) return undefined
+  return isClient ? 'request' : 'response'
 }
 
 /** A response that begins with zeros can be read as a request of API 0, but then with a score below this. */
@@ -199,9 +226,9 @@ function requestOf({ bytes, sized }: Part, chosen: Chosen): Read | undefined {
 }
 
 /** The frame as the response to the request that has its correlation id. */
-function answerOf({ bytes, sized }: Part, waiting: ReadonlyMap<number, readonly FrameSpec[]>): Read | undefined {
+function answerOf({ bytes, sized }: Part, pending: PendingRequests<Request>): Read | undefined {
   if (!sized || bytes.length < 8) return undefined
-  const request = waiting.get(int32At(bytes, 4))?.[0]
+  const request = pending.peek(int32At(bytes, 4))?.spec
   if (!request) return undefined
   const { apiKey, version } = request
   return readCandidate(bytes, { format: 'size+header+body', side: 'response', apiKey, version })

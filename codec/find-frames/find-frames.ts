@@ -6,12 +6,20 @@ import type { Diagnosis, Foreign } from '../diagnose/diagnosis.ts'
 import { foreignProtocol } from '../diagnose/foreign.ts'
 import type { Identified } from '../diagnose/identify.ts'
 import { identify, partsOf } from '../diagnose/identify.ts'
+import { PendingByConnection } from '../frame/pairing.ts'
 import { parseInput } from '../input/parse-input.ts'
-import type { InputChunk, InputForm, InputProblem, ParsedInput, RequestLogEntry } from '../input/parsed-input.ts'
+import type {
+  InputChunk,
+  InputContext,
+  InputForm,
+  InputProblem,
+  ParsedInput,
+  RequestLogEntry,
+} from '../input/parsed-input.ts'
 import { isInputProblem } from '../input/parsed-input.ts'
 import { textInBytes } from '../input/text-in-bytes.ts'
 import { decodePlain } from '../inside/decode.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
+import type { Format, FrameSpec } from '../inside/frame-spec.ts'
 import { bareSpec } from '../inside/frame-spec.ts'
 import { opened } from '../inside/nested-formats.ts'
 import type { Layout } from '../layout/layout.ts'
@@ -101,8 +109,9 @@ function framesIn(input: ParsedInput, { spec = {}, onProgress }: FindOptions, tu
 /** Protocols that are not text; their bytes are shown as Kafka would read them. */
 const BINARY: readonly Foreign['protocol'][] = ['tls', 'proxy', 'postgres', 'amqp', 'http2']
 
-function frameOf({ frame, layout: known }: Identified, { bytes: all, direction, holes }: InputChunk): FoundFrame {
-  const { chunk, start, end, sure, candidates, foreign, correlationId } = frame
+function frameOf({ frame, layout: known }: Identified, input: InputChunk): FoundFrame {
+  const { bytes: all, direction, holes } = input
+  const { chunk, start, end, sure, candidates, foreign, correlationId, partner } = frame
   const bytes = all.subarray(start, end)
   const isText = foreign && !BINARY.includes(foreign.protocol)
   const spec: FrameSpec = { ...bareSpec(frame), ...(isText && { format: 'reading:text' as const }) }
@@ -116,8 +125,16 @@ function frameOf({ frame, layout: known }: Identified, { bytes: all, direction, 
     ...(direction !== undefined && { direction }),
     ...(foreign && { foreign }),
     ...(correlationId !== undefined && { correlationId }),
+    ...(partner !== undefined && { partner }),
+    ...contextOf(input, end === all.length),
   }
 }
+
+const contextOf = ({ connection, time, closed }: InputContext, isLast = true): InputContext => ({
+  ...(connection && { connection }),
+  ...(time !== undefined && { time }),
+  ...(closed && isLast && { closed }),
+})
 
 /** What only the nested formats show. */
 function lookInside(plain: Layout): Pick<FoundFrame, 'worst' | 'hasSecrets'> {
@@ -127,6 +144,7 @@ function lookInside(plain: Layout): Pick<FoundFrame, 'worst' | 'hasSecrets'> {
 
 interface LoggedEntryFrame extends LoggedFrame, Partial<Omit<InputChunk, 'bytes'>> {
   readonly entry: number
+  readonly format?: Format
 }
 
 async function encodeEntries(
@@ -153,17 +171,44 @@ async function encodeEntries(
 const STEPS_AN_ENTRY = 10_000
 
 async function* framesOfLog(logged: readonly LoggedEntryFrame[], turns: Turns): AsyncGenerator<FoundFrame> {
-  for (const { entry, side, apiKey, version, bytes, direction, holes = [], leftOut } of logged) {
+  const connections = new PendingByConnection<number>()
+  for (const [index, frame] of logged.entries()) {
+    const { entry, side, bytes, direction, connection, holes = [], leftOut } = frame
     // Only a missing size is a hole before the first byte. At the end it is the rest of a line that was cut.
-    const format = holes[0]?.at === 0 ? 'header+body' : 'size+header+body'
+    const format = frame.format ?? (holes[0]?.at === 0 ? 'header+body' : 'size+header+body')
     const inside = holes.filter(({ at }) => at > 0 && at < bytes.length)
-    const spec: FrameSpec = { format, side, apiKey, version, ...(holes.length > 0 && { holes: inside }) }
-    const layout = decodePlain(bytes, spec)
+    const specFor = ({ apiKey, version }: LoggedFrame): FrameSpec => ({
+      format,
+      ...(frame.format === undefined && { side }),
+      ...(apiKey >= 0 && { apiKey, version }),
+      ...(holes.length > 0 && { holes: inside }),
+    })
+    let spec = specFor(frame)
+    let layout = decodePlain(bytes, spec)
     const idRow = layout.row('header.correlationId')
     const correlationId = idRow < 0 ? undefined : Number(layout.value(idRow))
-    const known = { start: 0, sure: true, candidates: [], ...lookInside(layout), leftOut }
-    const found = { ...known, bytes, chunk: entry, spec, correlationId, layout, holes: holes.map(({ at }) => at) }
-    yield direction === undefined ? found : { ...found, direction }
+    let partner: number | undefined
+    // An entry of a request log holds both frames.
+    if (logged[index - 1]?.entry === entry) partner = index - 1
+    else if (frame.format === undefined && logged[index + 1]?.entry !== entry) {
+      // Where connections are mixed, the API tells their frames apart.
+      const key = connection ? (correlationId ?? 0) : `${String(frame.apiKey)} ${String(correlationId)}`
+      const pending = connections.of(connection?.id)
+      if (side === 'request') pending.add(key, index)
+      else partner = pending.take(key)
+    }
+    if (frame.apiKey < 0 && partner !== undefined) {
+      spec = specFor(logged[partner]!)
+      layout = decodePlain(bytes, spec)
+    }
+    yield {
+      ...{ start: 0, sure: true, candidates: [], ...lookInside(layout), leftOut },
+      ...{ bytes, chunk: entry, spec, correlationId, layout, holes: holes.map(({ at }) => at) },
+      ...(connection && holes.length > 0 && { holeLengths: holes.map(({ length = 0 }) => length) }),
+      ...(direction !== undefined && { direction }),
+      ...(partner !== undefined && { partner }),
+      ...contextOf(frame),
+    }
     await turns.after(layout.steps)
   }
 }

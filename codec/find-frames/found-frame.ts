@@ -1,13 +1,13 @@
 /** The result of a search, whatever its source: frames in order, each with the way to read it. Only types. */
 import type { Candidate } from '../diagnose/candidates.ts'
 import type { Foreign } from '../diagnose/diagnosis.ts'
-import type { InputDirection, InputForm, InputProblem, ParsedInput } from '../input/parsed-input.ts'
+import type { InputContext, InputDirection, InputForm, InputProblem, ParsedInput } from '../input/parsed-input.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
 
 /** One frame, or another piece of the input. Without `layout` it is plain data that can be sent to another thread. */
-export interface FoundFrame {
+export interface FoundFrame extends InputContext {
   /** A view of its chunk: copy it before you release the chunk. */
   readonly bytes: Uint8Array
   /** Where it begins in its chunk. */
@@ -21,6 +21,8 @@ export interface FoundFrame {
   /** Possible ways to read it, best first. */
   readonly candidates: readonly Candidate[]
   readonly correlationId?: number
+  /** For a response, the index of its request among the found frames. */
+  readonly partner?: number
   /** The protocol of the bytes, if it is not Kafka's. */
   readonly foreign?: Foreign
   /** The highest severity when it is read by `spec`. */
@@ -29,6 +31,8 @@ export interface FoundFrame {
   readonly hasSecrets: boolean
   /** Offsets in the frame at which the input left bytes out. */
   readonly holes: readonly number[]
+  /** How many bytes each hole lacks, where the input records frames with their sizes. */
+  readonly holeLengths?: readonly number[]
   /** Paths of records that a request log leaves out; each is an empty batch in the bytes. */
   readonly leftOut: readonly string[]
   /** How often its bytes may be read to explain a mistake, so that a long input does not take longer than a short one. */

@@ -16,16 +16,16 @@ import { runs } from '../testdata/runs.ts'
 import { apisNamingBrokers, brokerPlan } from './broker-plans.ts'
 import { FieldReader } from './field-reader.ts'
 import { type Broker, findBrokers, withAddressesInPlace } from './named-brokers.ts'
-import { RequestStream } from './request-stream.ts'
+import { RequestStream, type WaitingRequest } from './request-stream.ts'
 import { ResponseStream } from './response-stream.ts'
-import { WaitingRequests } from './waiting.ts'
+import { PendingRequests } from '../frame/pairing.ts'
 
 const HOST = '127.0.0.1'
 /** A port for each id, so that an exchanged one is noticed. */
 const portOf = (nodeId: number): number => 20_000 + (Math.abs(nodeId) % 10_000)
 
 function connection() {
-  const waiting = new WaitingRequests()
+  const waiting = new PendingRequests<WaitingRequest>()
   const unread: string[] = []
   const asked: Broker[] = []
   const responses = new ResponseStream(waiting, {
@@ -254,7 +254,7 @@ describe('the request of a response', () => {
     const anyAcks = fc.array(fc.constantFrom(-1, 0, 1), { maxLength: 5 })
     fc.assert(
       fc.property(anyAcks, anyCuts, (all, cuts) => {
-        const waiting = new WaitingRequests()
+        const waiting = new PendingRequests<WaitingRequest>()
         const requests = new RequestStream(waiting)
         const sent = concat(all.map((acks, i) => produce(acks, i)))
         let from = 0
@@ -265,11 +265,5 @@ describe('the request of a response', () => {
         expect(all.map((_, i) => waiting.take(i) !== undefined)).toEqual(all.map((acks) => acks !== 0))
       }),
     )
-  })
-
-  it('is the oldest one with its id, and those before it are forgotten', () => {
-    const waiting = new WaitingRequests()
-    for (const [i, correlationId] of [5, 7, 7, 8].entries()) waiting.add({ correlationId, apiKey: i, version: 0 })
-    expect([7, 5, 7, 9, 8].map((id) => waiting.take(id)?.apiKey)).toEqual([1, undefined, 2, undefined, 3])
   })
 })

@@ -7,7 +7,13 @@ import type { ResolvedStruct } from '../schema/types.ts'
 import { API_VERSIONS, divided, isKnown } from './broker-plans.ts'
 import { FieldReader } from './field-reader.ts'
 import { FramePieces } from './frame-pieces.ts'
-import type { WaitingRequest, WaitingRequests } from './waiting.ts'
+import type { PendingRequests } from '../frame/pairing.ts'
+
+export interface WaitingRequest {
+  readonly correlationId: number
+  readonly apiKey: number
+  readonly version: number
+}
 
 /** The size, API key, version and correlation id. */
 const HEAD = 12
@@ -17,11 +23,11 @@ const UNKNOWN_VERSION = 0x7fff
 
 export class RequestStream {
   readonly #frames = new FramePieces(HEAD)
-  readonly #waiting: WaitingRequests
+  readonly #waiting: PendingRequests<WaitingRequest>
   /** Reads a Produce request up to its field Acks. */
   #acks: FieldReader | undefined
 
-  constructor(waiting: WaitingRequests) {
+  constructor(waiting: PendingRequests<WaitingRequest>) {
     this.#waiting = waiting
   }
 
@@ -53,7 +59,7 @@ export class RequestStream {
     const apiKey = uint16At(bytes, at + 4)
     const version = uint16At(bytes, at + 6)
     const request = { apiKey, version, correlationId: int32At(bytes, at + 8) }
-    this.#waiting.add(request)
+    this.#waiting.add(request.correlationId, request)
     if (apiKey === API_VERSIONS && version > getApi(apiKey)!.versions.hi) {
       bytes[at + 6] = UNKNOWN_VERSION >> 8
       bytes[at + 7] = UNKNOWN_VERSION & 0xff
@@ -65,7 +71,7 @@ export class RequestStream {
   #acksOf(request: WaitingRequest): FieldReader {
     return new FieldReader(upToAcks(request.version), {
       field: ({ field, value }) => {
-        if (field.name === 'Acks' && value === 0) this.#waiting.remove(request)
+        if (field.name === 'Acks' && value === 0) this.#waiting.cancel(request.correlationId, request)
       },
     })
   }

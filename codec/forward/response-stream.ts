@@ -6,8 +6,8 @@ import { FramePieces } from './frame-pieces.ts'
 import { HeldResponse } from './held-response.ts'
 import { findBrokers, withAddresses, withAddressesInPlace, type Broker, type BrokerAddress } from './named-brokers.ts'
 import { withKnownVersions } from './offered-versions.ts'
-import { RequestStream } from './request-stream.ts'
-import { type WaitingRequest, WaitingRequests } from './waiting.ts'
+import { RequestStream, type WaitingRequest } from './request-stream.ts'
+import { PendingRequests } from '../frame/pairing.ts'
 
 export interface ResponseOptions {
   /** Where the client reaches a broker. */
@@ -30,12 +30,12 @@ async function finished<Result>(work: Work<Result>, first: Promise<BrokerAddress
 
 export class ResponseStream {
   readonly #frames = new FramePieces(HEAD)
-  readonly #waiting: WaitingRequests
+  readonly #waiting: PendingRequests<WaitingRequest>
   readonly #options: ResponseOptions
   #request: WaitingRequest | undefined
   #held: HeldResponse | undefined
 
-  constructor(waiting: WaitingRequests, options: ResponseOptions) {
+  constructor(waiting: PendingRequests<WaitingRequest>, options: ResponseOptions) {
     this.#waiting = waiting
     this.#options = options
   }
@@ -112,6 +112,6 @@ export interface ForwardedStreams {
 }
 
 export function forwardedStreams(options: ResponseOptions): ForwardedStreams {
-  const waiting = new WaitingRequests()
+  const waiting = new PendingRequests<WaitingRequest>()
   return { requests: new RequestStream(waiting), responses: new ResponseStream(waiting, options) }
 }

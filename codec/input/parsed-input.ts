@@ -1,5 +1,7 @@
 /** The result of `parseInput`: the bytes that a pasted text holds, or why it holds none. Only types. */
 import type { Side } from '../frame/header.ts'
+import type { Format } from '../inside/frame-spec.ts'
+import type { ConnectionClose } from '../net/byte-stream.ts'
 
 /** The forms of text; `forms.ts` has their names. */
 export type InputForm =
@@ -59,13 +61,38 @@ export interface InputHole {
   readonly length?: number
 }
 
+/** A connection that a text names. */
+export interface InputConnection {
+  /** The same for all chunks of a connection. */
+  readonly id: number
+  /** `10.0.0.7:43122`. */
+  readonly client?: string
+  readonly broker?: string
+}
+
+/** Where and when bytes were sent, as far as the text says. */
+export interface InputContext {
+  readonly connection?: InputConnection
+  /** Microseconds since the start of the conversation. */
+  readonly time?: number
+  /** On the last bytes of a connection that was closed. */
+  readonly closed?: ConnectionClose
+}
+
 /** Bytes that belong together: in a stream with two directions, what one side sent before the other sent something. */
-export interface InputChunk {
+export interface InputChunk extends InputContext {
   readonly bytes: Uint8Array
   readonly direction?: InputDirection
   readonly holes: readonly InputHole[]
   /** What the bytes are, where the text says it: one frame of this API and version, without its size if that is not known. */
-  readonly frame?: { readonly side: Side; readonly apiKey: number; readonly version: number }
+  readonly frame?: {
+    readonly side: Side
+    /** -1 if the text does not name it. */
+    readonly apiKey: number
+    readonly version: number
+    /** For what has no header, such as a raw SASL token. */
+    readonly format?: Format
+  }
 }
 
 /** Why a part of the text was not read as bytes. */

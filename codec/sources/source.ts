@@ -1,5 +1,5 @@
 /** What a source of frames is: a function that reads an input of its kind and adds the frames to a list. */
-import type { FrameList } from '../conversation/frame-list.ts'
+import type { Connection, FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink, Origin } from '../conversation/kafka-stream.ts'
 import type { StopSignal } from '../find-frames/found-frame.ts'
 import type { Segment } from './capture/packet.ts'
@@ -29,6 +29,8 @@ export interface FileHead {
 export interface ReadOptions {
   /** Gets the bytes of each frame when it is added. Without it they are not copied, which is much faster. */
   readonly sink?: FrameSink
+  /** Called after the last frame of a connection, when its `closed` is final. A text calls it only for closes that it records. */
+  readonly onClose?: (connection: Connection) => void
   /** Gets a sentence about something that could not be read, or that is not Kafka. */
   readonly onRemark?: (text: string) => void
   /** Called with the number of bytes that were read so far. */

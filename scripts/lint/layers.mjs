@@ -18,6 +18,7 @@ export const CODEC_LAYERS = [
   'frame',
   'inside',
   'edit',
+  'net',
   'input',
   'diagnose',
   'find-frames',

@@ -15,7 +15,7 @@ export function silenceBefore(
   since = lastFirst(list, frame),
 ): { readonly start: number; readonly length: number } {
   let [start, length] = [0, 0]
-  for (let next = since + 1; next <= frame && list.start > 0; next++) {
+  for (let next = since + 1; next <= frame && list.hasTimes; next++) {
     const pause = list.time(next) - list.time(next - 1)
     if (pause < IDLE) continue
     if (length === 0) start = list.time(next - 1) + 1

@@ -2,7 +2,7 @@
  * A conversation in files or in live traffic, read for the page. Rows, filters and single exchanges can be asked for at any
  * time. The worker runs it; it needs nothing of a browser but files and streams.
  */
-import { StoredConversation } from '../../../codec/index.ts'
+import { formatSkipped, StoredConversation } from '../../../codec/index.ts'
 import { Contents, MOST_SEEN } from './contents.ts'
 import { exportFrames } from './export-frames.ts'
 import { FileReading } from './file-reading.ts'
@@ -192,7 +192,12 @@ export class ConversationReader {
     return {
       ...this.#reading!.state,
       ...{ exchanges: exchanges.length, connections: all.connections.size - all.failures },
-      ...{ clients, servers, remarks: [...this.#remarks], hasSecrets: isSecret },
+      ...{
+        clients,
+        servers,
+        remarks: this.#remarks.concat(formatSkipped(this.#parts.stored.list.skipped) ?? []),
+        hasSecrets: isSecret,
+      },
       // Several exchanges are one rebalance.
       counts: { ...counts, rebalance: rebalances, unanswered: counts.unanswered + all.failures },
       ...{ filter: filter.text, problem: filter.problem, filtered },

@@ -52,7 +52,7 @@ export function exchangeRow(
   return {
     ...pictured,
     ...{ kind: 'exchange', frame, strips },
-    time: list.start === 0 ? undefined : list.time(frame),
+    time: !list.hasTimes ? undefined : list.time(frame),
     name: KINDS[kind] ?? (apiKey < 0 ? 'Unknown answer' : (getApi(apiKey)?.name ?? `API ${String(apiKey)}`)),
     version: kind === 'message' ? list.version(frame) : -1,
     // A member that leaves has its reason as a mark.
@@ -79,8 +79,8 @@ export function exchangeRow(
               : exchange.isAwaited?.() === true
                 ? 'awaited'
                 : 'unanswered',
-    latency: list.start === 0 ? undefined : latencyOf(exchange),
-    wait: list.start === 0 ? undefined : waitOf(exchange),
+    latency: !list.hasTimes ? undefined : latencyOf(exchange),
+    wait: !list.hasTimes ? undefined : waitOf(exchange),
     sizes: [request < 0 ? 0 : list.size(request), response < 0 ? 0 : list.size(response)],
   }
 }
@@ -144,7 +144,7 @@ export const timeText = (micros: number): string =>
 /** A rebalance in one sentence. */
 export function rebalanceWords(list: FrameList, one: Rebalance): Pick<BetweenRow, 'title' | 'text'> {
   const { group, members, reason, isFinished, first, last } = one
-  const length = list.start === 0 ? '' : `, ${timeText(list.time(last) - list.time(first))}`
+  const length = !list.hasTimes ? '' : `, ${timeText(list.time(last) - list.time(first))}`
   const parts = [
     isFinished ? '' : 'not finished',
     reason?.replace(/\.$/, '') ?? '',

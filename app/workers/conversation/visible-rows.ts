@@ -41,7 +41,7 @@ export class VisibleRows {
 
   between(rows: RowList, from: number, to: number): ConversationRow[] {
     const { list, notes } = this.#contents
-    const awaited = list.start === 0 ? [] : awaitedIn(list, rows, from, to, this.#contents.isAwaited)
+    const awaited = !list.hasTimes ? [] : awaitedIn(list, rows, from, to, this.#contents.isAwaited)
     const { clientLane, serverLane } = this.lanesOf(rows)
     const laneOf = (connection: number): { client: number; server: number } => ({
       client: clientLane.get(this.participants.clientOf(connection)) ?? -1,

@@ -35,7 +35,14 @@ export function forward(connection: Forwarded): void {
     open--
     if (open === 0) watcher.closed()
   }
-  for (const socket of [client, broker]) socket.on('close', close)
+  for (const by of ['client', 'broker'] as const) {
+    const socket = connection[by]
+    socket.on('end', () => watcher.closing(by, false))
+    socket.on('error', ({ code }: NodeJS.ErrnoException) => {
+      if (code === 'ECONNRESET' || code === 'EPIPE') watcher.closing(by, true)
+    })
+    socket.on('close', close)
+  }
   const { requests, responses } = directions
   relay(client, broker, { requests: watched(false, requests), responses: watched(true, responses) }, (error) =>
     connection.remarks.say(
@@ -49,7 +56,7 @@ const AS_IT_CAME: Direction = { push: (data) => [data], end: () => [] }
 const UNTOUCHED = { requests: AS_IT_CAME, responses: AS_IT_CAME }
 
 /** The watcher of a connection, whose errors do not reach the connection. */
-function watch({ client, name, watcher, remarks }: Forwarded): ConnectionWatcher {
+function watch({ client, name, watcher, remarks }: Forwarded): Required<ConnectionWatcher> {
   const guarded = <Result>(call: () => Result): Result | undefined => {
     try {
       return call()
@@ -67,6 +74,7 @@ function watch({ client, name, watcher, remarks }: Forwarded): ConnectionWatcher
         own ??= watcher.connected({ client: address, broker: name })
         own.bytes(isResponse, data)
       }),
+    closing: (by, reset) => guarded(() => own?.closing?.(by, reset)),
     closed: () => guarded(() => own?.closed()),
   }
 }

@@ -23,7 +23,7 @@ export class CaptureReader {
     this.#list = list
     this.#options = options
     this.#before = list.connections.length
-    this.#tcp = options.segments ?? new TcpReader(list, options.sink, this.#hosts)
+    this.#tcp = options.segments ?? new TcpReader(list, options, this.#hosts)
   }
 
   /** Takes an address of this length, and the name behind it, which ends with a zero. Later connections have the name. */

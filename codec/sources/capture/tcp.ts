@@ -1,6 +1,8 @@
 /** Puts the segments of TCP connections in order, and gives their bytes to the streams. */
 import type { Connection, FrameList, Peer } from '../../conversation/frame-list.ts'
 import { KafkaStream, type FrameSink, type Origin } from '../../conversation/kafka-stream.ts'
+import type { PeerClose } from '../../net/byte-stream.ts'
+import type { ReadOptions } from '../source.ts'
 import { ACK, FIN, ipv4Text, ipv6Addresses, RST, SYN, type Segment } from './packet.ts'
 
 /** A segment that came before the one in front of it, or before the one that it answers. */
@@ -32,6 +34,7 @@ class TcpConnection implements Connection, Peers {
   protocol?: 'tls' | 'other'
   clientId?: string
   failure?: 'refused' | 'unanswered' | undefined
+  firstClose: PeerClose | undefined
   stream: KafkaStream | undefined
   /** The sequence number of the client's first byte, if the capture has the start of the connection. */
   first: number | undefined
@@ -61,9 +64,11 @@ class TcpConnection implements Connection, Peers {
     return this.sides !== undefined
   }
 
-  close(time: number): void {
-    this.stream?.end(time)
+  close(time: number, onClose: ReadOptions['onClose']): void {
+    if (!this.stream) return
+    this.stream.end(time, this.firstClose)
     this.stream = this.sides = undefined
+    onClose?.(this)
   }
 }
 
@@ -78,15 +83,17 @@ const PEERS: readonly Peer[] = [0, 1]
 export class TcpReader {
   readonly #list: FrameList
   readonly #sink: FrameSink | undefined
+  readonly #onClose: ReadOptions['onClose']
   readonly #hosts: ReadonlyMap<string, string>
   readonly #connections = new Map<number, TcpConnection>()
   /** The last connection: many packets follow one of the same. */
   #last: TcpConnection | undefined
 
   /** `hosts` has names by addresses. */
-  constructor(list: FrameList, sink?: FrameSink, hosts: ReadonlyMap<string, string> = new Map()) {
+  constructor(list: FrameList, { sink, onClose }: ReadOptions, hosts: ReadonlyMap<string, string> = new Map()) {
     this.#list = list
     this.#sink = sink
+    this.#onClose = onClose
     this.#hosts = hosts
   }
 
@@ -99,7 +106,7 @@ export class TcpReader {
       // The same ports are used again.
       const first = found.first ?? found.sides?.[peerOf(found, segment)].next
       if (first !== undefined && first !== ((sequence + 1) | 0)) {
-        found.close(origin.time)
+        found.close(origin.time, this.#onClose)
         found = undefined
       }
     }
@@ -109,6 +116,7 @@ export class TcpReader {
     // What comes after the end was sent twice.
     if (!found.sides) return
     const peer = peerOf(found, segment)
+    if ((flags & (FIN | RST)) !== 0) found.firstClose ??= { peer, reset: (flags & RST) !== 0, time: origin.time }
     const side = found.sides[peer]
     const other = found.sides[peer === 0 ? 1 : 0]
     if ((flags & ACK) !== 0) {
@@ -144,7 +152,8 @@ export class TcpReader {
       side.next = (side.next + 1) | 0
       if (other.held) this.#release(found)
     }
-    if (side.isFinished && other.isFinished && !side.held && !other.held) found.close(origin.time)
+    if ((flags & RST) !== 0 && side.next === sequence) side.isFinished = true
+    if (side.isFinished && other.isFinished && !side.held && !other.held) found.close(origin.time, this.#onClose)
   }
 
   /** Gives up all that is still waited for. */
@@ -152,7 +161,7 @@ export class TcpReader {
     for (const newest of this.#connections.values())
       for (let one: TcpConnection | undefined = newest; one; one = one.before) {
         for (let peer = longestHeld(one); peer !== undefined; peer = longestHeld(one)) this.#skipGap(one, peer, time)
-        one.close(time)
+        one.close(time, this.#onClose)
       }
   }
 

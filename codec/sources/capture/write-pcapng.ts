@@ -85,18 +85,16 @@ export class PcapngWriter {
     return connection.failure === 'refused' ? concat([asked, packet(broker, client, RST | ACK, time)]) : asked
   }
 
-  /** The packets that end a connection. Nothing is kept of it afterwards. */
-  close({ index }: Connection, time: number): Uint8Array {
+  /** The packets that end a connection, as its `closed` says; by default the client closes. Nothing is kept of it afterwards. */
+  close({ index, closed }: Connection, time: number): Uint8Array {
     const open = this.#open.get(index)
     if (!open) return NO_BYTES
     this.#open.delete(index)
     this.#byKey.delete(open.key)
-    const { client, broker } = open
-    return concat([
-      packet(client, broker, FIN | ACK, time),
-      packet(broker, client, FIN | ACK, time),
-      packet(client, broker, ACK, time),
-    ])
+    const [from, to] = closed?.by === 'broker' ? [open.broker, open.client] : [open.client, open.broker]
+    // The second RST tells a live reader that no data is still in flight.
+    if (closed?.reset === true) return concat([packet(from, to, RST | ACK, time), packet(to, from, RST | ACK, time)])
+    return concat([packet(from, to, FIN | ACK, time), packet(to, from, FIN | ACK, time), packet(from, to, ACK, time)])
   }
 
   /** Something that a reader should know, in place of frames: a packet without bytes that has a comment. */

@@ -1,0 +1,92 @@
+/**
+ * The rule that pairs responses with requests, for captures, text and the tap.
+ *
+ * A response belongs to the oldest pending request of its connection that has its correlation id. Brokers respond in order, so
+ * a request that a later one has overtaken (acks=0, or a response that was not captured) matches only if no other does.
+ */
+
+/** A request stays pending for at least this many later requests of its connection. */
+const MAX_PENDING = 100_000
+
+/** The correlation id, or a string that combines it with whatever else both frames must share. */
+type Key = number | string
+
+interface Entry<Request> {
+  readonly request: Request
+  readonly order: number
+}
+
+/** The requests of one connection that have no response yet. */
+export class PendingRequests<Request> {
+  readonly #entries = new Map<Key, Entry<Request>[]>()
+  #count = 0
+  /** The order of the newest request that has a response. */
+  #answered = 0
+
+  add(key: Key, request: Request): void {
+    const entry = { request, order: ++this.#count }
+    const same = this.#entries.get(key)
+    if (same) same.push(entry)
+    else this.#entries.set(key, [entry])
+    if (this.#count % MAX_PENDING === 0) this.#evict()
+  }
+
+  /** The request that a response with this key would take. */
+  peek(key: Key): Request | undefined {
+    const same = this.#entries.get(key)
+    return same?.[this.#match(same)]!.request
+  }
+
+  /** Removes and returns the request of a response. */
+  take(key: Key): Request | undefined {
+    const same = this.#entries.get(key)
+    if (!same) return undefined
+    const { request, order } = this.#remove(key, same, this.#match(same))
+    this.#answered = Math.max(this.#answered, order)
+    return request
+  }
+
+  /** Forgets a request that is known to get no response. */
+  cancel(key: Key, request: Request): void {
+    const same = this.#entries.get(key) ?? []
+    const index = same.findLastIndex((entry) => entry.request === request)
+    if (index >= 0) this.#remove(key, same, index)
+  }
+
+  /** The first entry that was not overtaken, or else the last. */
+  #match(same: readonly Entry<Request>[]): number {
+    let low = 0
+    for (let high = same.length - 1; low < high;) {
+      const middle = (low + high) >> 1
+      if (same[middle]!.order > this.#answered) high = middle
+      else low = middle + 1
+    }
+    return low
+  }
+
+  #remove(key: Key, same: Entry<Request>[], index: number): Entry<Request> {
+    const entry = same[index]!
+    if (same.length === 1) this.#entries.delete(key)
+    else same.splice(index, 1)
+    return entry
+  }
+
+  #evict(): void {
+    for (const [key, same] of this.#entries) {
+      const recent = same.filter(({ order }) => order > this.#count - MAX_PENDING)
+      if (recent.length === 0) this.#entries.delete(key)
+      else this.#entries.set(key, recent)
+    }
+  }
+}
+
+/** The pending requests of several connections. Frames whose connection is unknown share one. */
+export class PendingByConnection<Request> {
+  readonly #connections = new Map<number | undefined, PendingRequests<Request>>()
+
+  of(connection: number | undefined): PendingRequests<Request> {
+    let pending = this.#connections.get(connection)
+    if (!pending) this.#connections.set(connection, (pending = new PendingRequests()))
+    return pending
+  }
+}

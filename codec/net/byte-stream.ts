@@ -1,0 +1,67 @@
+/** A connection, and the interface through which its bytes pass from stage to stage. */
+import type { SkippedCounts } from './skipped.ts'
+
+/** One side of a connection: 0 is the one that was seen first. */
+export type Peer = 0 | 1
+
+/** Who talks to whom, and what is known of it. */
+export interface Connection {
+  /** Its place in the order of the first packets, which is Wireshark's number of a TCP stream too. */
+  readonly index: number
+  /** `10.0.0.7:43122` for each side; empty where the source does not tell. */
+  readonly names: readonly [string, string]
+  /** The side that sends requests, once that is known. */
+  client?: Peer
+  /** What it carries if that is not Kafka. */
+  protocol?: 'tls' | 'other'
+  /** As its first request says; empty if that has none. */
+  clientId?: string
+  /** When it was first seen, in microseconds since the start of the list. */
+  readonly time?: number
+  /** Why it was never open: the other side refused it, or did not answer. */
+  failure?: 'refused' | 'unanswered' | undefined
+  /** Whether more frames can come, as far as the source tells. */
+  readonly isOpen?: boolean
+  /** Who closed or reset it, and when. It is set after its last frame. */
+  closed?: ConnectionClose
+  /** Its share of `FrameList.skipped`. */
+  skipped?: SkippedCounts
+}
+
+/** The first FIN or RST of a connection. */
+export interface ConnectionClose {
+  readonly by: 'client' | 'broker'
+  readonly reset: boolean
+  /** Microseconds since the start of the list. */
+  readonly time: number
+}
+
+/** A close as the transport sees it, which may not know which side is the client. */
+export interface PeerClose extends Omit<ConnectionClose, 'by'> {
+  readonly peer: Peer
+}
+
+/** Where bytes come from. A source changes one object for all of them. */
+export interface Origin {
+  /** Microseconds since the start of the list. */
+  time: number
+  place: number
+  /** The number of the first byte in its place or in its stream. */
+  mark: number
+}
+
+/** Receives both directions of a connection, each in order. A stage is a `ByteStream` that writes to another. */
+export interface ByteStream {
+  /** The connection starts with the next bytes. Not called if its start is missing. */
+  begin(client: Peer): void
+  /** Data. The bytes and `origin` may be overwritten after the call. */
+  push(peer: Peer, data: Uint8Array, start: number, end: number, origin: Origin): void
+  /** A gap: bytes that were sent but not captured. */
+  miss(peer: Peer, length: number, time: number): void
+  /** The end. Without `close`, the input ended while the connection was open. */
+  end(time: number, close?: PeerClose): void
+}
+
+export const PEERS: readonly Peer[] = [0, 1]
+
+export const otherPeer = (peer: Peer): Peer => (peer === 0 ? 1 : 0)

@@ -1,0 +1,35 @@
+/** What an input holds besides frames: counts by reason, and their wording. */
+
+/** The singular and plural that follow a count, in the order in which they are listed. */
+const WORDING = {
+  udp: ['UDP packet', 'UDP packets'],
+  icmp: ['ICMP packet', 'ICMP packets'],
+  ipsec: ['IPsec packet is encrypted', 'IPsec packets are encrypted'],
+  'not-tcp': ['IP packet is not TCP', 'IP packets are not TCP'],
+  'not-ip': ['packet is not IP', 'packets are not IP'],
+  'unknown-link': ['packet has an unknown link type', 'packets have an unknown link type'],
+  'bad-header': ['packet has truncated or invalid headers', 'packets have truncated or invalid headers'],
+  fragment: ['fragment of an incomplete IP packet', 'fragments of incomplete IP packets'],
+  'not-kafka': ['connection is not Kafka', 'connections are not Kafka'],
+  'no-frame': ['connection has no recognisable frame', 'connections have no recognisable frame'],
+  tls: ['connection uses TLS', 'connections use TLS'],
+  'no-data': ['connection has no data', 'connections have no data'],
+  'proxy-v1': ['PROXY v1 header', 'PROXY v1 headers'],
+  'proxy-v2': ['PROXY v2 header', 'PROXY v2 headers'],
+  socks5: ['SOCKS5 handshake', 'SOCKS5 handshakes'],
+  'http-connect': ['HTTP CONNECT handshake', 'HTTP CONNECT handshakes'],
+  'unframed-bytes': ['byte is outside any frame', 'bytes are outside any frame'],
+  'missing-bytes': ['byte between frames was not captured', 'bytes between frames were not captured'],
+} as const satisfies Record<string, readonly [string, string]>
+
+export type SkippedReason = keyof typeof WORDING
+export type SkippedCounts = Partial<Record<SkippedReason, number>>
+
+/** "Skipped: 10 UDP packets; 1 connection is not Kafka." Undefined if nothing was skipped. */
+export function formatSkipped(counts: Readonly<SkippedCounts>): string | undefined {
+  const parts = Object.entries(WORDING).flatMap(([reason, [one, many]]) => {
+    const count = counts[reason as SkippedReason] ?? 0
+    return count === 0 ? [] : [`${count.toLocaleString('en')} ${count === 1 ? one : many}`]
+  })
+  return parts.length === 0 ? undefined : `Skipped: ${parts.join('; ')}.`
+}

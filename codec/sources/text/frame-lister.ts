@@ -1,0 +1,85 @@
+/** Adds the frames that were found in a text to a list, with their connections, times and partners. */
+import type { Connection, FrameList } from '../../conversation/frame-list.ts'
+import { kindOfFormat } from '../../conversation/frame-spec-of.ts'
+import { clientIdAt } from '../../conversation/frame-start.ts'
+import type { FoundFrame } from '../../find-frames/found-frame.ts'
+import type { InputConnection } from '../../input/parsed-input.ts'
+import type { ReadOptions } from '../source.ts'
+
+/** Connections keep their numbers up to here. Each unused number below costs an empty connection. */
+const MAX_PRESERVED_ID = 1 << 18
+
+export class FrameLister {
+  readonly #list: FrameList
+  readonly #options: ReadOptions
+  readonly #firstConnection: number
+  readonly #connections = new Map<number | undefined, Connection>()
+  /** Connections that only keep a number free. */
+  readonly #unused = new Set<number>()
+  /** The index in the list of each found frame; -1 if it is not listed. */
+  readonly #indexes: number[] = []
+
+  constructor(list: FrameList, options: ReadOptions) {
+    this.#list = list
+    this.#options = options
+    this.#firstConnection = list.connections.length
+  }
+
+  /** Takes every found frame, in order. */
+  add(frame: Omit<FoundFrame, 'layout'>): void {
+    const list = this.#list
+    const { sink, onRemark, onClose } = this.#options
+    const { spec, bytes, correlationId = 0, time, partner, closed } = frame
+    const connection = this.connect(frame.connection)
+    const kind = spec.format.endsWith('body') && spec.side ? 'message' : kindOfFormat(spec.format)
+    const isListed = kind === 'message' || kind === 'sasl-token' || frame.connection !== undefined
+    if (frame.foreign || kind === undefined || !isListed) {
+      this.#indexes.push(-1)
+      onRemark?.(`${String(bytes.length)} bytes are not a frame of their own. "wirescope decode" shows them.`)
+      return
+    }
+    const { apiKey = -1, version = -1 } = spec
+    const gaps = frame.holes.map((at, i) => ({ at, length: frame.holeLengths?.[i] ?? 0 }))
+    if (time !== undefined) list.hasTimes = true
+    const index = list.add({
+      connection: connection.index,
+      kind,
+      isResponse: spec.side ? spec.side === 'response' : frame.direction === 'server',
+      isComplete: gaps.length === 0,
+      time: time ?? 0,
+      size: gaps.reduce((size, { length }) => size + length, bytes.length),
+      apiKey,
+      version,
+      correlationId,
+      place: frame.chunk,
+      mark: frame.start,
+    })
+    this.#indexes.push(index)
+    const request = this.#indexes[partner ?? -1] ?? -1
+    if (request >= 0) list.pair(request, index)
+    if (frame.connection && kind === 'message' && !list.isResponse(index))
+      connection.clientId ??= clientIdAt(bytes, 0, gaps[0]?.at ?? bytes.length)
+    sink?.(index, bytes, gaps)
+    if (!closed) return
+    connection.closed = closed
+    onClose?.(connection)
+  }
+
+  /** The list's connection for one of the text. Frames without one share a connection. */
+  connect(given?: InputConnection): Connection {
+    const known = this.#connections.get(given?.id)
+    if (known) return known
+    const { connections } = this.#list
+    const wanted = given && given.id <= MAX_PRESERVED_ID ? this.#firstConnection + given.id : -1
+    while (connections.length < wanted) this.#unused.add(this.#list.connect().index)
+    const index = this.#unused.delete(wanted) ? wanted : connections.length
+    const connection: Connection = {
+      index,
+      names: [given?.client ?? '', given?.broker ?? ''],
+      ...(given && { client: 0 }),
+    }
+    connections[index] = connection
+    this.#connections.set(given?.id, connection)
+    return connection
+  }
+}
