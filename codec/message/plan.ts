@@ -80,10 +80,13 @@ const COMMON: readonly NodeShape[] = [
 export type Renaming = (field: ResolvedField) => { name: string; label: string } | undefined
 
 const plans = new WeakMap<ResolvedMessage, Map<Region, MessagePlan>>()
+/** A header is planned both ways: renamed in a frame, and with its schema's names when it is decoded as a message. */
+const renamedPlans: typeof plans = new WeakMap()
 
 export function planMessage(message: ResolvedMessage, region: Region, rename?: Renaming): MessagePlan {
-  let byRegion = plans.get(message)
-  if (!byRegion) plans.set(message, (byRegion = new Map<Region, MessagePlan>()))
+  const cache = rename ? renamedPlans : plans
+  let byRegion = cache.get(message)
+  if (!byRegion) cache.set(message, (byRegion = new Map<Region, MessagePlan>()))
   let plan = byRegion.get(region)
   if (!plan) {
     const planner = new Planner(rename)
