@@ -21,7 +21,14 @@ const isFresh = existsSync(STAMP) && readFileSync(STAMP, 'utf8') === stamp()
 if (!isFresh || !process.argv.includes('--if-stale')) build()
 
 function build() {
-  if (!existsSync('node_modules/vite')) fail('its build tools are not installed. Run `npm ci --include=dev` first.')
+  if (!existsSync('node_modules/vite')) {
+    // `npm install -g GIT_URL` skips them, and then links to a temporary clone that it deletes.
+    const remedy =
+      process.env['npm_config_global'] === 'true'
+        ? 'For a global install from git, run `npm install -g "$(npm pack --silent GIT_URL)"`.'
+        : 'Run `npm ci --include=dev` first.'
+    fail(`its build tools are not installed. ${remedy}`)
+  }
   rmSync(STAMP, { force: true })
   for (const script of SCRIPTS) {
     // Standard output belongs to the caller: scripts parse that of `npm pack --json`.

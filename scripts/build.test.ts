@@ -60,3 +60,10 @@ it('names the step that failed, and does not reuse its output', () => {
   expect(stderr).toContain('`npm run build:lib` failed')
   expect(build()).toMatchObject(BUILT)
 })
+
+it('names the way to a global install from git, where npm does not install the build tools', () => {
+  remove('node_modules')
+  const { status, stderr } = build({ npm_config_global: 'true' }, [])
+  expect(status).toBe(1)
+  expect(stderr).toContain('npm pack --silent GIT_URL')
+})
