@@ -2,10 +2,19 @@
  * Three suites: `unit` runs on the sources, `built` runs on what `npm run build` left in dist/ and lib/, `kafka` starts the
  * real Apache Kafka.
  */
+import { readdirSync, readFileSync } from 'node:fs'
 import { configDefaults, defineConfig } from 'vitest/config'
 
 const built = 'scripts/built/**/*.test.ts'
 const kafka = 'scripts/kafka/**/*.test.ts'
+const UNIT_FOLDERS = ['codec', 'app', 'cli', 'scripts', 'e2e/support', 'bench']
+const notUnit = [...configDefaults.exclude, built, kafka]
+
+/** Unit tests share a process and its imports. A file that replaces modules, globals or timers gets a process of its own. */
+const NEEDS_ISOLATION = /\bvi\.(mock|doMock|spyOn|stub\w+|useFakeTimers|setSystemTime|resetModules)\(/
+const isolated = UNIT_FOLDERS.flatMap((folder) =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
+).filter((path) => /\.test\.tsx?$/.test(path) && NEEDS_ISOLATION.test(readFileSync(path, 'utf8')))
 
 export default defineConfig({
   test: {
@@ -15,23 +24,18 @@ export default defineConfig({
     expect: { poll: { timeout: 120_000 } },
     // By default one processor is left free.
     maxWorkers: '100%',
-    setupFiles: process.env.TEST_SEED === undefined ? [] : ['./scripts/testing/same-values.ts'],
+    setupFiles: ['./scripts/testing/setup.ts'],
     projects: [
       {
         extends: true,
         test: {
           name: 'unit',
-          include: [
-            'codec/**/*.test.ts',
-            'app/**/*.test.{ts,tsx}',
-            'cli/**/*.test.ts',
-            'scripts/**/*.test.ts',
-            'e2e/support/**/*.test.ts',
-            'bench/**/*.test.ts',
-          ],
-          exclude: [...configDefaults.exclude, built, kafka],
+          include: UNIT_FOLDERS.map((folder) => `${folder}/**/*.test.{ts,tsx}`),
+          exclude: [...notUnit, ...isolated],
+          isolate: false,
         },
       },
+      { extends: true, test: { name: 'isolated', include: isolated, exclude: notUnit } },
       { extends: true, test: { name: 'built', include: [built] } },
       { extends: true, test: { name: 'kafka', include: [kafka] } },
     ],

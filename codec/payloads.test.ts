@@ -19,6 +19,7 @@ import { listRecordTypes } from './catalog/record-types.ts'
 import type { Vector } from './testdata/fixtures.ts'
 import { bytesOf, messageVectors, nameOf, recordSets } from './testdata/fixtures.ts'
 import { layoutFault } from './testdata/layout-fault.ts'
+import { runs } from './testdata/runs.ts'
 import { valueAt as at } from './testdata/value-at.ts'
 
 /** Rows below `row` except lengths: path from there on, type, value and place. */
@@ -159,7 +160,7 @@ describe('a structure that Kafka wrote', () => {
           expect(layoutFault(after)).toBeUndefined()
         },
       ),
-      { numRuns: 300 },
+      { numRuns: runs(300) },
     )
   })
 
@@ -181,7 +182,7 @@ describe('a structure that Kafka wrote', () => {
           expect(layout.steps).toBeLessThanOrEqual(16 * layout.bytes.length + 400)
         },
       ),
-      { numRuns: 1000 },
+      { numRuns: runs(1000) },
     )
   })
 
@@ -318,7 +319,7 @@ describe('any bytes at all', () => {
           expect(layoutFault(layout)).toBeUndefined()
           expect(layout.problems.map(({ severity }) => severity)).not.toContain('error')
         }),
-        { numRuns: 25 },
+        { numRuns: runs(25) },
       )
     },
   )

@@ -19,7 +19,7 @@ function failing(times: number) {
 const shown = () => messageStore.getState().open.at(-1)
 
 async function press(label: string): Promise<void> {
-  await vi.waitFor(() => expect(shown()?.actions.map((action) => action.label)).toContain(label))
+  await expect.poll(() => shown()?.actions.map((action) => action.label)).toContain(label)
   const message = shown()!
   closeMessage(message.id)
   message.actions.find((action) => action.label === label)?.run()
@@ -67,7 +67,7 @@ describe('loadCode for something that the reader asked for', () => {
   it('goes on when they try again, and asks once for all that needs the same part', async () => {
     html = undefined
     const both = Promise.all([loadCode(failing(1), 'The search'), loadCode(failing(1), 'The search')])
-    await vi.waitFor(() => expect(shown()?.text).toBe('The search could not be loaded.'))
+    await expect.poll(() => shown()?.text).toBe('The search could not be loaded.')
     expect(messageStore.getState().open).toHaveLength(1)
     await press('Try again')
     expect(await both).toEqual(['loaded', 'loaded'])
@@ -79,7 +79,7 @@ describe('loadCode for something that the reader asked for', () => {
     void loadCode(failing(Infinity), 'The menu')
     await press('Try again')
     await press('Reload')
-    await vi.waitFor(() => expect(reload).toHaveBeenCalledOnce())
+    await expect.poll(() => reload).toHaveBeenCalledOnce()
     expect(written).toHaveBeenCalledOnce()
     stop()
   })
@@ -87,14 +87,14 @@ describe('loadCode for something that the reader asked for', () => {
   it('offers nothing but to reload when there is a newer release', async () => {
     html = '<script type="module" src="../../assets/index-2.js">'
     void loadCode(failing(Infinity), 'The schema')
-    await vi.waitFor(() => expect(shown()?.text).toContain('a newer Wirescope'))
+    await expect.poll(() => shown()?.text).toContain('a newer Wirescope')
     expect(shown()?.actions.map(({ label }) => label)).toEqual(['Reload'])
   })
 
   it('gives up when the message is closed', async () => {
     html = undefined
     const loading = loadCode(failing(Infinity), 'The readout')
-    await vi.waitFor(() => expect(shown()).toBeDefined())
+    await expect.poll(() => shown()).toBeDefined()
     shown()?.onClose?.()
     await expect(loading).rejects.toBeInstanceOf(LoadFailure)
   })

@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it } from 'vitest'
 import { encodeFrame, FrameList, readConversation } from '../../codec/index.ts'
 import { runWith, type Outcome } from '../fake-io.ts'
 import { OutputClosed, type Io } from '../io.ts'
@@ -120,7 +120,7 @@ describe('wirescope tap', () => {
     for (const [count, bytes] of [greeting, greeting, other].entries()) {
       const client = connectTo(tap.address)
       client.write(bytes)
-      await vi.waitUntil(() => tap.notes.length === (count < 2 ? 3 : 4))
+      await expect.poll(() => tap.notes.length).toBe(count < 2 ? 3 : 4)
       client.destroy()
     }
     expect(tap.notes[2]).toMatch(/^127\.0\.0\.1:\d+ sends TLS/)

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { hexEncode } from '../bytes/hex.ts'
 import { FRAME, WRITERS } from '../testdata/paste/writers.ts'
+import { runs } from '../testdata/runs.ts'
 import { isInputProblem, listInputForms, parseInput } from './parse-input.ts'
 import type { InputForm, ParsedInput } from './parsed-input.ts'
 
@@ -15,7 +16,7 @@ describe('bytes written in a form', () => {
         const answer = parseInput(write(bytes))
         expect(isInputProblem(answer) ? answer : bytesOf(answer)).toEqual(hexEncode(bytes))
       }),
-      { numRuns: 60 },
+      { numRuns: runs(60) },
     )
   })
 })
@@ -79,7 +80,7 @@ describe('any text', () => {
         for (const { bytes, holes } of answer.chunks)
           for (const { at } of holes) expect(at).toBeLessThanOrEqual(bytes.length)
       }),
-      { numRuns: 3000 },
+      { numRuns: runs(3000) },
     )
   })
 })

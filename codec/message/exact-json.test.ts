@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { EncodeError } from '../bytes/encode-error.ts'
+import { runs } from '../testdata/runs.ts'
 import { parseExactJson } from './exact-json.ts'
 
 it.each([
@@ -53,6 +54,6 @@ it('finds a mistake in every text that is not JSON', () => {
         else expect(() => parseExactJson(text)).toThrow(EncodeError)
       },
     ),
-    { numRuns: 2000 },
+    { numRuns: runs(2000) },
   )
 })

@@ -22,6 +22,7 @@ import { encodeBatch } from '../records/encode.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import { kafkaSegments, recordsFrames } from '../testdata/capture-files.ts'
 import { bytesOf } from '../testdata/fixtures.ts'
+import { runs } from '../testdata/runs.ts'
 
 const OWN_KEYS =
   '00000000000002800000008a00000001021c502c0e0000000000020000019a0fb34c000000019a0fb34c00ffffffffffffffffffffffffffff000000033a000000100002000461636d651e7b22706c616e223a22676f6c64227d003e0000021200020005756d627261207b22706c616e223a226261736963227d0034000004100063000461636d65187b227365617473223a34307d00'
@@ -190,6 +191,6 @@ it('records of applications are never taken for those of Kafka', () => {
     fc.property(fc.array(record, { minLength: 1, maxLength: 3 }), (records) => {
       expect(decodeRecords(encodeBatch({ records })).subject.topic).toBeUndefined()
     }),
-    { numRuns: 20_000 },
+    { numRuns: runs(20_000) },
   )
 })

@@ -137,12 +137,12 @@ describe('the keyboard of a tree', () => {
   it('duplicates, moves and removes', async () => {
     const { press, value, document } = treeOf(OFFSET_DELETE, 0)
     press('d', 'body.Topics[0]', { ctrlKey: true })
-    await vi.waitFor(() => expect(value('body.Topics')).toBe(2))
+    await expect.poll(() => value('body.Topics')).toBe(2)
     await document.edit({ op: 'set', path: 'body.Topics[0].Name', value: 'first' })
     press('ArrowDown', 'body.Topics[0]', { altKey: true })
-    await vi.waitFor(() => expect(value('body.Topics[1].Name')).toBe('first'))
+    await expect.poll(() => value('body.Topics[1].Name')).toBe('first')
     press('Delete', 'body.Topics[1]')
-    await vi.waitFor(() => expect(value('body.Topics')).toBe(1))
+    await expect.poll(() => value('body.Topics')).toBe(1)
   })
 
   it('leaves the keys of the page to the page', () => {

@@ -81,7 +81,7 @@ class Page {
   /** What the list has for a filter: as it is told, without the bytes that are read for it. */
   async listed(filter: string): Promise<readonly string[]> {
     if (this.state!.filter !== filter) this.reader.filter(filter)
-    await vi.waitUntil(() => this.state!.filter === filter && !this.state!.isFiltering)
+    await expect.poll(() => this.state!.filter === filter && !this.state!.isFiltering).toBe(true)
     this.reader.look(0, 100_000)
     return this.rows.map((row) =>
       row.kind === 'exchange'
@@ -102,7 +102,7 @@ class Page {
 async function connected(tap: FakeTap, filter = ''): Promise<Page> {
   const page = new Page()
   void page.reader.connect(ADDRESS, filter)
-  await vi.waitUntil(() => tap.sent.length > 0 && page.state?.tap?.status === 'open')
+  await expect.poll(() => tap.sent.length > 0 && page.state?.tap?.status === 'open').toBe(true)
   return page
 }
 
@@ -122,7 +122,7 @@ describe.each(['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pca
         await page.listed(filter)
       }
       tap.end()
-      await vi.waitUntil(() => page.state!.tap!.status === 'ended')
+      await expect.poll(() => page.state!.tap!.status).toBe('ended')
       const file = new Page()
       await file.reader.open([new File(tap.sent, 'live.pcapng')], '')
       expect(page.state).toMatchObject({ exchanges: file.state!.exchanges, counts: file.state!.counts })
@@ -139,10 +139,10 @@ it('keeps a filtered list right while answers come', async () => {
     const page = await connected(tap, filter)
     for (let at = 0; at < frames.length; at += 25) {
       tap.frames(frames.slice(at, at + 25))
-      await vi.waitUntil(() => page.state!.tap!.perSecond > 0)
+      await expect.poll(() => page.state!.tap!.perSecond).toBeGreaterThan(0)
     }
     tap.end()
-    await vi.waitUntil(() => page.state!.tap!.status === 'ended')
+    await expect.poll(() => page.state!.tap!.status).toBe('ended')
     const file = new Page()
     await file.reader.open([new File(tap.sent, 'live.pcapng')], '')
     expect(await page.listed(filter)).toEqual(await file.listed(filter))
@@ -161,7 +161,7 @@ it('drops the oldest frames, counts only the others, and says how many there wer
     await new Promise((resolve) => setTimeout(resolve))
   }
   tap.end()
-  await vi.waitUntil(() => page.state!.tap!.status === 'ended')
+  await expect.poll(() => page.state!.tap!.status).toBe('ended')
   const { exchanges, counts, tap: state } = page.state!
   expect(state!.dropped).toBeGreaterThan((rounds * frames.length) / 2)
   expect(exchanges).toBeGreaterThan(0)
@@ -183,10 +183,10 @@ it('lets the list stay as it is while it is paused, and counts what waits', asyn
   const tap = new FakeTap()
   const page = await connected(tap)
   tap.frames(frames.slice(0, 20))
-  await vi.waitUntil(() => page.state!.exchanges === 10)
+  await expect.poll(() => page.state!.exchanges).toBe(10)
   page.reader.pause(true)
   tap.frames(frames.slice(20))
-  await vi.waitUntil(() => page.state!.tap!.waiting > 0)
+  await expect.poll(() => page.state!.tap!.waiting).toBeGreaterThan(0)
   const { waiting } = page.state!.tap!
   expect(page.state).toMatchObject({ exchanges: 10, tap: { isPaused: true } })
   page.reader.pause(false)
@@ -198,11 +198,11 @@ it('shows and filters what waited when the tap ends during a pause', async () =>
   const tap = new FakeTap()
   const page = await connected(tap, '-slow')
   tap.frames(frames.slice(0, 20))
-  await vi.waitUntil(() => page.state!.exchanges === 10)
+  await expect.poll(() => page.state!.exchanges).toBe(10)
   page.reader.pause(true)
   tap.frames(frames.slice(20))
   tap.end()
-  await vi.waitUntil(() => page.state!.tap!.status === 'ended')
+  await expect.poll(() => page.state!.tap!.status).toBe('ended')
   expect(page.state!.tap).toMatchObject({ isPaused: false, waiting: 0 })
   const whole = await page.listed('')
   expect(whole.length).toBeGreaterThan(10)
@@ -225,7 +225,7 @@ it('has the whole of a frame that was arriving when the others were cleared', as
   await new Promise((resolve) => setTimeout(resolve, 50))
   await page.reader.clear()
   tap.send(packets.subarray(200_000))
-  await vi.waitUntil(() => page.state!.exchanges > 0)
+  await expect.poll(() => page.state!.exchanges).toBeGreaterThan(0)
   page.reader.look(0, 10)
   const found = page.rows.flatMap((row) => (row.kind === 'exchange' ? [row.frame] : [])).at(-1)!
   const read = await page.reader.read(found)
@@ -239,12 +239,12 @@ it('forgets all frames, here and in the tap, and goes on', async () => {
   const page = await connected(tap)
   // The last request has no answer yet.
   tap.frames(frames.slice(0, 21))
-  await vi.waitUntil(() => page.state!.exchanges > 0)
+  await expect.poll(() => page.state!.exchanges).toBeGreaterThan(0)
   await page.reader.clear()
   expect(tap.asked).toEqual(['GET /live/frames', 'POST /live/clear'])
   expect(page.state).toMatchObject({ exchanges: 0, rows: 0, counts: { error: 0, records: 0, unanswered: 0 } })
   tap.frames(frames.slice(21))
-  await vi.waitUntil(() => page.state!.exchanges > 0)
+  await expect.poll(() => page.state!.exchanges).toBeGreaterThan(0)
   expect((await page.listed('')).length).toBe(page.state!.rows)
 })
 
@@ -258,16 +258,16 @@ it('goes on with what it has when the tap comes back, and has no frame twice', a
     const tap = new FakeTap(since === undefined ? {} : { since })
     const page = await connected(tap)
     tap.frames(frames)
-    await vi.waitUntil(() => page.state!.exchanges > 0)
+    await expect.poll(() => page.state!.exchanges).toBeGreaterThan(0)
     tap.end()
-    await vi.waitUntil(() => page.state!.tap!.status === 'ended')
+    await expect.poll(() => page.state!.tap!.status).toBe('ended')
     const once = page.state!.exchanges
     expect(once).toBeGreaterThan(all / 3)
     void page.reader.connect(ADDRESS, '')
-    await vi.waitUntil(() => page.state!.tap!.status === 'open')
+    await expect.poll(() => page.state!.tap!.status).toBe('open')
     tap.frames(frames)
     tap.end()
-    await vi.waitUntil(() => page.state!.tap!.status === 'ended')
+    await expect.poll(() => page.state!.tap!.status).toBe('ended')
     expect(page.state!.exchanges).toBe(once * exchanges)
     expect((await page.listed('"orders"')).length).toBeGreaterThan(0)
   }

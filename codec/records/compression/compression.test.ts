@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { utf8Encode } from '../../bytes/utf8.ts'
+import { runs } from '../../testdata/runs.ts'
 import { gzipCompress, gzipDecompress } from './gzip.ts'
 import { lz4Compress, lz4Decompress } from './lz4.ts'
 import { Output, StreamError } from './output.ts'
@@ -47,7 +48,7 @@ describe.each([
         const part = bytes.subarray(0, 60_000)
         expectSame(inflate(decompress, compress(part)), part)
       }),
-      { numRuns: 150 },
+      { numRuns: runs(150) },
     )
   })
 

@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Writer } from '../../bytes/writer.ts'
+import { runs } from '../../testdata/runs.ts'
 import { lz4Decompress } from './lz4.ts'
 import { Output, StreamError } from './output.ts'
 import { snappyDecompress } from './snappy.ts'
@@ -70,7 +71,7 @@ it('reads snappy up to the first wrong step, also if the claimed length lies', (
       const code = isWrong ? 'corrupt' : bytes.length < claimed ? 'truncated' : undefined
       expect(read(snappyDecompress, snappyOf(all, claimed))).toEqual({ bytes, code })
     }),
-    { numRuns: 500 },
+    { numRuns: runs(500) },
   )
 })
 
@@ -98,7 +99,7 @@ it('reads lz4 up to the first wrong step', () => {
       const expected = isWrong ? { bytes, code: 'corrupt' } : { bytes: [...bytes, 7], code: undefined }
       expect(read(lz4Decompress, lz4Of(all))).toEqual(expected)
     }),
-    { numRuns: 500 },
+    { numRuns: runs(500) },
   )
 })
 
