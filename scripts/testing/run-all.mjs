@@ -32,6 +32,9 @@ const CONCURRENCY = Math.max(2, Math.floor(availableParallelism() / 2))
 /** Programs that some unit tests compare with. Those tests skip themselves where the program is missing. */
 const OPTIONAL_PROGRAMS = ['bash', 'python3', 'lz4', 'zstd', 'tshark']
 
+const args = process.argv.slice(2)
+const isAll = args.includes('--all')
+
 /** @param {string} name @returns {Stage} */
 const vitest = (name) => ({
   name,
@@ -46,15 +49,14 @@ const BUILD = { name: 'build', script: 'prepare' }
 const STAGES = [
   { name: 'e2e', script: 'test:e2e', count: countPlaywright },
   { name: 'types', script: 'typecheck' },
-  { name: 'lint', script: 'lint' },
+  { name: 'lint', script: isAll ? 'lint' : 'lint:quick' },
   { ...vitest('kafka'), isSlow: true },
   vitest('unit'),
   vitest('built'),
+  { ...vitest('browsers'), isSlow: true },
   { name: 'format', script: 'format:check' },
 ]
 
-const args = process.argv.slice(2)
-const isAll = args.includes('--all')
 const missing = OPTIONAL_PROGRAMS.filter((program) => spawnSync(program, ['--version']).status !== 0)
 const problem = await checkSetup()
 if (problem !== undefined) {
@@ -131,7 +133,8 @@ function printSummary() {
   if (missing.length > 0) console.log(`Skipped: the tests that need ${missing.join(', ')} (not installed).`)
   if (!isAll)
     console.log(
-      'Only with `npm test -- --all`: complete sweeps, real Kafka, installs from a fresh clone and a git URL.',
+      'Only with `npm test -- --all`: complete sweeps, type-aware lint rules, real Kafka, Firefox and WebKit,' +
+        ' installs from a fresh clone and a git URL.',
     )
   console.log(`${total.passed} passed, ${total.failed} failed`)
 }
