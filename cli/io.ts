@@ -1,5 +1,5 @@
 /** The input and output of the command: files, standard input, its two outputs, and whether they are terminals. */
-import { createReadStream } from 'node:fs'
+import { createReadStream, accessSync, constants, statSync } from 'node:fs'
 import { open as openFile, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -15,6 +15,8 @@ export interface Io {
   readonly chunks: (name: string | undefined) => AsyncIterable<Uint8Array>
   /** The paths of what is in a folder; undefined for a file. */
   readonly filesIn: (name: string) => Promise<readonly string[] | undefined>
+  /** Whether it is a readable regular file, which unlike a pipe can be read twice. */
+  readonly isFile?: (name: string) => boolean
   /** Writes to standard output; resolves when more can be written. */
   readonly write: (text: string | Uint8Array) => Promise<void>
   /** Writes a message for the user to standard error. */
@@ -87,6 +89,14 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean } {
       return new Uint8Array(Buffer.concat(chunks))
     },
     chunks: (name) => readable(open(name), name),
+    isFile: (name) => {
+      try {
+        accessSync(name, constants.R_OK)
+        return statSync(name).isFile()
+      } catch {
+        return false
+      }
+    },
     filesIn: async (name) => {
       try {
         return (await readdir(name)).map((file) => join(name, file))

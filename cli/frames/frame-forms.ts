@@ -44,7 +44,7 @@ function jsonLines(list: FrameList, showSecrets: boolean): FrameForm {
 }
 
 function packets(list: FrameList, showSecrets: boolean): FrameForm {
-  const writer = new PcapngWriter()
+  const writer = new PcapngWriter(list)
   return {
     head: writer.head,
     take: (index, bytes, gaps) => {

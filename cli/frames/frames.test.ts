@@ -104,7 +104,13 @@ describe('wirescope frames', () => {
     for (const args of [['a.pcap', 'b.pcap.gz', 'c.pcap'], ['all']]) {
       const outcome = await runWith(['frames', '-f', 'jsonl', ...args], '', world)
       const all = objectsOf(outcome)
-      expect(all.slice(0, one.length)).toEqual(one)
+      // The TLS connection was captured first, so it is stream 0 and times count from it.
+      const shifted = one.map((line) => ({
+        ...line,
+        stream: Number(line.stream) + 1,
+        t: Number((Number(line.t) + 1.392253).toFixed(6)),
+      }))
+      expect(all.slice(0, one.length)).toEqual(shifted)
       expect(all.slice(one.length).map(({ hex, n }) => ({ hex, n }))).toEqual(one.map(({ hex, n }) => ({ hex, n })))
       expect(all.at(-1)!.stream).toBeGreaterThan(one.at(-1)!.stream as number)
       // Once, not for each later file.

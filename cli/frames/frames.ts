@@ -1,5 +1,5 @@
 /** `wirescope frames`: every frame of captures, logs and other files, as exchanges or as JSON Lines. */
-import { formatSkipped, FrameList, readConversation } from '../../codec/index.ts'
+import { formatSkipped, FrameList, InputSequence } from '../../codec/index.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { columns } from '../help.ts'
@@ -50,16 +50,17 @@ async function frames(args: Arguments, io: Io): Promise<number> {
       await flush()
     }
   }
+  const sequence = new InputSequence(list, {
+    sink: writer.take,
+    onRemark: (text) => {
+      progress.clear()
+      io.note(text)
+    },
+    onProgress: (bytes) => progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(0)} MiB, ${String(list.length)} frames`),
+  })
   for await (const { name, chunks } of openInputs(args.positionals, io))
-    await readConversation({ name, chunks: flushing(chunks) }, list, {
-      sink: writer.take,
-      onRemark: (text) => {
-        progress.clear()
-        io.note(text)
-      },
-      onProgress: (bytes) =>
-        progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(0)} MiB, ${String(list.length)} frames`),
-    })
+    await sequence.read({ name, chunks: flushing(chunks) })
+  sequence.end()
   writer.end()
   await flush()
   const skipped = formatSkipped(list.skipped)

@@ -1,12 +1,20 @@
 /** The input of `wirescope frames`: files, folders and standard input, unpacked where they are compressed. */
 import { createGunzip } from 'node:zlib'
 import { Readable } from 'node:stream'
-import { decompress, inStoredOrder, peek } from '../../codec/index.ts'
+import { decompress, orderInputs, peek, storedKind, visibleText } from '../../codec/index.ts'
 import { plainBytes, type Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
 
 /** Unpacked bytes of a capture in zstd, which is unpacked in memory. */
 const MOST_BYTES = 2 ** 31 - 1
+
+/** The first packet of a capture is within these bytes. */
+const HEAD_BYTES = 1 << 20
+/** A data folder holds log directories, which hold partitions. */
+const MAX_DEPTH = 2
+const MAX_NAMED = 5
+/** Such a file is opened even if it does not start like a capture, so that the user learns what is wrong with it. */
+const CAPTURE_NAME = /\.(pcap|pcapng|cap)\d*(\.gz|\.zst)?$/
 
 export interface OpenInput {
   readonly name: string
@@ -19,20 +27,55 @@ export async function* openInputs(names: readonly string[], io: Io): AsyncGenera
     yield { name, chunks: unpacked(io.chunks(name), io) }
 }
 
-/** The names, with each folder replaced by its files. */
+/** The files in the order in which they are read, with each folder replaced by its captures or its files of a broker. */
 export async function* listInputs(names: readonly string[], io: Io): AsyncGenerator<string> {
+  const files: { readonly name: string; readonly folder?: string }[] = []
+  const folders: string[] = []
   for (const name of names) {
-    const inside = name === '-' ? undefined : await io.filesIn(name)
-    const files = inside ? filesToRead(inside) : [name]
-    if (files.length === 0) throw new UsageError(`${name} has neither files of a partition nor captures`)
-    yield* files
+    const inside = name === '-' ? undefined : await listFolder(name, io)
+    if (inside) folders.push(name)
+    else files.push({ name })
+    for (const path of inside ?? []) files.push({ name: path, folder: name })
   }
+  const isSingle = files.length === 1 && folders.length === 0
+  const { captures, stored, others } = await orderInputs(files, ({ name }) =>
+    isSingle || name === '-' || io.isFile?.(name) === false
+      ? undefined
+      : unpacked(headOf(name, io), { ...io, note: () => undefined }),
+  )
+  const isWanted = ({ name, folder }: (typeof files)[number]): boolean =>
+    folder === undefined || CAPTURE_NAME.test(name)
+  const wanted = [...captures, ...stored, ...others.filter(isWanted)]
+  const empty = folders.find((name) => !wanted.some(({ folder }) => folder === name))
+  if (empty !== undefined) throw new UsageError(`${empty} has neither files of a partition nor captures`)
+  const skipped = others.filter((file) => !isWanted(file)).map(({ name }) => visibleText(name))
+  if (skipped.length > MAX_NAMED) skipped.push(`and ${String(skipped.splice(MAX_NAMED).length)} more`)
+  if (skipped.length > 0) io.note(`Skipped, neither a capture nor a file of a partition: ${skipped.join(', ')}.`)
+  for (const { name } of wanted) yield name
 }
 
-/** The files of a partition in their order, or captures by name. */
-function filesToRead(paths: readonly string[]): readonly string[] {
-  const stored = inStoredOrder(paths)
-  return stored.length > 0 ? stored : paths.filter((path) => /\.(pcap|pcapng|cap)(\d+|\.\w+)?$/.test(path)).sort()
+/** The paths in a folder. Subfolders with files of a broker are replaced by their paths. Undefined for a file. */
+async function listFolder(folder: string, io: Io, depth = 0): Promise<string[] | undefined> {
+  const entries = await io.filesIn(folder)
+  if (!entries) return undefined
+  const paths: string[][] = []
+  for (const entry of entries) {
+    const inside =
+      depth < MAX_DEPTH && storedKind(entry) === undefined ? await listFolder(entry, io, depth + 1) : undefined
+    paths.push(inside?.some((path) => storedKind(path) !== undefined) === true ? inside : [entry])
+  }
+  return paths.flat().sort()
+}
+
+/** The start of a file, which is closed before anything is decompressed. */
+async function* headOf(name: string, io: Io): AsyncGenerator<Uint8Array> {
+  const head: Uint8Array[] = []
+  let length = 0
+  for await (const chunk of io.chunks(name)) {
+    head.push(chunk.slice())
+    if ((length += chunk.length) >= HEAD_BYTES) break
+  }
+  yield* head
 }
 
 const GZIP = [0x1f, 0x8b]

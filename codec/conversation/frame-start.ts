@@ -11,6 +11,8 @@ export const REQUEST_HEAD = 12
 export const RESPONSE_HEAD = 8
 /** A larger size means that these bytes are not the start of a frame. */
 export const MOST_BYTES = 1 << 30
+/** Longer client ids are legal, but more likely a coincidence. */
+const MAX_CLIENT_ID = 1024
 const FETCH = 1
 const API_VERSIONS = 18
 /** Versions above the newest known one that a request may have. */
@@ -52,6 +54,32 @@ export function isRequestStart(bytes: Uint8Array, at: number, end: number, isLik
   if (!isNearVersion(second)) return [versions.hi, versions.hi - 1].some(fitsIn)
   return version > versions.hi ? isLikely : fitsIn(version)
 }
+
+/** `text`: printable and not empty. `possible`: null, empty, or not among the bytes at hand. */
+export type ClientIdLook = 'text' | 'possible' | 'invalid'
+
+/** What is where a request has its client id. It shows a request whose API is unknown or whose body is malformed. */
+export function lookAtClientId(bytes: Uint8Array, at: number, end: number): ClientIdLook {
+  const start = at + REQUEST_HEAD + 2
+  if (at + SIZE_LENGTH > end) return 'possible'
+  const room = at + SIZE_LENGTH + int32At(bytes, at) - start
+  if (room < 0 || room > MOST_BYTES) return 'invalid'
+  const length = start > end ? 0 : uint16At(bytes, start - 2)
+  if (length === 0 || length === 0xffff) return 'possible'
+  if (length > room || length > MAX_CLIENT_ID) return 'invalid'
+  for (let i = start; i < Math.min(end, start + length); i++) if (bytes[i]! < 0x20) return 'invalid'
+  return start + length > end ? 'possible' : 'text'
+}
+
+/** Whether the header of a known request with a client id begins here, whatever its body is. */
+export const isRequestHeader = (bytes: Uint8Array, at: number, end: number): boolean =>
+  end - at >= REQUEST_HEAD &&
+  isRequest(int32At(bytes, at), int32At(bytes, at + SIZE_LENGTH)) &&
+  lookAtClientId(bytes, at, end) === 'text'
+
+/** Whether these four bytes start a TLS record. */
+export const isTls = (first: number): boolean =>
+  first >>> 24 >= 0x14 && first >>> 24 <= 0x17 && ((first >> 16) & 0xff) === 3
 
 /** The largest responses that are expected, of Fetch and of others. */
 const LARGE = [1 << 26, 1 << 23] as const

@@ -2,88 +2,48 @@
 import { int32At } from '../bytes/numbers.ts'
 import { concat } from '../bytes/byte-arrays.ts'
 import { PendingRequests } from '../frame/pairing.ts'
-import { type ByteStream, type Origin, type PeerClose, PEERS } from '../net/byte-stream.ts'
-import type { Connection, FrameList, NewFrame, Peer } from './frame-list.ts'
+import { type ByteStream, type Origin, otherPeer, type PeerClose } from '../net/byte-stream.ts'
+import { isBrokerPort } from '../net/segment.ts'
+import type { Connection, FrameList, Peer } from './frame-list.ts'
 import {
   clientIdAt,
   isRequest,
+  isRequestHeader,
   isRequestStart,
   isResponseStart,
+  isTls,
+  lookAtClientId,
   MOST_BYTES,
   REQUEST_HEAD,
   RESPONSE_HEAD,
   SIZE_LENGTH,
 } from './frame-start.ts'
-
-/** Bytes of a frame that the source does not have. */
-export interface Gap {
-  /** Where they are missing in the bytes that are there. */
-  readonly at: number
-  readonly length: number
-}
+import { type Gap, PartialFrame } from './partial-frame.ts'
+import { type FrameHead, Probation } from './probation.ts'
 
 /** Gets the bytes of a frame that was added to the list, and where some are missing in them. They can change after the call. */
 export type FrameSink = (index: number, bytes: Uint8Array, gaps: readonly Gap[]) => void
 
-export type { Origin }
+export type { Gap, Origin }
 
 const NO_GAPS: readonly Gap[] = []
 const NO_BYTES: Uint8Array = new Uint8Array(0)
+const PRODUCE = 0
 const SASL_HANDSHAKE = 17
-/** Bytes of responses that wait for the first request, with so many more for each. */
-const MOST_EARLY = 1 << 24
-const EARLY_HEAD = 200
-/** So many show by their ids what they are. */
-const ENOUGH = 8
+/** A connection that starts with something else is still Kafka if one of the client's next segments starts a request. */
+const MAX_RETRIES = 16
+/** A larger first frame of an unknown API is taken for another protocol. */
+const MAX_ODD_REQUEST = 1 << 20
 
-/** What one side has sent of a frame that is not finished. There are two for each connection, so it is small. */
-class Half {
-  /** Whether the next byte belongs to a frame, or is the first of one. */
-  isInStep = false
-  /** Whether the frame was found behind unknown bytes, and nothing confirms it yet. */
-  isUnsure = false
-  headLength = 0
-  /** How long the head is, as far as that is known. */
-  headSize = SIZE_LENGTH
-  /** The first twelve bytes as numbers: the size; API key and version, or the correlation id of a response; that of a request. */
-  first = 0
-  second = 0
-  third = 0
-  /** The whole frame, with its size; 0 until it is known. */
-  size = 0
-  /** What is still to come after the head. */
-  left = 0
-  place = 0
-  mark = 0
-  /** Bytes that are there. */
-  length = 0
-  gaps: Gap[] | undefined
-  parts: Uint8Array[] | undefined
-
-  /** Reads bytes of the head, and returns where it stopped. */
-  readHead(data: Uint8Array, from: number, end: number): number {
-    let at = from
-    while (this.headLength < this.headSize && at < end) {
-      const byte = data[at++]!
-      if (this.headLength < 4) this.first = (this.first << 8) | byte
-      else if (this.headLength < 8) this.second = (this.second << 8) | byte
-      else this.third = (this.third << 8) | byte
-      this.headLength++
-    }
-    return at
-  }
-
-  reset(): void {
-    this.headLength = this.first = this.second = this.third = this.size = this.left = this.length = 0
-    this.headSize = SIZE_LENGTH
-    this.gaps = this.parts = undefined
-  }
+interface Frame extends FrameHead {
+  readonly place: number
+  readonly mark: number
+  readonly gaps: readonly Gap[] | undefined
 }
 
-interface Early {
-  readonly frame: NewFrame
+interface EarlyFrame extends Frame {
+  readonly time: number
   readonly bytes: Uint8Array
-  readonly gaps: readonly Gap[]
 }
 
 export class KafkaStream implements ByteStream {
@@ -91,13 +51,17 @@ export class KafkaStream implements ByteStream {
   readonly #connection: Connection
   readonly #sink: FrameSink | undefined
   readonly #likelyClient: Peer | undefined
-  readonly #halves = [new Half(), new Half()] as const
-  /** Whether a request was found. Until then it can be another protocol, and responses wait. */
-  #isSure = false
-  #early: Early[] = []
-  #earlySize = 0
-  /** Whether the client has sent something that is no request. */
-  #isDoubtful = false
+  readonly #halves = [new PartialFrame(0), new PartialFrame(1)] as const
+  /** Undefined once it is known to be Kafka. */
+  #probation: Probation<EarlyFrame> | undefined = new Probation()
+  /** Only a guess until the connection has its `client`. */
+  #client: Peer | undefined
+  #retries = MAX_RETRIES
+  /** Segments that start like a TLS record, where the handshake is missing. */
+  #tlsRecords = 0
+  /** Bytes that are in no frame of the list: those that are there, and those that were not captured. */
+  #unframed = 0
+  #missing = 0
   readonly #pending = new PendingRequests<number>()
   /** Whether tokens can follow without a header, as after SaslHandshake v0 (KIP-43), and how many have no answer. */
   #hasTokens = false
@@ -108,25 +72,29 @@ export class KafkaStream implements ByteStream {
     this.#list = list
     this.#connection = connection
     this.#sink = sink
+    this.#client = connection.client
     this.#likelyClient = likelyClient
   }
 
   /** Says that the connection begins with the next bytes, and who opened it. */
   begin(client: Peer): void {
-    this.#connection.client = client
+    if (!this.#probation) return
+    this.#connection.client = this.#client = client
     for (const half of this.#halves) half.isInStep = true
   }
 
   /** Takes the next bytes of a side. They may be overwritten afterwards. */
   push(peer: Peer, data: Uint8Array, start: number, end: number, origin: Origin): void {
     const half = this.#halves[peer]
-    if (this.#connection.protocol !== undefined) return
+    this.#unframed += end - start
+    if (this.#probation && !this.#examine(half, data, start, end)) return
+    half.time = origin.time
     let first = start
     if (half.isUnsure && half.length > 0 && this.#areFrames(peer, data, start, end)) this.#lose(half)
     if (!half.isInStep) {
       first = this.#findFrame(peer, data, start, end)
       half.isInStep = half.isUnsure = first >= 0
-      if (first < 0 && peer === this.#connection.client) this.#isDoubtful = true
+      if (first < 0 && this.#probation && peer === this.#client) this.#probation.hasJunk[peer] = true
     }
     /** Where the bytes of the frame begin that are not kept yet. */
     let begun = first
@@ -134,6 +102,7 @@ export class KafkaStream implements ByteStream {
       if (half.length === 0) {
         half.place = origin.place
         half.mark = (origin.mark + at - start) | 0
+        if (this.#probation) this.#examineFrame(half, data, at, end)
         if (this.#connection.clientId === undefined && peer === this.#connection.client)
           this.#connection.clientId = clientIdAt(data, at, end)
       } else if (origin.place < half.place) half.place = origin.place
@@ -146,11 +115,11 @@ export class KafkaStream implements ByteStream {
       }
       half.length += at - from
       if (half.headLength < half.headSize) continue
-      if (isHead && !this.#readHead(peer, half)) this.#lose(half)
+      if (isHead && !this.#readHead(half)) this.#lose(half)
       else if (half.headLength === half.headSize && half.left === 0) {
         if (half.isUnsure && !this.#isBorder(peer, data, at, end)) this.#lose(half)
         else {
-          this.#finish(peer, half, origin.time, data.subarray(begun, at))
+          this.#finish(half, origin.time, data.subarray(begun, at))
           begun = at
         }
       }
@@ -161,7 +130,6 @@ export class KafkaStream implements ByteStream {
   /** Passes over bytes of a side that the source does not have. */
   miss(peer: Peer, length: number, time: number): void {
     const half = this.#halves[peer]
-    if (!half.isInStep) return
     if (half.size > 0 && half.headLength < half.headSize) {
       // The rest of the head is missing. The size still tells where the next frame begins.
       half.left += half.headSize - half.headLength
@@ -171,121 +139,172 @@ export class KafkaStream implements ByteStream {
     if (inFrame > 0) {
       ;(half.gaps ??= []).push({ at: half.length, length: inFrame })
       half.left -= inFrame
-      if (half.left === 0) this.#finish(peer, half, time)
+      if (half.left === 0) this.#finish(half, time)
     }
+    this.#missing += length - inFrame
     if (length > inFrame) this.#lose(half)
   }
 
-  /** No more bytes come. What is there of the last frames is added. */
-  end(time: number, close?: PeerClose): void {
-    for (const peer of PEERS) {
-      const half = this.#halves[peer]
-      if (half.size > 0) this.#finish(peer, half, time)
-    }
-    this.#decide()
-    this.#early = []
+  /** No more bytes come. What is there of the last frames is added, with the time of their last bytes. */
+  end(_time: number, close?: PeerClose): void {
+    for (const half of this.#halves) if (half.size > 0) this.#finish(half, half.time)
+    const hadFrames = (this.#probation?.frames.length ?? 0) > 0
+    this.#judge()
+    this.#countSkipped(hadFrames)
     if (!close) return
     const by = close.peer === (this.#connection.client ?? this.#likelyClient) ? 'client' : 'broker'
     this.#connection.closed = { by, reset: close.reset, time: close.time }
   }
 
-  /** Adds the frames that wait if they are responses without a request: each has a higher id than the one before. */
-  #decide(): void {
-    const ids = this.#early.map(({ frame }) => frame.correlationId)
-    const isRising = ids.length > 1 && ids.every((id, i) => i === 0 || id > ids[i - 1]!)
-    if (isRising && !this.#isDoubtful && this.#connection.protocol === undefined) this.#beSure()
+  #countSkipped(hadFrames: boolean): void {
+    const list = this.#list
+    const connection = this.#connection
+    if (!this.#probation) {
+      list.skip('unframed-bytes', this.#unframed, connection)
+      list.skip('missing-bytes', this.#missing, connection)
+    } else if (this.#unframed === 0) {
+      if (connection.failure === undefined) list.skip(this.#missing > 0 ? 'no-frame' : 'no-data', 1, connection)
+    } else {
+      if (this.#tlsRecords > 0) connection.protocol ??= 'tls'
+      const hasBrokerPort = connection.names.some((name) => isBrokerPort(Number(name.split(':').at(-1))))
+      const mayBeKafka =
+        connection.protocol === undefined && (hasBrokerPort || (hadFrames && connection.client === undefined))
+      list.skip(connection.protocol === 'tls' ? 'tls' : mayBeKafka ? 'no-frame' : 'not-kafka', 1, connection)
+    }
+    this.#unframed = this.#missing = 0
+  }
+
+  /** Looks at a segment of a connection on probation. False if it is of another protocol. */
+  #examine(half: PartialFrame, data: Uint8Array, start: number, end: number): boolean {
+    const { protocol, client } = this.#connection
+    if (protocol === undefined) {
+      if (!half.isInStep && end - start > SIZE_LENGTH && isTls(int32At(data, start)) && data[start + 2]! <= 3)
+        this.#tlsRecords++
+      return true
+    }
+    if (protocol === 'tls' || half.peer !== client || this.#retries-- <= 0) return false
+    if (!isRequestHeader(data, start, end) || !isRequestStart(data, start, end, false)) return false
+    delete this.#connection.protocol
+    this.#probation = undefined
+    for (const one of this.#halves) this.#lose(one)
+    return true
+  }
+
+  /** Ends the probation if the frame that starts here is clearly a request. */
+  #examineFrame(half: PartialFrame, data: Uint8Array, at: number, end: number): void {
+    const { client } = this.#connection
+    half.clientId = lookAtClientId(data, at, end)
+    const isClear =
+      client === undefined
+        ? isRequestStart(data, at, end, false) ||
+          (half.peer === this.#likelyClient && isRequestHeader(data, at, end) && data[at + SIZE_LENGTH + 1] !== PRODUCE)
+        : half.peer === client && half.clientId === 'text' && data[at] === 0
+    if (isClear) this.#accept(half.peer)
+  }
+
+  /** Accepts or drops the frames on probation. */
+  #judge(): void {
+    const probation = this.#probation
+    if (!probation || this.#connection.protocol !== undefined) return
+    const opener = this.#connection.client
+    const client = probation.judge(opener, this.#likelyClient)
+    if (client !== undefined) this.#accept(client)
+    else if (probation.frames.splice(0).some(({ peer }) => peer === opener)) this.#reject('other')
   }
 
   /** It is Kafka: adds the frames that have waited for that. */
-  #beSure(): void {
-    this.#isSure = true
-    for (const { frame, bytes, gaps } of this.#early) this.#add(frame, bytes, gaps)
-    this.#early = []
+  #accept(client: Peer): void {
+    const { frames } = this.#probation!
+    this.#probation = undefined
+    this.#connection.client = this.#client = client
+    for (const frame of frames) {
+      if (frame.peer === client) this.#connection.clientId ??= clientIdAt(frame.bytes, 0, frame.bytes.length)
+      this.#add(frame, frame.time, frame.bytes)
+    }
+  }
+
+  #reject(protocol: 'tls' | 'other'): void {
+    this.#connection.protocol = protocol
+    for (const half of this.#halves) this.#lose(half)
   }
 
   /** The next frame has to be found. */
-  #lose(half: Half): void {
+  #lose(half: PartialFrame): void {
     half.reset()
     half.isInStep = false
   }
 
   /** Reads the size, and later the rest of the head. False if this is not a frame. */
-  #readHead(peer: Peer, half: Half): boolean {
-    const fromClient = peer === this.#connection.client
-    if (half.size === 0) {
-      const size = half.first
-      // The greeting of TLS can look like a very large request.
-      const isGreeting = fromClient && !this.#isSure && isTls(size)
-      // Only a token can be empty.
-      if (
-        !isGreeting &&
-        size >= (this.#hasTokens || this.#tokens > 0 ? 0 : RESPONSE_HEAD - SIZE_LENGTH) &&
-        size <= MOST_BYTES
-      ) {
-        half.size = SIZE_LENGTH + size
-        half.headSize = Math.min(half.size, fromClient ? REQUEST_HEAD : RESPONSE_HEAD)
-        half.left = half.size - half.headSize
-        return true
-      }
-    } else if (!fromClient || this.#isSure) return true
-    else if (half.headLength === REQUEST_HEAD && isRequest(half.first, half.second)) {
-      this.#beSure()
-      return true
+  #readHead(half: PartialFrame): boolean {
+    const fromClient = half.peer === this.#connection.client
+    const isFirstRequest = fromClient && this.#probation !== undefined
+    const size = half.first
+    if (half.size > 0) {
+      if (isFirstRequest && half.headLength === REQUEST_HEAD && isRequest(size, half.second)) this.#accept(half.peer)
+      else if (isFirstRequest && size > MAX_ODD_REQUEST) this.#reject('other')
+      return half.isInStep
     }
-    if (fromClient && !this.#isSure) this.#connection.protocol = isTls(half.first) ? 'tls' : 'other'
-    return false
+    // Only a token can be empty. A ClientHello can look like a very large request.
+    const minSize = this.#hasTokens || this.#tokens > 0 ? 0 : RESPONSE_HEAD - SIZE_LENGTH
+    if (size < minSize || size > MOST_BYTES || (isFirstRequest && isTls(size))) {
+      if (isFirstRequest) this.#reject(isTls(size) ? 'tls' : 'other')
+      return false
+    }
+    half.size = SIZE_LENGTH + size
+    half.headSize = Math.min(half.size, fromClient || this.#probation ? REQUEST_HEAD : RESPONSE_HEAD)
+    half.left = half.size - half.headSize
+    return true
   }
 
-  /** Adds a frame; `last` has those of its bytes that are not kept. */
-  #finish(peer: Peer, half: Half, time: number, last = NO_BYTES): void {
-    const isResponse = peer !== this.#connection.client
-    const isToken = isResponse
-      ? this.#tokens > 0 && this.#pending.peek(half.second) === undefined
-      : this.#hasTokens && (half.headLength < REQUEST_HEAD || !isRequest(half.first, half.second))
-    const hasHead = half.headLength === (isResponse ? RESPONSE_HEAD : REQUEST_HEAD) && !isToken
-    const frame = {
-      connection: this.#connection.index,
-      isResponse,
-      kind: isToken ? ('sasl-token' as const) : ('message' as const),
-      isComplete: half.length === half.size,
-      time,
-      size: half.size,
-      apiKey: hasHead && !isResponse ? half.second >> 16 : -1,
-      version: hasHead && !isResponse ? (half.second << 16) >> 16 : -1,
-      correlationId: hasHead ? (isResponse ? half.second : half.third) : 0,
-      place: half.place,
-      mark: half.mark,
-    }
-    const { parts, gaps = NO_GAPS } = half
-    const bytes = parts ? concat([...parts, last]) : last
+  /** Ends a frame; `last` has those of its bytes that are not kept. */
+  #finish(half: PartialFrame, time: number, last = NO_BYTES): void {
+    const bytes = half.parts ? concat([...half.parts, last]) : last
+    const probation = this.#probation
+    if (probation) {
+      const { peer, size, length, headLength, second, third, clientId, place, mark, gaps } = half
+      const frame = { peer, size, length, headLength, second, third, clientId, place, mark, gaps, time }
+      const client = probation.add({ ...frame, bytes: bytes.slice() }, this.#connection.client)
+      if (client !== undefined) this.#accept(client)
+      else if (probation.isFull) this.#judge()
+    } else this.#add(half, time, bytes)
     half.reset()
     half.isUnsure = false
-    if (this.#isSure) this.#add(frame, bytes, gaps)
-    else {
-      this.#early.push({ frame, bytes: bytes.slice(), gaps })
-      this.#earlySize += EARLY_HEAD + bytes.length
-      // A single frame can be large, and its id does not tell anything.
-      const isTooMuch = this.#earlySize > MOST_EARLY && this.#early.length > 1
-      if (isTooMuch || this.#early.length === ENOUGH) this.#decide()
-      if (isTooMuch) {
-        this.#early = []
-        this.#earlySize = 0
-      }
-    }
   }
 
-  #add(frame: NewFrame, bytes: Uint8Array, gaps: readonly Gap[]): void {
-    const index = this.#list.add(frame)
-    if (frame.kind === 'sasl-token') this.#tokens += frame.isResponse ? -1 : 1
-    else if (frame.isResponse) {
-      const request = this.#pending.take(frame.correlationId)
+  #add(frame: Frame, time: number, bytes: Uint8Array): void {
+    const { size, headLength, second } = frame
+    const isResponse = frame.peer !== this.#client
+    const isToken = isResponse
+      ? this.#tokens > 0 && this.#pending.peek(second) === undefined
+      : this.#hasTokens && (headLength < REQUEST_HEAD || !isRequest(size - SIZE_LENGTH, second))
+    const hasHead = headLength >= (isResponse ? RESPONSE_HEAD : REQUEST_HEAD) && !isToken
+    const apiKey = hasHead && !isResponse ? second >> 16 : -1
+    const version = hasHead && !isResponse ? (second << 16) >> 16 : -1
+    const correlationId = hasHead ? (isResponse ? second : frame.third) : 0
+    const index = this.#list.add({
+      connection: this.#connection.index,
+      isResponse,
+      kind: isToken ? 'sasl-token' : 'message',
+      isComplete: frame.length === size,
+      time,
+      size,
+      apiKey,
+      version,
+      correlationId,
+      place: frame.place,
+      mark: frame.mark,
+    })
+    this.#unframed -= frame.length
+    if (isToken) this.#tokens += isResponse ? -1 : 1
+    else if (isResponse) {
+      const request = this.#pending.take(correlationId)
       if (request !== undefined) this.#list.pair(request, index)
     } else {
-      // Some clients send the first token before they have the answer.
-      this.#hasTokens = frame.apiKey === SASL_HANDSHAKE && frame.version === 0
-      this.#pending.add(frame.correlationId, index)
+      // Some clients send the first token before they have the response.
+      this.#hasTokens = apiKey === SASL_HANDSHAKE && version === 0
+      this.#pending.add(correlationId, index)
     }
-    this.#sink?.(index, bytes, gaps)
+    this.#sink?.(index, bytes, frame.gaps ?? NO_GAPS)
   }
 
   /**
@@ -314,14 +333,13 @@ export class KafkaStream implements ByteStream {
 
   /** Whether a frame can end here: what is sent at once ends too, or the next frame begins. */
   #isBorder(peer: Peer, data: Uint8Array, at: number, end: number): boolean {
-    return end - at < REQUEST_HEAD || this.#isKnownStart(peer, data, at, end)
+    return end - at < REQUEST_HEAD || isRequestHeader(data, at, end) || this.#isKnownStart(peer, data, at, end)
   }
 
   /** Whether this can be a frame of a side whose role is known. */
   #isKnownStart(peer: Peer, data: Uint8Array, start: number, end: number): boolean {
-    const { client } = this.#connection
-    if (client === undefined) return false
-    if (client === peer) return isRequestStart(data, start, end, true)
+    if (this.#client === undefined) return false
+    if (this.#client === peer) return isRequestStart(data, start, end, true)
     const list = this.#list
     const request = this.#pending.peek(int32At(data, start + SIZE_LENGTH))
     return request !== undefined && isResponseStart(data, start, end, list.apiKey(request), list.version(request))
@@ -329,17 +347,16 @@ export class KafkaStream implements ByteStream {
 
   #isFrameStart(peer: Peer, data: Uint8Array, start: number, end: number): boolean {
     if (end - start < RESPONSE_HEAD) return false
+    if (this.#isKnownStart(peer, data, start, end)) return true
     const { client } = this.#connection
-    if (client !== undefined && this.#isKnownStart(peer, data, start, end)) return true
-    if (client === undefined && isRequestStart(data, start, end, (this.#likelyClient ?? peer) === peer)) {
-      this.#connection.client = peer
-      return true
-    }
-    if (client === peer || int32At(data, start) !== end - start - SIZE_LENGTH) return false
-    this.#connection.client = peer === 0 ? 1 : 0
-    return true
+    const size = SIZE_LENGTH + int32At(data, start)
+    const isWhole = size === end - start
+    if (client !== undefined) return isWhole && (client !== peer || lookAtClientId(data, start, end) === 'text')
+    const isLikely = (this.#likelyClient ?? peer) === peer
+    const mayBeRequest =
+      isRequestStart(data, start, end, isLikely) ||
+      (isLikely && size <= MAX_ODD_REQUEST && isRequestHeader(data, start, end))
+    if (mayBeRequest || isWhole) this.#client ??= mayBeRequest ? peer : otherPeer(peer)
+    return mayBeRequest || isWhole
   }
 }
-
-/** The start of a handshake record, or of application data. */
-const isTls = (first: number): boolean => first >>> 24 >= 0x14 && first >>> 24 <= 0x17 && ((first >> 16) & 0xff) === 3

@@ -126,7 +126,10 @@ function frameOf({ frame, layout: known }: Identified, input: InputChunk): Found
     ...(foreign && { foreign }),
     ...(correlationId !== undefined && { correlationId }),
     ...(partner !== undefined && { partner }),
-    ...contextOf(input, end === all.length),
+    ...contextOf(
+      { ...input, time: input.times?.find((packet) => packet.end >= end)?.time ?? input.time },
+      end === all.length,
+    ),
   }
 }
 
@@ -145,6 +148,7 @@ function lookInside(plain: Layout): Pick<FoundFrame, 'worst' | 'hasSecrets'> {
 interface LoggedEntryFrame extends LoggedFrame, Partial<Omit<InputChunk, 'bytes'>> {
   readonly entry: number
   readonly format?: Format
+  readonly size?: number
 }
 
 async function encodeEntries(
@@ -204,7 +208,7 @@ async function* framesOfLog(logged: readonly LoggedEntryFrame[], turns: Turns): 
     yield {
       ...{ start: 0, sure: true, candidates: [], ...lookInside(layout), leftOut },
       ...{ bytes, chunk: entry, spec, correlationId, layout, holes: holes.map(({ at }) => at) },
-      ...(connection && holes.length > 0 && { holeLengths: holes.map(({ length = 0 }) => length) }),
+      ...(frame.size !== undefined && { incomplete: { size: frame.size, holes } }),
       ...(direction !== undefined && { direction }),
       ...(partner !== undefined && { partner }),
       ...contextOf(frame),

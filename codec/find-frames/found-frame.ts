@@ -1,7 +1,14 @@
 /** The result of a search, whatever its source: frames in order, each with the way to read it. Only types. */
 import type { Candidate } from '../diagnose/candidates.ts'
 import type { Foreign } from '../diagnose/diagnosis.ts'
-import type { InputContext, InputDirection, InputForm, InputProblem, ParsedInput } from '../input/parsed-input.ts'
+import type {
+  InputContext,
+  InputDirection,
+  InputForm,
+  InputHole,
+  InputProblem,
+  ParsedInput,
+} from '../input/parsed-input.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
@@ -31,8 +38,8 @@ export interface FoundFrame extends InputContext {
   readonly hasSecrets: boolean
   /** Offsets in the frame at which the input left bytes out. */
   readonly holes: readonly number[]
-  /** How many bytes each hole lacks, where the input records frames with their sizes. */
-  readonly holeLengths?: readonly number[]
+  /** Where the input records an incomplete frame: its full size, and the bytes that were not captured. */
+  readonly incomplete?: { readonly size: number; readonly holes: readonly InputHole[] }
   /** Paths of records that a request log leaves out; each is an empty batch in the bytes. */
   readonly leftOut: readonly string[]
   /** How often its bytes may be read to explain a mistake, so that a long input does not take longer than a short one. */

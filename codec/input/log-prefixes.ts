@@ -6,6 +6,8 @@ import { skipSpace, type Source, trimEnd } from './source.ts'
 const TIME =
   /^[["'(]?(?:\d{4}[-/.]\d\d[-/.]\d\d(?:[T ,_]{1,2}\d\d:\d\d(?::\d\d)?(?:[.,:]\d{1,9})?(?: ?(?:Z|UTC|[+-]\d\d:?\d\d))?)?|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:[.,]\d{1,9})?|[012]\d:[0-5]\d:[0-5]\d(?:[.,]\d{1,9})?)(?![\w:])[\])"',;:|]{0,3}(?=\s)/
 const LONGEST_TIME = 60
+/** tcpdump's line about a packet. It ends in a length, not in bytes, and its time is needed. */
+const PACKET_SUMMARY = /\b(?:IP6?|IPv[46]|ARP|MPLS)\b.* (?:length|tcp):? \d+$/
 
 const HEX = /^(?:0x)?(?:[\da-f]{2})+$/i
 const BASE64 = /^[\w+/-]{2,}={0,2}$/
@@ -72,6 +74,7 @@ function lineOf(source: Source, line: number): Line | undefined {
   const time = TIME.exec(head)
   // Most texts are dumps or only bytes.
   if (!time && STARTS_WITH_DIGITS.test(head)) return undefined
+  if (time && PACKET_SUMMARY.test(text.slice(start, end))) return undefined
   const timeEnd = start + (time?.[0].length ?? 0)
   const words = Array.from(text.slice(timeEnd, end).matchAll(/\S+/g))
   const last = words.at(-1)

@@ -84,6 +84,8 @@ export interface InputChunk extends InputContext {
   readonly bytes: Uint8Array
   readonly direction?: InputDirection
   readonly holes: readonly InputHole[]
+  /** For a chunk of several packets: where each ends, and its time. */
+  readonly times?: readonly { readonly end: number; readonly time: number }[]
   /** What the bytes are, where the text says it: one frame of this API and version, without its size if that is not known. */
   readonly frame?: {
     readonly side: Side
@@ -92,7 +94,18 @@ export interface InputChunk extends InputContext {
     readonly version: number
     /** For what has no header, such as a raw SASL token. */
     readonly format?: Format
+    /** The full size of an incomplete frame. */
+    readonly size?: number
   }
+}
+
+/** A dumped packet with its headers. */
+export interface InputPacket {
+  readonly bytes: Uint8Array
+  /** The link type, as in a capture. */
+  readonly link: number
+  /** Microseconds since the first packet. */
+  readonly time: number | undefined
 }
 
 /** Why a part of the text was not read as bytes. */
@@ -161,6 +174,8 @@ export interface ParsedInput {
   /** None for the forms `text` and `request-log`. */
   readonly chunks: readonly InputChunk[]
   readonly skipped: readonly InputSkip[]
+  /** If the text is a dump of nothing but packets, which can be read like a capture. `chunks` has their payloads. */
+  readonly capture?: readonly InputPacket[]
   /** The first entry of a request log; `documents` has all. */
   readonly document?: RequestLogEntry
   readonly documents?: readonly RequestLogEntry[]

@@ -1,8 +1,8 @@
 /** What a source of frames is: a function that reads an input of its kind and adds the frames to a list. */
 import type { Connection, FrameList } from '../conversation/frame-list.ts'
-import type { FrameSink, Origin } from '../conversation/kafka-stream.ts'
+import type { FrameSink, Gap, Origin } from '../conversation/kafka-stream.ts'
 import type { StopSignal } from '../find-frames/found-frame.ts'
-import type { Segment } from './capture/packet.ts'
+import type { Segment } from '../net/segment.ts'
 
 export interface SourceInput {
   /** The name of the file: some formats are only known by it. */
@@ -48,4 +48,59 @@ export interface Source {
   /** Whether an input with this name begins like one of this source. */
   readonly accepts: (head: Uint8Array, name: string) => boolean
   readonly read: (input: SourceInput, list: FrameList, options: ReadOptions) => Promise<void>
+}
+
+/** Gets the packets of one capture, which can be several files. */
+export interface PacketSink {
+  /** Whether the `start` of the list is set. Otherwise the next packet sets it. */
+  hasStart: boolean
+  /** `time` is in microseconds since the start of the list, `place` is where the packet's record begins in its file. */
+  readonly take: (bytes: Uint8Array, start: number, end: number, link: number, time: number, place: number) => void
+  /** Takes an address of this length followed by a zero-terminated name. Later connections have the name. */
+  readonly nameHost: (bytes: Uint8Array, addressLength: number) => void
+}
+
+export interface PacketFormat extends Omit<Source, 'read'> {
+  readonly readPackets: (
+    input: SourceInput,
+    list: FrameList,
+    options: ReadOptions,
+    capture: PacketSink,
+  ) => Promise<void>
+}
+
+/** A source that can give the bytes of a frame again. */
+export interface FileSource extends Source, Partial<Pick<PacketFormat, 'readPackets'>> {
+  /** Whether `reread` needs the frames in memory, because the file does not hold them as bytes. */
+  readonly buffersFrames?: boolean
+  /** `frames` are near each other, and in the order of their places. */
+  readonly reread: (
+    part: StoredPart,
+    list: FrameList,
+    frames: readonly number[],
+    sink: FrameSink,
+  ) => Promise<void> | void
+}
+
+/** Bytes that can be read again from any place, such as a file. */
+export interface StoredInput {
+  readonly name: string
+  readonly size: number
+  readonly read: (start: number, end: number) => Promise<Uint8Array>
+  /** All bytes from the start, in chunks that take only some milliseconds each: others wait for their end. */
+  readonly chunks: () => AsyncIterable<Uint8Array>
+}
+
+export interface StoredFile {
+  readonly input: StoredInput
+  readonly source: FileSource
+  readonly heads: readonly FileHead[]
+  /** The place of its first byte. Places count through all files of a capture. */
+  readonly offset: number
+}
+
+/** One file that was read, or all files of a rotated capture. */
+export interface StoredPart {
+  readonly files: StoredFile[]
+  readonly buffered: Map<number, { readonly bytes: Uint8Array; readonly gaps: readonly Gap[] }>
 }

@@ -1,20 +1,68 @@
 /** All sources of frames. A new one is a folder beside this file and a line here. */
 import type { FrameList } from '../conversation/frame-list.ts'
+import { CaptureReader } from './capture/capture.ts'
 import { PCAP } from './capture/pcap.ts'
 import { PCAPNG } from './capture/pcapng.ts'
 import { LOG, STORED_FILE } from './log/log.ts'
 import { TEXT } from './text/text.ts'
 import { peek } from './peek.ts'
-import type { ReadOptions, Source, SourceInput } from './source.ts'
+import type { FileSource, ReadOptions, Source, SourceInput } from './source.ts'
 
 /** Bytes by which a source is recognised. */
 const HEAD = 24
 
-export const SOURCES: readonly Source[] = [PCAP, PCAPNG, LOG, STORED_FILE, TEXT]
+export const SOURCES: readonly FileSource[] = [PCAP, PCAPNG, LOG, STORED_FILE, TEXT]
 
 /** What an input is, by its first bytes and its name. */
-export const sourceOf = (head: Uint8Array, name: string): Source =>
+export const sourceOf = (head: Uint8Array, name: string): FileSource =>
   SOURCES.find((source) => source.accepts(head, name)) ?? TEXT
+
+/** The source of an input, and all of its bytes. */
+export async function detectSource(input: SourceInput): Promise<{ source: FileSource; chunks: SourceInput['chunks'] }> {
+  const { head, chunks } = await peek(input.chunks, HEAD)
+  return { source: sourceOf(head, input.name), chunks }
+}
+
+/** Reads inputs one after another into a list. Consecutive captures are one capture: connections go on from file to file. */
+export class InputSequence {
+  readonly #list: FrameList
+  readonly #options: ReadOptions
+  #capture: CaptureReader | undefined
+  /** Bytes in the files of the current capture. */
+  #offset = 0
+
+  constructor(list: FrameList, options: ReadOptions) {
+    this.#list = list
+    this.#options = options
+  }
+
+  /** `onStart` gets the source, and the place of the input's first byte: 0 unless it continues a capture. It returns options for this input. */
+  async read(input: SourceInput, onStart?: (source: FileSource, offset: number) => ReadOptions): Promise<FileSource> {
+    const { source, chunks } = await detectSource(input)
+    if (!source.readPackets) this.end()
+    const options = { ...this.#options, ...onStart?.(source, this.#offset) }
+    if (source.readPackets) {
+      this.#capture ??= new CaptureReader(this.#list, this.#options)
+      this.#capture.startFile(this.#offset)
+      await source.readPackets({ ...input, chunks: this.#counted(chunks) }, this.#list, options, this.#capture)
+    } else await source.read({ ...input, chunks }, this.#list, options)
+    return source
+  }
+
+  /** Ends the connections that are still open. */
+  end(): void {
+    this.#capture?.end()
+    this.#capture = undefined
+    this.#offset = 0
+  }
+
+  async *#counted(chunks: SourceInput['chunks']): AsyncGenerator<Uint8Array> {
+    for await (const chunk of chunks) {
+      this.#offset += chunk.length
+      yield chunk
+    }
+  }
+}
 
 /** Reads all frames of an input into a list. */
 export async function readConversation(
@@ -22,8 +70,8 @@ export async function readConversation(
   list: FrameList,
   options: ReadOptions = {},
 ): Promise<Source> {
-  const { head, chunks } = await peek(input.chunks, HEAD)
-  const source = sourceOf(head, input.name)
-  await source.read({ ...input, chunks }, list, options)
+  const sequence = new InputSequence(list, options)
+  const source = await sequence.read(input)
+  sequence.end()
   return source
 }

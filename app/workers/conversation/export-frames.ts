@@ -20,7 +20,7 @@ export async function exportFrames(
   failures: readonly Connection[] = [],
 ): Promise<Blob> {
   const { list } = stored
-  const writer = new PcapngWriter()
+  const writer = new PcapngWriter(list)
   const parts: Blob[] = form === 'pcapng' ? [new Blob([new Uint8Array(writer.head)])] : []
   // Frames with missing bytes would lead readers of raw frames to a wrong place.
   const wanted = Int32Array.from(form === 'raw' ? frames.filter((frame) => list.isComplete(frame)) : frames).sort()

@@ -1,5 +1,5 @@
 /** Brings files into a conversation: first all frames are listed, then their contents are searched. */
-import { inOrderOfTime } from './file-order.ts'
+import { orderInputs } from '../../../codec/index.ts'
 import type { Reading, ReadingParts, ReadingState } from './reading.ts'
 import { storedFile } from './turns.ts'
 import type { ConversationState } from './types.ts'
@@ -58,20 +58,22 @@ export class FileReading implements Reading {
   async #list(): Promise<void> {
     const { stored, shown, remark, onFailure, progress } = this.#parts
     const { signal } = this.#stop
-    let before = 0
     try {
-      for (const file of await inOrderOfTime(this.#files)) {
-        await stored.add(storedFile(file), {
-          signal,
-          onRemark: remark,
-          onProgress: (bytes) => {
-            this.#bytesRead = before + bytes
-            shown.grow()
-            progress()
-          },
-        })
-        before += file.size
-      }
+      const inputs = this.#files.map(storedFile)
+      const {
+        captures,
+        stored: logs,
+        others,
+      } = await orderInputs(inputs, (input) => (inputs.length > 1 ? input.chunks() : undefined))
+      await stored.addAll([...captures, ...logs, ...others], {
+        signal,
+        onRemark: remark,
+        onProgress: (bytes) => {
+          this.#bytesRead = bytes
+          shown.grow()
+          progress()
+        },
+      })
       this.#bytesRead = this.#size
     } catch (error) {
       if (!signal.aborted) onFailure(error)

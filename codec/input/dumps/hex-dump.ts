@@ -41,15 +41,21 @@ export const readHexDump: FormReader = (source, forced) => {
   }
   const broken = blocks.find(({ bad }) => bad !== undefined)
   if (broken?.bad) return badCellIn(source, broken, broken.bad)
-  const pieces = blocks.map((block) => ({
+  const pieces = blocks.map((block, i) => ({
+    before: source.text.slice(blocks[i - 1]?.end ?? 0, block.first.start),
     sink: block.sink,
     heading: block.heading,
     start: block.first.start,
     end: block.end,
     places: block.places,
   }))
-  const { chunks, packets } = stripPackets(pieces, skips)
-  return { form: forced ?? formOf(first, source.text, packets), chunks, skipped: skips.list() }
+  const { chunks, packets, capture } = stripPackets(pieces, skips)
+  return {
+    form: forced ?? formOf(first, source.text, packets),
+    chunks,
+    skipped: skips.list(),
+    ...(capture && { capture }),
+  }
 }
 
 interface Read {

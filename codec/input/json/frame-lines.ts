@@ -68,6 +68,7 @@ function frameIn(text: string): InputChunk | undefined {
       apiKey: apiKey ?? -1,
       version: version ?? -1,
       ...(format && { format }),
+      ...(line.complete === false && isCount(line.size) && line.size >= bytes.length && { size: line.size }),
     },
     ...readContext(line),
   }
@@ -93,8 +94,7 @@ function readHoles({ complete, size, problems }: Line, available: number): Input
     holes.push(hole)
     missing -= hole.length
   }
-  if (missing > 0) holes.push({ at: available, length: missing })
-  return holes.length > 0 ? holes : [{ at: available }]
+  return holes.length > 0 && missing <= 0 ? holes : [...holes, { at: available }]
 }
 
 function readContext({ stream, client, broker, t, closed }: Line): InputContext {

@@ -1,15 +1,21 @@
 /** Removes the headers of dumped packets and joins their payloads; bytes that are not packets stay as they are. */
-import { sideByWords } from './sides.ts'
-import type { InputChunk } from '../parsed-input.ts'
+import type { ByteStream } from '../../net/byte-stream.ts'
+import { LINK, PacketParser } from '../../net/packet.ts'
+import { PreludeStage } from '../../net/prelude.ts'
+import { payloadLength, TcpReassembler } from '../../net/tcp.ts'
+import type { InputChunk, InputPacket } from '../parsed-input.ts'
 import type { ByteSink, Skips } from '../recovery.ts'
-import { Flows } from './flows.ts'
-import { findSegment, type Segment } from './headers.ts'
+import { ChunkStream } from './chunk-stream.ts'
+import { guessLink, parseTime, toRelativeTimes } from './dumped-packet.ts'
+import { sideByWords } from './sides.ts'
 
 /** One dump or one literal, perhaps a packet. */
 export interface Piece {
   readonly sink: ByteSink
   /** The line before it. */
   readonly heading: string
+  /** All text since the previous piece. */
+  readonly before?: string
   /** Where its text begins, and where the text of the byte before a given one ends (for the first hundred or so). */
   readonly start: number
   readonly end: number
@@ -22,33 +28,102 @@ const REASSEMBLED = /^reassembled tcp/i
 const DECRYPTED = /^decrypted (tls|ssl)/i
 const PACKET = /\b(frame|packet|ethernet)\b/i
 
-/** The chunks that some pieces make, and whether they were packets. */
-export function stripPackets(pieces: readonly Piece[], skips: Skips): { chunks: InputChunk[]; packets: boolean } {
-  const flows = new Flows()
-  const plain: InputChunk[] = []
-  let last: Segment | undefined
-  let packets = false
-  for (const piece of pieces) {
-    const bytes = piece.sink.view()
-    const section = SECTION.exec(piece.heading)?.[1] ?? ''
-    const view = section !== '' && !PACKET.test(section)
-    if (view && last && (REASSEMBLED.test(section) || DECRYPTED.test(section))) {
-      flows.replaceTail(last, bytes)
-      continue
-    }
-    const segment = view ? undefined : findSegment(bytes)
-    if (segment) {
-      packets = true
-      const news = flows.add(segment, bytes)
-      const headersEnd = piece.places[segment.start - 1] ?? piece.end
-      if (news === 'new') skips.add(piece.start, headersEnd, 'packet-headers')
-      else skips.add(piece.start, piece.end, news === 'empty' ? 'no-payload' : 'sent-again')
-      last = segment
-    } else if (view && (last || packets)) {
-      skips.add(piece.start, piece.end, 'derived-section')
-    } else {
-      plain.push(piece.sink.chunk(sideByWords(piece.heading)))
-    }
-  }
-  return { chunks: packets ? [...flows.chunks(), ...plain] : plain, packets }
+/** What tcpdump says of packets that are not IP. */
+const NOT_IP = /\b(?:ARP|STP|LLDP|LACPv1|ethertype)\b/
+
+interface Stripped {
+  readonly chunks: InputChunk[]
+  /** Whether any piece is a TCP packet. */
+  readonly packets: boolean
+  /** See `ParsedInput`. */
+  readonly capture?: readonly InputPacket[]
 }
+
+const plainChunk = ({ sink, heading }: Piece): InputChunk => sink.chunk(sideByWords(heading))
+
+/** The chunks that some pieces make. */
+export function stripPackets(pieces: readonly Piece[], skips: Skips): Stripped {
+  const dumped: { readonly piece: Piece; readonly link: number }[] = []
+  const views = new Map<number, Uint8Array[]>()
+  const derived: Piece[] = []
+  const plain: Piece[] = []
+  for (const piece of pieces) {
+    const section = SECTION.exec(piece.heading)?.[1] ?? ''
+    const isView = section !== '' && !PACKET.test(section)
+    const link = isView
+      ? undefined
+      : (guessLink(piece.sink.view()) ?? (NOT_IP.test(piece.heading) ? LINK.ethernet : undefined))
+    const last = dumped.length - 1
+    if (link !== undefined) dumped.push({ piece, link })
+    else if (!isView || last < 0) plain.push(piece)
+    else if (!REASSEMBLED.test(section) && !DECRYPTED.test(section)) derived.push(piece)
+    else if (views.has(last)) views.get(last)!.push(piece.sink.view())
+    else views.set(last, [piece.sink.view()])
+  }
+  const times = toRelativeTimes(dumped.map(({ piece }) => parseTime(piece.before ?? '')))
+  const capture = dumped.map(({ piece, link }, i) => ({ bytes: piece.sink.view(), link, time: times[i] }))
+  const read = capture.length === 0 ? undefined : reassemble(capture, views, true)
+  if (!read) return { chunks: pieces.map(plainChunk), packets: false }
+  // A proxy's header without anything after it is what the user asks about.
+  const { chunks, payloads, used } = read.chunks.length > 0 ? read : reassemble(capture, views, false)!
+  for (const [i, { piece }] of dumped.entries()) {
+    const payload = payloads.get(i)
+    if (payload === undefined) skips.add(piece.start, piece.end, 'no-payload')
+    else if (used.has(i)) skips.add(piece.start, piece.places[payload - 1] ?? piece.end, 'packet-headers')
+    else skips.add(piece.start, piece.end, 'sent-again')
+  }
+  for (const { start, end } of derived) skips.add(start, end, 'derived-section')
+  const isCapture = plain.length === 0 && views.size === 0
+  return { chunks: [...chunks, ...plain.map(plainChunk)], packets: true, ...(isCapture && { capture }) }
+}
+
+interface Reassembled {
+  readonly chunks: InputChunk[]
+  /** Where the TCP payload starts, for each packet that has one. */
+  readonly payloads: ReadonlyMap<number, number>
+  /** The packets that are not retransmissions. */
+  readonly used: ReadonlySet<number>
+}
+
+/** Undefined if no packet is TCP. */
+function reassemble(
+  packets: readonly InputPacket[],
+  views: ReadonlyMap<number, readonly Uint8Array[]>,
+  skipsPreludes: boolean,
+): Reassembled | undefined {
+  const streams: ChunkStream[] = []
+  const payloads = new Map<number, number>()
+  const used = new Set<number>()
+  const tcp = new TcpReassembler({
+    connections: [],
+    openStream: (connection) => {
+      const stream = new ChunkStream(connection, views)
+      streams.push(stream)
+      return recordPlaces(skipsPreludes ? new PreludeStage(stream) : stream, used)
+    },
+  })
+  const parser = new PacketParser()
+  for (const [place, { bytes, link, time = 0 }] of packets.entries()) {
+    if (parser.parse(bytes, 0, bytes.length, link, place) !== 'tcp') continue
+    const { segment } = parser
+    if (payloadLength(segment) > 0) payloads.set(place, segment.start)
+    if (segment.start === segment.end) used.add(place)
+    tcp.take(parser.bytes, segment, { time, place, mark: 0 })
+  }
+  if (streams.length === 0) return undefined
+  const { time } = packets.at(-1)!
+  tcp.end(time ?? 0)
+  const chunks = streams.flatMap((stream) => stream.chunks(time !== undefined)).sort((a, b) => a.order - b.order)
+  return { chunks: chunks.map(({ chunk }) => chunk), payloads, used }
+}
+
+/** A stage that notes which packets its bytes come from. */
+const recordPlaces = (next: ByteStream, places: Set<number>): ByteStream => ({
+  begin: (client) => next.begin(client),
+  push: (peer, data, start, end, origin) => {
+    places.add(origin.place)
+    next.push(peer, data, start, end, origin)
+  },
+  miss: (peer, length, time) => next.miss(peer, length, time),
+  end: (time, close) => next.end(time, close),
+})

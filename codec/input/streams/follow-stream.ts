@@ -1,6 +1,6 @@
 /** Reads what Wireshark's "Follow TCP Stream" prints as hex dump or raw: the second direction is indented. */
 import type { InputChunk, InputDirection, InputForm } from '../parsed-input.ts'
-import { sideBySourcePort } from '../packets/sides.ts'
+import { clientByPorts } from '../../net/segment.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
 import { endOfHex, hexValue, skipSpace, type Source } from '../source.ts'
 import { cellsShown } from '../dumps/infer-style.ts'
@@ -28,8 +28,9 @@ export class Turns {
 
   chunks(ports: readonly (number | undefined)[]): InputChunk[] {
     const [first, second] = ports
-    const named = first === undefined || second === undefined ? undefined : sideBySourcePort(first, second)
-    const sides: InputDirection[] = named === undefined ? [0, 1] : [named, named === 'client' ? 'server' : 'client']
+    const client = first === undefined || second === undefined ? undefined : clientByPorts(first, second)
+    const sides: InputDirection[] =
+      client === undefined ? [0, 1] : client === 0 ? ['client', 'server'] : ['server', 'client']
     return this.#turns.filter(({ sink }) => sink.length > 0).map(({ side, sink }) => sink.chunk(sides[side]))
   }
 }

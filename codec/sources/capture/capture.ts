@@ -1,58 +1,97 @@
 /** What all capture files have in common: packets at a time, from which connections are read. */
 import { utf8Decode } from '../../bytes/utf8.ts'
-import type { Connection, FrameList } from '../../conversation/frame-list.ts'
-import type { ReadOptions, SegmentTaker } from '../source.ts'
-import { Fragments } from './fragments.ts'
-import { addressText, findIp, isKnownLink, newSegment, readSegment } from './packet.ts'
-import { TcpReader } from './tcp.ts'
+import { type Connection, FrameList } from '../../conversation/frame-list.ts'
+import { KafkaStream } from '../../conversation/kafka-stream.ts'
+import type { InputPacket } from '../../input/parsed-input.ts'
+import type { ByteStream } from '../../net/byte-stream.ts'
+import { PacketParser } from '../../net/packet.ts'
+import { PreludeStage } from '../../net/prelude.ts'
+import { addressText, clientByPorts } from '../../net/segment.ts'
+import { type TcpConnection, TcpReassembler } from '../../net/tcp.ts'
+import type { PacketSink, ReadOptions, SegmentTaker } from '../source.ts'
 
-export class CaptureReader {
+/** How far a rotated file can start before the previous one ends, in microseconds: CPUs deliver packets out of order. */
+const MAX_OVERLAP = 100_000
+
+export class CaptureReader implements PacketSink {
+  hasStart: boolean
   readonly #list: FrameList
   readonly #options: ReadOptions
-  readonly #tcp: SegmentTaker
-  readonly #fragments = new Fragments()
-  readonly #segment = newSegment()
+  #tcp: SegmentTaker
+  readonly #parser = new PacketParser()
   readonly #origin = { time: 0, place: 0, mark: 0 }
   readonly #unknownLinks = new Set<number>()
   /** The names of hosts by their addresses, as far as the capture has them. */
   readonly #hosts = new Map<string, string>()
-  /** Connections of earlier files. */
+  /** Connections of earlier inputs. */
   readonly #before: number
+  #fileOffset = 0
+  #fileStart: number | undefined
+  #isFirstOfFile = false
 
   constructor(list: FrameList, options: ReadOptions) {
     this.#list = list
     this.#options = options
+    this.hasStart = list.start !== 0
     this.#before = list.connections.length
-    this.#tcp = options.segments ?? new TcpReader(list, options, this.#hosts)
+    this.#tcp = options.segments ?? this.#newReassembler()
   }
 
-  /** Takes an address of this length, and the name behind it, which ends with a zero. Later connections have the name. */
+  /** The next packets are of another file, whose first byte has this place. */
+  startFile(offset: number): void {
+    this.#fileOffset = offset
+    this.#isFirstOfFile = !this.#options.segments
+  }
+
   nameHost(bytes: Uint8Array, addressLength: number): void {
     const [name = ''] = utf8Decode(bytes.subarray(addressLength)).split('\0')
     if (/^[\w.-]{1,255}$/.test(name)) this.#hosts.set(addressText(bytes.subarray(0, addressLength)), name)
   }
 
-  /** Takes a packet; `time` is in microseconds since the start of the list, `place` where its record begins. */
   take(bytes: Uint8Array, start: number, end: number, link: number, time: number, place: number): void {
-    const ip = findIp(bytes, start, end, link)
-    if (ip < 0) {
-      if (!isKnownLink(link)) this.#unknownLinks.add(link)
-      return
+    if (this.#isFirstOfFile) this.#joinFile(time)
+    const parser = this.#parser
+    const result = parser.parse(bytes, start, end, link, this.#fileOffset + place)
+    if (result === 'tcp') {
+      this.#origin.time = time
+      this.#origin.place = parser.place
+      this.#tcp.take(parser.bytes, parser.segment, this.#origin)
+    } else if (result !== 'pending' && !this.#options.segments) this.#list.skip(result, parser.count)
+    if (result === 'unknown-link') this.#unknownLinks.add(link)
+  }
+
+  /** Files that overlap in time are separate captures. Joined, one would be dropped as a retransmission of the other. */
+  #joinFile(time: number): void {
+    const last = this.#origin.time
+    if (this.#fileStart !== undefined && time < last && (time <= this.#fileStart || last - time > MAX_OVERLAP)) {
+      this.#tcp.end(last)
+      this.#tcp = this.#newReassembler()
     }
-    this.#origin.time = time
-    this.#origin.place = place
-    const whole = this.#fragments.take(bytes, ip, end, place)
-    if (whole === undefined) {
-      if (readSegment(bytes, ip, end, this.#segment)) this.#tcp.take(bytes, this.#segment, this.#origin)
-    } else if (whole && readSegment(whole, 0, whole.length, this.#segment)) {
-      this.#origin.place = this.#fragments.place
-      this.#tcp.take(whole, this.#segment, this.#origin)
+    this.#fileStart = time
+    this.#isFirstOfFile = false
+  }
+
+  #newReassembler(): TcpReassembler {
+    const list = this.#list
+    const { sink, onClose } = this.#options
+    /** The stages between TCP and the list. */
+    const openStream = (connection: TcpConnection): ByteStream => {
+      const { fromPort, toPort } = connection
+      const frames = new KafkaStream(
+        list,
+        connection,
+        sink,
+        clientByPorts(fromPort, toPort) ?? (fromPort > toPort ? 0 : 1),
+      )
+      return new PreludeStage(frames, (prelude) => list.skip(prelude, 1, connection))
     }
+    return new TcpReassembler({ connections: list.connections, hosts: this.#hosts, openStream, onClose })
   }
 
   /** Ends all connections, and says what could not be read. */
   end(): void {
     this.#tcp.end(this.#origin.time)
+    this.#list.skip('fragment', this.#parser.fragments.unused)
     const { onRemark } = this.#options
     for (const link of this.#unknownLinks)
       onRemark?.(`Packets of link type ${String(link)} were left out: their headers are not known here.`)
@@ -69,6 +108,24 @@ export class CaptureReader {
   }
 }
 
+/**
+ * Reads the packets of a dump such as `tcpdump -X` like a capture file. Returns false, with the list unchanged, if they are too
+ * few to show a conversation: a single response, for example, can only be guessed from its bytes.
+ */
+export function readDumpedCapture(packets: readonly InputPacket[], list: FrameList, options: ReadOptions): boolean {
+  const read = (capture: CaptureReader): void => {
+    for (const [place, { bytes, link, time = 0 }] of packets.entries())
+      capture.take(bytes, 0, bytes.length, link, time, place)
+    capture.end()
+  }
+  const trial = new FrameList()
+  read(new CaptureReader(trial, {}))
+  if (trial.length === 0 && trial.connections.every(({ client }) => client === undefined)) return false
+  if (packets[0]?.time !== undefined) list.hasTimes = true
+  read(new CaptureReader(list, options))
+  return true
+}
+
 /** Targets that are named. */
 const MOST_TARGETS = 5
 
@@ -80,7 +137,8 @@ function failedConnections(connections: readonly Connection[]): string[] {
     const text = `${names[1]} ${failure === 'refused' ? 'refused the connection' : 'did not answer'}`
     attempts.set(text, (attempts.get(text) ?? 0) + 1)
   }
-  return [...attempts]
-    .slice(0, MOST_TARGETS)
-    .map(([text, count]) => `${text}: ${count === 1 ? '1 attempt' : `${String(count)} attempts`}.`)
+  const lines = [...attempts]
+  const others = lines.splice(MOST_TARGETS).reduce((sum, [, count]) => sum + count, 0)
+  if (others > 0) lines.push(['Other addresses could not be reached', others])
+  return lines.map(([text, count]) => `${text}: ${count === 1 ? '1 attempt' : `${String(count)} attempts`}.`)
 }

@@ -1,71 +1,70 @@
 /** Takes the bytes of single frames out of a capture that was read before. */
 import { concat } from '../../bytes/byte-arrays.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import type { FrameSink, Gap, Origin } from '../../conversation/kafka-stream.ts'
+import type { FrameSink, Gap } from '../../conversation/kafka-stream.ts'
+import { type Origin, otherPeer, type Peer } from '../../net/byte-stream.ts'
+import { isOf, keyOf, peerOf, type Segment, SYN } from '../../net/segment.ts'
+import { distance, TcpFlow } from '../../net/tcp-flow.ts'
+import { payloadLength, REORDER_TIMEOUT, type TcpConnection } from '../../net/tcp.ts'
 import type { SegmentTaker } from '../source.ts'
-import type { Segment } from './packet.ts'
-import { isOf, keyOf, peerOf, type Peers } from './tcp.ts'
 
-/** Bytes of a frame, from `at` on. */
-interface Piece {
-  readonly at: number
-  readonly data: Uint8Array
+/** The end of a flow that starts at the first byte of a frame. */
+class WantedFrame {
+  readonly connection: TcpConnection
+  readonly flow: TcpFlow
+  readonly parts: Uint8Array[] = []
+  readonly gaps: Gap[] = []
+  /** Bytes that are neither found nor known to be missing. */
+  left: number
+  #length = 0
+
+  constructor(
+    list: FrameList,
+    readonly index: number,
+  ) {
+    this.connection = list.connections[list.connection(index)] as TcpConnection
+    const { client = 0 } = this.connection
+    this.flow = new TcpFlow(this, list.isResponse(index) ? otherPeer(client) : client, list.mark(index))
+    this.left = list.size(index)
+  }
+
+  push(_: Peer, data: Uint8Array, start: number, end: number): void {
+    const part = data.slice(start, Math.min(end, start + this.left))
+    this.parts.push(part)
+    this.#length += part.length
+    this.left -= part.length
+  }
+
+  miss(_: Peer, missing: number): void {
+    const length = Math.min(missing, this.left)
+    if (length > 0) this.gaps.push({ at: this.#length, length })
+    this.left -= length
+  }
 }
-
-interface Wanted {
-  readonly index: number
-  readonly peers: Peers
-  readonly peer: number
-  /** The sequence number of its first byte. */
-  readonly mark: number
-  readonly size: number
-  /** In order, without overlap. */
-  readonly pieces: Piece[]
-  missing: number
-}
-
-/** Packets of several networks can be in the file a little out of order, in microseconds. */
-const DISORDER = 1_000_000
 
 export class FrameCollector implements SegmentTaker {
-  readonly #wanted: readonly Wanted[]
-  readonly #byKey = new Map<number, Wanted[]>()
-  readonly #last: number
-  #open: number
+  readonly #list: FrameList
+  readonly #frames: readonly WantedFrame[]
+  /** The frames that have started and are not complete, by the hash of their connection. */
+  readonly #active = new Map<number, Set<WantedFrame>>()
+  readonly #lastTime: number
+  #started = 0
+  #completed = 0
   /** Whether no later segment can have more of the frames. */
   isDone = false
 
+  /** `frames` are in the order of their places. */
   constructor(list: FrameList, frames: readonly number[]) {
-    this.#last = frames.reduce((last, frame) => Math.max(last, list.time(frame)), 0) + DISORDER
-    this.#open = frames.length
-    this.#wanted = frames.map((index) => {
-      const connection = list.connections[list.connection(index)]! as (typeof list.connections)[number] & Peers
-      const { client = 0 } = connection
-      const peer = list.isResponse(index) ? 1 - client : client
-      const size = list.size(index)
-      return { index, peers: connection, peer, mark: list.mark(index), size, pieces: [], missing: size }
-    })
-    for (const one of this.#wanted) {
-      const key = keyOf(one.peers)
-      const others = this.#byKey.get(key)
-      if (others) others.push(one)
-      else this.#byKey.set(key, [one])
-    }
+    this.#list = list
+    this.#frames = frames.map((index) => new WantedFrame(list, index))
+    this.#lastTime = frames.reduce((last, frame) => Math.max(last, list.time(frame)), -Infinity) + REORDER_TIMEOUT
   }
 
-  take(bytes: Uint8Array, segment: Segment, { time }: Origin): void {
-    if (time > this.#last) this.isDone = true
-    const { start, end, sequence } = segment
-    if (end === start) return
-    for (const one of this.#byKey.get(keyOf(segment)) ?? []) {
-      if (one.missing === 0 || !isOf(one.peers, segment) || peerOf(one.peers, segment) !== one.peer) continue
-      const at = (sequence - one.mark) | 0
-      const from = Math.max(0, at)
-      const until = Math.min(one.size, at + end - start)
-      if (from >= until) continue
-      add(one, from, bytes.slice(start + from - at, start + until - at))
-      if (one.missing === 0 && --this.#open === 0) this.isDone = true
-    }
+  take(bytes: Uint8Array, segment: Segment, origin: Origin): void {
+    if (payloadLength(segment) > 0) this.#collect(bytes, segment, origin)
+    // A complete frame is there for sure, even if the clock has jumped.
+    if (origin.time > this.#lastTime)
+      this.isDone ||= this.#frames.every(({ left, index }) => left === 0 || !this.#list.isComplete(index))
   }
 
   end(): void {
@@ -73,36 +72,39 @@ export class FrameCollector implements SegmentTaker {
   }
 
   /** Gives what was found of each frame. */
-  tell(sink: FrameSink): void {
-    for (const { index, pieces, size } of this.#wanted) {
-      const gaps: Gap[] = []
-      let length = 0
-      let next = 0
-      for (const { at, data } of [...pieces, { at: size, data: NOTHING }]) {
-        if (at > next) gaps.push({ at: length, length: at - next })
-        length += data.length
-        next = at + data.length
-      }
-      sink(index, pieces.length === 1 ? pieces[0]!.data : concat(pieces.map(({ data }) => data)), gaps)
+  emit(sink: FrameSink): void {
+    for (const frame of this.#frames) {
+      const { index, flow, parts, gaps } = frame
+      while (flow.held) if (!flow.release()) flow.skipTo(flow.held[0]!.mark, 0)
+      frame.miss(flow.peer, frame.left)
+      sink(index, parts.length === 1 ? parts[0]! : concat(parts), gaps)
     }
   }
-}
 
-const NOTHING = new Uint8Array(0)
+  #collect(bytes: Uint8Array, segment: Segment, origin: Origin): void {
+    this.#activate(origin.place)
+    if ((segment.flags & SYN) !== 0) segment.sequence = (segment.sequence + 1) | 0
+    const active = this.#active.get(keyOf(segment))
+    if (!active) return
+    for (const frame of active) {
+      const { connection, flow } = frame
+      if (!isOf(connection, segment) || peerOf(connection, segment) !== flow.peer) continue
+      if (distance(flow.next!, segment.sequence) >= frame.left) continue
+      flow.add(bytes, segment, origin)
+      while (flow.release());
+      if (frame.left > 0) continue
+      active.delete(frame)
+      if (++this.#completed === this.#frames.length) this.isDone = true
+    }
+  }
 
-/** Adds the bytes that are not there yet: what is sent twice counts as it came first. */
-function add(one: Wanted, start: number, data: Uint8Array): void {
-  const { pieces } = one
-  const end = start + data.length
-  let place = pieces.length
-  while (place > 0 && pieces[place - 1]!.at + pieces[place - 1]!.data.length > start) place--
-  for (let at = start; at < end; place++) {
-    const next = pieces[place]
-    const until = Math.min(end, next?.at ?? end)
-    if (until > at) {
-      pieces.splice(place, 0, { at, data: data.subarray(at - start, until - start) })
-      one.missing -= until - at
-      at = until
-    } else at = next!.at + next!.data.length
+  /** Segments before a frame's place can be of an earlier connection between the same ports. */
+  #activate(place: number): void {
+    for (; this.#started < this.#frames.length; this.#started++) {
+      const frame = this.#frames[this.#started]!
+      if (this.#list.place(frame.index) > place) return
+      const key = keyOf(frame.connection)
+      this.#active.set(key, (this.#active.get(key) ?? new Set<WantedFrame>()).add(frame))
+    }
   }
 }

@@ -1,9 +1,9 @@
 /** Reads pcap files: a header, then packets, each behind its time and length. */
 import { findRecord, type Look } from '../find-record.ts'
 import { readRecords } from '../read-records.ts'
-import type { Source } from '../source.ts'
+import type { FileSource, PacketFormat } from '../source.ts'
 import { pcapKind, type PcapKind } from './capture-form.ts'
-import { CaptureReader } from './capture.ts'
+import { captureSource } from './capture-source.ts'
 
 const FILE_HEADER = 24
 /** A longer packet means that the file is damaged: the largest that any program writes is 256 KiB. */
@@ -19,19 +19,21 @@ const isFile = (bytes: Uint8Array, at: number, end: number): boolean =>
   bytes[at + 4]! + bytes[at + 5]! === 2 &&
   pcapKind(bytes.subarray(at, at + 4)) !== undefined
 
-export const PCAP: Source = {
+const FORMAT: PacketFormat = {
   name: 'pcap',
   accepts: (head) => pcapKind(head) !== undefined,
-  async read(input, list, options) {
-    const capture = new CaptureReader(list, options)
+  async readPackets(input, list, options, capture) {
     let kind!: PcapKind
     let isBegun = false
     let link = 0
+    let time = 0
     /** When the times of the list begin; an earlier file can have said it. */
-    let first = list.start === 0 ? undefined : { seconds: Math.floor(list.start / 1e6), micros: list.start % 1e6 }
+    let first = !capture.hasStart ? undefined : { seconds: Math.floor(list.start / 1e6), micros: list.start % 1e6 }
     let last: number | undefined
     /** What the capture kept of the last packet that was longer. */
     let cutLength = 0
+    /** By how much the last packet's captured length was above its original length. */
+    let excess = 0
     /** Whether the next packet has to be found. */
     let isLost = false
 
@@ -41,9 +43,11 @@ export const PCAP: Source = {
         : (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!) >>> 0
     const isPacket = (bytes: Uint8Array, at: number): boolean =>
       uint32(bytes, at + 8) <= MOST_BYTES &&
-      uint32(bytes, at + 8) <= uint32(bytes, at + 12) &&
-      uint32(bytes, at + 12) > 0 &&
-      uint32(bytes, at + 4) < kind.resolution
+      uint32(bytes, at + 4) < kind.resolution &&
+      // Some programs leave the link header out of the original length, or write 0.
+      (uint32(bytes, at + 8) <= uint32(bytes, at + 12)
+        ? uint32(bytes, at + 12) > 0
+        : uint32(bytes, at + 8) >= LEAST_BYTES && isNear(uint32(bytes, at)))
     const isNear = (seconds: number): boolean =>
       last === undefined || Math.abs(seconds - last) < NEAR || Math.abs(seconds - first!.seconds) < NEAR
     /** Whether behind a packet there is one of a near time, or another file, as far as the bytes are there. */
@@ -59,7 +63,8 @@ export const PCAP: Source = {
         const next = at + kind.packetHeader + length
         if (isFile(bytes, at, end)) return 'record'
         if (at + kind.packetHeader > end) return 'start'
-        const isWhole = length === uint32(bytes, at + 12) || length === cutLength
+        const isWhole =
+          length === uint32(bytes, at + 12) || length === uint32(bytes, at + 12) + excess || length === cutLength
         if (!isWhole || length < LEAST_BYTES || !isPacket(bytes, at) || !isNear(uint32(bytes, at))) return 'nothing'
         if (next + kind.packetHeader > end) return isLast && next === end ? 'record' : 'start'
         return isFollowed(bytes, at, end) ? 'record' : 'nothing'
@@ -89,7 +94,8 @@ export const PCAP: Source = {
           if (next > at || isStillLost()) return next
         }
         const start = at + kind.packetHeader
-        if (start > end) return at
+        if (start > end && isLast) capture.take(bytes, end, end, link, time, place)
+        if (start > end) return isLast ? end : at
         const stop = start + uint32(bytes, at + 8)
         const isRight = isPacket(bytes, at)
         if (isRight && stop > end && !isLast) return at
@@ -107,16 +113,19 @@ export const PCAP: Source = {
         const micros = (uint32(bytes, at + 4) * 1e6) / kind.resolution
         if (!first) {
           first = { seconds, micros }
+          capture.hasStart = true
           list.start = seconds * 1e6 + micros
         }
         last = seconds
+        excess = Math.max(0, uint32(bytes, at + 8) - uint32(bytes, at + 12))
         if (uint32(bytes, at + 8) < uint32(bytes, at + 12)) cutLength = uint32(bytes, at + 8)
-        const time = (seconds - first.seconds) * 1e6 + (micros - first.micros)
+        time = (seconds - first.seconds) * 1e6 + (micros - first.micros)
         capture.take(bytes, start, Math.min(stop, end), link, time, place)
         return Math.min(stop, end)
       },
       options,
     )
-    capture.end()
   },
 }
+
+export const PCAP: FileSource = /* @__PURE__ */ captureSource(FORMAT)

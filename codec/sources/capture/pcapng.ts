@@ -2,9 +2,9 @@
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { findRecord, type Look } from '../find-record.ts'
 import { readRecords } from '../read-records.ts'
-import type { Source } from '../source.ts'
+import type { FileSource, PacketFormat } from '../source.ts'
 import { captureForm } from './capture-form.ts'
-import { CaptureReader } from './capture.ts'
+import { captureSource } from './capture-source.ts'
 
 const SECTION = 0x0a0d0d0a
 const BYTE_ORDER = 0x1a2b3c4d
@@ -37,15 +37,14 @@ interface Interface {
 /** For packets whose interface was in a damaged part. */
 const UNKNOWN: Interface = { link: 1, snapLength: 0, unit: 1e-6, offset: 0 }
 
-export const PCAPNG: Source = {
+const FORMAT: PacketFormat = {
   name: 'pcapng',
   accepts: (head) => captureForm(head) === 'pcapng',
-  async read(input, list, options) {
-    const capture = new CaptureReader(list, options)
+  async readPackets(input, list, options, capture) {
     let isLittleEndian = true
     let interfaces: Interface[] = []
     /** When the times of the list begin, in seconds; an earlier file can have said it. */
-    let first = list.start === 0 ? undefined : list.start / 1e6
+    let first = !capture.hasStart ? undefined : list.start / 1e6
     /** Whether the next block has to be found. */
     let isLost = false
     let time = 0
@@ -110,9 +109,14 @@ export const PCAPNG: Source = {
     const timeOf = ({ unit, offset }: Interface, high: number, low: number): number => {
       // In seconds, as other programs do it, so that rounded times are the same as theirs.
       const now = (high * 2 ** 32 + low) * unit + offset
-      first ??= now
-      if (list.start === 0) list.start = first * 1e6
-      return (now - first) * 1e6
+      const isWhole = unit === 1e-6
+      if (first === undefined) {
+        first = now
+        capture.hasStart = true
+        list.start = isWhole ? high * 2 ** 32 + low + offset * 1e6 : now * 1e6
+      }
+      // Whole microseconds need no rounding.
+      return isWhole ? high * 2 ** 32 + low + offset * 1e6 - list.start : (now - first) * 1e6
     }
 
     await readRecords(
@@ -160,6 +164,7 @@ export const PCAPNG: Source = {
       },
       options,
     )
-    capture.end()
   },
 }
+
+export const PCAPNG: FileSource = /* @__PURE__ */ captureSource(FORMAT)

@@ -2,9 +2,9 @@
 import { concat } from '../../bytes/byte-arrays.ts'
 import { uint16At } from '../../bytes/numbers.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
-import type { Connection } from '../../conversation/frame-list.ts'
+import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
-import { ACK, FIN, RST, SYN } from './packet.ts'
+import { ACK, FIN, RST, SYN } from '../../net/segment.ts'
 import { COMMENT_OPTION } from './pcapng.ts'
 
 const PUSH = 8
@@ -43,9 +43,15 @@ export class PcapngWriter {
   readonly #hosts = new Map<string, number>()
   #newNames: Uint8Array[] = []
   #count = 0
+  readonly #list: Pick<FrameList, 'start' | 'hasTimes'> | undefined
 
   /** The start of the file. */
   readonly head = headOfFile()
+
+  /** With the list that the frames come from, the capture starts when the list does, so that relative times stay the same. */
+  constructor(list?: Pick<FrameList, 'start' | 'hasTimes'>) {
+    this.#list = list
+  }
 
   /** The packets of a frame. `time` is in microseconds since 1970; `gaps` says which bytes are missing. */
   frame(
@@ -56,13 +62,15 @@ export class PcapngWriter {
     gaps: readonly Gap[] = [],
   ): Uint8Array {
     const packets: Uint8Array[] = []
+    const stamp = this.#stamp(time)
     let open = this.#open.get(connection.index)
     if (!open) {
+      const opened = this.#openedAt(time)
       open = this.#connect(connection)
       const { client, broker } = open
-      packets.push(...this.#newNames, packet(client, broker, SYN, time), packet(broker, client, SYN | ACK, time))
+      packets.push(...this.#newNames, packet(client, broker, SYN, opened), packet(broker, client, SYN | ACK, opened))
       this.#newNames = []
-      packets.push(packet(client, broker, ACK, time))
+      packets.push(packet(client, broker, ACK, opened))
     }
     const [from, to] = isResponse ? [open.broker, open.client] : [open.client, open.broker]
     let at = 0
@@ -70,7 +78,7 @@ export class PcapngWriter {
       for (let left = gap.at - at + gap.length; left > 0;) {
         const length = Math.min(left, MOST_PAYLOAD)
         const end = Math.min(at + length, gap.at)
-        packets.push(packet(from, to, PUSH | ACK, time, bytes.subarray(at, end), length))
+        packets.push(packet(from, to, PUSH | ACK, stamp, bytes.subarray(at, end), length))
         at = end
         left -= length
       }
@@ -79,10 +87,11 @@ export class PcapngWriter {
 
   /** An attempt to connect that failed; `time` is as for frames. */
   attempt(connection: Connection, time: number): Uint8Array {
+    const stamp = this.#openedAt(time)
     const { client, broker } = this.#connect(connection)
     this.#open.delete(connection.index)
-    const asked = packet(client, broker, SYN, time)
-    return connection.failure === 'refused' ? concat([asked, packet(broker, client, RST | ACK, time)]) : asked
+    const asked = packet(client, broker, SYN, stamp)
+    return connection.failure === 'refused' ? concat([asked, packet(broker, client, RST | ACK, stamp)]) : asked
   }
 
   /** The packets that end a connection, as its `closed` says; by default the client closes. Nothing is kept of it afterwards. */
@@ -91,17 +100,32 @@ export class PcapngWriter {
     if (!open) return NO_BYTES
     this.#open.delete(index)
     this.#byKey.delete(open.key)
+    const stamp = this.#stamp(time)
     const [from, to] = closed?.by === 'broker' ? [open.broker, open.client] : [open.client, open.broker]
     // The second RST tells a live reader that no data is still in flight.
-    if (closed?.reset === true) return concat([packet(from, to, RST | ACK, time), packet(to, from, RST | ACK, time)])
-    return concat([packet(from, to, FIN | ACK, time), packet(to, from, FIN | ACK, time), packet(from, to, ACK, time)])
+    if (closed?.reset === true) return concat([packet(from, to, RST | ACK, stamp), packet(to, from, RST | ACK, stamp)])
+    return concat([
+      packet(from, to, FIN | ACK, stamp),
+      packet(to, from, FIN | ACK, stamp),
+      packet(from, to, ACK, stamp),
+    ])
   }
 
   /** Something that a reader should know, in place of frames: a packet without bytes that has a comment. */
   remark(text: string, time: number): Uint8Array {
-    const stamp = Math.round(time)
+    const stamp = Math.round(this.#stamp(time))
     const comment = utf8Encode(text).subarray(0, 0xffff)
     return block(6, [0, Math.floor(stamp / 2 ** 32), stamp, 0, 0], listOfOne(COMMENT_OPTION, comment))
+  }
+
+  /** A capture that starts at 0 is read as one without a clock, so times that are only relative start a second later. */
+  #stamp(time: number): number {
+    return this.#list?.start === 0 && this.#list.hasTimes ? time + 1e6 : time
+  }
+
+  /** Handshakes are made up. The first one marks the start of the capture. */
+  #openedAt(time: number): number {
+    return this.#stamp(this.#count === 0 ? Math.min(time, this.#list?.start ?? time) : time)
   }
 
   #connect({ index, names, client = 0 }: Connection): Open {

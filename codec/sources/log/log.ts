@@ -3,7 +3,7 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { BATCH_HEADER, MAGIC_OFFSET } from '../../records/value.ts'
 import { readRecords } from '../read-records.ts'
-import type { Source } from '../source.ts'
+import type { FileSource } from '../source.ts'
 import { entrySize, hasRightChecksum, mayBegin } from './entry.ts'
 import { LogReader } from './log-reader.ts'
 import { shortName, storedKind } from './stored-files.ts'
@@ -11,9 +11,15 @@ import { shortName, storedKind } from './stored-files.ts'
 /** In how many bytes a batch is searched, to find out whether a file is a log. */
 const SEARCHED = 1 << 20
 
+const reread: FileSource['reread'] = async ({ files: [file] }, list, frames, sink) => {
+  for (const frame of frames)
+    sink(frame, await file!.input.read(list.place(frame), list.place(frame) + list.size(frame)), [])
+}
+
 /** Segments and snapshots. Without the name of one, the file has to have a batch near its start. */
-export const LOG: Source = {
+export const LOG: FileSource = {
   name: 'log',
+  reread,
   accepts: (head, name) => {
     const kind = storedKind(name)
     return kind === undefined ? beginsWithBatch(head) || hasBatch(head) : kind === 'record-batch'
@@ -33,8 +39,9 @@ export const LOG: Source = {
 }
 
 /** Indexes, snapshots of producers and text files, which are only known by their names. */
-export const STORED_FILE: Source = {
+export const STORED_FILE: FileSource = {
   name: 'stored-file',
+  reread,
   accepts: (_, name) => storedKind(name) !== undefined,
   async read(input, list, options) {
     const connection = list.connect([shortName(input.name), '']).index

@@ -39,15 +39,17 @@ export class FrameLister {
       return
     }
     const { apiKey = -1, version = -1 } = spec
-    const gaps = frame.holes.map((at, i) => ({ at, length: frame.holeLengths?.[i] ?? 0 }))
+    const gaps =
+      frame.incomplete?.holes.flatMap(({ at, length }) => (length === undefined ? [] : [{ at, length }])) ??
+      frame.holes.map((at) => ({ at, length: 0 }))
     if (time !== undefined) list.hasTimes = true
     const index = list.add({
       connection: connection.index,
       kind,
       isResponse: spec.side ? spec.side === 'response' : frame.direction === 'server',
-      isComplete: gaps.length === 0,
+      isComplete: frame.holes.length === 0,
       time: time ?? 0,
-      size: gaps.reduce((size, { length }) => size + length, bytes.length),
+      size: frame.incomplete?.size ?? bytes.length,
       apiKey,
       version,
       correlationId,

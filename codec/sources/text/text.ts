@@ -3,12 +3,17 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import { findFrames } from '../../find-frames/find-frames.ts'
 import { formatInputProblem } from '../../input/format-input.ts'
 import { isInputProblem } from '../../input/parsed-input.ts'
-import type { Source } from '../source.ts'
+import { readDumpedCapture } from '../capture/capture.ts'
+import type { FileSource } from '../source.ts'
 import { FrameLister } from './frame-lister.ts'
 
 /** The last source of the table: it accepts what no other does. */
-export const TEXT: Source = {
+export const TEXT: FileSource = {
   name: 'text',
+  buffersFrames: true,
+  reread({ buffered }, _, frames, sink) {
+    for (const frame of frames) sink(frame, buffered.get(frame)!.bytes, buffered.get(frame)!.gaps)
+  },
   accepts: () => true,
   async read(input, list, options) {
     const { signal, onRemark } = options
@@ -20,6 +25,7 @@ export const TEXT: Source = {
       return
     }
     for (const { line, reason } of refused) onRemark?.(`Line ${String(line)} cannot be encoded: ${reason}`)
+    if (found.capture && readDumpedCapture(found.capture, list, options)) return
     if (refused.length === 0 && count === 0) return
     const lister = new FrameLister(list, options)
     if (count === 0) lister.connect()

@@ -1,0 +1,264 @@
+/** Sorts TCP segments into connections, and writes each connection to a byte stream. */
+import {
+  type ByteStream,
+  type Connection,
+  type ConnectionClose,
+  type Origin,
+  otherPeer,
+  type Peer,
+  type PeerClose,
+} from './byte-stream.ts'
+import {
+  ACK,
+  FIN,
+  ipv4Text,
+  ipv6Addresses,
+  isOf,
+  keyOf,
+  peerOf,
+  type Peers,
+  RST,
+  type Segment,
+  SYN,
+} from './segment.ts'
+import { distance, TcpFlow } from './tcp-flow.ts'
+
+/** How long acknowledged bytes are waited for, and data in flight after a reset, in microseconds. */
+export const REORDER_TIMEOUT = 1_000_000
+/** With more bytes after a gap, the gap is final. */
+const MAX_HELD = 4 << 20
+/** How far before the end of a closed connection a retransmission can start. */
+const MAX_WINDOW = 16 << 20
+
+/** The state of a connection until it ends. */
+interface Open {
+  readonly stream: ByteStream
+  readonly flows: readonly [TcpFlow, TcpFlow]
+  hasBegun: boolean
+  close: PeerClose | undefined
+}
+
+/** There can be hundreds of thousands, so it keeps little when it is closed. */
+export class TcpConnection implements Connection, Peers {
+  client?: Peer
+  protocol?: 'tls' | 'other'
+  clientId?: string
+  failure?: 'refused' | 'unanswered' | undefined
+  closed?: ConnectionClose
+  open: Open | undefined
+  /** The sequence number of the client's first byte, if the capture has the handshake. */
+  first: number | undefined
+  /** The sequence numbers at which the two directions ended. */
+  last: readonly (number | undefined)[] | undefined
+  readonly fromHigh: number
+  readonly from: number
+  readonly fromPort: number
+  readonly toHigh: number
+  readonly to: number
+  readonly toPort: number
+
+  constructor(
+    readonly index: number,
+    readonly time: number,
+    peers: Peers,
+    /** The IPv6 addresses or the names of hosts; without them, the IPv4 addresses are `from` and `to`. */
+    readonly addresses: readonly [string, string] | undefined,
+    /** An earlier connection with the same hash. */
+    readonly before: TcpConnection | undefined,
+  ) {
+    this.fromHigh = peers.fromHigh
+    this.from = peers.from
+    this.fromPort = peers.fromPort
+    this.toHigh = peers.toHigh
+    this.to = peers.to
+    this.toPort = peers.toPort
+  }
+
+  get names(): readonly [string, string] {
+    const [from, to] = this.addresses ?? [ipv4Text(this.from), ipv4Text(this.to)]
+    return [`${from}:${String(this.fromPort)}`, `${to}:${String(this.toPort)}`]
+  }
+
+  get isOpen(): boolean {
+    return this.open !== undefined
+  }
+}
+
+export interface ReassemblerOptions {
+  /** New connections are appended to it. */
+  readonly connections: Connection[]
+  readonly openStream: (connection: TcpConnection) => ByteStream
+  /** Called after the stream of a connection has ended. */
+  readonly onClose?: ((connection: Connection) => void) | undefined
+  /** Host names by address. */
+  readonly hosts?: ReadonlyMap<string, string>
+}
+
+export class TcpReassembler {
+  readonly #options: ReassemblerOptions
+  readonly #byKey = new Map<number, TcpConnection>()
+  /** Consecutive packets often belong to one connection. */
+  #recent: TcpConnection | undefined
+  /** Connections that were reset, oldest first. The other side's data can still be in flight. */
+  readonly #resets: { readonly connection: TcpConnection; readonly time: number }[] = []
+
+  constructor(options: ReassemblerOptions) {
+    this.#options = options
+  }
+
+  /** Takes a segment in `bytes`; `origin` has the time and place of its packet. */
+  take(bytes: Uint8Array, segment: Segment, origin: Origin): void {
+    const { time } = origin
+    const { flags } = segment
+    if (this.#resets.length > 0) this.#expireResets(time)
+    const connection = (this.#recent = this.#connectionOf(bytes, segment, time))
+    if (connection.failure !== undefined && (flags & ACK) !== 0)
+      connection.failure = (flags & RST) !== 0 ? 'refused' : undefined
+    const { open } = connection
+    if (!open) return
+    const peer = peerOf(connection, segment)
+    const flow = open.flows[peer]
+    const other = open.flows[otherPeer(peer)]
+    const acknowledged = (flags & ACK) === 0 ? undefined : segment.acknowledged
+    if (acknowledged !== undefined) {
+      other.acknowledged = acknowledged
+      if (other.held) expireGap(open, other, time)
+    }
+    if ((flags & SYN) !== 0) {
+      // The SYN counts as one byte. With TCP Fast Open, data follows it.
+      segment.sequence = (segment.sequence + 1) | 0
+      if (!open.hasBegun && flow.next === undefined) open.stream.begin(acknowledged === undefined ? peer : other.peer)
+      open.hasBegun = true
+      flow.next ??= segment.sequence
+      other.next ??= acknowledged
+      connection.first ??= acknowledged ?? segment.sequence
+    }
+    const length = payloadLength(segment)
+    // Without the handshake, the first segment is held until it is acknowledged: an earlier one can follow.
+    if (length > 0 && !flow.add(bytes, segment, origin, isAhead(other, acknowledged))) expireGap(open, flow, time)
+    if ((flags & (FIN | RST)) !== 0) {
+      const reset = (flags & RST) !== 0
+      open.close ??= { peer, reset, time }
+      if (reset) {
+        this.#resets.push({ connection, time })
+        flow.isFinished ||= flow.hasReached(segment.sequence)
+      } else {
+        flow.fin = (segment.sequence + length) | 0
+        flow.checkFin()
+      }
+    }
+    if (flow.held || other.held) release(open)
+    if (flow.isFinished && other.isFinished && !flow.held && !other.held) this.#close(connection, time)
+  }
+
+  /** The input has ended. */
+  end(time: number): void {
+    for (const newest of this.#byKey.values())
+      for (let one: TcpConnection | undefined = newest; one; one = one.before) this.#close(one, time)
+  }
+
+  #expireResets(now: number): void {
+    const resets = this.#resets
+    // In batches, so that a port scan takes linear time.
+    if (now - resets[0]!.time <= 2 * REORDER_TIMEOUT) return
+    const recent = resets.findIndex(({ time }) => now - time <= REORDER_TIMEOUT)
+    for (const { connection, time } of resets.splice(0, recent < 0 ? resets.length : recent))
+      this.#close(connection, time)
+  }
+
+  #close(connection: TcpConnection, time: number): void {
+    const { open } = connection
+    if (!open) return
+    for (let flow = longestHeld(open); flow; flow = longestHeld(open)) skipGap(open, flow, time)
+    for (const flow of open.flows) if (flow.fin !== undefined) flow.skipTo(flow.fin, time)
+    open.stream.end(time, open.close)
+    connection.open = undefined
+    connection.last = [open.flows[0].next, open.flows[1].next]
+    this.#options.onClose?.(connection)
+  }
+
+  #connectionOf(bytes: Uint8Array, segment: Segment, time: number): TcpConnection {
+    let found = this.#recent
+    if (!found || !isOf(found, segment)) {
+      found = this.#byKey.get(keyOf(segment))
+      while (found && !isOf(found, segment)) found = found.before
+    }
+    if (found && !reusesPorts(found, segment)) return found
+    if (found) this.#close(found, time)
+    return this.#open(bytes, segment, time)
+  }
+
+  #open(bytes: Uint8Array, segment: Segment, time: number): TcpConnection {
+    const { connections, hosts, openStream } = this.#options
+    let addresses = ipv6Addresses(bytes, segment.ip)
+    if (hosts && hosts.size > 0) {
+      const [from, to] = addresses ?? [ipv4Text(segment.from), ipv4Text(segment.to)]
+      addresses = [hosts.get(from) ?? from, hosts.get(to) ?? to]
+    }
+    const key = keyOf(segment)
+    const connection = new TcpConnection(connections.length, time, segment, addresses, this.#byKey.get(key))
+    if ((segment.flags & (SYN | ACK)) === SYN) connection.failure = 'unanswered'
+    connections.push(connection)
+    this.#byKey.set(key, connection)
+    const stream = openStream(connection)
+    connection.open = {
+      stream,
+      flows: [new TcpFlow(stream, 0), new TcpFlow(stream, 1)],
+      hasBegun: false,
+      close: undefined,
+    }
+    return connection
+  }
+}
+
+/** The payload of a reset is a diagnostic text, not data (RFC 1122). */
+export const payloadLength = ({ start, end, missing, flags }: Segment): number =>
+  (flags & RST) === 0 ? end + missing - start : 0
+
+/** Whether a segment belongs to a new connection between the same ports. */
+function reusesPorts(connection: TcpConnection, segment: Segment): boolean {
+  const { open, last, failure } = connection
+  if ((segment.flags & (SYN | ACK)) === SYN) {
+    const first = connection.first ?? open?.flows[peerOf(connection, segment)].next
+    return (!open && failure === undefined) || (first !== undefined && distance(segment.sequence, first) !== 1)
+  }
+  if (!last || payloadLength(segment) === 0) return false
+  const end = last[peerOf(connection, segment)]
+  return end === undefined || distance(segment.sequence + payloadLength(segment), end) >>> 0 > MAX_WINDOW
+}
+
+/** Whether a segment was sent after bytes of the other direction that were not delivered yet. */
+const isAhead = ({ next }: TcpFlow, acknowledged: number | undefined): boolean =>
+  next !== undefined && acknowledged !== undefined && distance(next, acknowledged) > 0
+
+const releaseOne = (flow: TcpFlow, other: TcpFlow): boolean =>
+  !isAhead(other, flow.held?.[0]!.acknowledged) && flow.release()
+
+/** Delivers the held segments that no longer wait for anything. */
+function release({ flows: [first, second] }: Open): void {
+  while (releaseOne(first, second) || releaseOne(second, first));
+}
+
+/** Skips the gap before the first held segment if its bytes cannot be expected any more. */
+function expireGap(open: Open, flow: TcpFlow, time: number): void {
+  const { held, heldBytes, acknowledged, next } = flow
+  const first = held![0]!
+  const isAcknowledged = acknowledged !== undefined && distance(first.mark, acknowledged) > 0
+  const isLate = time - first.time > REORDER_TIMEOUT
+  const isOver = next === undefined ? isAcknowledged || isLate : isLate && (isAcknowledged || first.mark === next)
+  if (isOver || heldBytes > MAX_HELD) skipGap(open, flow, time)
+}
+
+function skipGap(open: Open, flow: TcpFlow, time: number): void {
+  const first = flow.held![0]!
+  flow.skipTo(first.mark, time)
+  first.acknowledged = undefined
+  release(open)
+}
+
+/** The direction whose first held segment was captured first. */
+function longestHeld({ flows: [first, second] }: Open): TcpFlow | undefined {
+  if (!first.held) return second.held && second
+  const [a, b] = [first.held[0]!, second.held?.[0]]
+  return b && (b.time - a.time || b.place - a.place) < 0 ? second : first
+}

@@ -1,0 +1,53 @@
+/** Makes a source of a capture format, which only has to find the packets of a file. */
+import { concat } from '../../bytes/byte-arrays.ts'
+import type { FileSource, PacketFormat, StoredInput } from '../source.ts'
+import { CaptureReader } from './capture.ts'
+import { FrameCollector } from './frame-collector.ts'
+
+/** The first chunk is small, because most frames end in it. */
+const MIN_CHUNK = 1 << 16
+const MAX_CHUNK = 1 << 20
+
+export const captureSource = (format: PacketFormat): FileSource => ({
+  ...format,
+  async read(input, list, options) {
+    const capture = new CaptureReader(list, options)
+    await format.readPackets(input, list, options, capture)
+    capture.end()
+  },
+  async reread({ files }, list, frames, sink) {
+    const collector = new FrameCollector(list, frames)
+    const capture = new CaptureReader(list, { segments: collector })
+    capture.hasStart = true
+    const place = list.place(frames[0]!)
+    // A frame can go on in the next file.
+    for (const { input, source, heads, offset } of files.slice(files.findLastIndex((file) => file.offset <= place))) {
+      const start = Math.max(0, place - offset)
+      const before = heads.filter((one) => one.place < start)
+      const head = concat(before.slice(before.findLastIndex(({ isFirst }) => isFirst)).map(({ bytes }) => bytes))
+      capture.startFile(offset + start - head.length)
+      await source.readPackets!(
+        { name: input.name, chunks: readFrom(input, head, start, collector) },
+        list,
+        {},
+        capture,
+      )
+      if (collector.isDone) break
+    }
+    collector.emit(sink)
+  },
+})
+
+async function* readFrom(
+  { size, read }: StoredInput,
+  head: Uint8Array,
+  start: number,
+  collector: FrameCollector,
+): AsyncGenerator<Uint8Array> {
+  yield head
+  for (let at = start, length = MIN_CHUNK; at < size && !collector.isDone; length = Math.min(MAX_CHUNK, length * 2)) {
+    const end = Math.min(size, at + length)
+    yield await read(at, end)
+    at = end
+  }
+}

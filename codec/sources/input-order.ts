@@ -1,0 +1,50 @@
+/** The order in which several files are read. */
+import { FrameList } from '../conversation/frame-list.ts'
+import { inStoredOrder, storedKind } from './log/stored-files.ts'
+import type { PacketSink, SourceInput } from './source.ts'
+import { detectSource } from './sources.ts'
+
+export interface OrderedInputs<Input> {
+  /** By the time of the first packet. Names do not tell: `tcpdump -W` overwrites files in a ring. */
+  readonly captures: readonly Input[]
+  /** Files of a broker, by partition and offset. */
+  readonly stored: readonly Input[]
+  /** As they were given. */
+  readonly others: readonly Input[]
+}
+
+/** `open` gives the start of an input, or undefined if it can be read only once. It is read up to the first packet. */
+export async function orderInputs<Input extends { readonly name: string }>(
+  inputs: readonly Input[],
+  open: (input: Input) => SourceInput['chunks'] | undefined,
+): Promise<OrderedInputs<Input>> {
+  const captures: { readonly input: Input; readonly start: number }[] = []
+  const others: Input[] = []
+  for (const input of inputs.filter(({ name }) => storedKind(name) === undefined)) {
+    const chunks = open(input)
+    const start = chunks && (await readStartTime({ name: input.name, chunks }))
+    if (start === undefined) others.push(input)
+    else captures.push({ input, start })
+  }
+  const collator = new Intl.Collator('en', { numeric: true })
+  captures.sort((a, b) => a.start - b.start || collator.compare(a.input.name, b.input.name))
+  const ranks = new Map(inStoredOrder(inputs.map(({ name }) => name)).map((name, rank) => [name, rank]))
+  const stored = inputs.filter(({ name }) => ranks.has(name)).sort((a, b) => ranks.get(a.name)! - ranks.get(b.name)!)
+  return { captures: captures.map(({ input }) => input), stored, others }
+}
+
+/** Undefined for what is not a capture. */
+async function readStartTime(input: SourceInput): Promise<number | undefined> {
+  const list = new FrameList()
+  const sink: PacketSink = { hasStart: false, take: () => undefined, nameHost: () => undefined }
+  const iterator = input.chunks[Symbol.asyncIterator]()
+  const next = async (): Promise<IteratorResult<Uint8Array>> =>
+    sink.hasStart ? { done: true, value: undefined } : iterator.next()
+  try {
+    const { source, chunks } = await detectSource({ ...input, chunks: { [Symbol.asyncIterator]: () => ({ next }) } })
+    await source.readPackets?.({ ...input, chunks }, list, {}, sink)
+    return source.readPackets && list.start
+  } finally {
+    await iterator.return?.()
+  }
+}
