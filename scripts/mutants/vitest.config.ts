@@ -11,6 +11,8 @@ class QuickestFirst extends BaseSequencer {
 export default defineConfig({
   test: {
     testTimeout: 30_000,
+    expect: { poll: { timeout: 20_000 } },
+    setupFiles: ['./scripts/testing/setup.ts'],
     include: [`${process.env.MUTATED ?? ''}/**/*.test.{ts,tsx}`],
     sequence: { sequencer: QuickestFirst },
   },
