@@ -9,15 +9,12 @@
   } catch {
     // Storage can be forbidden; then the system decides.
   }
-  // On a slow line the fonts would arrive after the first text and delay the scripts. A service worker has them already.
+  // On a slow connection the fonts (69 kB) would delay the first edit, so they wait until the scripts have run.
   var page = performance.getEntriesByType('navigation')[0]
-  try {
-    var worker = navigator.serviceWorker && navigator.serviceWorker.controller
-  } catch {
-    // A frame with a sandbox has none.
-  }
-  if (!worker && page && performance.now() - page.responseStart > 200) root.setAttribute('data-plain', '')
-  else document.querySelectorAll('link[as="font"]').forEach((link) => (link.rel = 'preload'))
+  if (page && performance.now() - page.responseStart > 200) {
+    root.setAttribute('data-defer-fonts', '')
+    document.addEventListener('DOMContentLoaded', () => root.removeAttribute('data-defer-fonts'))
+  } else document.querySelectorAll('link[as="font"]').forEach((link) => (link.rel = 'preload'))
   // The page's code repeats the last click that came before it, and the keys that no field took. Escape can be meant
   // for what was clicked.
   document.pressed = []

@@ -37,7 +37,7 @@ export function pageFrom(template: string, { title, description, path, base, ...
   const first = base === undefined ? '' : `\n    <base href="${base}" />`
   return (
     template
-      // Whether they are worth it is for public/before-paint.js to say.
+      // public/before-paint.js decides when they load.
       .replaceAll(/rel="preload"(?=\s+as="font")/g, 'rel="font"')
       // The parser waits for this script, and browsers look no further ahead behind a policy. So it comes last.
       .replace(/(<script src="[^"]*before-paint.js"><\/script>)([^]*?)(?=<\/head>)/, `$2${styles.join('')}$1`)
