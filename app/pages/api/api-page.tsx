@@ -62,8 +62,8 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
             <TitleBlock api={api} />
             <Facts api={api} />
             <Panes api={api} />
-            <Legend />
             <Notice />
+            <Legend />
           </main>
           <ReadoutSlot shown={shown} />
         </div>

@@ -1,5 +1,5 @@
 /** The field in which a value is typed, and the sentence on what it amounts to or why it does not fit. */
-import { useId, type ReactNode } from 'react'
+import { useEffect, useId, type ReactNode } from 'react'
 import type { Draft } from './use-draft.ts'
 
 interface DraftFieldProps {
@@ -23,6 +23,9 @@ const MOST_LINES = 8
 export function DraftField({ draft, label, long = false, fixed, note, children }: DraftFieldProps) {
   const noteId = useId()
   const { attach, text, message, hint, change, onPaste, onBlur, onKeyDown } = draft
+  useEffect(() => {
+    if (message !== undefined) document.getElementById(noteId)?.parentElement?.scrollIntoView({ block: 'nearest' })
+  }, [message, noteId])
   const shared = {
     ref: attach,
     'data-editor': '',

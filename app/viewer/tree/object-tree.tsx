@@ -26,6 +26,7 @@ import { problemsByPath, touches } from './row-marks.ts'
 import { TreeCommands, TreeCommandsProvider } from './tree-commands.ts'
 import { treeKey, treePaste } from './tree-keys.ts'
 import { TreeRow } from './tree-row.tsx'
+import { usePinnedRow } from './use-pinned-row.ts'
 import './tree.css'
 
 /** Rows up to which all are in the page; beyond, the page has only those in view. */
@@ -79,7 +80,6 @@ export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
       const tree = element.current
       const row = document.getElementById(`tree-${id}-${entry}`)
       // A long tree has only the rows in view and the active one, wherever that is.
-      // An editor can be higher than its row.
       if (tree && row) showRows(tree, topIn(tree, row), topIn(tree, row) + row.scrollHeight, centre)
       else scroller.current?.scrollToIndex(entry, { align: centre ? 'center' : 'nearest' })
     },
@@ -97,13 +97,16 @@ export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
     })
   }, [commands, flat, active, scrollTo])
 
-  const follow = useEffectEvent((to: Selection) => {
-    // What was clicked does not move, unless its editor would be cut off.
-    const isHere = to.from === 'tree'
-    if (selectedEntry < 0 || (isHere && !element.current?.querySelector('.is-editing'))) return
-    scrollTo(selectedEntry, !isHere)
-    if (to.focusTree) element.current?.focus({ preventScroll: true })
-  })
+  const pin = usePinnedRow(element)
+  const follow = useEffectEvent((to: Selection) =>
+    pin.restore(() => {
+      // What was clicked does not move, unless its editor would be cut off.
+      const isHere = to.from === 'tree'
+      if (selectedEntry < 0 || (isHere && !element.current?.querySelector('.is-editing'))) return
+      scrollTo(selectedEntry, !isHere)
+      if (to.focusTree) element.current?.focus({ preventScroll: true })
+    }),
+  )
   useEffect(() => {
     if (selection !== null) follow(selection)
   }, [selection])
@@ -173,6 +176,7 @@ export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
               if (event.target !== event.currentTarget) return
               if (treeKey(event, flat, active, commands, typed.current)) event.preventDefault()
             }}
+            {...pin.handlers}
             onPaste={(event) => treePaste(event, flat, active, commands)}
             onMouseLeave={() => selectionStore.getState().hover(documentId, null)}
           >

@@ -1,0 +1,101 @@
+/** Nothing covers a control, whatever the font and the size of the window. */
+import { expect, test, type Page, type Route } from '@playwright/test'
+import { encodeFrame } from '../codec/index.ts'
+import { exchanges } from './support/conversation.ts'
+import { linkedRequest } from './support/link.ts'
+import { BROKEN, showFix } from './support/paste.ts'
+import { openApi, row, type } from './support/workbench.ts'
+
+const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
+/** Nearly half as wide again as the site's text font. */
+const WIDE_FONT = 'node_modules/@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2'
+
+/** The controls in view on which a click would hit something else. Runs in the page. */
+function findCovered(): string[] {
+  const controls = document.querySelectorAll(
+    'a, button, input, select, textarea, summary, [role=treeitem], [role=option]',
+  )
+  return [...controls].flatMap((control) => {
+    const box = control.getClientRects()[0]
+    if (!box) return []
+    for (const share of [0.2, 0.5, 0.8]) {
+      const stack = document.elementsFromPoint(box.x + box.width * share, box.y + box.height / 2)
+      // A control that is scrolled out of view is not in the stack.
+      if (stack.includes(control) && !control.contains(stack[0]!))
+        return `${control.ariaLabel ?? control.textContent} is under ${stack[0]!.outerHTML.slice(0, 80)}`
+    }
+    return []
+  })
+}
+
+async function expectUncovered(page: Page, state: string): Promise<void> {
+  await page.evaluate(() => document.fonts.ready)
+  expect.soft(await page.evaluate(findCovered), state).toEqual([])
+  expect.soft(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), state).toBe(0)
+}
+
+for (const [font, serve] of Object.entries({
+  'no web font': (route: Route) => route.abort(),
+  'a wide font': (route: Route) => route.fulfill({ path: WIDE_FONT }),
+}))
+  for (const [width, height] of [
+    [1440, 900],
+    [720, 450], // The same window at 200 % zoom.
+    [390, 844],
+  ] as const)
+    test(`nothing covers a control at ${width}x${height} with ${font}`, async ({ page }) => {
+      await page.setViewportSize({ width, height })
+      await page.route('**/*.woff2', serve)
+      await page.goto('')
+      await expectUncovered(page, 'front page')
+
+      await openApi(page, 'Produce', '?v=13&values=example')
+      for (const path of [
+        'body.TopicData[0].TopicId',
+        `${BATCH}.attributes`,
+        `${BATCH}.records[0].value`,
+        'body.TimeoutMs',
+      ]) {
+        await row(page, 'request', path).locator('.row-name').click()
+        await page.locator('.is-editing').evaluate((editing) => editing.scrollIntoView({ block: 'center' }))
+        await expectUncovered(page, path)
+        expect(await page.locator('.is-editing').evaluate((e) => e.scrollWidth - e.clientWidth), path).toBe(0)
+      }
+      await page.locator('.editor-input').fill('soon')
+      await expect(page.locator('.editor-message')).toBeInViewport({ ratio: 0.5 })
+      await expectUncovered(page, 'invalid value')
+
+      await page.goto('?capture=missing-records&filter=colour:red')
+      await expect(page.locator('.list-filter .is-bad')).toBeVisible()
+      await expectUncovered(page, 'invalid filter')
+      await page.getByRole('button', { name: /^Records \d/ }).click()
+      await exchanges(page).first().click()
+      await expect(page.getByRole('grid').first()).toBeVisible()
+      await expectUncovered(page, 'exchange')
+
+      await page.goto(`./#hex=${BROKEN.replaceAll(' ', '')}`)
+      await showFix(page)
+      await expectUncovered(page, 'diagnosis')
+    })
+
+for (const [kind, topics] of [
+  ['short', 1],
+  ['virtualised', 400],
+] as const)
+  test(`a clicked row of a ${kind} tree stays in place when a tall editor above it closes`, async ({ page }) => {
+    const body = { topics: Array.from({ length: topics }, () => ({ name: 'orders' })) }
+    await openApi(
+      page,
+      'Metadata',
+      `?v=1${linkedRequest(encodeFrame({ side: 'request', apiKey: 3, version: 1, body }))}`,
+    )
+    await type(page, 'request', 'header.correlationId', 'x')
+    await expect(page.locator('.editor-message')).toBeVisible()
+    const next = row(page, 'request', 'header.clientId')
+    await next.hover()
+    const { y } = (await next.boundingBox())!
+    await next.locator('.row-name').click()
+    await expect(next).toHaveAttribute('aria-selected', 'true')
+    await expect.poll(async () => (await row(page, 'request', 'header.correlationId').boundingBox())!.y).toBe(y - 24)
+    expect((await next.boundingBox())!.y).toBe(y)
+  })
