@@ -94,6 +94,7 @@ function Preview({ width, height, shapes }: Picture) {
             fontSize={shape.size}
             fontWeight={shape.isBold === true ? 600 : 400}
             textAnchor={shape.isCentred === true ? 'middle' : 'start'}
+            textLength={shape.textLength}
             fill={shape.fill}
           >
             {shape.text}
