@@ -64,6 +64,8 @@ export function RowActions({ flat, entry }: RowActionsProps) {
           title="Drag to another place"
           aria-hidden="true"
           onPointerDown={(event) => dragElement(event, flat, entry, commands)}
+          // The click that ends a drag would select the element that is now in this row.
+          onClick={(event) => event.stopPropagation()}
         />,
       )
     buttons.push(action('Duplicate', 'Duplicate (Ctrl+D)', () => commands.duplicate(entry)))
