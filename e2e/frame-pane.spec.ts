@@ -89,7 +89,10 @@ for (const { name } of APIS)
       for (const part of ['grid', 'tree'] as const) {
         const selector =
           part === 'grid' ? '[data-side=request] .run' : '[data-side=request] .tree-row:not(.is-adder) .row-name'
-        for (const { x, y } of await visible(page, selector)) {
+        for (const i of (await visible(page, selector)).keys()) {
+          // An open editor moves the rows below it.
+          const points = await centres(page, selector)
+          const { x, y } = points[i] ?? points.at(-1)!
           await pin(page, x, y)
           await page.mouse.click(x, y)
           const where = `${name} at ${String(width)} px, ${part} at ${String(x)}, ${String(y)}`
