@@ -127,22 +127,26 @@ function Chips({ state }: { readonly state: ConversationState }) {
   const isSearching = phase === 'reading' || searched < 1
   return (
     <div className="list-chips" role="group" aria-label="Common filters">
-      <button type="button" aria-pressed={filter === ''} onClick={() => conversation.filter('')}>
-        All <b>{numberText(exchanges)}</b>
-      </button>
-      {CHIPS.map(({ filter: word, label }) => (
-        <button
-          key={word}
-          type="button"
-          aria-pressed={filter === word}
-          onClick={() => conversation.filter(filter === word ? '' : word)}
-        >
-          {label} <b>{numberText(counts[word])}</b>
+      <div>
+        <button type="button" aria-pressed={filter === ''} onClick={() => conversation.filter('')}>
+          All <b>{numberText(exchanges)}</b>
         </button>
-      ))}
-      {isSearching && (
-        <span className="list-searching">{phase === 'reading' ? '' : `${(searched * 100).toFixed(0)} % searched`}</span>
-      )}
+        {CHIPS.map(({ filter: word, label }) => (
+          <button
+            key={word}
+            type="button"
+            aria-pressed={filter === word}
+            onClick={() => conversation.filter(filter === word ? '' : word)}
+          >
+            {label} <b>{numberText(counts[word])}</b>
+          </button>
+        ))}
+        {isSearching && (
+          <span className="list-searching">
+            {phase === 'reading' ? '' : `${(searched * 100).toFixed(0)} % searched`}
+          </span>
+        )}
+      </div>
       <Menu label="More" name="More filters" Open={FilterMenu} />
     </div>
   )
