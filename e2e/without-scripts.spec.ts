@@ -66,6 +66,11 @@ for (const address of ['', 'api/Fetch/', 'api/SaslAuthenticate/', 'api/AddPartit
     const release = await openWithoutScripts(page, address)
     const heading = page.getByRole('heading', { level: 1 })
     const before = await heading.evaluateHandle((element) => element)
+    // The font swap comes first, so that only React could move the heading.
+    await page.evaluate(async () => {
+      document.documentElement.removeAttribute('data-defer-fonts')
+      await Promise.allSettled([...document.fonts].map((font) => font.load()))
+    })
     const box = await heading.boundingBox()
     release()
     // Only scripts change the title, or load the search.

@@ -12,6 +12,7 @@ export async function openApi(page: Page, name: string, query = ''): Promise<voi
     const bytes = document.querySelector('[role="grid"]')
     return bytes && Object.keys(bytes).some((key) => key.startsWith('__reactProps'))
   })
+  await page.evaluate(() => document.fonts.ready)
 }
 
 export const grid = (page: Page, side: Side): Locator => page.getByRole('grid', { name: `Bytes of the ${side}` })
