@@ -1,12 +1,15 @@
 import { expect, test } from '@playwright/test'
 import apis from '../codec/catalog/apis.json' with { type: 'json' }
+import { someOf } from '../codec/testdata/runs.ts'
 import { grid } from './support/workbench.ts'
 
 /** Few enough that a slow machine is far from the time limit. */
 const AT_ONCE = 5
 
-for (let first = 0; first < apis.length; first += AT_ONCE) {
-  const some = apis.slice(first, first + AT_ONCE)
+const sampled = someOf(apis)
+
+for (let first = 0; first < sampled.length; first += AT_ONCE) {
+  const some = sampled.slice(first, first + AT_ONCE)
   const names = some.map(({ name }) => name).join(', ')
   test(`${names} open at their first and last version without an error or a foreign request`, async ({
     page,

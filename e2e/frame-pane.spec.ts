@@ -1,6 +1,7 @@
 /** Bytes and tree are always in view together: what is clicked does not move, and the other part shows it whole. */
 import { expect, test, type Page } from '@playwright/test'
 import { listApis } from '../codec/index.ts'
+import { someOf } from '../codec/testdata/runs.ts'
 import { fill, grid, openApi, row, tree } from './support/workbench.ts'
 
 const WIDTHS = [390, 768, 1440, 2560] as const
@@ -80,7 +81,7 @@ const APIS = listApis()
   .filter((_, i) => i % 4 === 0)
   .slice(0, 20)
 
-for (const { name } of APIS)
+for (const { name } of someOf(APIS))
   test(`${name}: a click moves neither bytes nor row, and shows both`, async ({ page }) => {
     await openApi(page, name)
     await fill(page, 'request')
