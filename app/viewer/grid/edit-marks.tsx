@@ -4,8 +4,9 @@ import { hexDigits, type Range } from '../../../codec/index.ts'
 import { boxesOf, bytesWidth, columnX, spanWidth } from './columns.ts'
 import type { GridEditor } from './grid-editor.ts'
 import type { Writing } from './byte-writer.ts'
-import { place, type MarkArea } from './marks.tsx'
+import type { MarkArea } from './marks.tsx'
 import { createStore } from 'zustand/vanilla'
+import { place } from './outline.ts'
 
 interface EditMarksProps extends MarkArea {
   readonly editor: GridEditor

@@ -1,13 +1,13 @@
 /** What is drawn over the bytes: boxes of selection and hover, corners of change, the bar where decoding stops. */
-import { useMemo, type CSSProperties } from 'react'
+import { useMemo } from 'react'
 import { hexDigits, type Layout, type Range } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
-import { boxesOf, bytesWidth, columnX, gutterWidth, spanWidth, type Box, type Columns } from './columns.ts'
+import { boxesOf, bytesWidth, columnX, spanWidth, type Box, type Columns } from './columns.ts'
 import { EditMarks, useWriting } from './edit-marks.tsx'
 import { CoveredMark } from './covered-mark.tsx'
 import type { GridEditor } from './grid-editor.ts'
-import { LABEL_LINE, outlineOf } from './outline.ts'
+import { outlineOf, place } from './outline.ts'
 import { runsOfRows } from './runs.ts'
 
 /** Where marks go: the rows in sight, and how they are laid out. */
@@ -20,14 +20,6 @@ export interface MarkArea {
   readonly firstRow: number
   readonly lastRow: number
 }
-
-/** In pixels: the `ch` of a mark with a font of its own is not that of the bytes. */
-export const place = (area: MarkArea, row: number, x: number, width: number): CSSProperties =>
-  ({
-    left: (gutterWidth(area.layout.bytes.length) + x) * area.ch,
-    '--w': `${width * area.ch}px`,
-    top: row * area.rowHeight + LABEL_LINE,
-  }) as CSSProperties
 
 /** The range and name of a path, or null where the layout does not have it. */
 function useNode(layout: Layout, path: string | undefined): { range: Range; name: string } | null {

@@ -1,4 +1,5 @@
 /** The outline of a range of bytes in the grid: its rows joined into one shape. */
+import type { CSSProperties } from 'react'
 import type { Range } from '../../../codec/index.ts'
 import { columnX, gutterWidth } from './columns.ts'
 import type { MarkArea } from './marks.tsx'
@@ -58,3 +59,11 @@ export function outlineOf({ start, end }: Range, { layout, columns, rowHeight, c
     y: top(first),
   }
 }
+
+/** In pixels: the `ch` of a mark with a font of its own is not that of the bytes. */
+export const place = (area: MarkArea, row: number, x: number, width: number): CSSProperties =>
+  ({
+    left: (gutterWidth(area.layout.bytes.length) + x) * area.ch,
+    '--w': `${width * area.ch}px`,
+    top: row * area.rowHeight + LABEL_LINE,
+  }) as CSSProperties
