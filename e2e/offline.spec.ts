@@ -37,17 +37,21 @@ test('a site that the command serves is not kept', async ({ page }) => {
     const answer = await route.fetch()
     await route.fulfill({ response: answer, body: (await answer.text()).replace(/<link rel="manifest"[^>]*>/, '') })
   })
-  const script = page.waitForResponse(/keep-site-/)
-  await page.goto('')
-  await script
-  await page.waitForTimeout(500)
-  expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0)
+  await page.clock.install()
+  await page.addInitScript(() => {
+    navigator.serviceWorker.register = () => new Promise(() => (document.body.dataset.registered = 'yes'))
+  })
+  const registers = async (): Promise<boolean> => {
+    await page.goto('')
+    await page.clock.runFor(60_000)
+    return page.evaluate(() => 'registered' in document.body.dataset)
+  }
+  expect(await registers()).toBe(false)
+  await page.unrouteAll()
+  expect(await registers()).toBe(true)
 })
 
-/**
- * Publishes the same site with other names for its scripts and style sheets, as a new release does. The fonts keep theirs:
- * the style sheet inside the pages names them, and the pages allow only that text, by its hash.
- */
+/** Publishes the same site with other names for its scripts and style sheets, as a new release does. */
 function publishAgain(folder: string): void {
   const assets = join(folder, 'assets')
   const files = readdirSync(assets).filter((file) => /\.(js|css)$/.test(file))
