@@ -1,6 +1,8 @@
 /** Takes what is pasted outside a field, or dropped anywhere, and opens the paste box with it. */
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { captureConversation } from '../conversation/conversation-store.ts'
+import { warn } from '../../ui/messages.ts'
+import { listDroppedFiles } from './dropped-files.ts'
 import { showPasteBox } from './show-paste-box.ts'
 import { take } from './take.ts'
 
@@ -34,7 +36,12 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
     const text = event.dataTransfer?.getData('text/plain') ?? ''
     if (event.defaultPrevented || (files.length === 0 && (text === '' || isTyping(event.target)))) return
     event.preventDefault()
-    void takeAndShow(files.length > 0 ? files : text)
+    if (files.length === 0) void takeAndShow(text)
+    else
+      void listDroppedFiles(event.dataTransfer!).then(
+        (all) => (all.length > 0 ? takeAndShow(all) : warn(`${files[0]!.name} is empty.`)),
+        () => warn(`${files[0]!.name} cannot be read. Check its permissions, and drop it again.`),
+      )
   }
   document.addEventListener('paste', onPaste, { signal })
   document.addEventListener('dragover', onDragOver, { signal })

@@ -39,7 +39,7 @@ export async function take(from: string | readonly File[], open = openFiles): Pr
   const files = await Promise.all(from.map(unpacked))
   const [file] = files
   if (!file) return false
-  if (file.size === 0) {
+  if (files.every(({ size }) => size === 0)) {
     warn(`${file.name} is empty.`)
     return false
   }
