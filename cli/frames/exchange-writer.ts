@@ -1,6 +1,6 @@
 /** Puts the frames of a list together to exchanges, and writes those that the filter lets through. */
 import { ConversationNotes, matchesFilter } from '../../codec/index.ts'
-import type { Exchange, Filter, FrameFacts, FrameList, FrameSink } from '../../codec/index.ts'
+import type { Connection, Exchange, Filter, FrameFacts, FrameList, FrameSink } from '../../codec/index.ts'
 import type { Paint } from '../colours.ts'
 import { exchangeLine } from './exchange-line.ts'
 import type { FrameForm } from './frame-forms.ts'
@@ -65,6 +65,14 @@ export class ExchangeWriter {
       const [oldest] = this.#waiting.keys()
       if (this.#waiting.size > MOST_WAITING) this.#giveUp(oldest!)
     }
+  }
+
+  /** Takes each connection after its last frame. */
+  readonly takeClose = (connection: Connection): void => {
+    const { form } = this.#options
+    if (!form?.close) return
+    this.close(connection.index)
+    this.#output.push(form.close(connection) ?? NO_BYTES)
   }
 
   /** Requests that are left have no answer. */

@@ -1,6 +1,6 @@
 /** The formats that write each frame, not a line for each exchange. */
 import { maskFrame, PcapngWriter } from '../../codec/index.ts'
-import type { FrameList, Gap } from '../../codec/index.ts'
+import type { Connection, FrameList, Gap } from '../../codec/index.ts'
 import { UsageError } from '../usage-error.ts'
 import { ClientIds } from './client-ids.ts'
 import { frameObject } from './frame-object.ts'
@@ -10,6 +10,8 @@ export interface FrameForm {
   readonly head?: Uint8Array
   /** Takes each frame when it is added to the list. The result is called if the filter lets the frame through. */
   readonly take: (index: number, bytes: Uint8Array, gaps: readonly Gap[]) => () => string | Uint8Array
+  /** What follows the last frame of a connection. */
+  readonly close?: (connection: Connection) => Uint8Array | undefined
 }
 
 /** Requests that can still get an answer; those with acks=0 never do. */
@@ -47,6 +49,7 @@ function packets(list: FrameList, showSecrets: boolean): FrameForm {
   const writer = new PcapngWriter(list)
   return {
     head: writer.head,
+    close: (connection) => connection.closed && writer.close(connection, list.start + connection.closed.time),
     take: (index, bytes, gaps) => {
       if (!['message', 'sasl-token'].includes(list.kind(index)))
         throw new UsageError('this is a file of a broker, not traffic; --format raw writes its parts')

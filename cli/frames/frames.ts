@@ -52,6 +52,7 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   }
   const sequence = new InputSequence(list, {
     sink: writer.take,
+    onClose: writer.takeClose,
     onRemark: (text) => {
       progress.clear()
       io.note(text)
