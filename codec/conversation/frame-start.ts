@@ -108,11 +108,18 @@ function fits(
   return mayFit(frame, { format: 'size+header+body', side, apiKey, version }, at + whole > end ? whole : undefined)
 }
 
+/** A client that reconnects often then has one string for all its connections. */
+let lastClientId = ''
+
 /** The client id of the request that begins here; undefined if it is not whole. All headers have it at the same place. */
 export function clientIdAt(data: Uint8Array, at: number, end: number): string | undefined {
   const start = at + REQUEST_HEAD + 2
   if (start > end || !isRequest(int32At(data, at), int32At(data, at + SIZE_LENGTH))) return undefined
   const length = uint16At(data, start - 2)
   if (length === 0xffff) return ''
-  return start + length > end ? undefined : utf8Decode(data.subarray(start, start + length))
+  if (start + length > end) return undefined
+  let same = 0
+  while (same < length && data[start + same]! < 0x80 && data[start + same] === lastClientId.charCodeAt(same)) same++
+  if (same < length || length !== lastClientId.length) lastClientId = utf8Decode(data.subarray(start, start + length))
+  return lastClientId
 }

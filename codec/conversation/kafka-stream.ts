@@ -119,7 +119,7 @@ export class KafkaStream implements ByteStream {
       else if (half.headLength === half.headSize && half.left === 0) {
         if (half.isUnsure && !this.#isBorder(peer, data, at, end)) this.#lose(half)
         else {
-          this.#finish(half, origin.time, data.subarray(begun, at))
+          this.#finish(half, origin.time, this.#sink || this.#probation ? data.subarray(begun, at) : NO_BYTES)
           begun = at
         }
       }
@@ -177,13 +177,16 @@ export class KafkaStream implements ByteStream {
   /** Looks at a segment of a connection on probation. False if it is of another protocol. */
   #examine(half: PartialFrame, data: Uint8Array, start: number, end: number): boolean {
     const { protocol, client } = this.#connection
+    const startsRequest = (): boolean => isRequestHeader(data, start, end) && isRequestStart(data, start, end, false)
     if (protocol === undefined) {
+      // What came before only looked like the start of a frame.
+      if (half.length > 0 && half.peer === (client ?? half.peer) && startsRequest()) half.reset()
       if (!half.isInStep && end - start > SIZE_LENGTH && isTls(int32At(data, start)) && data[start + 2]! <= 3)
         this.#tlsRecords++
       return true
     }
     if (protocol === 'tls' || half.peer !== client || this.#retries-- <= 0) return false
-    if (!isRequestHeader(data, start, end) || !isRequestStart(data, start, end, false)) return false
+    if (!startsRequest()) return false
     delete this.#connection.protocol
     this.#probation = undefined
     for (const one of this.#halves) this.#lose(one)
@@ -219,8 +222,11 @@ export class KafkaStream implements ByteStream {
     this.#connection.client = this.#client = client
     for (const frame of frames) {
       if (frame.peer === client) this.#connection.clientId ??= clientIdAt(frame.bytes, 0, frame.bytes.length)
+      // Without a header it is part of a login whose SaslHandshake was not captured.
+      if (frame.peer === client && frame.clientId === 'invalid') this.#hasTokens = true
       this.#add(frame, frame.time, frame.bytes)
     }
+    this.#tokens = 0
   }
 
   #reject(protocol: 'tls' | 'other'): void {

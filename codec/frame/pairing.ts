@@ -12,34 +12,44 @@ const MAX_PENDING = 100_000
 type Key = number | string
 
 interface Entry<Request> {
+  readonly key: Key
   readonly request: Request
   readonly order: number
 }
 
 /** The requests of one connection that have no response yet. */
 export class PendingRequests<Request> {
-  readonly #entries = new Map<Key, Entry<Request>[]>()
+  /** The only pending request. Many connections never have two, and need no map. */
+  #single: Entry<Request> | undefined
+  #entries: Map<Key, Entry<Request>[]> | undefined
   #count = 0
   /** The order of the newest request that has a response. */
   #answered = 0
 
   add(key: Key, request: Request): void {
-    const entry = { request, order: ++this.#count }
-    const same = this.#entries.get(key)
+    const entry = { key, request, order: ++this.#count }
+    if (!this.#single && !this.#entries?.size) {
+      this.#single = entry
+      return
+    }
+    const entries = (this.#entries ??= new Map<Key, Entry<Request>[]>())
+    if (this.#single) entries.set(this.#single.key, [this.#single])
+    this.#single = undefined
+    const same = entries.get(key)
     if (same) same.push(entry)
-    else this.#entries.set(key, [entry])
-    if (this.#count % MAX_PENDING === 0) this.#evict()
+    else entries.set(key, [entry])
+    if (this.#count % MAX_PENDING === 0) this.#evict(entries)
   }
 
   /** The request that a response with this key would take. */
   peek(key: Key): Request | undefined {
-    const same = this.#entries.get(key)
+    const same = this.#withKey(key)
     return same?.[this.#match(same)]!.request
   }
 
   /** Removes and returns the request of a response. */
   take(key: Key): Request | undefined {
-    const same = this.#entries.get(key)
+    const same = this.#withKey(key)
     if (!same) return undefined
     const { request, order } = this.#remove(key, same, this.#match(same))
     this.#answered = Math.max(this.#answered, order)
@@ -48,9 +58,13 @@ export class PendingRequests<Request> {
 
   /** Forgets a request that is known to get no response. */
   cancel(key: Key, request: Request): void {
-    const same = this.#entries.get(key) ?? []
+    const same = this.#withKey(key) ?? []
     const index = same.findLastIndex((entry) => entry.request === request)
     if (index >= 0) this.#remove(key, same, index)
+  }
+
+  #withKey(key: Key): Entry<Request>[] | undefined {
+    return this.#single?.key === key ? [this.#single] : this.#entries?.get(key)
   }
 
   /** The first entry that was not overtaken, or else the last. */
@@ -66,16 +80,17 @@ export class PendingRequests<Request> {
 
   #remove(key: Key, same: Entry<Request>[], index: number): Entry<Request> {
     const entry = same[index]!
-    if (same.length === 1) this.#entries.delete(key)
+    if (entry === this.#single) this.#single = undefined
+    else if (same.length === 1) this.#entries!.delete(key)
     else same.splice(index, 1)
     return entry
   }
 
-  #evict(): void {
-    for (const [key, same] of this.#entries) {
+  #evict(entries: Map<Key, Entry<Request>[]>): void {
+    for (const [key, same] of entries) {
       const recent = same.filter(({ order }) => order > this.#count - MAX_PENDING)
-      if (recent.length === 0) this.#entries.delete(key)
-      else this.#entries.set(key, recent)
+      if (recent.length === 0) entries.delete(key)
+      else entries.set(key, recent)
     }
   }
 }

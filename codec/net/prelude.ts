@@ -51,6 +51,9 @@ export class PreludeStage implements ByteStream {
   }
 
   push(peer: Peer, data: Uint8Array, start: number, end: number, origin: Origin): void {
+    // Frames below 16 MiB start with a zero, and no message of a prelude does.
+    if (this.#sides[peer]?.skip === 0 && data[start] === 0 && this.#sides[peer].held.length === 0)
+      this.#sides[peer] = undefined
     const side = this.#sides[peer]
     const at = side ? this.#consume(peer, side, data.subarray(0, end), start, origin) : start
     if (at < end) this.#next.push(peer, data, at, end, at === start ? origin : advanced(origin, at - start))

@@ -76,9 +76,14 @@ export function hashIpv6(bytes: Uint8Array, at: number, seed: number): number {
 /** The addresses and ports of a connection, as in a segment. */
 export type Peers = Pick<Segment, 'fromHigh' | 'from' | 'fromPort' | 'toHigh' | 'to' | 'toPort'>
 
-/** The same for both directions. */
+function hashEndpoint(address: number, port: number): number {
+  const hash = Math.imul(address, 0x9e3779b1) ^ port
+  return Math.imul(hash ^ (hash >>> 15), 0x85ebca6b)
+}
+
+/** The same for both directions. It has 31 bits, which engines store without allocating. */
 export const keyOf = ({ fromHigh, from, toHigh, to, fromPort, toPort }: Peers): number =>
-  ((from ^ to ^ fromHigh ^ toHigh) >>> 0) * 0x10000 + (fromPort ^ toPort)
+  (hashEndpoint(from ^ fromHigh, fromPort) + hashEndpoint(to ^ toHigh, toPort)) >> 1
 
 export const isOf = (one: Peers, segment: Segment): boolean =>
   (one.from === segment.from &&

@@ -44,12 +44,15 @@ export class TcpConnection implements Connection, Peers {
   protocol?: 'tls' | 'other'
   clientId?: string
   failure?: 'refused' | 'unanswered' | undefined
-  closed?: ConnectionClose
   open: Open | undefined
   /** The sequence number of the client's first byte, if the capture has the handshake. */
   first: number | undefined
   /** The sequence numbers at which the two directions ended. */
-  last: readonly (number | undefined)[] | undefined
+  lastFrom: number | undefined
+  lastTo: number | undefined
+  /** `closed`, without an object for each connection. The time counts from `time`, so that it is mostly a small integer. */
+  #closeKind = -1
+  #closedAfter = 0
   readonly fromHigh: number
   readonly from: number
   readonly fromPort: number
@@ -77,6 +80,17 @@ export class TcpConnection implements Connection, Peers {
   get names(): readonly [string, string] {
     const [from, to] = this.addresses ?? [ipv4Text(this.from), ipv4Text(this.to)]
     return [`${from}:${String(this.fromPort)}`, `${to}:${String(this.toPort)}`]
+  }
+
+  get closed(): ConnectionClose | undefined {
+    const kind = this.#closeKind
+    return kind < 0
+      ? undefined
+      : { by: kind < 2 ? 'client' : 'broker', reset: kind % 2 === 1, time: this.time + this.#closedAfter }
+  }
+  set closed(close: ConnectionClose | undefined) {
+    this.#closeKind = close ? (close.by === 'client' ? 0 : 2) + Number(close.reset) : -1
+    this.#closedAfter = close ? close.time - this.time : 0
   }
 
   get isOpen(): boolean {
@@ -173,7 +187,8 @@ export class TcpReassembler {
     for (const flow of open.flows) if (flow.fin !== undefined) flow.skipTo(flow.fin, time)
     open.stream.end(time, open.close)
     connection.open = undefined
-    connection.last = [open.flows[0].next, open.flows[1].next]
+    connection.lastFrom = open.flows[0].next
+    connection.lastTo = open.flows[1].next
     this.#options.onClose?.(connection)
   }
 
@@ -217,13 +232,13 @@ export const payloadLength = ({ start, end, missing, flags }: Segment): number =
 
 /** Whether a segment belongs to a new connection between the same ports. */
 function reusesPorts(connection: TcpConnection, segment: Segment): boolean {
-  const { open, last, failure } = connection
+  const { open, failure } = connection
   if ((segment.flags & (SYN | ACK)) === SYN) {
     const first = connection.first ?? open?.flows[peerOf(connection, segment)].next
     return (!open && failure === undefined) || (first !== undefined && distance(segment.sequence, first) !== 1)
   }
-  if (!last || payloadLength(segment) === 0) return false
-  const end = last[peerOf(connection, segment)]
+  if (open || payloadLength(segment) === 0) return false
+  const end = peerOf(connection, segment) === 0 ? connection.lastFrom : connection.lastTo
   return end === undefined || distance(segment.sequence + payloadLength(segment), end) >>> 0 > MAX_WINDOW
 }
 

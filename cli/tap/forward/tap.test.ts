@@ -6,6 +6,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import type { BrokerAddress } from '../../../codec/index.ts'
 import { runs } from '../../../codec/testdata/runs.ts'
 import type { TapWatcher } from '../tap-watcher.ts'
+import { TappedConversation } from '../tapped-conversation.ts'
 import { ask, connectTo, startBroker, startServer } from './fake-broker.ts'
 import type { KnownNode } from './node-memory.ts'
 import { startTap, type TapOptions } from './tap.ts'
@@ -154,6 +155,18 @@ describe('a connection through the tap', () => {
     await expect.poll(() => remarks).toHaveLength(1)
     expect(await Promise.race([closed, sleep(100, 'open')])).toBe('open')
     await closed
+  })
+
+  it.each([false, true])('reports that the broker ended it, with reset: %s', async (reset) => {
+    const broker = await used(
+      startServer((socket) => socket.once('data', () => (reset ? socket.resetAndDestroy() : socket.end()))),
+    )
+    const conversation = new TappedConversation({ keep: 1 << 20, showSecrets: false, note: () => undefined })
+    const { tap } = await tapTo([broker.address], {}, { connected: conversation.connected })
+    await expect(ask(tap.address, 'Metadata', { topics: [] })).rejects.toThrow('without an answer')
+    await expect
+      .poll(() => conversation.list.connections[0]?.closed, { timeout: 30_000 })
+      .toMatchObject({ by: 'broker', reset })
   })
 
   it('works when its watcher fails', async () => {
