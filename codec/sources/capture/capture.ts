@@ -132,8 +132,7 @@ const MOST_TARGETS = 5
 /** What clients could not reach, a sentence for each address. */
 function failedConnections(connections: readonly Connection[]): string[] {
   const attempts = new Map<string, number>()
-  for (const { failure, names } of connections) {
-    if (failure === undefined) continue
+  for (const { failure, names } of connections.filter((one) => one.failure !== undefined)) {
     const text = `${names[1]} ${failure === 'refused' ? 'refused the connection' : 'did not answer'}`
     attempts.set(text, (attempts.get(text) ?? 0) + 1)
   }

@@ -41,13 +41,13 @@ const FORMAT: PacketFormat = {
       (kind.isLittleEndian
         ? bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
         : (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!) >>> 0
-    const isPacket = (bytes: Uint8Array, at: number): boolean =>
-      uint32(bytes, at + 8) <= MOST_BYTES &&
-      uint32(bytes, at + 4) < kind.resolution &&
+    const isPacket = (bytes: Uint8Array, at: number): boolean => {
+      const captured = uint32(bytes, at + 8)
+      const original = uint32(bytes, at + 12)
+      if (captured > MOST_BYTES || uint32(bytes, at + 4) >= kind.resolution) return false
       // Some programs leave the link header out of the original length, or write 0.
-      (uint32(bytes, at + 8) <= uint32(bytes, at + 12)
-        ? uint32(bytes, at + 12) > 0
-        : uint32(bytes, at + 8) >= LEAST_BYTES && isNear(uint32(bytes, at)))
+      return captured <= original ? original > 0 : captured >= LEAST_BYTES && isNear(uint32(bytes, at))
+    }
     const isNear = (seconds: number): boolean =>
       last === undefined || Math.abs(seconds - last) < NEAR || Math.abs(seconds - first!.seconds) < NEAR
     /** Whether behind a packet there is one of a near time, or another file, as far as the bytes are there. */
@@ -117,8 +117,9 @@ const FORMAT: PacketFormat = {
           list.start = seconds * 1e6 + micros
         }
         last = seconds
-        excess = Math.max(0, uint32(bytes, at + 8) - uint32(bytes, at + 12))
-        if (uint32(bytes, at + 8) < uint32(bytes, at + 12)) cutLength = uint32(bytes, at + 8)
+        const difference = stop - start - uint32(bytes, at + 12)
+        excess = Math.max(0, difference)
+        if (difference < 0) cutLength = stop - start
         time = (seconds - first.seconds) * 1e6 + (micros - first.micros)
         capture.take(bytes, start, Math.min(stop, end), link, time, place)
         return Math.min(stop, end)
