@@ -3,14 +3,15 @@ import { createReadStream, accessSync, constants, statSync } from 'node:fs'
 import { open as openFile, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { readBytes } from '../codec/index.ts'
 import { EXIT } from './command.ts'
 import { hexAdvice } from './arguments.ts'
 import { openAddress } from './open-address.ts'
 import { UsageError } from './usage-error.ts'
 
 export interface Io {
-  /** The bytes of a file, or of standard input for `-` or without a name. `onRead` gets the number of bytes so far. */
-  readonly read: (name: string | undefined, onRead?: (bytes: number) => void) => Promise<Uint8Array>
+  /** The bytes of a file, or of standard input for `-` or without a name. */
+  readonly read: (name: string | undefined) => Promise<Uint8Array>
   /** The same in chunks, as they arrive. */
   readonly chunks: (name: string | undefined) => AsyncIterable<Uint8Array>
   /** The paths of what is in a folder; undefined for a file. */
@@ -78,16 +79,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean } {
     } else setTimeout(waitForReader, PATIENCE, left).unref()
   }
   return {
-    read: async (name, onRead) => {
-      const chunks: Uint8Array[] = []
-      let count = 0
-      for await (const chunk of readable(open(name), name)) {
-        chunks.push(chunk)
-        count += chunk.length
-        onRead?.(count)
-      }
-      return new Uint8Array(Buffer.concat(chunks))
-    },
+    read: (name) => readBytes(readable(open(name), name)),
     chunks: (name) => readable(open(name), name),
     isFile: (name) => {
       try {

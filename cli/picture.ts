@@ -108,19 +108,16 @@ async function frameNumber(
   number: number | undefined,
   io: Io,
 ): Promise<DecodedFrame | undefined> {
-  const { count = 0 } = found
-  if (number !== undefined && number > count && count > 0)
-    throw new UsageError(
-      `--frame ${number} is too large: the input has ${count === 1 ? 'one frame' : `${count} frames`}`,
-    )
+  let count = 0
   for await (const frame of frames) {
-    if (frame.index + 1 < (number ?? 1)) continue
+    if (++count < (number ?? 1)) continue
     progress.clear()
-    if (number === undefined && count > 1)
-      io.note(`The input has ${count} frames, and this is the first. --frame 2 draws the next one.`)
+    if (number === undefined && found.count !== 1)
+      io.note(`The input has ${found.count ?? 'many'} frames, and this is the first. --frame 2 draws the next one.`)
     return frame
   }
-  return undefined
+  if (number === undefined || count === 0) return undefined
+  throw new UsageError(`--frame ${number} is too large: the input has ${count === 1 ? 'one frame' : `${count} frames`}`)
 }
 
 interface Part extends Range {

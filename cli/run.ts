@@ -1,5 +1,5 @@
 /** Finds the requested command and runs it; reports wrong usage. */
-import { EncodeError, visibleText } from '../codec/index.ts'
+import { EncodeError, InputError, visibleText } from '../codec/index.ts'
 import packageJson from '../package.json' with { type: 'json' }
 import { flagOption, readArguments } from './arguments.ts'
 import type { Command } from './command.ts'
@@ -29,7 +29,7 @@ export async function run(args: readonly string[], world: Io): Promise<number> {
     return command ? await runCommand(command, rest, io) : await runGeneral(args, io)
   } catch (error) {
     if (error instanceof OutputClosed) return EXIT.decoded
-    if (error instanceof EncodeError) {
+    if (error instanceof EncodeError || error instanceof InputError) {
       io.note(`wirescope ${name ?? ''}: ${error.message}`)
       return EXIT.broken
     }

@@ -5,4 +5,15 @@ export { openedAs } from './inside/choose-format.ts'
 export type { ConnectionClose, PeerClose } from './net/byte-stream.ts'
 export { formatSkipped } from './net/skipped.ts'
 export { orderInputs } from './sources/input-order.ts'
+export type { FileContent } from './sources/read-file.ts'
+export {
+  decompressedName,
+  decompressFile,
+  detectCompression,
+  InputError,
+  openContent,
+  readBytes,
+} from './sources/read-file.ts'
+export type { FoundSection, Section } from './sources/text/sections.ts'
+export { countSkippedLines, findFramesInFile, readSections } from './sources/text/sections.ts'
 export { InputSequence } from './sources/sources.ts'

@@ -105,7 +105,9 @@ test('packed and empty files are taken too, or the page says what is wrong', asy
   const packed = gzipSync(captureBytes('kcat-group-sll.pcap'))
   await drop(page, 'trace.pcap.gz', packed.subarray(0, packed.length - 500))
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('trace.pcap')
-  await expect(page.getByText('trace.pcap.gz cannot be unpacked to its end.')).toBeVisible()
+  await expect(
+    page.getByText(`trace.pcap.gz: The gzip data is truncated at offset ${packed.length - 500}.`),
+  ).toBeVisible()
   await page.getByRole('button', { name: 'Close the file' }).click()
   await page
     .getByLabel('A file with bytes')

@@ -27,14 +27,14 @@ export function MessageArea() {
 
 /** Stays while the pointer or the keyboard is on it. */
 function ShownMessage({ message }: { readonly message: Message }) {
-  const { id, text, isWarning, actions, onClose } = message
+  const { id, text, isWarning, progress, actions, onClose } = message
   const [held, setHeld] = useState(false)
   const cameFrom = useRef<EventTarget | null>(null)
   useEffect(() => {
-    if (isWarning || held) return
+    if (isWarning || progress !== undefined || held) return
     const timer = setTimeout(() => closeMessage(id), readingTime(text))
     return () => clearTimeout(timer)
-  }, [id, text, isWarning, held])
+  }, [id, text, isWarning, progress, held])
   const close = (then?: () => void): void => {
     if (cameFrom.current instanceof HTMLElement) cameFrom.current.focus({ preventScroll: true })
     closeMessage(id)
@@ -52,6 +52,7 @@ function ShownMessage({ message }: { readonly message: Message }) {
       onBlur={() => setHeld(false)}
     >
       <p>{text}</p>
+      {progress !== undefined && <progress value={progress} aria-label={text} />}
       {actions.map(({ label, run }) => (
         <Button key={label} look="line" onClick={() => close(run)}>
           {label}

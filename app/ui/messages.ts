@@ -13,6 +13,8 @@ export interface Message {
   readonly text: string
   /** Warnings stay until they are closed; other messages leave by themselves. */
   readonly isWarning: boolean
+  /** For work in progress, the share that is done. Such a message stays until the work ends. */
+  readonly progress?: number
   readonly actions: readonly MessageAction[]
   /** Called when the message is closed without any of its actions. */
   readonly onClose?: () => void
@@ -41,12 +43,25 @@ export const say = (text: string): void => show({ text, isWarning: false, action
 export const warn = (text: string, more?: Partial<Pick<Message, 'actions' | 'onClose'>>): void =>
   show({ text, isWarning: true, actions: [], ...more })
 
+/** Shows a progress bar with a Cancel button. */
+export function showProgress(text: string, cancel: () => void): { update: (share: number) => void; close: () => void } {
+  show({ text, isWarning: false, progress: 0, actions: [{ label: 'Cancel', run: cancel }], onClose: cancel })
+  const id = shown
+  return {
+    update: (progress) =>
+      messageStore.setState(({ open }) => ({ open: open.map((one) => (one.id === id ? { ...one, progress } : one)) })),
+    close: () => closeMessage(id),
+  }
+}
+
 let shown = 0
 
 /** Adds a message. It takes the place of those that leave by themselves, and of a warning with the same text. */
 function show(message: Omit<Message, 'id'>): void {
   const text = visibleText(message.text)
-  const kept = messageStore.getState().open.filter((one) => one.isWarning && one.text !== text)
+  const kept = messageStore
+    .getState()
+    .open.filter((one) => (one.isWarning || one.progress !== undefined) && one.text !== text)
   messageStore.setState({ open: [...kept, { ...message, id: ++shown, text }] })
 }
 

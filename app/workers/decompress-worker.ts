@@ -1,9 +1,63 @@
-/** Decompresses in a worker, so that a large batch does not block the page. */
-import { expose, transfer } from 'comlink'
-import { decompress, type Decompress } from '../../codec/index.ts'
+/** Decompresses in a worker, so that a large batch or file does not block the page. */
+import { type Endpoint, expose, transfer, wrap } from 'comlink'
+import { decompress, type Decompress, decompressFile, InputError } from '../../codec/index.ts'
+import { inTurns } from './conversation/turns.ts'
 
-const api: Decompress = async (codec, bytes, options) => {
+export interface DecompressedFile {
+  /** Undefined if it cannot be decompressed. */
+  readonly content: Blob | undefined
+  readonly problem: string | undefined
+}
+
+/** The browser can move blobs to disk, so only this much has to be in memory. */
+const PART_BYTES = 16 << 20
+const NO_ROOM = 'The browser has no room for the decompressed file. Decompress it first, or use wirescope frames.'
+
+/** Tells the page which share of the file is done. */
+const report = wrap<(share: number) => void>(self as Endpoint)
+
+const batch: Decompress = async (codec, bytes, options) => {
   const result = await decompress(codec, bytes, options)
   return transfer(result, [result.bytes.buffer])
 }
+
+async function file(compressed: Blob): Promise<DecompressedFile> {
+  let problem: string | undefined
+  let bytesRead = 0
+  async function* read(): AsyncGenerator<Uint8Array> {
+    // In small steps, because a chunk can be all of a file that compresses well.
+    for await (const chunk of inTurns(compressed.stream()))
+      for (let at = 0; at < chunk.length; at += 1 << 16) {
+        const step = chunk.subarray(at, at + (1 << 16))
+        yield step
+        bytesRead += step.length
+      }
+  }
+  const parts: Blob[] = []
+  const buffered: Uint8Array<ArrayBuffer>[] = []
+  let length = 0
+  const store = async (): Promise<void> => {
+    const part = new Blob(buffered.splice(0))
+    length = 0
+    // A blob that found no room fails only when it is read.
+    await part.slice(-1).arrayBuffer()
+    parts.push(part)
+  }
+  try {
+    for await (const chunk of decompressFile(read(), (note) => (problem = note))) {
+      buffered.push(chunk as Uint8Array<ArrayBuffer>)
+      if ((length += chunk.length) < PART_BYTES) continue
+      await store()
+      void report(bytesRead / compressed.size)
+    }
+    await store()
+    return { content: new Blob(parts), problem }
+  } catch (error) {
+    if (!(error instanceof InputError || error instanceof DOMException || error instanceof RangeError)) throw error
+    return { content: undefined, problem: error instanceof InputError ? error.message : NO_ROOM }
+  }
+}
+
+const api = { batch, file }
+export type DecompressApi = typeof api
 expose(api)

@@ -2,6 +2,7 @@
 import type { Remote } from 'comlink'
 import type { Decompress, FrameSpec, InputForm } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
+import type { DecompressApi, DecompressedFile } from './decompress-worker.ts'
 import type { ReadText, ToldDiagnosis } from './paste-types.ts'
 import type { PasteApi } from './paste-worker.ts'
 import { WorkerClient } from './worker-client.ts'
@@ -39,13 +40,26 @@ export const bytesInWorker = (input: string, watch: Watch): Promise<Uint8Array> 
 export const diagnoseInWorker = (bytes: Uint8Array, spec: Partial<FrameSpec>, watch: Watch): Promise<ToldDiagnosis> =>
   loadCode(() => run((api) => api.diagnoseFrame(bytes, spec), watch), 'The diagnosis')
 
+const startDecompressor = (): WorkerClient<DecompressApi, number> =>
+  new WorkerClient(new Worker(new URL('./decompress-worker.ts', import.meta.url), { type: 'module' }))
+
+/** The content of a gzip or zstd file. `onProgress` gets a share between 0 and 1. */
+export const decompressFileInWorker = (
+  file: Blob,
+  signal: AbortSignal,
+  onProgress: (share: number) => void,
+): Promise<DecompressedFile> =>
+  loadCode(() => {
+    const client = startDecompressor()
+    client.onUpdate = onProgress
+    return client.call((api) => api.file(file), signal).finally(() => client.close())
+  }, 'The decompressor')
+
 /** As the codec's own decompress. */
 export const decompressInWorker =
   (signal: AbortSignal): Decompress =>
   (codec, bytes, options) => {
-    const client = new WorkerClient<Decompress>(
-      new Worker(new URL('./decompress-worker.ts', import.meta.url), { type: 'module' }),
-    )
+    const client = startDecompressor()
     // A view would take its whole buffer along.
-    return client.call((decompress) => decompress(codec, bytes.slice(), options), signal).finally(() => client.close())
+    return client.call((api) => api.batch(codec, bytes.slice(), options), signal).finally(() => client.close())
   }

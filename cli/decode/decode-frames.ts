@@ -14,7 +14,8 @@ import type { Progress } from '../progress.ts'
 
 export interface DecodedFrame {
   readonly index: number
-  readonly count: number
+  /** Undefined for a text that is streamed. */
+  readonly count: number | undefined
   readonly bytes: Uint8Array
   readonly found: FoundFrame
   readonly diagnosis: Diagnosis
@@ -39,7 +40,7 @@ export interface OpenOptions {
 
 /** `chosen`: the options that apply to every frame. */
 export async function* decodeFrames(
-  { count = 0, frames }: FoundInput,
+  { count, frames }: Pick<FoundInput, 'count' | 'frames'>,
   chosen: Partial<FrameSpec>,
   progress: Progress,
   { limit, topic }: OpenOptions = {},

@@ -1,6 +1,6 @@
 /** `wirescope decode`: bytes in any form to a tree, JSON or annotated bytes. */
-import type { FoundInput, Words } from '../../codec/index.ts'
-import { fieldLines, isInputProblem, loadWords, markdownTable, visibleJson } from '../../codec/index.ts'
+import type { Words } from '../../codec/index.ts'
+import { fieldLines, loadWords, markdownTable, visibleJson } from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
 import { COLOUR_CHOICES, painter, type Paint } from '../colours.ts'
 import type { Arguments, Command } from '../command.ts'
@@ -14,7 +14,7 @@ import { frameJson } from './frame-json.ts'
 import { treeLines } from './frame-tree.ts'
 import { skippedIn, skippedText } from './input-notes.ts'
 import { jsonPieces } from './json-pieces.ts'
-import { READ_OPTIONS, readFrames } from './read-frames.ts'
+import { type InputSummary, READ_OPTIONS, readFrames } from './read-frames.ts'
 import { secretsOf } from './secrets.ts'
 
 export const DECODE: Command = {
@@ -47,21 +47,19 @@ async function decode(args: Arguments, io: Io): Promise<number> {
     if (format === 'jsonl') await writeAll([jsonPieces(frameJson(frame, showSecrets)), ['\n']], io)
     else await writeAll(frameParts(frame, format, paint, showSecrets, words), io, '\n')
   }
-  const skipped = format === 'jsonl' ? [] : skippedText(skippedIn(found, hide), paint)
+  const skipped = format === 'jsonl' ? [] : skippedText(skippedIn(found, hide), paint, found.moreSkipped)
   if (skipped.length > 0) await io.write(['', ...skipped, ''].join('\n'))
-  return found.refused.length > 0 ? EXIT.broken : status
+  return found.isIncomplete ? EXIT.broken : status
 }
 
 async function writeJson(
-  found: FoundInput,
+  found: InputSummary,
   frames: AsyncIterable<DecodedFrame>,
   showSecrets: boolean,
   progress: Progress,
   io: Io,
 ): Promise<number> {
-  const { input, refused } = found
-  const form = isInputProblem(input) ? null : input.form
-  await io.write(`{\n  "form": ${visibleJson(form)},\n  "frames": [`)
+  await io.write(`{\n  "form": ${visibleJson(found.form)},\n  "frames": [`)
   let worst: number | undefined
   let hide = false
   for await (const frame of frames) {
@@ -73,7 +71,7 @@ async function writeJson(
   }
   const skipped = visibleJson(skippedIn(found, hide), 2).replace(/\n/g, '\n  ')
   await io.write(`${worst === undefined ? '' : '\n  '}],\n  "skipped": ${skipped}\n}\n`)
-  return refused.length > 0 ? EXIT.broken : (worst ?? EXIT.broken)
+  return found.isIncomplete ? EXIT.broken : (worst ?? EXIT.broken)
 }
 
 /** The lines of a frame, part by part: one generator for all of them would take longer than the lines themselves. */

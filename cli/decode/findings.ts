@@ -26,7 +26,7 @@ export const isRecognised = ({ found, diagnosis: { foreign, spec } }: DecodedFra
 /** The line above a frame: what it is and how large. */
 export function heading(frame: DecodedFrame, paint: Paint): string {
   const { index, count, bytes, found, diagnosis } = frame
-  const number = count === 1 ? '' : `Frame ${index + 1} of ${count}: `
+  const number = count === 1 ? '' : `Frame ${index + 1}${count === undefined ? '' : ` of ${count}`}: `
   const size = `${bytes.length} ${bytes.length === 1 ? 'byte' : 'bytes'}`
   if (diagnosis.foreign) return paint('bold', `${number}not Kafka, ${size}`)
   const { side, apiKey, version } = diagnosis.spec

@@ -47,16 +47,15 @@ const MOST_SKIPS = 20
 const LONGEST_SKIP = 100
 
 /** What was skipped. Beside a password or a token it can show the same in another form, and is masked. */
-export function skippedIn({ input }: FoundInput, hide: boolean): ParsedInput['skipped'] {
-  if (isInputProblem(input)) return []
-  return input.skipped.map((part) => (hide || textHasSecrets(part.text) ? { ...part, text: MASK } : part))
+export function skippedIn({ skipped }: Pick<ParsedInput, 'skipped'>, hide: boolean): ParsedInput['skipped'] {
+  return skipped.map((part) => (hide || textHasSecrets(part.text) ? { ...part, text: MASK } : part))
 }
 
 /** The parts of the text that are not bytes, a line for each; none for parts without a letter or digit. */
-export function skippedText(parts: ParsedInput['skipped'], paint: Paint): string[] {
+export function skippedText(parts: ParsedInput['skipped'], paint: Paint, unlisted = 0): string[] {
   const skipped = parts.filter(({ text }) => text === MASK || /[\p{L}\p{N}]/u.test(text))
   if (skipped.length === 0) return []
-  const more = skipped.length - MOST_SKIPS
+  const more = Math.max(0, skipped.length - MOST_SKIPS) + unlisted
   return [
     paint('bold', 'Skipped text:'),
     ...skipped

@@ -1,6 +1,13 @@
 /** The input of `wirescope decode` and `wirescope picture`: the options that say how to read it, and its frames. */
-import type { FindProgress, Format, FoundInput, FrameSpec } from '../../codec/index.ts'
-import { captureForm, decodeAs, findFrames, KNOWN_TOPICS, listInputForms } from '../../codec/index.ts'
+import type { FindProgress, Format, FoundFrame, FoundSection, FrameSpec, ParsedInput } from '../../codec/index.ts'
+import {
+  captureForm,
+  decodeAs,
+  findFramesInFile,
+  isInputProblem,
+  KNOWN_TOPICS,
+  listInputForms,
+} from '../../codec/index.ts'
 import {
   apiNamed,
   checkVersion,
@@ -12,6 +19,7 @@ import {
   textOption,
 } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
+import { openInput, SECTION_LENGTH } from '../input.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
 import { UsageError } from '../usage-error.ts'
@@ -31,8 +39,22 @@ export const READ_OPTIONS = {
 
 const FORM_NAMES = listInputForms().map(({ form }) => form)
 
+/** What is known of the input. It is final when all frames have been read. */
+export interface InputSummary {
+  readonly form: ParsedInput['form'] | null
+  /** The number of frames; undefined for a text that is streamed. */
+  readonly count: number | undefined
+  /** The first skipped parts of the text, and the number of further ones. */
+  readonly skipped: ParsedInput['skipped'][number][]
+  moreSkipped: number
+  /** Whether a part of the input could not be read. A note has said why. */
+  isIncomplete: boolean
+}
+
+const MAX_LISTED_SKIPS = 5000
+
 export interface ReadFrames {
-  readonly found: FoundInput
+  readonly found: InputSummary
   /** Can be iterated once; each frame is decoded when it is requested. */
   readonly frames: AsyncIterable<DecodedFrame>
   readonly progress: Progress
@@ -47,17 +69,37 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
   const topic = choiceOption(args, 'topic', KNOWN_TOPICS)
 
   const progress = new Progress(io)
-  const input = await io.read(file, (bytes) => progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(1)} MiB`))
-  const capture = captureForm(input)
+  const content = await openInput(file, io, progress, form === 'binary')
+  const capture = captureForm(content.head)
   if (capture !== undefined)
     throw new UsageError(
       `this is a ${capture} capture: network packets and not frames. To see the frames in it: wirescope frames ${file ?? '-'}`,
     )
   const onProgress = (now: FindProgress): void => progress.step(progressWords(now))
-  const found = await findFrames(input, { spec: chosen, onProgress, ...(form && { form }) })
-  progress.clear()
-  for (const note of inputNotes(found)) io.note(note)
-  const frames = decodeFrames(found, chosen, progress, {
+  const sections = findFramesInFile(content, { spec: chosen, onProgress, ...(form && { form }) }, SECTION_LENGTH)
+  const first = (await sections.next()).value!
+  const found: InputSummary = {
+    form: isInputProblem(first.input) ? null : first.input.form,
+    count: first.isLast ? first.count : undefined,
+    skipped: [],
+    moreSkipped: 0,
+    isIncomplete: false,
+  }
+  async function* allFrames(): AsyncGenerator<FoundFrame> {
+    for (let section: FoundSection | undefined = first; section; section = (await sections.next()).value) {
+      const { input, refused } = section
+      progress.clear()
+      for (const note of inputNotes(section)) io.note(note)
+      found.isIncomplete ||= isInputProblem(input) || refused.length > 0 || content.isDamaged()
+      for (const part of isInputProblem(input) ? [] : input.skipped)
+        if (found.skipped.length < MAX_LISTED_SKIPS) found.skipped.push(part)
+        else found.moreSkipped++
+      yield* section.frames
+    }
+    if (found.moreSkipped > 0)
+      io.note(`Skipped ${MAX_LISTED_SKIPS + found.moreSkipped} parts of the text; only the first are listed.`)
+  }
+  const frames = decodeFrames({ count: found.count, frames: allFrames() }, chosen, progress, {
     ...(limit !== undefined && { limit }),
     ...(topic !== undefined && { topic }),
   })

@@ -1,6 +1,16 @@
-/** Finds the messages to encode in a JSON text: bodies, frames in the JSON of `decode`, entries of a request log. */
-import type { LoggedFrame, RequestLogEntry, Side } from '../../codec/index.ts'
-import { encodeLogEntry, isInputProblem, parseExactJson, parseInput } from '../../codec/index.ts'
+/** Finds the messages to encode in a JSON text: bodies, frames in the JSON of `decode` or `frames`, entries of a request log. */
+import type { LoggedFrame, ParsedInput, Section, Side } from '../../codec/index.ts'
+import {
+  countSkippedLines,
+  encodeLogEntry,
+  hexDecode,
+  InputError,
+  isInputProblem,
+  parseExactJson,
+  parseInput,
+  readSections,
+} from '../../codec/index.ts'
+import { SECTION_LENGTH } from '../input.ts'
 
 /** One message to encode. The options must give the values that are missing here. */
 export interface BodyDocument {
@@ -15,40 +25,72 @@ export interface BodyDocument {
 /** A frame that is already encoded. */
 export interface LoggedDocument extends LoggedFrame {
   readonly kind: 'logged'
+  /** Why the bytes are not those that were sent. */
+  readonly warning?: string
 }
 
 type JsonObject = Readonly<Record<string, unknown>>
 
-/** One JSON text, or one on each line. Rejects with EncodeError if the text is not JSON. */
-export async function readDocuments(text: string): Promise<(BodyDocument | LoggedDocument)[]> {
-  const entries = logEntries(text)
-  const documents: (BodyDocument | LoggedDocument)[] = []
-  for (const entry of entries)
-    for (const frame of await encodeLogEntry(entry)) documents.push({ kind: 'logged', ...frame })
-  return entries.length > 0 ? documents : parseAll(text).flatMap(framesIn)
+type Document = BodyDocument | LoggedDocument
+
+export interface DocumentSection {
+  readonly documents: readonly Document[]
+  /** Lines of a request log that have no entry. */
+  readonly skippedLines: number
 }
 
-/** The entries of a request log; other text in the log lines is ignored. */
-function logEntries(text: string): readonly RequestLogEntry[] {
-  if (!text.includes('"requestHeader"')) return []
-  const found = parseInput(text, { form: 'request-log' })
-  return isInputProblem(found) ? [] : (found.documents ?? [])
-}
-
-function parseAll(text: string): unknown[] {
-  try {
-    return [parseExactJson(text)]
-  } catch (error) {
-    const lines = text.split('\n').filter((line) => line.trim() !== '')
-    if (lines.length > 1 && lines.every((line) => line.trimStart().startsWith('{') && line.trimEnd().endsWith('}')))
-      return lines.map((line, i) => parseExactJson(line, `line ${i + 1}`))
-    throw error
+/** One JSON text, or one on each line. Throws EncodeError if the text is not JSON. */
+export async function* readDocuments(text: AsyncIterable<string>): AsyncGenerator<DocumentSection> {
+  let isLog = false
+  const parse = (section: Section): { values: unknown[]; log?: ParsedInput; skippedLines: number } | undefined => {
+    const { text } = section.source
+    const log = parseInput(text.includes('"requestHeader"') ? text : '', { form: 'request-log' })
+    isLog ||= !isInputProblem(log)
+    if (isLog)
+      return { values: [], ...(!isInputProblem(log) && { log }), skippedLines: countSkippedLines(section.source, log) }
+    const values = parseValues(section)
+    return values && { values, skippedLines: 0 }
+  }
+  for await (const { values, log, skippedLines } of readSections(text, parse, SECTION_LENGTH)) {
+    const documents = values.flatMap(framesIn)
+    for (const entry of log?.documents ?? [])
+      for (const frame of await encodeLogEntry(entry)) documents.push({ kind: 'logged', ...frame })
+    yield { documents, skippedLines }
   }
 }
 
-function framesIn(json: unknown): BodyDocument[] {
+/** Undefined for the start of a single JSON text. */
+function parseValues({ source, line, isLast }: Section): unknown[] | undefined {
+  const lines = Array.from({ length: source.lineCount }, (_, i) => source.line(i).trim())
+  const [first = '', second = ''] = lines.filter((text) => text !== '')
+  if (line > 0 || (first.startsWith('{') && first.endsWith('}') && second.startsWith('{')))
+    return lines.flatMap((text, i) => (text === '' ? [] : [parseExactJson(text, `line ${line + i + 1}`)]))
+  return isLast ? [parseExactJson(source.text)] : undefined
+}
+
+/** A line of `wirescope frames --format jsonl`. */
+function readListedFrame({ dir, apiKey, version, hex, complete }: JsonObject): LoggedDocument {
+  const bytes = typeof hex === 'string' ? hexDecode(hex.replaceAll('**', '2a')) : null
+  if (!bytes) throw new InputError('The "hex" of a frame must be pairs of hexadecimal digits.')
+  return {
+    kind: 'logged',
+    side: dir === 'response' ? dir : 'request',
+    apiKey: typeof apiKey === 'number' ? apiKey : -1,
+    version: typeof version === 'number' ? version : -1,
+    bytes,
+    leftOut: [],
+    ...(complete === false && { warning: 'is incomplete: only its captured bytes are written.' }),
+    ...(String(hex).includes('*') && {
+      warning: 'has masked secrets, which are written as asterisks. List it with --show-secrets.',
+    }),
+  }
+}
+
+function framesIn(json: unknown): Document[] {
+  if (Array.isArray(json) && json.length > 0 && json.every(isObject)) return json.flatMap(framesIn)
   if (!isObject(json)) return [{ kind: 'body', body: json }]
   if (Array.isArray(json.frames)) return json.frames.flatMap(framesIn)
+  if ('dir' in json && 'hex' in json && !('body' in json)) return [readListedFrame(json)]
   const { apiKey, version, side, header, body } = json
   const isFrame = 'header' in json && 'body' in json
   if (!isFrame) return [{ kind: 'body', body: json }]

@@ -1,9 +1,18 @@
 /** `wirescope encode`: Kafka JSON to bytes, in the requested form. */
-import { BYTE_FORMS, bytesToText, getApi, LITERAL_LANGUAGES, literalLabel } from '../../codec/index.ts'
+import {
+  BYTE_FORMS,
+  bytesToText,
+  formatSkipped,
+  getApi,
+  InputError,
+  LITERAL_LANGUAGES,
+  literalLabel,
+} from '../../codec/index.ts'
 import { choiceOption, fileOf, integerOption, sideOption, textOption } from '../arguments.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { columns } from '../help.ts'
+import { openInput } from '../input.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
 import { readDocuments } from './documents.ts'
@@ -16,7 +25,8 @@ type Form = (typeof FORMS)[number]
 const HELP = `Usage: wirescope encode [OPTIONS] [FILE]
 
 Encodes Kafka JSON from FILE or from standard input: a body in the form of Kafka's own JSON converters, the frames that
-"wirescope decode --format json" or jsonl prints, or lines of a broker's request log. Frames and log lines need no options.
+"wirescope decode" or "wirescope frames" print as JSON, an array of them, or lines of a broker's request log.
+Frames and log lines need no options.
 
 Options:
 ${columns([
@@ -75,25 +85,35 @@ async function encode(args: Arguments, io: Io): Promise<number> {
     ...(correlationId !== undefined && { correlationId }),
   }
   const progress = new Progress(io)
-  const text = new TextDecoder().decode(
-    await io.read(file, (count) => progress.step(`Reading: ${(count / 2 ** 20).toFixed(1)} MiB`)),
-  )
-  const documents = await readDocuments(text)
-  const encoded: Encoded[] = []
-  for (const [i, document] of documents.entries()) {
-    progress.step(`Encoding ${i + 1} of ${documents.length}`)
-    if (document.kind === 'body') encoded.push(encodeDocument(document, options))
-    else if (side === undefined || side === document.side) {
-      for (const path of document.leftOut)
-        io.note(`The log leaves out the records at ${path} (${document.side}): an empty batch is there instead.`)
-      const { apiKey, side: own, version: at, bytes } = document
-      encoded.push({ name: `${getApi(apiKey)?.name ?? ''} ${own} v${at}`, bytes })
+  const input = await openInput(file, io, progress)
+  if (!input.text)
+    throw new InputError('The input is binary data, not JSON. "wirescope decode" and "wirescope frames" read it.')
+  let count = 0
+  let skipped = 0
+  for await (const { documents, skippedLines } of readDocuments(input.text)) {
+    skipped += skippedLines
+    const encoded: Encoded[] = []
+    for (const document of documents) {
+      const number = count + encoded.length + 1
+      progress.step(`Encoding frame ${number}`)
+      if (document.kind === 'body') encoded.push(encodeDocument(document, options))
+      else if (side === undefined || side === document.side) {
+        if (document.warning !== undefined) io.note(`Frame ${number} ${document.warning}`)
+        for (const path of document.leftOut)
+          io.note(`The log leaves out the records at ${path} (${document.side}): an empty batch is there instead.`)
+        const { apiKey, side: own, version: at, bytes } = document
+        encoded.push({ name: `${getApi(apiKey)?.name ?? ''} ${own} v${at}`, bytes })
+      }
+    }
+    progress.clear()
+    const isSingle = count + encoded.length === 1
+    for (const one of encoded) {
+      count++
+      await io.write(written(one, form, isSingle ? '' : ` frame ${count}`))
     }
   }
-  progress.clear()
-  for (const [i, one] of encoded.entries())
-    await io.write(written(one, form, encoded.length > 1 ? ` frame ${i + 1}` : ''))
-  return EXIT.decoded
+  if (skipped > 0) io.note(formatSkipped({ 'text-line': skipped })!)
+  return input.isDamaged() ? EXIT.broken : EXIT.decoded
 }
 
 const written = ({ name, bytes }: Encoded, form: Form, number: string): string | Uint8Array =>

@@ -94,7 +94,7 @@ describe('wirescope frames', () => {
 
   it('reads what is there of a gzip file that is cut', async () => {
     const outcome = await frames(gzipSync(session).subarray(0, 6000))
-    expect(outcome.notes).toContain('cannot be unpacked to its end')
+    expect(outcome.notes).toContain('The gzip data is truncated at offset')
     expect(linesOf(outcome).length).toBeGreaterThan(15)
   })
 

@@ -68,5 +68,6 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   progress.clear()
   if (skipped !== undefined) io.note(skipped)
   if (list.length === 0) io.note('There is no frame to show.')
-  return list.connections.length === 0 ? EXIT.broken : EXIT.decoded
+  const isIncomplete = 'refused-file' in list.skipped || 'unparsed-line' in list.skipped
+  return isIncomplete || list.connections.length === 0 ? EXIT.broken : EXIT.decoded
 }

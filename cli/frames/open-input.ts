@@ -1,12 +1,7 @@
-/** The input of `wirescope frames`: files, folders and standard input, unpacked where they are compressed. */
-import { createGunzip } from 'node:zlib'
-import { Readable } from 'node:stream'
-import { decompress, orderInputs, peek, storedKind, visibleText } from '../../codec/index.ts'
-import { plainBytes, type Io } from '../io.ts'
+/** The input of `wirescope frames`: files, folders and standard input, decompressed where they are compressed. */
+import { decompressFile, orderInputs, storedKind, visibleText } from '../../codec/index.ts'
+import type { Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
-
-/** Unpacked bytes of a capture in zstd, which is unpacked in memory. */
-const MOST_BYTES = 2 ** 31 - 1
 
 /** The first packet of a capture is within these bytes. */
 const HEAD_BYTES = 1 << 20
@@ -24,7 +19,7 @@ export interface OpenInput {
 /** One input for each file; folders give their files. Without names it is standard input. */
 export async function* openInputs(names: readonly string[], io: Io): AsyncGenerator<OpenInput> {
   for await (const name of listInputs(names.length === 0 ? ['-'] : names, io))
-    yield { name, chunks: unpacked(io.chunks(name), io) }
+    yield { name, chunks: decompressFile(io.chunks(name), io.note) }
 }
 
 /** The files in the order in which they are read, with each folder replaced by its captures or its files of a broker. */
@@ -39,9 +34,7 @@ export async function* listInputs(names: readonly string[], io: Io): AsyncGenera
   }
   const isSingle = files.length === 1 && folders.length === 0
   const { captures, stored, others } = await orderInputs(files, ({ name }) =>
-    isSingle || name === '-' || io.isFile?.(name) === false
-      ? undefined
-      : unpacked(headOf(name, io), { ...io, note: () => undefined }),
+    isSingle || name === '-' || io.isFile?.(name) === false ? undefined : decompressFile(headOf(name, io)),
   )
   const isWanted = ({ name, folder }: (typeof files)[number]): boolean =>
     folder === undefined || CAPTURE_NAME.test(name)
@@ -76,30 +69,4 @@ async function* headOf(name: string, io: Io): AsyncGenerator<Uint8Array> {
     if ((length += chunk.length) >= HEAD_BYTES) break
   }
   yield* head
-}
-
-const GZIP = [0x1f, 0x8b]
-const ZSTD = [0x28, 0xb5, 0x2f, 0xfd]
-
-/** Decompresses gzip and zstd; other input passes unchanged. */
-export async function* unpacked(chunks: AsyncIterable<Uint8Array>, io: Io): AsyncGenerator<Uint8Array> {
-  const { head, chunks: all } = await peek(chunks, ZSTD.length)
-  const begins = (magic: readonly number[]): boolean => magic.every((byte, i) => head[i] === byte)
-  if (begins(GZIP)) yield* gunzipped(all, io)
-  else if (begins(ZSTD)) {
-    const packed: Uint8Array[] = []
-    for await (const chunk of all) packed.push(chunk.slice())
-    const { bytes, problem } = await decompress('zstd', new Uint8Array(Buffer.concat(packed)), { limit: MOST_BYTES })
-    if (problem) io.note(`The input is zstd, but it cannot be unpacked to its end (${problem.code}).`)
-    yield bytes
-  } else yield* all
-}
-
-/** What comes before a damaged or missing part is given. */
-async function* gunzipped(chunks: AsyncIterable<Uint8Array>, io: Io): AsyncGenerator<Uint8Array> {
-  try {
-    for await (const chunk of Readable.from(chunks).pipe(createGunzip())) yield plainBytes(chunk as Buffer)
-  } catch (error) {
-    io.note(`The input is gzip, but it cannot be unpacked to its end: ${(error as Error).message}.`)
-  }
 }

@@ -3,10 +3,10 @@ import { stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { peek } from '../../codec/index.ts'
+import { decompressedName, decompressFile, peek } from '../../codec/index.ts'
 import { flagOption, integerOption } from '../arguments.ts'
 import { EXIT, type Arguments, type Command } from '../command.ts'
-import { listInputs, unpacked } from '../frames/open-input.ts'
+import { listInputs } from '../frames/open-input.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
 import { openPage } from '../tap/page/open-page.ts'
@@ -75,8 +75,9 @@ async function openFile(path: string, io: Io): Promise<ServedFile> {
   // A pipe can be read only once, but the page asks again on each reload.
   const buffered = stats?.isFile() ? undefined : await io.read(path)
   const chunks = (): AsyncIterable<Uint8Array> => (buffered ? Readable.from([buffered]) : io.chunks(path))
-  const name = basename(label).replace(/(?<=.)\.(gz|gzip|zst|zstd)$/i, '')
-  for await (const chunk of chunks()) if (chunk.length > 0) return { name, read: () => unpacked(chunks(), io) }
+  const name = decompressedName(basename(label))
+  for await (const chunk of chunks())
+    if (chunk.length > 0) return { name, read: () => decompressFile(chunks(), io.note) }
   throw new UsageError(`${label} is empty`)
 }
 

@@ -95,8 +95,17 @@ export interface Step {
   readonly found?: Identified
 }
 
+/** What earlier parts of the same input tell about later ones. */
+export class IdentifyState {
+  readonly connections = new PendingByConnection<Request>()
+  /** The sides that send SASL messages without a header now. */
+  readonly logins = new Set<string>()
+  /** Frames so far. */
+  count = 0
+}
+
 /** Identifies the parts one after another, when the next one is requested. A frame that names its API is decoded only once. */
-export function* identify(parts: readonly Part[], chosen: Chosen = {}): Generator<Step> {
+export function* identify(parts: readonly Part[], chosen: Chosen = {}, state = new IdentifyState()): Generator<Step> {
   const clients = new Set<string>()
   const known = new Map<Part, Read | undefined>()
   // Only all parts together show which of two unnamed sides sends the requests.
@@ -107,11 +116,10 @@ export function* identify(parts: readonly Part[], chosen: Chosen = {}): Generato
       if (request?.clean === true) clients.add(senderOf(part))
       yield { steps: request?.layout.steps ?? 0, tried: request ? 1 : 0 }
     }
-  const connections = new PendingByConnection<Request>()
-  /** The sides that send SASL messages without a header now. */
-  const logins = new Set<string>()
+  const { connections, logins } = state
   const alike = new Alike()
-  for (const [index, part] of parts.entries()) {
+  for (const part of parts) {
+    const index = state.count++
     const pending = connections.of(part.connection)
     const sender = senderOf(part)
     const side = chosen.side ?? sideOf(part, clients)

@@ -5,7 +5,7 @@ import { diagnose, MOST_TRIED } from '../diagnose/diagnose.ts'
 import type { Diagnosis, Foreign } from '../diagnose/diagnosis.ts'
 import { foreignProtocol } from '../diagnose/foreign.ts'
 import type { Identified } from '../diagnose/identify.ts'
-import { identify, partsOf } from '../diagnose/identify.ts'
+import { identify, IdentifyState, partsOf } from '../diagnose/identify.ts'
 import { PendingByConnection } from '../frame/pairing.ts'
 import { parseInput } from '../input/parse-input.ts'
 import type {
@@ -35,23 +35,41 @@ import { Turns } from './turns.ts'
  * an InputProblem and no frames. Rejects with the reason of `signal`, and with RangeError for a format that does not exist.
  */
 export async function findFrames(input: string | Uint8Array, options: FindOptions = {}): Promise<FoundInput> {
-  const { onProgress, signal } = options
-  onProgress?.({ stage: 'text', done: 0, total: input.length })
-  const turns = new Turns(signal)
+  options.onProgress?.({ stage: 'text', done: 0, total: input.length })
+  const finder = new FrameFinder(options)
   // The caller can show the progress before the text is read, because that cannot be interrupted.
-  await turns.next()
-  const found = recognise(input, options.form)
-  if (isInputProblem(found)) return { input: found, refused: [], leftOut: [], count: 0, frames: none() }
-  const printed = found.chunks.flatMap(({ frame, ...chunk }, entry) =>
-    frame ? [{ ...chunk, ...frame, entry, leftOut: [] }] : [],
-  )
-  if (printed.length > 0)
-    return { input: found, refused: [], leftOut: [], count: printed.length, frames: framesOfLog(printed, turns) }
-  if (!found.documents) return framesIn(found, options, turns)
-  const { logged, refused } = await encodeEntries(found.documents, options, turns)
-  const leftOut = logged.flatMap((frame) => frame.leftOut)
-  return { input: found, refused, leftOut, count: logged.length, frames: framesOfLog(logged, turns) }
+  await finder.turns.next()
+  return finder.find(recogniseInput(input, options.form))
 }
+
+/** Finds the frames in consecutive sections of one input. Indexes and pairing continue from section to section. */
+export class FrameFinder {
+  readonly turns: Turns
+  readonly state = new IdentifyState()
+  readonly loggedRequests = new PendingByConnection<{ readonly index: number } & ApiVersion>()
+  #chunks = 0
+
+  constructor(readonly options: FindOptions) {
+    this.turns = new Turns(options.signal)
+  }
+
+  async find(input: ParsedInput | InputProblem): Promise<FoundInput> {
+    if (isInputProblem(input)) return { input, refused: [], leftOut: [], count: 0, frames: none() }
+    const firstChunk = this.#chunks
+    this.#chunks += (input.documents ?? input.chunks).length
+    const printed = input.chunks.flatMap(({ frame, ...chunk }, entry) =>
+      frame ? [{ ...chunk, ...frame, entry, leftOut: [] }] : [],
+    )
+    if (printed.length === 0 && !input.documents) return framesIn(input, firstChunk, this)
+    const { logged, refused } = input.documents
+      ? await encodeEntries(input.documents, this.options, this.turns)
+      : { logged: printed, refused: [] }
+    const leftOut = logged.flatMap((frame) => frame.leftOut)
+    return { input, refused, leftOut, count: logged.length, frames: framesOfLog(logged, firstChunk, this) }
+  }
+}
+
+type ApiVersion = Pick<LoggedFrame, 'apiKey' | 'version'>
 
 /** What is wrong with a found frame. `chosen` has priority over how it was recognised. A known layout is not decoded again. */
 export function diagnoseFound(frame: FoundFrame, chosen: Partial<FrameSpec> = {}): Diagnosis {
@@ -66,7 +84,8 @@ export function diagnoseFound(frame: FoundFrame, chosen: Partial<FrameSpec> = {}
 
 async function* none(): AsyncGenerator<never> {}
 
-function recognise(input: string | Uint8Array, form: InputForm | undefined): ParsedInput | InputProblem {
+/** The bytes in a text, or binary data itself. */
+export function recogniseInput(input: string | Uint8Array, form: InputForm | undefined): ParsedInput | InputProblem {
   const bytes = (): Uint8Array => (typeof input === 'string' ? utf8Encode(input) : input)
   if (form === 'binary') return itself(bytes())
   const text = typeof input === 'string' ? input : textInBytes(input, form !== undefined)
@@ -88,15 +107,17 @@ const itself = (bytes: Uint8Array): ParsedInput => ({
 /** Reads that may explain the mistakes of all frames. */
 const MOST_READS = 60_000
 
-function framesIn(input: ParsedInput, { spec = {}, onProgress }: FindOptions, turns: Turns): FoundInput {
+function framesIn(input: ParsedInput, firstChunk: number, { options, turns, state }: FrameFinder): FoundInput {
+  const { spec = {}, onProgress } = options
   const parts = partsOf(input.chunks, spec)
   async function* frames(): AsyncGenerator<FoundFrame> {
     let done = 0
-    for (const { steps, found } of identify(parts, spec)) {
+    for (const { steps, found } of identify(parts, spec, state)) {
       if (found) {
         onProgress?.({ stage: 'frames', done: done++, total: parts.length })
         yield {
           ...frameOf(found, input.chunks[found.frame.chunk]!),
+          chunk: firstChunk + found.frame.chunk,
           reads: Math.min(MOST_TRIED, Math.ceil(MOST_READS / parts.length)),
         }
       }
@@ -174,14 +195,19 @@ async function encodeEntries(
 /** The cost of encoding an entry, roughly, in reads. */
 const STEPS_AN_ENTRY = 10_000
 
-async function* framesOfLog(logged: readonly LoggedEntryFrame[], turns: Turns): AsyncGenerator<FoundFrame> {
-  const connections = new PendingByConnection<number>()
+async function* framesOfLog(
+  logged: readonly LoggedEntryFrame[],
+  firstChunk: number,
+  { turns, state, loggedRequests }: FrameFinder,
+): AsyncGenerator<FoundFrame> {
+  const first = state.count
+  state.count += logged.length
   for (const [index, frame] of logged.entries()) {
     const { entry, side, bytes, direction, connection, holes = [], leftOut } = frame
     // Only a missing size is a hole before the first byte. At the end it is the rest of a line that was cut.
     const format = frame.format ?? (holes[0]?.at === 0 ? 'header+body' : 'size+header+body')
     const inside = holes.filter(({ at }) => at > 0 && at < bytes.length)
-    const specFor = ({ apiKey, version }: LoggedFrame): FrameSpec => ({
+    const specFor = ({ apiKey, version }: ApiVersion): FrameSpec => ({
       format,
       ...(frame.format === undefined && { side }),
       ...(apiKey >= 0 && { apiKey, version }),
@@ -193,21 +219,22 @@ async function* framesOfLog(logged: readonly LoggedEntryFrame[], turns: Turns): 
     const correlationId = idRow < 0 ? undefined : Number(layout.value(idRow))
     let partner: number | undefined
     // An entry of a request log holds both frames.
-    if (logged[index - 1]?.entry === entry) partner = index - 1
+    if (logged[index - 1]?.entry === entry) partner = first + index - 1
     else if (frame.format === undefined && logged[index + 1]?.entry !== entry) {
       // Where connections are mixed, the API tells their frames apart.
       const key = connection ? (correlationId ?? 0) : `${String(frame.apiKey)} ${String(correlationId)}`
-      const pending = connections.of(connection?.id)
-      if (side === 'request') pending.add(key, index)
-      else partner = pending.take(key)
-    }
-    if (frame.apiKey < 0 && partner !== undefined) {
-      spec = specFor(logged[partner]!)
-      layout = decodePlain(bytes, spec)
+      const pending = loggedRequests.of(connection?.id)
+      if (side === 'request') pending.add(key, { index: first + index, apiKey: frame.apiKey, version: frame.version })
+      const request = side === 'response' ? pending.take(key) : undefined
+      partner = request?.index
+      if (frame.apiKey < 0 && request) {
+        spec = specFor(request)
+        layout = decodePlain(bytes, spec)
+      }
     }
     yield {
       ...{ start: 0, sure: true, candidates: [], ...lookInside(layout), leftOut },
-      ...{ bytes, chunk: entry, spec, correlationId, layout, holes: holes.map(({ at }) => at) },
+      ...{ bytes, chunk: firstChunk + entry, spec, correlationId, layout, holes: holes.map(({ at }) => at) },
       ...(frame.size !== undefined && { incomplete: { size: frame.size, holes } }),
       ...(direction !== undefined && { direction }),
       ...(partner !== undefined && { partner }),

@@ -28,6 +28,10 @@ const PROBLEMS: Record<InputProblemCode, (problem: InputProblem) => string> = {
     `the text is not of the form "${form ?? ''}". Choose another form, or let it be recognised`,
   'log-line': () =>
     'this is a log line of a Kafka client, but the message in it could not be read. Paste the whole line, with the header of the request, as the client printed it',
+  'json-frame': ({ actual }) =>
+    `element ${actual} of this JSON is not a frame. Each needs "apiKey", "version", and either "dir" and "hex", or "side", "header" and a "body" that fits its schema. "wirescope encode" names a value that does not fit`,
+  'tls-key-log': () =>
+    'this is a TLS key log (SSLKEYLOGFILE). It holds session secrets and no frames, and Wirescope does not decrypt captures. Use "wirescope tap" to see TLS traffic',
   'inexact-dump': ({ actual, expected }) =>
     `this is the output of ${actual}, which does not show the bytes exactly. Print them with ${expected} and paste that`,
 }

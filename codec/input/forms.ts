@@ -12,7 +12,7 @@ import type { InputForm } from './parsed-input.ts'
 import { readBase64, readBase64InText, readBrokenBase64, readFramesInBase64, readOnlyWord } from './plain/base64.ts'
 import { readHexInText } from './plain/hex-in-text.ts'
 import { readPlainHex } from './plain/plain-hex.ts'
-import type { FormReader } from './recovery.ts'
+import { type FormReader, problemAt } from './recovery.ts'
 import { behindSize } from './size-apart.ts'
 import { readFollowStream } from './streams/follow-stream.ts'
 import { readFollowYaml } from './streams/follow-yaml.ts'
@@ -82,8 +82,30 @@ export const listInputForms = (): InputFormInfo[] =>
     group,
   }))
 
+/** A label, the client random and a secret, as in the file that SSLKEYLOGFILE names. */
+const KEY_LOG_LINE =
+  /^[ \t]{0,20}(CLIENT_RANDOM|(?:CLIENT|SERVER|EARLY|EXPORTER|ECH)_[A-Z_]{0,30}SECRET(?:_\d+)?|RSA) [\da-fA-F]{16,64} [\da-fA-F]{64}/m
+
+/** Its hex must not be shown as frames. */
+const refuseKeyLog: FormReader = (source) => {
+  const match = KEY_LOG_LINE.exec(source.text)
+  if (!match) return undefined
+  return problemAt(
+    source,
+    'tls-key-log',
+    { start: match.index, end: match.index },
+    { expected: 'frames', actual: match[1]! },
+  )
+}
+
 /** Readers of texts that show values. They are read as they are: quotation marks in them are parts of values. */
-export const VALUE_READERS: readonly FormReader[] = [readFieldRows, readRequestLog, readFrameLines, readMessageLog]
+export const VALUE_READERS: readonly FormReader[] = [
+  readFieldRows,
+  readRequestLog,
+  readFrameLines,
+  readMessageLog,
+  refuseKeyLog,
+]
 
 /** Readers in the order in which they try a text of unknown form; the first that accepts it is right. */
 export const DETECTION_ORDER: readonly FormReader[] = [

@@ -198,6 +198,8 @@ export type InputProblemCode =
   | 'not-this-form'
   | 'log-line'
   | 'inexact-dump'
+  | 'tls-key-log'
+  | 'json-frame'
 
 /** Why a text could not be read, with the place of the token that caused it. `formatInputProblem` has the words. */
 export interface InputProblem {

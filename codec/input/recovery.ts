@@ -68,8 +68,6 @@ export class ByteSink {
   }
 }
 
-/** More skipped parts than a person would look at; the last one then covers all that follow. */
-const MOST_SKIPS = 5000
 const LONGEST_TEXT = 400
 
 /** The skipped parts of a text, in order; neighbours with the same reason are one part. */
@@ -86,7 +84,7 @@ export class Skips {
     const { text } = this.#source
     const last = this.#ranges.at(-1)
     const follows = last?.why === why && start >= last.start && skipSpace(text, last.end, start) >= start
-    if (last && (follows || this.#ranges.length >= MOST_SKIPS)) last.end = Math.max(last.end, end)
+    if (follows) last.end = Math.max(last.end, end)
     else this.#ranges.push({ start, end, why })
   }
 

@@ -1,18 +1,108 @@
-/** Distinguishes text from binary data, for files and streams whose content is not known. */
+/** Distinguishes text from binary data, detects its encoding and decodes it. */
+import { concat } from '../bytes/byte-arrays.ts'
 
-/** Control characters other than white space. */
-const UNPRINTABLE = /[^\P{Cc}\s]/u
+/** `utf-8` includes Windows-1252, which is detected line by line: a log can have lines of several programs. */
+export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be'
+
+/** The encoding is detected from this many bytes. */
+export const SAMPLE_BYTES = 1 << 16
+/** Fewer bytes are text only if they are valid UTF-8 or have a byte order mark. */
+const MIN_GUESS_BYTES = 16
+/** Binary formats have a control character within these first bytes. Later ones can be stray bytes in a log. */
+const HEADER_BYTES = 64
+const LF = 0x0a
+
+/** White space and the escape of terminal colours do not count. */
+const isControl = (code: number): boolean => (code < 0x20 ? (code < 9 || code > 13) && code !== 0x1b : code === 0x7f)
+
+/** Undefined for binary data. */
+export function detectEncoding(head: Uint8Array): TextEncoding | undefined {
+  const sample = head.subarray(0, SAMPLE_BYTES)
+  if (sample[0] === 0xff && sample[1] === 0xfe) return 'utf-16le'
+  if (sample[0] === 0xfe && sample[1] === 0xff) return 'utf-16be'
+  // Ctrl+Z ends a DOS text file.
+  const content = sample.length > MIN_GUESS_BYTES && sample.at(-1) === 0x1a ? sample.subarray(0, -1) : sample
+  if (content.subarray(0, HEADER_BYTES).some(isControl)) return detectUnmarkedUtf16(sample)
+  const controls = content.filter(isControl).length
+  if (controls > 0 && (controls * 100 > sample.length || !sample.includes(LF))) return undefined
+  if (decodeUtf8(sample, sample.length === SAMPLE_BYTES) !== undefined) return 'utf-8'
+  const isMostlyAscii = sample.filter((byte) => byte >= 0x80).length * 5 <= sample.length * 2
+  return sample.length >= MIN_GUESS_BYTES && isMostlyAscii ? 'utf-8' : undefined
+}
+
+function detectUnmarkedUtf16(sample: Uint8Array): TextEncoding | undefined {
+  if (sample.length < MIN_GUESS_BYTES || sample.length % 2 !== 0) return undefined
+  const length = Math.min(sample.length / 2, 256)
+  return (['utf-16le', 'utf-16be'] as const).find((_, low) => {
+    const units = Array.from({ length }, (_, i) => sample[2 * i + low]! | (sample[2 * i + 1 - low]! << 8))
+    return !units.some(isControl) && units.filter((unit) => unit < 0x100).length >= 0.9 * length
+  })
+}
+
+function decodeUtf8(bytes: Uint8Array, isTruncated = false): string | undefined {
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes, { stream: isTruncated })
+  } catch {
+    return undefined
+  }
+}
+
+/** 0x80 to 0x9f. Some releases of Node decode Windows-1252 as Latin-1, which has control characters there. */
+const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
+
+const decodeWindows1252 = (bytes: Uint8Array): string =>
+  new TextDecoder('windows-1252')
+    .decode(bytes)
+    .replace(/[\x80-\x9f]/g, (char) => WINDOWS_1252[char.charCodeAt(0) - 0x80]!)
+
+/** A longer line is decoded in parts. */
+const MAX_BUFFERED = 1 << 20
+
+/** Decodes a text chunk by chunk. Drops byte order marks, also those between concatenated files. */
+export class ChunkDecoder {
+  readonly #utf16: InstanceType<typeof TextDecoder> | undefined
+  #onGuess: ((note: string) => void) | undefined
+  /** The start of a line. */
+  #rest: Uint8Array = new Uint8Array(0)
+
+  /** `onGuess` is called once, at the first line that is not UTF-8. */
+  constructor(encoding: TextEncoding, onGuess?: (note: string) => void) {
+    this.#utf16 = encoding === 'utf-8' ? undefined : new TextDecoder(encoding)
+    this.#onGuess = onGuess
+  }
+
+  decode(chunk: Uint8Array, isLast: boolean): string {
+    const text = this.#utf16?.decode(chunk, { stream: !isLast }) ?? this.#decodeLines(chunk, isLast)
+    return (isLast && text.endsWith('\x1a') ? text.slice(0, -1) : text).replace(/^\ufeff+/gm, '')
+  }
+
+  #decodeLines(chunk: Uint8Array, isLast: boolean): string {
+    const bytes = this.#rest.length === 0 ? chunk : concat([this.#rest, chunk])
+    let end = isLast ? bytes.length : bytes.lastIndexOf(LF) + 1
+    if (bytes.length - end > MAX_BUFFERED) {
+      end = bytes.length - 1
+      while (end > bytes.length - 4 && bytes[end]! >> 6 === 2) end--
+    }
+    this.#rest = new Uint8Array(bytes.subarray(end))
+    return decodeUtf8(bytes.subarray(0, end)) ?? this.#decodeMixed(bytes.subarray(0, end))
+  }
+
+  #decodeMixed(bytes: Uint8Array): string {
+    this.#onGuess?.('The text is not valid UTF-8 and was read as Windows-1252. If that is wrong, save it as UTF-8.')
+    this.#onGuess = undefined
+    const lines: string[] = []
+    for (let start = 0; start < bytes.length;) {
+      const line = bytes.subarray(start, bytes.indexOf(LF, start) + 1 || bytes.length)
+      lines.push(decodeUtf8(line) ?? decodeWindows1252(line))
+      start += line.length
+    }
+    return lines.join('')
+  }
+}
 
 /** The bytes as text; undefined for binary data. `isText` returns text in any case. */
 export function textInBytes(bytes: Uint8Array, isText = false): string | undefined {
-  const [first, second] = bytes
-  // Windows shells write this into a file when output is redirected.
-  if (first === 0xff && second === 0xfe) return new TextDecoder('utf-16le').decode(bytes)
-  if (first === 0xfe && second === 0xff) return new TextDecoder('utf-16be').decode(bytes)
-  try {
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes)
-    return isText || !UNPRINTABLE.test(text.replaceAll('\u001b', '')) ? text : undefined
-  } catch {
-    return isText ? new TextDecoder('utf-8').decode(bytes) : undefined
-  }
+  const encoding = detectEncoding(bytes)
+  if (encoding) return new ChunkDecoder(encoding).decode(bytes, true)
+  return isText ? new TextDecoder().decode(bytes) : undefined
 }

@@ -20,6 +20,10 @@ const WORDING = {
   'http-connect': ['HTTP CONNECT handshake', 'HTTP CONNECT handshakes'],
   'unframed-bytes': ['byte is outside any frame', 'bytes are outside any frame'],
   'missing-bytes': ['byte between frames was not captured', 'bytes between frames were not captured'],
+  'text-line': ['line has no frame', 'lines have no frame'],
+  'unparsed-line': ['line could not be parsed', 'lines could not be parsed'],
+  'refused-entry': ['log entry does not fit its schema', 'log entries do not fit their schema'],
+  'refused-file': ['file is unsupported or over a limit', 'files are unsupported or over a limit'],
 } as const satisfies Record<string, readonly [string, string]>
 
 export type SkippedReason = keyof typeof WORDING

@@ -6,6 +6,7 @@ import { PCAPNG } from './capture/pcapng.ts'
 import { LOG, STORED_FILE } from './log/log.ts'
 import { TEXT } from './text/text.ts'
 import { peek } from './peek.ts'
+import { decompressFile } from './read-file.ts'
 import type { FileSource, ReadOptions, Source, SourceInput } from './source.ts'
 
 /** Bytes by which a source is recognised. */
@@ -64,14 +65,14 @@ export class InputSequence {
   }
 }
 
-/** Reads all frames of an input into a list. */
+/** Reads all frames of an input into a list. It can be compressed with gzip or zstd. */
 export async function readConversation(
   input: SourceInput,
   list: FrameList,
   options: ReadOptions = {},
 ): Promise<Source> {
   const sequence = new InputSequence(list, options)
-  const source = await sequence.read(input)
+  const source = await sequence.read({ ...input, chunks: decompressFile(input.chunks, options.onRemark) })
   sequence.end()
   return source
 }

@@ -1,16 +1,31 @@
 /** Gives what was pasted, dropped or chosen to the paste box. */
-import { captureForm, hexText, storedKind, textInBytes } from '../../../codec/index.ts'
-import { warn } from '../../ui/messages.ts'
+import {
+  captureForm,
+  decompressedName,
+  detectCompression,
+  hexText,
+  InputError,
+  openContent,
+  readBytes,
+  storedKind,
+  textInBytes,
+} from '../../../codec/index.ts'
+import { showProgress, warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
+import { decompressFileInWorker } from '../../workers/run-job.ts'
+import { Stopped } from '../../workers/worker-client.ts'
 import { openFiles } from '../conversation/open-files.ts'
 import { pasteStore } from './paste-store.ts'
 
 /** Larger files are refused, except those that are read where they are. */
 const MOST_BYTES = 64 << 20
 /** Bytes by which a file is recognised. */
-const HEAD = 24
+const HEAD = 1 << 16
 /** Binary data up to this is put into the box as hexadecimal, where it can be changed. */
 const MOST_AS_TEXT = 1 << 20
+/** Longer request logs, JSON Lines and hex lines are streamed into the list, not put into the box. */
+const MAX_LOG_IN_BOX = 1 << 20
+const LINE_BASED = /"(?:requestHeader|hex)"\s*:|(?:^00 ?00 ?[\da-f]{2} ?[\da-f]{2}[\da-f ]+\r?\n){16}/im
 
 /** Has the bytes of frames read in place of the text that they came from: one line of hexadecimal for each. */
 export function takeFrames(frames: readonly Uint8Array[]): void {
@@ -31,12 +46,26 @@ export function takeFrames(frames: readonly Uint8Array[]): void {
  * page of conversations, by `open`. False if they were; otherwise the paste box has them.
  */
 export async function take(from: string | readonly File[], open = openFiles): Promise<boolean> {
-  const { setText, setFile } = pasteStore.getState()
   if (typeof from === 'string') {
-    setText(from, true)
+    pasteStore.getState().setText(from, true)
     return true
   }
-  const files = await Promise.all(from.map(unpacked))
+  try {
+    const files: File[] = []
+    for (const file of from) {
+      const content = await decompress(file)
+      if (content) files.push(content)
+    }
+    return await takeFiles(files, open)
+  } catch (error) {
+    if (error instanceof InputError || error instanceof DOMException) warn(`${from[0]!.name}: ${error.message}`)
+    else if (!(error instanceof Stopped)) throw error
+    return false
+  }
+}
+
+async function takeFiles(files: readonly File[], open: typeof openFiles): Promise<boolean> {
+  const { setText, setFile } = pasteStore.getState()
   const [file] = files
   if (!file) return false
   if (files.every(({ size }) => size === 0)) {
@@ -52,28 +81,36 @@ export async function take(from: string | readonly File[], open = openFiles): Pr
     warn(`${file.name} is larger than 64 MiB, the most that this page reads of such a file.`)
     return false
   }
-  const bytes = new Uint8Array(await file.arrayBuffer())
-  const text = textInBytes(bytes) ?? (bytes.length <= MOST_AS_TEXT ? hexText(bytes) : undefined)
-  if (text === undefined) setFile(file)
-  else setText(text, true)
+  const { text, chunks } = await openContent(readWhole(file), (note) => warn(`${file.name}: ${note}`))
+  if (text) {
+    let all = ''
+    for await (const part of text) all += part
+    setText(all, true)
+  } else if (file.size <= MOST_AS_TEXT) setText(hexText(await readBytes(chunks)), true)
+  else setFile(file)
   return true
 }
 
-async function isConversation(file: File): Promise<boolean> {
-  const head = new Uint8Array(await file.slice(0, HEAD).arrayBuffer())
-  return captureForm(head) !== undefined || storedKind(file.name) !== undefined
+async function* readWhole(file: File): AsyncGenerator<Uint8Array> {
+  yield new Uint8Array(await file.arrayBuffer())
 }
 
-/** The content of a file that gzip has packed, as far as it can be unpacked. */
-async function unpacked(file: File): Promise<File> {
-  const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer())
-  if (first !== 0x1f || second !== 0x8b) return file
-  const parts: Uint8Array<ArrayBuffer>[] = []
-  const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader()
-  try {
-    for (let next = await reader.read(); !next.done; next = await reader.read()) parts.push(next.value)
-  } catch {
-    warn(`${file.name} cannot be unpacked to its end.`)
-  }
-  return new File(parts, file.name.replace(/\.(gz|gzip)$/i, ''))
+const readHead = async (file: File): Promise<Uint8Array> => new Uint8Array(await file.slice(0, HEAD).arrayBuffer())
+
+async function isConversation(file: File): Promise<boolean> {
+  const head = await readHead(file)
+  if (captureForm(head) !== undefined || storedKind(file.name) !== undefined) return true
+  const text = file.size > MAX_LOG_IN_BOX ? textInBytes(head) : undefined
+  return text !== undefined && (file.size > MOST_BYTES || LINE_BASED.test(text))
+}
+
+/** The file itself unless it is compressed. Undefined after a warning. Rejects with Stopped if the user cancels. */
+async function decompress(file: File): Promise<File | undefined> {
+  if (detectCompression(await readHead(file)) === undefined) return file
+  const controller = new AbortController()
+  const { update, close } = showProgress(`Decompressing ${file.name}`, () => controller.abort())
+  const { content, problem } = await decompressFileInWorker(file, controller.signal, update).finally(close)
+  if (problem !== undefined) warn(`${file.name}: ${problem}`)
+  if (!content || (content.size === 0 && problem !== undefined)) return undefined
+  return new File([content], decompressedName(file.name))
 }

@@ -29,19 +29,15 @@ export interface Block {
 const MOST_REPEATED = 1 << 26
 const MOST_PLACES = 160
 
-/** More dumps than the packets in any pasted capture; the dumps after them are skipped. */
-const MOST_BLOCKS = 50_000
-
 /** All blocks of a text, in order. */
 export function readBlocks(source: Source, skips: Skips, hint?: StyleHint): Block[] {
   const blocks: Block[] = []
   const between: number[] = []
   const repeats = { left: MOST_REPEATED }
   let reader: BlockReader | undefined
-  let line = 0
   /** The last line of words since the last block. */
   let words = -1
-  for (; line < source.lineCount && blocks.length < MOST_BLOCKS; line++) {
+  for (let line = 0; line < source.lineCount; line++) {
     if (reader?.take(line)) continue
     const found = firstRow(source, line, hint)
     if (found) {
@@ -56,7 +52,6 @@ export function readBlocks(source: Source, skips: Skips, hint?: StyleHint): Bloc
   }
   reader?.finish()
   if (blocks.length > 0) {
-    if (line < source.lineCount) skips.addWords(source.lineStart(line), source.text.length, 'beyond-limit')
     for (const { wordsBehind, end } of blocks) skips.addWords(wordsBehind, end, 'words-around-a-dump')
     for (const line of between)
       skips.addLine(line, isColumnHeader(source, line) ? 'column-header' : 'words-around-a-dump')

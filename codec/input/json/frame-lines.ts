@@ -1,15 +1,20 @@
 /**
  * Reads frames as JSON Lines: for each an object with at least `dir` (`request` or `response`), `apiKey`, `version` and `hex`.
+ * An array of them is read too, and so is what `wirescope encode` takes: `side`, `header` and `body`.
  * Unlike bytes alone, they say of which API a response is. docs/json-output.md describes the other properties.
  */
+import { EncodeError } from '../../bytes/encode-error.ts'
 import { hexDecode } from '../../bytes/hex.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
+import { getApi } from '../../catalog/apis.ts'
+import { encodeFrame } from '../../frame/encode-frame.ts'
+import { messageOf } from '../../frame/header.ts'
 import type { Format } from '../../inside/frame-spec.ts'
+import { parseExactJson } from '../../message/exact-json.ts'
+import { fromKafkaJson } from '../../message/kafka-json.ts'
 import type { InputChunk, InputContext, InputHole } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../recovery.ts'
-
-const FRAME = /^\s*\{.*"hex"\s*:\s*"/
 
 /** The `apiName` of what is not a request or response. */
 const FORMATS: ReadonlyMap<unknown, Format> = new Map<unknown, Format>([
@@ -27,15 +32,31 @@ const GAP = /^The input lacks (\d+) bytes? of the frame at offset (\d+)/
 
 type Line = Readonly<Record<string, unknown>>
 
+const mayHoldFrame = (text: string): boolean => text.includes('"apiKey"') && /"(?:hex|body)"\s*:/.test(text)
+
 export const readFrameLines: FormReader = (source, forced) => {
+  if (forced === undefined && !mayHoldFrame(source.text)) return undefined
+  const elements = parseElements(source.text)
+  const all = elements.map(frameIn)
+  if (all.length > 0 && all.every((chunk) => chunk !== undefined))
+    return { form: 'frame-lines', chunks: all, skipped: [] }
+  if (
+    all.some((chunk) => chunk !== undefined) ||
+    elements.some(({ body, hex }) => body !== undefined && hex === undefined)
+  )
+    return problemAt(
+      source,
+      'json-frame',
+      { start: 0, end: 0 },
+      { expected: 'frame', actual: all.indexOf(undefined) + 1 },
+    )
   const skips = new Skips(source)
   const chunks: InputChunk[] = []
   for (let line = 0; line < source.lineCount; line++) {
     const text = source.line(line)
-    const chunk = FRAME.test(text) ? frameIn(text) : undefined
-    if (chunk) chunks.push(chunk)
-    // Another text can have many lines.
-    else if (forced === undefined && chunks.length === 0 && text.trim() !== '') return undefined
+    const json = text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)
+    const found = mayHoldFrame(json) ? parseElements(`[${json}]`).map(frameIn) : []
+    if (found.length > 0 && found.every((chunk) => chunk !== undefined)) for (const chunk of found) chunks.push(chunk)
     else skips.addLine(line, 'prose')
   }
   if (chunks.length > 0) return { form: 'frame-lines', chunks, skipped: skips.list() }
@@ -43,13 +64,49 @@ export const readFrameLines: FormReader = (source, forced) => {
   return forced === undefined ? undefined : problemAt(source, 'not-this-form', { start: 0, end: 0 }, facts)
 }
 
-function frameIn(text: string): InputChunk | undefined {
-  let line: Line
+/** The elements of an array or of `frames`, or a single object. None if the text is not JSON. */
+function parseElements(text: string): Line[] {
   try {
-    line = JSON.parse(text) as Line
+    // Only a body has integers beyond 2^53.
+    const json: unknown = text.includes('"body"') ? parseExactJson(text) : JSON.parse(text)
+    return [(json as Line).frames ?? json].flat().map((element) => Object(element) as Line)
   } catch {
-    return undefined
+    return []
   }
+}
+
+const frameIn = (line: Line): InputChunk | undefined =>
+  'dir' in line || !('side' in line) ? readListed(line) : readDecoded(line)
+
+/** A frame as `wirescope decode` prints it. Its `hex` has priority, because the body of a broken frame is incomplete. */
+function readDecoded({ side, apiKey, version, header, body, hex }: Line): InputChunk | undefined {
+  if (hex !== undefined) {
+    const chunk = readListed({ dir: side, apiKey, version, hex })
+    return chunk && int32At(chunk.bytes, 0) + 4 === chunk.bytes.length ? chunk : undefined
+  }
+  const api = isCount(apiKey) ? getApi(apiKey) : undefined
+  if (!api || !isCount(version) || version > api.versions.hi || (side !== 'request' && side !== 'response'))
+    return undefined
+  const { correlationId, clientId } = Object(header) as Line
+  const frame = { side, apiKey: api.apiKey, version } as const
+  try {
+    const bytes = encodeFrame({
+      ...frame,
+      header: {
+        correlationId: typeof correlationId === 'number' ? correlationId : 0,
+        ...(side === 'request' && (typeof clientId === 'string' || clientId === null) && { clientId }),
+      },
+      body: fromKafkaJson(messageOf(api, side), version, body),
+    })
+    return { bytes, direction: side === 'request' ? 'client' : 'server', holes: [], frame }
+  } catch (error) {
+    if (error instanceof EncodeError || error instanceof RangeError) return undefined
+    throw error
+  }
+}
+
+/** A frame as `wirescope frames` prints it. */
+function readListed(line: Line): InputChunk | undefined {
   const { dir, apiKey, apiName, version, hex } = line
   // A masked byte becomes an asterisk, as in a masked capture.
   const bytes = typeof hex === 'string' ? hexDecode(hex.replaceAll('**', '2a')) : null

@@ -5,7 +5,6 @@ import { type FormReader, problemAt, Skips } from '../recovery.ts'
 import type { Source } from '../source.ts'
 
 const KEY = '"requestHeader"'
-const MOST_ENTRIES = 10_000
 
 /** How far before the key to look for the entry's opening brace: other keys may come first. */
 const REACH = 4000
@@ -16,18 +15,13 @@ export const readRequestLog: FormReader = (source, forced) => {
   const documents: RequestLogEntry[] = []
   let end = 0
   let floor = 0
-  // An object that is not closed is scanned to the end of the text. The budget limits the time that many of them take.
-  let budget = 3 * text.length
-  for (
-    let at = text.indexOf(KEY);
-    at >= 0 && documents.length < MOST_ENTRIES && budget > 0;
-    at = text.indexOf(KEY, floor)
-  ) {
+  const keys = Array.from(text.matchAll(/"requestHeader"\s*:/g), ({ index }) => index)
+  for (const [i, at] of keys.entries()) {
     const start = openingBefore(text, Math.max(floor, at - REACH), at)
     floor = at + KEY.length
     if (start === undefined) continue
-    const found = { start, end: endOfObject(text, start) }
-    budget -= found.end - found.start
+    // A truncated entry is never closed. It ends before the next one, which keeps the time linear.
+    const found = { start, end: endOfObject(text, start, keys[i + 1] ?? text.length) }
     const entry =
       text.charCodeAt(found.end - 1) === CLOSE
         ? toEntry(source, text.slice(found.start, found.end), found.start)
@@ -64,11 +58,11 @@ const BACKSLASH = 0x5c
 const OPEN = 0x7b
 const CLOSE = 0x7d
 
-/** The offset after the brace that closes an object, or the end of the text. */
-function endOfObject(text: string, start: number): number {
+/** The offset after the brace that closes an object, or `limit`. */
+function endOfObject(text: string, start: number, limit: number): number {
   let depth = 0
   let quoted = false
-  for (let at = start; at < text.length; at++) {
+  for (let at = start; at < limit; at++) {
     const code = text.charCodeAt(at)
     if (quoted) {
       if (code === BACKSLASH) at++
@@ -77,7 +71,7 @@ function endOfObject(text: string, start: number): number {
     else if (code === OPEN) depth++
     else if (code === CLOSE && --depth === 0) return at + 1
   }
-  return text.length
+  return limit
 }
 
 function toEntry(source: Source, json: string, start: number): RequestLogEntry | undefined {

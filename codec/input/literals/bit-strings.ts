@@ -17,26 +17,24 @@ const JOINT = /\s{0,999}<>\s{0,999}(?=["<])/y
 /** Largest size of one segment in bits, so that a short text cannot ask for much memory. */
 const MOST_BITS = 512
 
-/** The search ends after this many `<<` that do not begin a bit string, such as shifts. */
-const MOST_FAILURES = 10_000
-
 export const readBitStrings: FormReader = (source, forced) => {
   const { text } = source
   const skips = new Skips(source)
   const chunks: InputChunk[] = []
   let end = 0
-  let failures = 0
   for (let start = text.indexOf('<<'); start >= 0; start = text.indexOf('<<', end)) {
-    const read = readOne(source, start)
+    const comments: Range[] = []
+    const read = readOne(source, start, comments)
     if (read === undefined) {
-      if (++failures > MOST_FAILURES) break
-      if (text.slice(end, start + 2).trim() !== '') skips.add(end, start + 2, 'prose')
-      end = start + 2
+      // Comments are not searched again, which keeps the time linear.
+      const after = comments.at(-1)?.end ?? start + 2
+      skips.add(end, after, 'prose')
+      end = after
       continue
     }
     if ('problem' in read) return read
     if (text.slice(end, start).trim() !== '') skips.add(end, start, 'code')
-    for (const comment of read.comments) skips.add(comment.start, comment.end, 'comment')
+    for (const comment of comments) skips.add(comment.start, comment.end, 'comment')
     chunks.push(read.chunk)
     end = read.end
   }
@@ -51,14 +49,12 @@ export const readBitStrings: FormReader = (source, forced) => {
 interface Read {
   readonly chunk: InputChunk
   readonly end: number
-  readonly comments: readonly Range[]
 }
 
 /** One bit string, with those joined to it; undefined where `<<` does not begin one, as in a shift or a here-document. */
-function readOne(source: Source, start: number): Read | InputProblem | undefined {
+function readOne(source: Source, start: number, comments: Range[]): Read | InputProblem | undefined {
   const { text } = source
   const bits = new Bits()
-  const comments: Range[] = []
   let end = start
   let whole = 0
   for (let at = start; ; at += JOINT.exec(text)![0].length) {
@@ -76,7 +72,7 @@ function readOne(source: Source, start: number): Read | InputProblem | undefined
     if (!JOINT.test(text)) break
     JOINT.lastIndex = at
   }
-  return bits.sink.length === 0 ? undefined : { chunk: bits.sink.chunk(), end, comments }
+  return bits.sink.length === 0 ? undefined : { chunk: bits.sink.chunk(), end }
 }
 
 /** From `<<` to the end of `>>`. */

@@ -50,8 +50,7 @@ const NO_TRAITS: Traits = {
   commas: false,
 }
 
-/** The largest number of lists to keep, and how many of those may be shorter than four values. */
-const MOST_LISTS = 20_000
+/** Lists of fewer than four values hold no frame, and a log has many: dates, ids. Beyond this number they are skipped as text. */
 const MOST_SHORT = 1000
 const SHORT = 4
 
@@ -73,7 +72,7 @@ export function findLists(text: string): NumberList[] {
       }
     | undefined
   const close = (): void => {
-    if (current && lists.length < MOST_LISTS && (current.count >= SHORT || short++ < MOST_SHORT)) lists.push(current)
+    if (current && (current.count >= SHORT || short++ < MOST_SHORT)) lists.push(current)
     current = undefined
   }
   for (let kind = tokens.next(); kind !== 'end'; kind = tokens.next()) {

@@ -8,9 +8,6 @@ import { type Extent, quotedExtent, readInner } from './read-quoted.ts'
 /** An escape that gives a byte by its number, not text. */
 const NUMBERED = /\\(?:x[0-9a-fA-F]|x\{|[0-3][0-7]{2}|u00|u\{|0)/
 
-/** More literals than a person pastes. */
-const MOST_LITERALS = 100_000
-
 /** What may be between two literals that are one string: operators, and comments at the ends of lines. */
 const JOINT = /(?:[\s+.&()\\]|(?:#|\/\/)[^\n"'`]{0,200}\n|\/\*[^*"'`]{0,200}\*\/){0,400}(?:[bB]|\$)?/y
 const LONGEST_JOINT = 400
@@ -103,7 +100,7 @@ function endOfEscapes(text: string): number | undefined {
 function literalsOf(text: string): Literal[] {
   const literals: Literal[] = []
   const opening = /["'`]/g
-  for (let found = opening.exec(text); found && literals.length < MOST_LITERALS; found = opening.exec(text)) {
+  for (let found = opening.exec(text); found; found = opening.exec(text)) {
     const at = found.index
     const before = at > 0 ? text.charCodeAt(at - 1) : 0x20
     const prefixed = isPrefix(text, at)

@@ -12,7 +12,6 @@ const DUMP_KEYS_NEEDED = 4
 /** Words that mark a number beside them as a size. */
 const ABOUT_SIZES = /size|length|\blarge|receive|\bbytes|frame|message|payload|limit|max/i
 const LONGEST_LINE = 4000
-const MOST_FACTS = 10_000
 
 export const readDumpLog: FormReader = (source) => {
   if (!/\b(?:isvalid|keySize|baseOffset|valueSize|keysize|valuesize): ?/.test(source.text)) return undefined
@@ -26,14 +25,14 @@ export const readDumpLog: FormReader = (source) => {
     )
       continue
     if (!/^(?:Starting|Dumping|Log)/.test(text)) lines++
-    for (const fact of factsOf(text, line + 1)) if (facts.length < MOST_FACTS) facts.push(fact)
+    for (const fact of factsOf(text, line + 1)) facts.push(fact)
   }
   return lines === 0 ? undefined : understood({ kind: 'kafka-dump-log', facts })
 }
 
 export const readSizeInMessage: FormReader = (source, forced) => {
   const facts: InputFact[] = []
-  for (let line = 0; line < source.lineCount && facts.length < MOST_FACTS; line++) {
+  for (let line = 0; line < source.lineCount; line++) {
     const text = source.line(line).slice(0, LONGEST_LINE)
     const bare = /^\s*-?\d{9,10}\s*$/.test(text)
     if (!bare && !ABOUT_SIZES.test(text)) continue

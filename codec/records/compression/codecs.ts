@@ -22,6 +22,8 @@ export interface StreamCodec {
    * Reads the stream into `output` and notes its form. Throws StreamError; `output` has the part read before the error.
    */
   readonly decompress: (bytes: Uint8Array, output: Output, magic: number, form: StreamForm) => void
+  /** The same for a file of any size, in constant memory. */
+  readonly decompressChunks?: (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>
   readonly compress: (bytes: Uint8Array, magic: number, form: StreamForm) => Uint8Array
 }
 

@@ -2,7 +2,7 @@
  * Reads and writes gzip (RFC 1952). pako reads the deflate streams; this file reads and verifies the header and trailer
  * of each member.
  */
-import { gzip, Inflate } from 'pako'
+import { gzip, Inflate, Z_SYNC_FLUSH } from 'pako'
 import { crc32 } from '../../bytes/crc32.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import type { StreamCodec } from './codecs.ts'
@@ -20,6 +20,11 @@ const HEAD_CRC = 2
 const EXTRA = 4
 const NAME = 8
 const COMMENT = 16
+
+/** Private in pako's types. */
+interface InflateState {
+  readonly strm: { next_in: number; next_out: number; output: Uint8Array | null }
+}
 
 /** Reads all members into `output`. Throws StreamError; `output` has the part read before the error. */
 export function gzipDecompress(bytes: Uint8Array, output: Output): void {
@@ -77,7 +82,7 @@ function headEnd(bytes: Uint8Array, start: number): number {
 /** Returns where the stream ends. After an error, the output still in pako's buffer is kept too. */
 function inflate(bytes: Uint8Array, start: number, output: Output): number {
   const inflater = new Inflate({ raw: true, chunkSize: CHUNK })
-  const { strm } = inflater as unknown as { strm: { next_in: number; next_out: number; output: Uint8Array | null } }
+  const { strm } = inflater as unknown as InflateState
   let at = start
   inflater.onData = (chunk) => {
     output.append(chunk, at)
@@ -93,6 +98,35 @@ function inflate(bytes: Uint8Array, start: number, output: Output): number {
   throw new StreamError('truncated', bytes.length, 'more bytes', 0)
 }
 
+/** Streams all members of a file. pako checks headers and trailers here. Zeros after a member are padding, as for gunzip. */
+async function* decompressChunks(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const ready: Uint8Array[] = []
+  let inflater: Inflate | undefined
+  let offset = 0
+  for await (const chunk of chunks) {
+    for (let at = 0; at < chunk.length;) {
+      if (!inflater) {
+        while (chunk[at] === 0) at++
+        if (at === chunk.length) break
+        inflater = new Inflate({ windowBits: 31, chunkSize: 16 * CHUNK })
+        inflater.onData = (bytes) => void ready.push(bytes)
+      }
+      const { strm } = inflater as unknown as InflateState
+      // Flushed at the end of each chunk, because a pipe may not deliver the next one for a while.
+      inflater.push(chunk.subarray(at, at + CHUNK), at + CHUNK >= chunk.length && Z_SYNC_FLUSH)
+      at += strm.next_in
+      yield* ready.splice(0)
+      if (inflater.err !== 0) {
+        if (strm.output) yield strm.output.subarray(0, strm.next_out)
+        throw new StreamError('corrupt', offset + at, 'a gzip member', inflater.msg)
+      }
+      if (inflater.ended) inflater = undefined
+    }
+    offset += chunk.length
+  }
+  if (inflater) throw new StreamError('truncated', offset, 'more bytes', 0)
+}
+
 function need(bytes: Uint8Array, at: number, count: number): void {
   if (at + count > bytes.length)
     throw new StreamError('truncated', Math.min(at, bytes.length), count, Math.max(0, bytes.length - at))
@@ -104,4 +138,4 @@ const littleEndian = (bytes: Uint8Array, at: number): number =>
 /** One member, as Java's GZIPOutputStream writes it: no name, no time. */
 export const gzipCompress = (bytes: Uint8Array): Uint8Array => gzip(bytes)
 
-export const GZIP: StreamCodec = { decompress: gzipDecompress, compress: gzipCompress }
+export const GZIP: StreamCodec = { decompress: gzipDecompress, decompressChunks, compress: gzipCompress }

@@ -35,6 +35,7 @@ export class FrameLister {
     const isListed = kind === 'message' || kind === 'sasl-token' || frame.connection !== undefined
     if (frame.foreign || kind === undefined || !isListed) {
       this.#indexes.push(-1)
+      list.skip('unframed-bytes', bytes.length)
       onRemark?.(`${String(bytes.length)} bytes are not a frame of their own. "wirescope decode" shows them.`)
       return
     }

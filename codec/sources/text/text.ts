@@ -1,11 +1,12 @@
 /** Everything that a person can paste: dumps, logs of clients and brokers, frames as JSON Lines. */
-import { concat } from '../../bytes/byte-arrays.ts'
-import { findFrames } from '../../find-frames/find-frames.ts'
-import { formatInputProblem } from '../../input/format-input.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
+import { formatInputProblem, formatUnderstood } from '../../input/format-input.ts'
 import { isInputProblem } from '../../input/parsed-input.ts'
 import { readDumpedCapture } from '../capture/capture.ts'
-import type { FileSource } from '../source.ts'
+import { InputError, openContent } from '../read-file.ts'
+import type { FileSource, ReadOptions, SourceInput } from '../source.ts'
 import { FrameLister } from './frame-lister.ts'
+import { findFramesInFile } from './sections.ts'
 
 /** The last source of the table: it accepts what no other does. */
 export const TEXT: FileSource = {
@@ -16,19 +17,52 @@ export const TEXT: FileSource = {
   },
   accepts: () => true,
   async read(input, list, options) {
-    const { signal, onRemark } = options
-    const chunks: Uint8Array[] = []
-    for await (const chunk of input.chunks) chunks.push(chunk.slice())
-    const { input: found, frames, refused, count } = await findFrames(concat(chunks), signal ? { signal } : {})
+    try {
+      await readText(input, list, options)
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error
+      list.skip('refused-file')
+      options.onRemark?.(error.message)
+    }
+  },
+}
+
+/** Progress is reported after this many frames, and after each chunk. */
+const PROGRESS_FRAMES = 1024
+
+export async function readText(
+  input: SourceInput,
+  list: FrameList,
+  options: ReadOptions,
+  sectionLength?: number,
+): Promise<void> {
+  const { signal, onRemark, onProgress } = options
+  let bytesRead = 0
+  async function* counted(): AsyncGenerator<Uint8Array> {
+    for await (const chunk of input.chunks) {
+      signal?.throwIfAborted()
+      yield chunk
+      onProgress?.((bytesRead += chunk.length))
+    }
+  }
+  const content = await openContent(counted(), onRemark)
+  const lister = new FrameLister(list, options)
+  for await (const section of findFramesInFile(content, signal ? { signal } : {}, sectionLength)) {
+    const { input: found, frames, refused, count, skippedLines } = section
     if (isInputProblem(found)) {
       onRemark?.(formatInputProblem(found))
-      return
+      list.skip(['no-bytes', 'tls-key-log'].includes(found.problem) ? 'text-line' : 'unparsed-line', skippedLines)
+      continue
     }
+    if (found.capture && readDumpedCapture(found.capture, list, options)) continue
+    if (found.understood) onRemark?.(formatUnderstood(found.understood).join(' '))
     for (const { line, reason } of refused) onRemark?.(`Line ${String(line)} cannot be encoded: ${reason}`)
-    if (found.capture && readDumpedCapture(found.capture, list, options)) return
-    if (refused.length === 0 && count === 0) return
-    const lister = new FrameLister(list, options)
-    if (count === 0) lister.connect()
-    for await (const frame of frames) lister.add(frame)
-  },
+    list.skip('text-line', skippedLines)
+    list.skip('refused-entry', refused.length)
+    if (count === 0 && refused.length > 0) lister.connect()
+    for await (const frame of frames) {
+      lister.add(frame)
+      if (list.length % PROGRESS_FRAMES === 0) onProgress?.(bytesRead)
+    }
+  }
 }

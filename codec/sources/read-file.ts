@@ -1,0 +1,105 @@
+/** The one way from a file to its content: decompresses it, detects text and its encoding, and streams it. */
+import { concat } from '../bytes/byte-arrays.ts'
+import { hexEncode } from '../bytes/hex.ts'
+import { ChunkDecoder, detectEncoding, SAMPLE_BYTES } from '../input/text-in-bytes.ts'
+import { codecNamed, type StreamCodec } from '../records/compression/codecs.ts'
+import { Output, StreamError } from '../records/compression/output.ts'
+import { peek } from './peek.ts'
+
+/** A file is over a limit, or in a format that cannot be read. The message names the cause and the remedy. */
+export class InputError extends Error {}
+
+type Chunks = AsyncIterable<Uint8Array>
+
+/** For what has to be in memory at once: raw frames, and the content of a zstd file. */
+const MAX_BYTES = 2 ** 31 - 1
+const CHUNK_BYTES = 1 << 20
+
+/** A zstd file can begin with a skippable frame, as pzstd writes it. */
+export function detectCompression(head: Uint8Array): 'gzip' | 'zstd' | undefined {
+  const magic = hexEncode(head.subarray(0, 4))
+  return magic.startsWith('1f8b') ? 'gzip' : /^(?:28b52ffd|5.2a4d18)/.test(magic) ? 'zstd' : undefined
+}
+
+/** `trace.pcap` for `trace.pcap.gz`. */
+export const decompressedName = (name: string): string => name.replace(/(?<=.)\.(?:gz|gzip|zst|zstd)$/i, '')
+
+/** Other input passes unchanged. A damaged file gives what precedes the damage, and a call of `onDamage`. Throws InputError. */
+export async function* decompressFile(input: Chunks, onDamage?: (note: string) => void): AsyncGenerator<Uint8Array> {
+  const { head, chunks } = await peek(input, 4)
+  const name = detectCompression(head)
+  if (name === undefined) return yield* chunks
+  const codec = await codecNamed(name).load()
+  try {
+    yield* codec.decompressChunks?.(chunks) ?? decompressAtOnce(codec, chunks)
+  } catch (error) {
+    if (!(error instanceof StreamError)) throw error
+    if (error.code === 'over-limit')
+      throw new InputError(`The ${name} file exceeds the limit of 2 GiB when decompressed. Decompress it first.`)
+    const cause = error.code === 'truncated' ? 'truncated' : 'corrupt'
+    onDamage?.(`The ${name} data is ${cause} at offset ${String(error.offset)}. Only the part before it was read.`)
+  }
+}
+
+async function* decompressAtOnce(codec: StreamCodec, chunks: Chunks): AsyncGenerator<Uint8Array> {
+  const output = new Output(MAX_BYTES)
+  let damage: StreamError | undefined
+  try {
+    codec.decompress(await readBytes(chunks), output, 2, {})
+  } catch (error) {
+    if (error instanceof RangeError) throw new InputError('The file does not fit in memory. Decompress it first.')
+    if (!(error instanceof StreamError) || error.code === 'over-limit') throw error
+    damage = error
+  }
+  for (let at = 0; at < output.length; at += CHUNK_BYTES) yield output.view(at).slice(0, CHUNK_BYTES)
+  if (damage) throw damage
+}
+
+/** All bytes at once. Throws InputError. */
+export async function readBytes(chunks: Chunks): Promise<Uint8Array> {
+  const parts: Uint8Array[] = []
+  let length = 0
+  for await (const chunk of chunks) {
+    if ((length += chunk.length) > MAX_BYTES)
+      throw new InputError('The input exceeds the limit of 2 GiB for raw frames and zstd files. Split it.')
+    parts.push(chunk.slice())
+  }
+  return parts.length === 1 ? parts[0]! : concat(parts)
+}
+
+/** By the first bytes, in hex. */
+const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
+  [/^504b0304/, 'a zip archive. Extract it first'],
+  [/^377abcaf271c/, 'a 7z archive. Extract it first'],
+  [/^(?!00).{514}7573746172(?:0030|202000)/, 'a tar archive. Extract it first'],
+  [/^fd377a585a00/, 'compressed with xz. Decompress it first'],
+  [/^425a683.314159265359/, 'compressed with bzip2. Decompress it first'],
+  [/^04224d18/, 'compressed with lz4. Decompress it first'],
+  [/^(?:1f8b08|28b52ffd)/, 'still compressed with gzip or zstd. Decompress it first'],
+  [/^(?:fffe0000..000000|0000feff(?:000000(?!00)..){3})/, 'UTF-32 text. Save it as UTF-8'],
+]
+
+/** Only one of `chunks` and `text` can be read, once. */
+export interface FileContent {
+  readonly head: Uint8Array
+  readonly chunks: Chunks
+  /** Undefined for binary data. */
+  readonly text: AsyncIterable<string> | undefined
+}
+
+/** Opens decompressed bytes. `onNote` is told of a guessed encoding. Throws InputError. */
+export async function openContent(input: Chunks, onNote?: (note: string) => void): Promise<FileContent> {
+  const { head, chunks } = await peek(input, SAMPLE_BYTES)
+  const magic = hexEncode(head.subarray(0, 272))
+  const unsupported = UNSUPPORTED.find(([pattern]) => pattern.test(magic))
+  if (unsupported) throw new InputError(`The file is ${unsupported[1]}.`)
+  const encoding = detectEncoding(head)
+  return { head, chunks, text: encoding && decodeChunks(chunks, new ChunkDecoder(encoding, onNote)) }
+}
+
+async function* decodeChunks(chunks: Chunks, decoder: ChunkDecoder): AsyncGenerator<string> {
+  for await (const chunk of chunks)
+    for (let at = 0; at < chunk.length; at += CHUNK_BYTES)
+      yield decoder.decode(chunk.subarray(at, at + CHUNK_BYTES), false)
+  yield decoder.decode(new Uint8Array(0), true)
+}

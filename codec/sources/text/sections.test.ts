@@ -1,0 +1,106 @@
+/** Streamed text: no line is lost, and the result does not depend on where chunks and sections end. */
+import { readFileSync } from 'node:fs'
+import { gzipSync } from 'node:zlib'
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { FrameList } from '../../conversation/frame-list.ts'
+import { parseInput, type ParsedInput } from '../../input/parse-input.ts'
+import { decompressFile, readBytes } from '../read-file.ts'
+import { readSections } from './sections.ts'
+import { readText } from './text.ts'
+
+const LOG = readFileSync(new URL('../../testdata/files/request-log-line.txt', import.meta.url), 'utf8').trim()
+
+async function* inChunks(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < bytes.length; at += size) yield await Promise.resolve(bytes.subarray(at, at + size))
+}
+
+async function read(lines: readonly string[], sectionLength: number, remarks: string[] = []): Promise<FrameList> {
+  const list = new FrameList()
+  const input = { name: '', chunks: inChunks(Buffer.from(lines.join('\r\n')), 1000) }
+  await readText(input, list, { onRemark: (text) => remarks.push(text) }, sectionLength)
+  return list
+}
+
+const int32 = (value: number): string => value.toString(16).padStart(8, '0')
+const request = (id: number): string => `0000001000120000${int32(id)}000673686f702d31`
+const response = (id: number): string => `00000010${int32(id)}000000000001001200000003`
+
+const FORMS: Record<string, (hex: string, dir: string) => string> = {
+  hex: (hex) => hex,
+  'hex in a log': (hex) => `DEBUG frame ${hex}`,
+  lists: (hex) => `frame [${Buffer.from(hex, 'hex').join(', ')}]`,
+  base64: (hex) => Buffer.from(hex, 'hex').toString('base64'),
+  strings: (hex) => `frame b'${hex.replace(/../g, '\\x$&')}'`,
+  'JSON Lines': (hex, dir) => JSON.stringify({ dir, apiKey: 18, version: 0, hex }),
+}
+
+it.each(Object.entries(FORMS))(
+  '%s: each line is a frame or counted, and frames pair across sections',
+  async (_, write) => {
+    const others = fc.array(fc.tuple(fc.nat(), fc.constantFrom('', 'INFO waiting, still', '# second run')), {
+      maxLength: 6,
+    })
+    const property = fc.asyncProperty(
+      fc.integer({ min: 1, max: 12 }),
+      others,
+      fc.integer({ min: 150, max: 900 }),
+      async (count, inserted, length) => {
+        const ids = Array.from({ length: count }, (_, i) => i + 1)
+        const lines = [
+          ...ids.map((id) => write(request(id), 'request')),
+          ...ids.map((id) => write(response(id), 'response')),
+        ]
+        for (const [at, line] of inserted) lines.splice(at % (lines.length + 1), 0, line)
+        const list = await read(lines, length)
+        expect(list.length).toBe(2 * count)
+        expect(list.skipped['text-line'] ?? 0).toBe(inserted.filter(([, line]) => line !== '').length)
+        expect(ids.map((id) => list.partner(count + id - 1))).toEqual(ids.map((id) => id - 1))
+      },
+    )
+    await fc.assert(property, { seed: 1, numRuns: 30 })
+  },
+)
+
+it('accounts for each line of a request log', async () => {
+  const misfit = LOG.replace(/"requestApiVersion":\d+/, '"requestApiVersion":99')
+  const others = fc.array(fc.constantFrom(LOG, misfit, LOG.slice(0, 200), 'INFO started'), {
+    maxLength: 30,
+    size: 'max',
+  })
+  const property = fc.asyncProperty(others, fc.integer({ min: 500, max: 9000 }), async (rest, length) => {
+    const lines = [LOG, ...rest]
+    const remarks: string[] = []
+    const { length: frames, skipped } = await read(lines, length, remarks)
+    expect(frames).toBe(2 * lines.filter((line) => line === LOG).length)
+    expect(frames / 2 + (skipped['text-line'] ?? 0) + (skipped['refused-entry'] ?? 0)).toBe(lines.length)
+    expect(remarks.map((text) => Number(text.split(' ')[1]))).toEqual(
+      lines.flatMap((line, i) => (line === misfit ? [i + 1] : [])),
+    )
+  })
+  await fc.assert(property, { seed: 1, numRuns: 30 })
+})
+
+it('does not end a section inside a wrapped frame', async () => {
+  const list = await read((request(1) + response(1)).repeat(20).match(/.{1,28}/g)!, 100)
+  expect([list.length, list.skipped]).toEqual([40, {}])
+})
+
+it('has no limit on entries or lists in one text', () => {
+  expect((parseInput('{"requestHeader":{}}\n'.repeat(10_001)) as ParsedInput).documents).toHaveLength(10_001)
+  const { chunks } = parseInput('sent [0, 0, 0, 4, 0, 0, 0, 1]\n'.repeat(20_001)) as ParsedInput
+  expect(chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)).toBe(8 * 20_001)
+})
+
+it('refuses an endless text that cannot be divided', async () => {
+  async function* endless(): AsyncGenerator<string> {
+    for (const text = 'x\n'.repeat(1 << 19); ;) yield await Promise.resolve(text)
+  }
+  await expect(readSections(endless(), () => undefined).next()).rejects.toThrow('limited to 128 MiB')
+})
+
+it('decompresses gzip members wherever the chunks end', async () => {
+  const file = Buffer.concat([gzipSync('one '), gzipSync(''), gzipSync('two')])
+  for (let size = 1; size <= file.length; size++)
+    expect(Buffer.from(await readBytes(decompressFile(inChunks(file, size), expect.fail))).toString()).toBe('one two')
+})

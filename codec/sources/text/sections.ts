@@ -1,0 +1,153 @@
+/** Streams a long text in sections of whole lines, each of which is parsed like a paste. */
+import { int32At } from '../../bytes/numbers.ts'
+import { FrameFinder, recogniseInput } from '../../find-frames/find-frames.ts'
+import type { FindOptions, FoundInput } from '../../find-frames/found-frame.ts'
+import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from '../../input/parsed-input.ts'
+import { skipSpace, Source } from '../../input/source.ts'
+import { type FileContent, InputError, readBytes } from '../read-file.ts'
+
+/** Lengths are in characters. */
+const SECTION_LENGTH = 1 << 20
+/** A section that cannot end is tried again at four times its length, up to this. After that it lasts to the end of the text. */
+const MAX_RETRY_LENGTH = 1 << 23
+const MAX_SECTION_LENGTH = 1 << 27
+
+export interface Section {
+  readonly source: Source
+  /** The lines and characters before it. */
+  readonly line: number
+  readonly offset: number
+  readonly isLast: boolean
+}
+
+/** `parse` returns undefined if a section other than the last cannot be read without what follows. Throws InputError. */
+export async function* readSections<Parsed>(
+  texts: AsyncIterable<string>,
+  parse: (section: Section) => Parsed | undefined,
+  length = SECTION_LENGTH,
+): AsyncGenerator<Parsed> {
+  let [buffered, line, offset, wanted] = ['', 0, 0, length]
+  for await (const text of texts) {
+    buffered += text
+    while (buffered.length > wanted) {
+      const end = findSectionEnd(buffered, wanted)
+      const source = new Source(buffered.slice(0, end))
+      const parsed = end === 0 ? undefined : parse({ source, line, offset, isLast: false })
+      if (parsed === undefined) {
+        wanted = end === 0 ? 2 * wanted : 4 * wanted <= MAX_RETRY_LENGTH ? 4 * wanted : Infinity
+        continue
+      }
+      yield parsed
+      buffered = buffered.slice(end)
+      line += source.lineCount - 1
+      offset += end
+      wanted = length
+    }
+    if (buffered.length > MAX_SECTION_LENGTH)
+      throw new InputError(
+        `Reading stopped at line ${String(line + 1)}: text without a whole frame or log entry on each line is limited to 128 MiB. Split the file.`,
+      )
+  }
+  yield parse({ source: new Source(buffered), line, offset, isLast: true })!
+}
+
+/** The start of the last line up to `max` that does not continue pretty-printed JSON, or 0. */
+function findSectionEnd(text: string, max: number): number {
+  for (let at = text.lastIndexOf('\n', max - 1); at > 0; at = text.lastIndexOf('\n', at - 1))
+    if (/^(?:[^\s"}\]]|[ \t]+[\da-f]{2}[\da-f ]{22})/i.test(text.slice(at + 1, at + 80))) return at + 1
+  return 0
+}
+
+export interface FoundSection extends FoundInput {
+  readonly isLast: boolean
+  /** Lines that are not blank and gave no bytes. */
+  readonly skippedLines: number
+}
+
+/** In these forms, all other lines are skipped, even if they look like bytes. */
+const ENTRY_FORMS: readonly InputForm[] = ['request-log', 'frame-lines']
+/** Forms that can have a frame on each line. */
+const LINE_FORMS = /^(?:hex|hex-in-text|base64|base64url|escapes|node-buffer.*|.*-(?:list|literal|string))$/
+
+/**
+ * The frames of a file. Lines, offsets and indexes count through all sections, and frames pair across them, so each section's
+ * frames must be read before the next. Throws InputError.
+ */
+export async function* findFramesInFile(
+  { text, chunks }: Omit<FileContent, 'head'>,
+  options: FindOptions = {},
+  sectionLength?: number,
+): AsyncGenerator<FoundSection, undefined> {
+  const finder = new FrameFinder(options)
+  if (!text) {
+    const found = await finder.find(recogniseInput(await readBytes(chunks), options.form ?? 'binary'))
+    yield { ...found, isLast: true, skippedLines: 0 }
+    return
+  }
+  let form: InputForm | undefined
+  const parse = (section: Section): readonly [Section, ParsedInput | InputProblem] | undefined => {
+    const { source, isLast } = section
+    options.onProgress?.({ stage: 'text', done: section.offset, total: section.offset + source.text.length })
+    const input = recogniseInput(source.text, options.form ?? ENTRY_FORMS.find((entries) => entries === form))
+    if (isInputProblem(input)) {
+      if (form === undefined) return isLast ? [section, input] : undefined
+      return [section, ['empty', 'no-bytes', 'not-this-form'].includes(input.problem) ? asProse(source, form) : input]
+    }
+    if (!isLast && !isSelfContained(input, form !== undefined)) return undefined
+    form ??= input.form
+    return [section, input]
+  }
+  for await (const [section, input] of readSections(text, parse, sectionLength)) {
+    const found = await finder.find(shiftPositions(input, section))
+    yield { ...found, isLast: section.isLast, skippedLines: countSkippedLines(section.source, input) }
+  }
+}
+
+function isSelfContained({ form, chunks, capture }: ParsedInput, isStreaming: boolean): boolean {
+  if (ENTRY_FORMS.includes(form) || (isStreaming && chunks.length === 0)) return true
+  // Connections and unnamed sides are numbered within a section.
+  const isNumbered = chunks.some(({ connection, direction }) => connection ?? typeof direction === 'number')
+  const bytes = chunks.at(-1)?.bytes
+  if (!bytes || !LINE_FORMS.test(form) || capture || isNumbered) return false
+  let at = 0
+  while (at + 4 <= bytes.length && int32At(bytes, at) >= 0) at += 4 + int32At(bytes, at)
+  return at === bytes.length
+}
+
+const asProse = ({ text }: Source, form: InputForm): ParsedInput => ({
+  form,
+  chunks: [],
+  skipped: [{ start: 0, end: text.length, line: 1, column: 1, text: text.slice(0, 400), why: 'prose' }],
+  alternatives: [],
+})
+
+function shiftPositions(input: ParsedInput | InputProblem, { line, offset }: Section): ParsedInput | InputProblem {
+  if (offset === 0) return input
+  if (isInputProblem(input)) return { ...input, line: input.line + line, offset: input.offset + offset }
+  const documents = input.documents?.map((entry) => ({ ...entry, line: entry.line + line }))
+  const skipped = input.skipped.map((skip) => ({
+    ...skip,
+    line: skip.line + line,
+    start: skip.start + offset,
+    end: skip.end + offset,
+  }))
+  return { ...input, skipped, ...(documents && { documents, document: documents[0] }) }
+}
+
+/** The lines that are not blank and consist of skipped parts only. */
+export function countSkippedLines(source: Source, input: ParsedInput | InputProblem): number {
+  const { text } = source
+  const skipped = isInputProblem(input) || input.understood ? [{ start: 0, end: text.length }] : input.skipped
+  let count = 0
+  for (let line = 0, next = 0; next < skipped.length && line < source.lineCount; line++) {
+    const end = source.lineEnd(line)
+    let at = skipSpace(text, source.lineStart(line), end)
+    if (at === end) continue
+    for (; next < skipped.length && skipped[next]!.start <= at; next++) {
+      at = skipSpace(text, Math.max(at, skipped[next]!.end), end)
+      if (at >= end) break
+    }
+    if (at >= end) count++
+  }
+  return count
+}
