@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from '@playwright/test'
 import { FrameList, readConversation } from '../codec/index.ts'
-import { captureBytes, drop, exchanges, frame, selected } from './support/conversation.ts'
+import { captureBytes, drop, exchanges, frame, selected, startDrop } from './support/conversation.ts'
 
 const filter = 'Filter exchanges'
 
@@ -184,3 +184,22 @@ test('on a phone the list comes first, and an exchange has the screen for itself
 async function* one(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield await Promise.resolve(bytes)
 }
+
+test('decompression shows progress and can be cancelled, and all gzip members are read', async ({ page }) => {
+  await page.goto('')
+  const bytes = captureBytes('kcat-group-sll.pcap')
+  const members = Buffer.concat([gzipSync(bytes.subarray(0, 3000)), gzipSync(bytes.subarray(3000))])
+  // A worker that never responds, so that the test does not depend on speed.
+  await page
+    .context()
+    .route('**/decompress-worker*', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }), {
+      times: 1,
+    })
+  await startDrop(page, 'first.pcap.gz', members)
+  await expect(page.getByRole('progressbar', { name: 'Decompressing first.pcap.gz' })).toBeVisible()
+  await expect.poll(() => page.workers().some((worker) => worker.url().includes('decompress-worker'))).toBe(true)
+  await page.getByRole('button', { name: 'Cancel' }).click()
+  await expect(page.getByRole('progressbar')).toHaveCount(0)
+  await drop(page, 'second.pcap.gz', members)
+  await expect(page.getByRole('button', { name: 'All 38' })).toBeVisible()
+})

@@ -9,6 +9,12 @@ export const captureBytes = (name: string): Buffer =>
 
 /** Drops a file as a reader does; `times` repeats its content. */
 export async function drop(page: Page, name: string, bytes = captureBytes(name), times = 1): Promise<void> {
+  await startDrop(page, name, bytes, times)
+  await expect(page.getByRole('listbox', { name: 'Exchanges' })).toBeVisible()
+}
+
+/** The same without waiting for the list. */
+export async function startDrop(page: Page, name: string, bytes: Buffer, times = 1): Promise<void> {
   const transfer = await page.evaluateHandle(
     ([base64, file, count]) => {
       const content = Uint8Array.from(atob(base64), (digit) => digit.charCodeAt(0))
@@ -31,7 +37,6 @@ export async function drop(page: Page, name: string, bytes = captureBytes(name),
     )
     .toBe(true)
   await page.dispatchEvent('body', 'drop', { dataTransfer: transfer })
-  await expect(page.getByRole('listbox', { name: 'Exchanges' })).toBeVisible()
 }
 
 /** Exchanges in the list; rows between them are disabled. */
