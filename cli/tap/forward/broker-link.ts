@@ -33,6 +33,8 @@ export function connectTo(
     // Servers that have several names choose by it.
     const name = isIP(address.host) === 0 ? { servername: address.host } : {}
     const socket = tls ? connectTls({ ...options, ...name, ...tls }) : connect(options)
+    // tls.connect ignores `noDelay`, and Nagle's algorithm would hold back the rest of a split request for 40 ms.
+    socket.setNoDelay(true)
     onOpen(socket)
     const late = (): unknown => socket.destroy(new Error(`no answer for ${String(MOST_WAIT / 1000)} seconds`))
     socket.setTimeout(MOST_WAIT, late)

@@ -1,8 +1,9 @@
 import { once } from 'node:events'
-import type { Socket } from 'node:net'
+import { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { TLSSocket } from 'node:tls'
 import fc from 'fast-check'
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { BrokerAddress } from '../../../codec/index.ts'
 import { runs } from '../../../codec/testdata/runs.ts'
 import type { TapWatcher } from '../tap-watcher.ts'
@@ -188,6 +189,17 @@ describe('a connection through the tap', () => {
 })
 
 describe('a broker with TLS', () => {
+  it('gets each part of a request at once', async () => {
+    const setNoDelay = vi.spyOn(Socket.prototype, 'setNoDelay')
+    onTestFinished(() => setNoDelay.mockRestore())
+    const broker = await used(startBroker('Metadata', () => metadata([]), own))
+    const { tap } = await tapTo([broker.address], { tls: { ca, servername: 'broker.test' } })
+    await ask(tap.address, 'Metadata', { topics: [] })
+    expect(setNoDelay.mock.calls.filter((_, i) => setNoDelay.mock.contexts[i] instanceof TLSSocket)).toContainEqual([
+      true,
+    ])
+  })
+
   it('gets the certificate of the tap, and has to have the right name', async () => {
     const broker = await used(
       startBroker('Metadata', () => metadata([]), { ...own, ca, requestCert: true, rejectUnauthorized: true }),
