@@ -8,8 +8,10 @@ const COUNT_OFFSET = 57
 /** Such a batch only ends a transaction. */
 const CONTROL = 32
 
-/** Records that applications wrote. A compressed message of an old format counts as one. */
+/** Records that applications wrote. A compressed message of an old format counts as one, and so does a first batch that is truncated before its count. */
 export function countRecords(bytes: Uint8Array, start: number, end: number): number {
+  if (start < end && end - start < BATCH_HEADER && !(start + MAGIC_OFFSET < end && bytes[start + MAGIC_OFFSET]! < 2))
+    return 1
   let count = 0
   for (let at = start; at + MAGIC_OFFSET < end;) {
     const length = int32At(bytes, at + LENGTH_OFFSET)

@@ -13,10 +13,10 @@ export type Wanted<What> = (
   parent: ResolvedField | undefined,
 ) => What | undefined
 
-/** Gets the bytes of a wanted field, without the length in front of them. Null is not told. */
+/** Gets the bytes of a wanted field, without the length in front of them. Null is not told. Records can be truncated. */
 export type Visit<What> = (what: What, start: number, end: number) => void
 
-type StepKind = 'fixed' | 'string' | 'bytes' | 'array' | 'struct'
+type StepKind = 'fixed' | 'string' | 'bytes' | 'records' | 'array' | 'struct'
 
 interface Step<What> {
   readonly kind: StepKind
@@ -103,7 +103,12 @@ export class Skimmer<What> {
       const size = FIXED[type.kind] ?? 0
       const { kind } = type
       return {
-        kind: size > 0 ? 'fixed' : kind === 'string' || kind === 'array' || kind === 'struct' ? kind : 'bytes',
+        kind:
+          size > 0
+            ? 'fixed'
+            : kind === 'string' || kind === 'records' || kind === 'array' || kind === 'struct'
+              ? kind
+              : 'bytes',
         what: kind === 'array' || kind === 'struct' ? undefined : this.#wanted(field, message, parent),
         size,
         compact: field.compact,
@@ -137,6 +142,8 @@ export class Skimmer<What> {
       default: {
         const length = step.compact ? this.#varint() - 1 : this.#length(step.kind === 'string')
         if (length < 0) return
+        if (step.kind === 'records' && step.what !== undefined && this.#at + length > this.#end)
+          this.#visit(step.what, this.#at, this.#end)
         if (step.kind === 'array') this.#elements(step.element!, length)
         else this.#pass(step.what, length)
       }
