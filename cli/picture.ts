@@ -1,6 +1,14 @@
 /** `wirescope picture`: a frame, or one field of it, as an SVG for documentation. */
 import type { Layout, Range } from '../codec/index.ts'
-import { captionFor, framePicture, LEAST_WIDTH, PICTURE_LOOKS, pictureToSvg, THEMES } from '../codec/index.ts'
+import {
+  captionFor,
+  findSecrets,
+  framePicture,
+  LEAST_WIDTH,
+  PICTURE_LOOKS,
+  pictureToSvg,
+  THEMES,
+} from '../codec/index.ts'
 import { choiceOption, flagOption, integerOption, textOption } from './arguments.ts'
 import { painter } from './colours.ts'
 import type { Arguments, Command } from './command.ts'
@@ -9,7 +17,6 @@ import { type DecodedFrame, statusOf } from './decode/decode-frames.ts'
 import { READ_HELP } from './decode/decode-help.ts'
 import { findings, heading, isRecognised } from './decode/findings.ts'
 import { READ_OPTIONS, type ReadFrames, readFrames } from './decode/read-frames.ts'
-import { secretsOf } from './decode/secrets.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
 import { placeNamed } from './place-named.ts'
@@ -96,7 +103,7 @@ async function picture(args: Arguments, io: Io): Promise<number> {
     caption: textOption(args, 'caption') ?? title,
     ...(width !== undefined && { width }),
     showSecrets,
-    secrets: secretsOf(frame.spaces).get(layout) ?? [],
+    secrets: findSecrets(layout, frame.spaces),
   })
   await io.write(pictureToSvg(drawn.title === '' ? { ...drawn, title } : drawn))
   return statusOf(frame)

@@ -104,7 +104,8 @@ describe('the bytes fields of captured frames', () => {
       const mechanism = /PLAIN|SCRAM/.exec(layout.name(0))?.[0]
       mechanisms.add(mechanism)
       const secret = Array.from({ length: layout.rowCount }, (_, row) => row).some((row) => layout.shape(row).secret)
-      expect(secret, hex).toBe(side === 'request' && (mechanism === 'PLAIN' || hex.includes('2c703d')))
+      // Only SCRAM's client-first message has no secret.
+      expect(secret, hex).toBe(side === 'response' || mechanism === 'PLAIN' || hex.includes('2c703d'))
     }
     expect([...mechanisms]).toEqual(['PLAIN', 'SCRAM'])
   })

@@ -17,3 +17,4 @@ export {
 export type { FoundSection, Section } from './sources/text/sections.ts'
 export { countSkippedLines, findFramesInFile, readSections } from './sources/text/sections.ts'
 export { InputSequence } from './sources/sources.ts'
+export { ASTERISK, findSecrets, isMasked, maskBytes, maskHex, maskSecrets, overlaps } from './layout/secrets.ts'

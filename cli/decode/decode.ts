@@ -1,6 +1,6 @@
 /** `wirescope decode`: bytes in any form to a tree, JSON or annotated bytes. */
 import type { Words } from '../../codec/index.ts'
-import { fieldLines, loadWords, markdownTable, visibleJson } from '../../codec/index.ts'
+import { fieldLines, findSecrets, loadWords, markdownTable, visibleJson } from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
 import { COLOUR_CHOICES, painter, type Paint } from '../colours.ts'
 import type { Arguments, Command } from '../command.ts'
@@ -15,7 +15,6 @@ import { treeLines } from './frame-tree.ts'
 import { skippedIn, skippedText } from './input-notes.ts'
 import { jsonPieces } from './json-pieces.ts'
 import { type InputSummary, READ_OPTIONS, readFrames } from './read-frames.ts'
-import { secretsOf } from './secrets.ts'
 
 export const DECODE: Command = {
   name: 'decode',
@@ -82,13 +81,12 @@ function* frameParts(
   showSecrets: boolean,
   words?: Words,
 ): Iterable<Iterable<string>> {
-  const secrets = showSecrets ? undefined : secretsOf(frame.spaces)
   yield [...(frame.index === 0 ? [] : ['']), heading(frame, paint)]
   if (!frame.diagnosis.foreign || format !== 'tree')
     for (const [i, layout] of frame.spaces.entries()) {
       if (i > 0) yield ['', paint('bold', `Decompressed: ${layout.name(0)}, from ${layout.path(0)}`)]
       if (format === 'markdown') yield ['']
-      const options = { secrets: secrets?.get(layout) ?? [], showSecrets }
+      const options = { secrets: showSecrets ? [] : findSecrets(layout, frame.spaces), showSecrets }
       if (format === 'tree') yield treeLines(layout, paint, showSecrets, words)
       else if (format === 'hex') yield fieldLines(layout, { ...options, paint })
       else yield markdownTable(layout, options)

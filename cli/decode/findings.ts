@@ -1,21 +1,21 @@
 /** The problems of a frame in sentences, shown below the tree and below the bytes. */
 import type { Fix, Explanation, Severity } from '../../codec/index.ts'
 import {
-  hexPairs,
+  explanationTitle,
+  findSecrets,
+  formatExplanation,
   formatForeign,
   formatProblem,
-  formatExplanation,
   formatRemark,
   formatRootCause,
   getApi,
   hexDigits,
+  hexPairs,
   isBroken,
-  explanationTitle,
 } from '../../codec/index.ts'
 import type { Ink, Paint } from '../colours.ts'
 import type { DecodedFrame } from './decode-frames.ts'
 import { nameOf, otherFits, type OtherFit } from './other-fits.ts'
-import { secretsOf } from './secrets.ts'
 
 const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', incomplete: 'error', warning: 'warning', info: 'dim' }
 
@@ -42,7 +42,7 @@ export function findings({ diagnosis, spaces, found }: DecodedFrame, paint: Pain
   const { problems, remarks, rootCause, explanations, foreign, layout } = diagnosis
   const line = (severity: Severity, text: string): string => `${paint(INKS[severity], severity)}: ${text}`
   if (foreign) return [line('error', formatForeign(foreign))]
-  const secrets = showSecrets ? [] : (secretsOf(spaces).get(layout) ?? [])
+  const secrets = showSecrets ? [] : findSecrets(layout, spaces)
   const inside = spaces.slice(1).flatMap((space) => space.problems)
   const others = otherFits({ found, diagnosis, spaces })
   const said = [...problems, ...inside].map(formatProblem)

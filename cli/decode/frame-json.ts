@@ -3,17 +3,21 @@ import type { Fix, Foreign, Layout, Problem, Range, Explanation, Value } from '.
 import {
   allPaths,
   contentStart,
+  explanationTitle,
+  findSecrets,
+  formatExplanation,
   formatForeign,
   formatProblem,
-  formatExplanation,
   formatRemark,
   formatRootCause,
   getApi,
   hexEncode,
   hexPairs,
   MASK,
+  maskBytes,
+  maskHex,
+  overlaps,
   partOf,
-  explanationTitle,
   toKafkaJson,
   UnreadableError,
   valueOf,
@@ -21,14 +25,12 @@ import {
 import type { DecodedFrame } from './decode-frames.ts'
 import { otherFits } from './other-fits.ts'
 import type { Json } from './json-pieces.ts'
-import { maskedBytes, overlaps, secretsOf } from './secrets.ts'
 
 /** One element of `frames`, or one line of JSON Lines. Its long lists can be gone through once. */
 export function frameJson(frame: DecodedFrame, showSecrets: boolean): Record<string, Json> {
   const { bytes, diagnosis, spaces, found } = frame
   const { layout, rootCause, explanations } = diagnosis
-  const hidden = showSecrets ? undefined : secretsOf(spaces)
-  const secretsIn = (space: Layout): readonly Range[] => hidden?.get(space) ?? []
+  const secretsIn = (space: Layout): readonly Range[] => (showSecrets ? [] : findSecrets(space, spaces))
   if (diagnosis.foreign) return foreignJson(frame, diagnosis.foreign)
   const { apiKey, version, headerVersion, side, schema } = layout.subject
   const isFrame = layout.subject.kind === 'frame'
@@ -41,7 +43,7 @@ export function frameJson(frame: DecodedFrame, showSecrets: boolean): Record<str
     version: version ?? null,
     headerVersion: hasHeader ? (headerVersion ?? null) : null,
     confidence: found.sure ? 'certain' : 'could be',
-    hex: hexPairs(bytes, secretsIn(layout)).join(''),
+    hex: maskHex(bytes, secretsIn(layout)),
     ...parts(layout, secretsIn(layout)),
     nodes: nodesOf(spaces, secretsIn),
     problems: problemsOf(frame),
@@ -87,7 +89,7 @@ function foreignJson({ bytes }: DecodedFrame, foreign: Foreign): Record<string, 
 /** Header and body of a frame, or a structure by itself as the body. */
 function parts(layout: Layout, secrets: readonly Range[]): { header: Json; body: Json } {
   const { subject } = layout
-  const shown = secrets.length === 0 ? layout : (subject.readPlain ?? subject.read)(maskedBytes(layout.bytes, secrets))
+  const shown = secrets.length === 0 ? layout : (subject.readPlain ?? subject.read)(maskBytes(layout.bytes, secrets))
   const { schema, version, readAs = version, headerSchema, headerVersion } = subject
   const json = (value: Value | undefined, of: typeof schema, at: number | undefined): Json =>
     value === undefined || of === undefined || at === undefined ? null : (toKafkaJson(of, at, value) as Json)

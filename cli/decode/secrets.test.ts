@@ -1,12 +1,11 @@
 /** No output shows a password or token, also where the bytes do not say that they are one. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { diagnose, encodeFrame, secretsIn } from '../../codec/index.ts'
+import { diagnose, encodeFrame, maskBytes, secretsIn } from '../../codec/index.ts'
 import { bytesOf } from '../../codec/testdata/fixtures.ts'
 import { caseFiles } from '../../codec/testdata/case-files.ts'
 import { runs } from '../../codec/testdata/runs.ts'
 import { runWith } from '../fake-io.ts'
-import { maskedBytes } from './secrets.ts'
 
 const FORMATS = ['tree', 'hex', 'json', 'jsonl'] as const
 
@@ -122,7 +121,7 @@ describe('a login request with a mistake', () => {
     for (const authBytes of TOKENS)
       for (const next of [sized(authBytes), authBytes, frameOf({ version: 1, authBytes })]) {
         const { layout } = diagnose(Buffer.concat([handshake, next]))
-        const shown = Buffer.from(maskedBytes(layout.bytes, secretsIn(layout)))
+        const shown = Buffer.from(maskBytes(layout.bytes, secretsIn(layout)))
         expect(shown.includes(secret)).toBe(false)
       }
   })

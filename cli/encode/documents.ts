@@ -29,6 +29,9 @@ export interface LoggedDocument extends LoggedFrame {
   readonly warning?: string
 }
 
+export const MASKED_WARNING =
+  'has masked secrets, which are written as asterisks. List or decode it with --show-secrets.'
+
 type JsonObject = Readonly<Record<string, unknown>>
 
 type Document = BodyDocument | LoggedDocument
@@ -80,9 +83,7 @@ function readListedFrame({ dir, apiKey, version, hex, complete }: JsonObject): L
     bytes,
     leftOut: [],
     ...(complete === false && { warning: 'is incomplete: only its captured bytes are written.' }),
-    ...(String(hex).includes('*') && {
-      warning: 'has masked secrets, which are written as asterisks. List it with --show-secrets.',
-    }),
+    ...(String(hex).includes('*') && { warning: MASKED_WARNING }),
   }
 }
 

@@ -1,11 +1,15 @@
 /** Encodes one document: a frame, a part of a frame, or a nested structure. */
-import type { ApiInfo, MessageSchema, Side, Value } from '../../codec/index.ts'
+import type { ApiInfo, Layout, MessageSchema, Side, Value } from '../../codec/index.ts'
 import {
+  ASTERISK,
+  decodeFrame,
+  decodeMessage,
   encodeFrame,
   encodeMessage,
   fromKafkaJson,
   getApi,
   getMessage,
+  isMasked,
   listMessages,
   messageOf,
 } from '../../codec/index.ts'
@@ -30,7 +34,13 @@ export interface Encoded {
   /** `FetchRequest v12`. */
   readonly name: string
   readonly bytes: Uint8Array
+  /** Whether the input had asterisks in place of secrets. */
+  readonly isMasked?: boolean
 }
+
+/** Decodes only bytes that have an asterisk. */
+const wasMasked = (bytes: Uint8Array, decode: (bytes: Uint8Array) => Layout): boolean =>
+  bytes.includes(ASTERISK) && isMasked(decode(bytes))
 
 /** Throws EncodeError for a value that does not fit, UsageError if the API, version or side is missing. */
 export function encodeDocument(document: BodyDocument, options: EncodeOptions): Encoded {
@@ -46,8 +56,9 @@ export function encodeDocument(document: BodyDocument, options: EncodeOptions): 
   const frame = encodeFrame({ side, apiKey: api.apiKey, version, header: headerOf(document, options, side), body })
   const { layout = 'size+header+body' } = options
   const name = `${message.name} v${version}`
-  if (layout === 'body') return { name, bytes: encodeMessage(message, version, body) }
-  return { name, bytes: layout === 'header+body' ? frame.subarray(4) : frame }
+  const masked = wasMasked(frame, (bytes) => decodeFrame(bytes, { side, apiKey: api.apiKey, version }))
+  if (layout === 'body') return { name, isMasked: masked, bytes: encodeMessage(message, version, body) }
+  return { name, isMasked: masked, bytes: layout === 'header+body' ? frame.subarray(4) : frame }
 }
 
 function whatItIs(document: BodyDocument, options: EncodeOptions): { api: ApiInfo; side: Side } {
@@ -88,7 +99,11 @@ function encodeStructure(
     )
   const body = encodeMessage(schema, version, fromKafkaJson(schema, version, document.body))
   const before = layout === 'body' || schema.type === 'header' ? [] : versionBytes(schema, version)
-  return { name: `${schema.name} v${version}`, bytes: Uint8Array.from([...before, ...body]) }
+  return {
+    name: `${schema.name} v${version}`,
+    bytes: Uint8Array.from([...before, ...body]),
+    isMasked: wasMasked(body, (bytes) => decodeMessage(schema, version, bytes)),
+  }
 }
 
 /**

@@ -15,7 +15,7 @@ import { columns } from '../help.ts'
 import { openInput } from '../input.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
-import { readDocuments } from './documents.ts'
+import { MASKED_WARNING, readDocuments } from './documents.ts'
 import type { Encoded, EncodeOptions } from './encode-document.ts'
 import { encodeDocument, LAYOUTS } from './encode-document.ts'
 
@@ -96,8 +96,11 @@ async function encode(args: Arguments, io: Io): Promise<number> {
     for (const document of documents) {
       const number = count + encoded.length + 1
       progress.step(`Encoding frame ${number}`)
-      if (document.kind === 'body') encoded.push(encodeDocument(document, options))
-      else if (side === undefined || side === document.side) {
+      if (document.kind === 'body') {
+        const frame = encodeDocument(document, options)
+        if (frame.isMasked === true) io.note(`Frame ${number} ${MASKED_WARNING}`)
+        encoded.push(frame)
+      } else if (side === undefined || side === document.side) {
         if (document.warning !== undefined) io.note(`Frame ${number} ${document.warning}`)
         for (const path of document.leftOut)
           io.note(`The log leaves out the records at ${path} (${document.side}): an empty batch is there instead.`)

@@ -1,57 +1,76 @@
-/** Finds passwords, tokens and keys in the frames of a list, and masks them. */
-import { hexEncode } from '../bytes/hex.ts'
+/** The secrets of the frames in a list. Decoding marks them; this file only avoids decoding frames that cannot have any. */
 import type { Range } from '../bytes/range.ts'
-import { utf8Encode } from '../bytes/utf8.ts'
-import { uuidBytes } from '../bytes/uuid.ts'
 import { getApi, listApis } from '../catalog/apis.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
 import { mayFit } from '../diagnose/may-fit.ts'
 import { readAs } from '../inside/choose-format.ts'
 import { decodeAs } from '../inside/decode.ts'
 import type { Layout } from '../layout/layout.ts'
-import { hasSecrets, secretsIn } from '../layout/secrets.ts'
-import { KNOWN_TOPICS, METADATA_TOPIC_ID } from '../payloads/carriers.ts'
+import { findSecrets, maskBytes } from '../layout/secrets.ts'
+import { SASL_FRAME } from '../payloads/sasl-frame.ts'
 import { CONFIG_MESSAGES, SECRET_FIELDS } from '../payloads/secret-fields.ts'
-import { topicAround } from '../payloads/topic-around.ts'
-import { isCodec } from '../records/compression/codecs.ts'
+import { isSecretTopic, mayHaveSecretRecords, RECORD_MESSAGES } from '../payloads/secret-records.ts'
 import type { FrameList } from './frame-list.ts'
 import { specOf } from './frame-spec-of.ts'
+import type { Gap } from './kafka-stream.ts'
 
 /** Messages that can have secrets in any frame. An Envelope has another request in it. */
 const SECRET_MESSAGES: ReadonlySet<string> = new Set([
-  ...[...Object.keys(SECRET_FIELDS), ...CONFIG_MESSAGES],
-  ...['EnvelopeRequest', 'EnvelopeResponse'],
+  ...Object.keys(SECRET_FIELDS),
+  ...CONFIG_MESSAGES,
+  'EnvelopeRequest',
+  'EnvelopeResponse',
 ])
 
-/** Messages that can have records of the metadata log, which has keys of users and configurations. */
-const METADATA_MESSAGES: ReadonlySet<string> = new Set(['FetchResponse', 'FetchSnapshotResponse'])
-/** Controllers and brokers ask for one topic, so it is named in the first bytes. */
-const FIRST_BYTES = 100
-const METADATA_TOPIC = [hexEncode(utf8Encode('__cluster_metadata')), hexEncode(uuidBytes(METADATA_TOPIC_ID)!)]
+/** The secret bytes of a frame, in order. */
+export function findFrameSecrets(
+  list: FrameList,
+  index: number,
+  bytes: Uint8Array,
+  gaps: readonly Gap[] = [],
+): Range[] {
+  const layout = decodeIfSuspect(list, index, bytes)
+  if (!layout) return []
+  const secrets = findSecrets(layout)
+  const gap = gaps[0]?.at ?? bytes.length
+  if (gap >= bytes.length || (secrets.length === 0 && !SECRET_MESSAGES.has(layout.subject.schema?.name ?? '')))
+    return secrets
+  // After missing bytes, a secret can be decoded as any field.
+  return [...secrets.filter(({ start }) => start < gap), { start: gap, end: bytes.length }]
+}
 
 /** Whether a frame of a list has passwords, tokens or keys. */
-export function frameHasSecrets(list: FrameList, index: number, bytes: Uint8Array): boolean {
-  const layout = layoutWithSecrets(list, index, bytes)
-  return layout !== undefined && hasSecrets(layout)
-}
+export const frameHasSecrets = (list: FrameList, index: number, bytes: Uint8Array, gaps?: readonly Gap[]): boolean =>
+  findFrameSecrets(list, index, bytes, gaps).length > 0
 
 /**
  * The same bytes with asterisks in place of passwords, tokens and keys; the object itself if the frame has no secrets. Lengths stay, so the
  * frame can still be read, but checksums over masked records are wrong.
  */
-export function maskFrame(list: FrameList, index: number, bytes: Uint8Array): Uint8Array {
+export const maskFrame = (list: FrameList, index: number, bytes: Uint8Array, gaps?: readonly Gap[]): Uint8Array =>
+  maskBytes(bytes, findFrameSecrets(list, index, bytes, gaps))
+
+function decodeIfSuspect(list: FrameList, index: number, bytes: Uint8Array): Layout | undefined {
+  const kind = list.kind(index)
+  const spec = specOf(list, index, bytes)
+  if (kind === 'sasl-token' || kind === 'record-batch') {
+    const layout = decodeAs(bytes, spec)
+    return isSecretTopic(spec.topic) ? readAs(layout, '', `topic:${spec.topic!}`) : layout
+  }
+  if (kind !== 'message') return undefined
+  const api = getApi(list.apiKey(index))
+  const version = list.version(index)
+  const isKnown = api !== undefined && version >= 0 && version <= api.versions.hi
+  // A token of a login whose handshake was not captured.
+  if (!isKnown && SASL_FRAME.fits(bytes)) return decodeAs(bytes, { format: 'reading:sasl-frame' })
+  if (!list.isResponse(index)) {
+    // A request with a wrong API key or size can hold a login.
+    const isSuspect = !isKnown || canHaveSecrets(api.request, bytes) || !mayFit(bytes, spec)
+    return isSuspect ? decodeAs(bytes, spec) : undefined
+  }
+  if (api) return canHaveSecrets(api.response, bytes) ? decodeAs(bytes, spec) : undefined
   // Without its request, a response can be of any API.
-  const isUnknown = list.kind(index) === 'message' && list.isResponse(index) && list.apiKey(index) < 0
-  const layout = !isUnknown
-    ? layoutWithSecrets(list, index, bytes)
-    : fitsWithSecrets(bytes)
-      ? diagnose(bytes, specOf(list, index)).layout
-      : undefined
-  const secrets = layout ? [...secretsIn(layout), ...compressedIn(layout)] : []
-  if (secrets.length === 0) return bytes
-  const masked = bytes.slice()
-  for (const { start, end } of secrets) masked.fill(0x2a, start, end)
-  return masked
+  return !list.isComplete(index) || fitsWithSecrets(bytes) ? diagnose(bytes, spec).layout : undefined
 }
 
 /** Whether a response can be one that has secrets. A quick look, because finding out what it is takes long. */
@@ -64,35 +83,4 @@ const fitsWithSecrets = (bytes: Uint8Array): boolean =>
   })
 
 const canHaveSecrets = (message: string, bytes: Uint8Array): boolean =>
-  SECRET_MESSAGES.has(message) || (METADATA_MESSAGES.has(message) && isAboutMetadata(bytes))
-
-/** The rows of a frame that can have secrets; undefined for all others, so that most frames are not read. */
-function layoutWithSecrets(list: FrameList, index: number, bytes: Uint8Array): Layout | undefined {
-  const kind = list.kind(index)
-  if (kind === 'message') {
-    const api = getApi(list.apiKey(index))
-    const name = (list.isResponse(index) ? api?.response : api?.request) ?? ''
-    return canHaveSecrets(name, bytes) ? decodeAs(bytes, specOf(list, index, bytes)) : undefined
-  }
-  const { topic, ...spec } = specOf(list, index)
-  if (topic === undefined) return kind === 'sasl-token' ? decodeAs(bytes, spec) : undefined
-  return KNOWN_TOPICS.includes(topic) ? readAs(decodeAs(bytes, spec), '', `topic:${topic}`) : undefined
-}
-
-function isAboutMetadata(bytes: Uint8Array): boolean {
-  const start = hexEncode(bytes.subarray(0, FIRST_BYTES))
-  return METADATA_TOPIC.some((topic) => start.includes(topic))
-}
-
-/** Compressed records of Kafka's own topics, which can have secrets in them. Kafka itself does not compress the metadata log. */
-function compressedIn(layout: Layout): Range[] {
-  const ranges: Range[] = []
-  for (let row = 0; row < layout.rowCount; row++) {
-    const { role, type } = layout.shape(row)
-    if (role !== 'opaque' || !isCodec(type)) continue
-    const topic = topicAround(layout, layout.parent(row), () => layout.subject.topic)
-    if (topic !== undefined && KNOWN_TOPICS.includes(topic))
-      ranges.push({ start: layout.start(row), end: layout.end(row) })
-  }
-  return ranges
-}
+  SECRET_MESSAGES.has(message) || (RECORD_MESSAGES.includes(message) && mayHaveSecretRecords(bytes))

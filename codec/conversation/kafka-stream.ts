@@ -306,8 +306,8 @@ export class KafkaStream implements ByteStream {
       const request = this.#pending.take(correlationId)
       if (request !== undefined) this.#list.pair(request, index)
     } else {
-      // Some clients send the first token before they have the response.
-      this.#hasTokens = apiKey === SASL_HANDSHAKE && version === 0
+      // Some clients send the first token before they have the response. After v1, a token without a header is a common mistake.
+      this.#hasTokens = apiKey === SASL_HANDSHAKE
       this.#pending.add(correlationId, index)
     }
     this.#sink?.(index, bytes, frame.gaps ?? NO_GAPS)

@@ -54,14 +54,19 @@ export function remarksOn(layout: Layout): Remark[] {
     row < MOST_ROWS || layout.end(row) - layout.start(row) >= LARGE ? row + 1 : layout.subtreeEnd(row)
   let lastDelta = -1
   for (let row = 0; row < layout.rowCount; row = after(row)) {
-    const { secret, name, role, words } = layout.shape(row)
+    const { secret, name, role, words, region } = layout.shape(row)
     if (role === 'tagCount' && Number(layout.value(row)) > MOST_TAGS) add('many-tags', 'warning', row)
     if ((role === 'count' || role === 'compactCount') && Number(layout.value(row)) > MOST_ELEMENTS)
       add('many-elements', 'warning', row)
     if (name === 'lastOffsetDelta') lastDelta = row
     if (name === 'recordCount' && schema?.name === 'ProduceRequest' && lastDelta >= 0)
       if (Number(layout.value(row)) !== Number(layout.value(lastDelta)) + 1) add('offset-range', 'warning', lastDelta)
-    if (secret === true && layout.end(row) > layout.start(row)) add('secret', 'warning', row)
+    // These are masked as a precaution, and are no password in clear text.
+    const isPrecaution =
+      words === 'sasl.salt' ||
+      words === 'sasl.verifier' ||
+      (role !== 'field' && (region === 'batch' || region === 'record'))
+    if (secret === true && !isPrecaution && layout.end(row) > layout.start(row)) add('secret', 'warning', row)
     if (schema?.name === 'ProduceRequest' && words === 'batch.attributes')
       if (version! < ZSTD_VERSION && codecOf(Number(layout.value(row))) === 'zstd') add('old-for-zstd', 'warning', row)
     if (role !== 'field') continue

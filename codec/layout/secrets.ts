@@ -1,5 +1,5 @@
 /** Finds passwords and tokens in a layout, and masks them. */
-import { hexDigits } from '../bytes/hex.ts'
+import { hexDigits, hexEncode } from '../bytes/hex.ts'
 import type { Range } from '../bytes/range.ts'
 import type { Layout } from './layout.ts'
 import { contentStart } from './read-value.ts'
@@ -35,3 +35,61 @@ export function secretsIn(layout: Layout, row = 0): Range[] {
   }
   return ranges
 }
+
+/**
+ * The secret bytes of a layout, in order: what every output masks. `opened` are layouts of decompressed content; if one has
+ * secrets, its compressed bytes are secret too.
+ */
+export function findSecrets(layout: Layout, opened: readonly Layout[] = []): Range[] {
+  const ranges = new Map(secretsIn(layout).map((range) => [range.start, range]))
+  // A frame can have thousands of opened batches, and hardly any has compressed content of its own.
+  let hasCompressed = layout.origin === undefined
+  for (let row = 0; row < layout.rowCount && !hasCompressed; row++) hasCompressed = layout.shape(row).role === 'opaque'
+  for (const inner of hasCompressed ? opened : [])
+    for (let { origin } = inner; origin; origin = origin.layout.origin) {
+      const { layout: outer, row } = origin
+      const isOwn = layout.origin ? outer === layout : outer.origin === undefined
+      if (!isOwn || secretsIn(inner).length === 0) continue
+      const start = contentStart(outer.shape(row), outer.bytes, outer.start(row))
+      ranges.set(start, { start, end: outer.end(row) })
+    }
+  return [...ranges.values()].sort((a, b) => a.start - b.start)
+}
+
+export const ASTERISK = 0x2a
+
+/** A copy with asterisks over the secrets, so that all lengths stay; the same object if there are none. */
+export function maskBytes(bytes: Uint8Array, secrets: readonly Range[]): Uint8Array {
+  if (secrets.length === 0) return bytes
+  const masked = new Uint8Array(bytes)
+  for (const { start, end } of secrets) masked.fill(ASTERISK, start, end)
+  return masked
+}
+
+/** The bytes of a layout with asterisks over its secrets. */
+export const maskSecrets = (layout: Layout, opened?: readonly Layout[]): Uint8Array =>
+  maskBytes(layout.bytes, findSecrets(layout, opened))
+
+/** Hex without separators, with `**` for each secret byte. */
+export const maskHex = (bytes: Uint8Array, secrets: readonly Range[]): string =>
+  secrets.length === 0 ? hexEncode(bytes) : hexPairs(bytes, secrets).join('')
+
+/** Whether asterisks have replaced a secret, or records whose checksum is wrong because of that. */
+export function isMasked(layout: Layout): boolean {
+  const isFilled = ({ start, end }: Range): boolean =>
+    start < end && layout.bytes.subarray(start, end).every((byte) => byte === ASTERISK)
+  if (secretsIn(layout).some(isFilled)) return true
+  // A masked record no longer shows that it held a secret.
+  for (let row = 0; row < layout.rowCount; row++) {
+    const { words, role, secret } = layout.shape(row)
+    // In a snapshot chunk, masked batches fail their CRC and so become part of the fragment before them.
+    if (secret === true && role === 'opaque' && isFilled({ start: layout.start(row), end: layout.start(row) + 4 }))
+      return true
+    if ((words === 'record.value' || role === 'opaque') && isFilled({ start: layout.start(row), end: layout.end(row) }))
+      return layout.problems.some(({ code }) => code === 'crc-mismatch')
+  }
+  return false
+}
+
+export const overlaps = (ranges: readonly Range[], start: number, end: number): boolean =>
+  ranges.some((range) => range.start < end && range.end > start)

@@ -31,7 +31,7 @@ it('a Markdown table has all bytes in order, and five cells in each row, whateve
   for (const api of listApis())
     for (const side of ['request', 'response'] as const) {
       const layout = example(api.name, side, api.versions.hi)
-      const [head, line, ...rows] = [...markdownTable(layout)]
+      const [head, line, ...rows] = [...markdownTable(layout, { showSecrets: true })]
       expect([head, line]).toEqual(['| Offset | Bytes | Field | Type | Value |', '| --- | --- | --- | --- | --- |'])
       const cells = rows.map((row) => row.slice(2, -2).split(/(?<!\\) \| /))
       expect(new Set(cells.map(({ length }) => length)), api.name).toEqual(new Set([5]))

@@ -4,7 +4,7 @@ import type { Range } from '../bytes/range.ts'
 import { visibleText } from '../bytes/visible-text.ts'
 import { allPaths } from '../layout/all-paths.ts'
 import type { Layout } from '../layout/layout.ts'
-import { hexPairs } from '../layout/secrets.ts'
+import { findSecrets, hexPairs, MASK, overlaps } from '../layout/secrets.ts'
 import type { Region } from '../layout/shape.ts'
 import { shownValue } from './shown-value.ts'
 import { lengthText } from './value-text.ts'
@@ -12,9 +12,9 @@ import { lengthText } from './value-text.ts'
 export interface FieldLineOptions {
   /** Only fields with bytes in this range. */
   readonly range?: Range
-  /** Secret bytes, which are replaced by asterisks. */
+  /** Secret bytes, which are replaced by asterisks. By default those of the layout. */
   readonly secrets?: readonly Range[]
-  /** Whether the values of secret fields are shown. */
+  /** Whether secrets are shown. */
   readonly showSecrets?: boolean
   /** Colours a part of the text. */
   readonly paint?: (ink: Region | 'dim', text: string) => string
@@ -38,7 +38,8 @@ interface Field {
 
 /** Each row with bytes of its own. */
 function* fieldsOf(layout: Layout, options: FieldLineOptions): Iterable<Field> {
-  const { range = { start: 0, end: Infinity }, secrets = [], showSecrets = false } = options
+  const { range = { start: 0, end: Infinity }, showSecrets = false } = options
+  const { secrets = showSecrets ? [] : findSecrets(layout) } = options
   let row = -1
   for (const path of allPaths(layout)) {
     row++
@@ -51,7 +52,7 @@ function* fieldsOf(layout: Layout, options: FieldLineOptions): Iterable<Field> {
       pairs: hexPairs(layout.bytes, secrets, start, end),
       path,
       type,
-      value: shownValue(layout, row, showSecrets),
+      value: !showSecrets && overlaps(secrets, start, end) ? MASK : shownValue(layout, row, showSecrets),
       length: lengthText(layout, row),
     }
   }
@@ -83,4 +84,4 @@ export function* markdownTable(layout: Layout, options: FieldLineOptions = {}): 
 }
 
 /** Characters that mean something in Markdown, or end a cell, are escaped. */
-const inTable = (text: string): string => visibleText(text).replace(/[\\`*_<>[\]|~]/g, '\\$&')
+const inTable = (text: string): string => visibleText(text).replace(/[\\`*_<>[\]|~&$]/g, '\\$&')

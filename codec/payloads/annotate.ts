@@ -11,6 +11,7 @@ import type { FieldFormats, RecordFormats } from './carriers.ts'
 import { recordFormats, REMEMBERED, topicOf } from './carriers.ts'
 import { contentOf, hasContent, leadOf } from './carrying-rows.ts'
 import { markSecrets } from './mark-secrets.ts'
+import { isSecretTopic } from './secret-records.ts'
 import type { ShownTopic } from './shown-topic.ts'
 import { shownTopic } from './shown-topic.ts'
 import { isControl, TOPIC, topicAround } from './topic-around.ts'
@@ -41,11 +42,15 @@ export function annotate(plain: Layout, readers: Readers, chosen: ChosenFormats 
     if (!next) break
     tape = next
   }
-  const { subject } = plain
+  const { subject, origin } = plain
   const topics = [...shown.values()].filter((one) => one !== undefined)
   const found = topics.find(({ sure }) => sure) ?? topics[0]
+  const inSecretTopic =
+    origin?.layout.shape(origin.row).secret === true ||
+    (found?.sure === true && isSecretTopic(found.name)) ||
+    [...chosen.values()].some((name) => name.startsWith(TOPIC) && isSecretTopic(name.slice(TOPIC.length)))
   return new Layout(
-    markSecrets(tape),
+    markSecrets(tape, { isRecords: subject.kind === 'records', inSecretTopic }),
     {
       ...subject,
       read: (bytes, rowsAtOnce) => annotate(subject.read(bytes, rowsAtOnce), readers, chosen),

@@ -9,9 +9,16 @@ import { loginRows } from './login-bytes.ts'
 import { isPlainText } from './payload-rows.ts'
 import { secretConfigs } from './secret-configs.ts'
 import { CONFIG_MESSAGES, SECRET_FIELDS, SECRET_WORD } from './secret-fields.ts'
+import { findSecretRecords, RECORD_MESSAGES } from './secret-records.ts'
 
-/** The same tape if it has no secrets, otherwise a copy in which their rows are marked. */
-export function markSecrets(tape: Tape): Tape {
+/** What is known of records without a frame around them. */
+interface RecordContext {
+  readonly isRecords: boolean
+  readonly inSecretTopic: boolean
+}
+
+/** The same tape if it has no secrets, otherwise a copy in which their rows are marked. Nothing else decides what is secret. */
+export function markSecrets(tape: Tape, { isRecords, inSecretTopic }: RecordContext): Tape {
   const messages = new Set(tape.shapes.map(nameOf))
   const hasConfigs = CONFIG_MESSAGES.some((name) => messages.has(name))
   const isBroken = tape.problems.length > 0
@@ -22,7 +29,9 @@ export function markSecrets(tape: Tape): Tape {
     tape,
     LOGINS.some((name) => messages.has(name)),
   )
-  if (!mayHold && !hasConfigs && !isBroken && !login) return tape
+  const hasRecords = isRecords || RECORD_MESSAGES.some((name) => messages.has(name))
+  const records = hasRecords ? findSecretRecords(tape, inSecretTopic) : undefined
+  if (!mayHold && !hasConfigs && !isBroken && !login && (records?.size ?? 0) === 0) return tape
   const configs = hasConfigs ? secretConfigs(tape) : undefined
   const tests = tape.shapes.map((shape) => testFor(shape, mayHold))
   const rows: number[] = []
@@ -31,6 +40,7 @@ export function markSecrets(tape: Tape): Tape {
     const test = configs?.has(row) === true ? always : tests[shapeIndex(tape, row)]
     const content = test ? readContent(tape, row) : undefined
     if (
+      records?.has(row) === true ||
       login?.(tape.shape(row), tape.start(row)) === true ||
       (content && content.length > 0 && test?.(content) === true)
     )

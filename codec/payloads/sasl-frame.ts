@@ -17,7 +17,8 @@ const size = byRegion((region): readonly NodeShape[] => [
 const LONGEST = 65536
 
 /** How the messages of SCRAM and OAUTHBEARER begin. The second kind has a byte 1 after the second comma. */
-const BEGINNINGS = /^(?:(?:n|y|p=[^,]+),(?:a=[^,]*)?,(?:n=|.(?:host|port|auth)=)|c=[A-Za-z0-9+/]+=*,r=|r=[^,]+,s=\w)/
+const BEGINNINGS =
+  /^(?:(?:n|y|p=[^,]+),(?:a=[^,]*)?,(?:n=|.(?:host|port|auth)=)|c=[A-Za-z0-9+/]+=*,r=|r=[^,]+,s=[\w+/])/
 
 /** Whether the end of a message can be missing: a part of it may already be a password or a token. */
 function begins(message: Uint8Array): boolean {

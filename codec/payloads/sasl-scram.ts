@@ -32,6 +32,10 @@ interface Message {
 // token (KIP-48).
 const EXTENSIONS = '(,[A-Za-z]+=[^,]*)*'
 const BASE64 = '[A-Za-z0-9+/]+={0,2}'
+/** With the salt, either signature lets somebody test guesses of the password offline. */
+const SECRET_LETTERS = 'spv'
+/** Where secrets are masked, there are asterisks in their place. */
+const SECRET = `(${BASE64}|\\*+)`
 const form = (inside: string): RegExp => new RegExp(`^${inside}$`)
 
 const CLIENT_FIRST: Message = {
@@ -42,18 +46,17 @@ const CLIENT_FIRST: Message = {
 const SERVER_FIRST: Message = {
   label: 'SCRAM server-first',
   letters: 'rsi',
-  form: form(`(m=[^,]*,)?r=[^,]+,s=${BASE64},i=[0-9]+${EXTENSIONS}`),
+  form: form(`(m=[^,]*,)?r=[^,]+,s=${SECRET},i=[0-9]+${EXTENSIONS}`),
 }
 const CLIENT_FINAL: Message = {
   label: 'SCRAM client-final',
   letters: 'crp',
-  // Where secrets are masked, there are asterisks in place of the proof.
-  form: form(`c=${BASE64},r=[^,]+${EXTENSIONS},p=(${BASE64}|\\*+)`),
+  form: form(`c=${BASE64},r=[^,]+${EXTENSIONS},p=${SECRET}`),
 }
 const SERVER_FINAL: Message = {
   label: 'SCRAM server-final',
   letters: 'v',
-  form: form(`v=${BASE64}${EXTENSIONS}`),
+  form: form(`v=${SECRET}${EXTENSIONS}`),
 }
 const SERVER_ERROR: Message = { label: 'SCRAM server-final', letters: 'e', form: form(`e=[^,]+${EXTENSIONS}`) }
 
@@ -123,7 +126,10 @@ function readAttributes(rows: SaslRows): string {
     const comma = rows.find(COMMA)
     rows.text('attribute', equals + 1, { entry: true })
     const name = NAMES[letter]
-    rows.text(name ?? 'extension', comma < 0 ? end : comma, { secret: letter === 'p', entry: name === undefined })
+    rows.text(name ?? 'extension', comma < 0 ? end : comma, {
+      secret: SECRET_LETTERS.includes(letter),
+      entry: name === undefined,
+    })
     if (letters.length < 20) letters += letter
     if (comma < 0) break
     rows.separator()

@@ -24,14 +24,14 @@ export const CONFIG_MESSAGES: readonly string[] = [
 
 /** How the names of secret configurations end: those of type PASSWORD in Kafka, and similar ones of plugins. */
 export const SECRET_CONFIG =
-  /(?:password|passphrase|secret|jaas\.config|\bkey|token|credentials?|certificates|certificate\.chain)$/i
+  /(?:password|passwd|passphrase|secret|jaas\.config|user\.info|(?:\b|_|api|access|secret|private)key|token|credentials?|certificates|certificate\.chain)$/i
 
 /** A secret configuration in a text, unless its value is hidden as Kafka does it in its own logs. */
 const IN_TEXT =
-  /(?:password|secret|jaas\.config|keystore\.key|token)["']?\s*[=:]\s*["']?(?!null|none|\[hidden\]|\*)[^\s"',;]/i
+  /(?:password|secret|jaas\.config|user\.info|keystore\.key|token)["']?\s*[=:]\s*["']?(?!null|none|\[hidden\]|\*)[^\s"',;]/i
 
 /** Whether a text says what a password or a token is. */
 export const textHasSecrets = (text: string): boolean => IN_TEXT.test(text)
 
 /** Words of such names, for bytes in which the names cannot be read. */
-export const SECRET_WORD = /passw|passphrase|secret|jaas|key|token|credential|certificate/i
+export const SECRET_WORD = /passw|passphrase|secret|jaas|user\.info|key|token|credential|certificate/i

@@ -22,8 +22,8 @@ const read = (text: string): string => {
     .join(' | ')
 }
 
-const linesOf = (layout: Layout): string => [...fieldLines(layout)].join('\n')
-const tableOf = (layout: Layout): string => [...markdownTable(layout)].join('\n')
+const linesOf = (layout: Layout): string => [...fieldLines(layout, { showSecrets: true })].join('\n')
+const tableOf = (layout: Layout): string => [...markdownTable(layout, { showSecrets: true })].join('\n')
 /** As a browser copies a table that it shows. */
 const shownTableOf = (layout: Layout): string =>
   tableOf(layout)
