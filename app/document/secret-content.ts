@@ -1,5 +1,5 @@
-/** Whether a document holds a password, a token or a key, so that it is not kept. In doubt it does. */
-import { hasSecrets } from '../../codec/index.ts'
+/** The secrets of a document: with any it is not stored, and what leaves the page has them masked. */
+import { findSecrets, hasSecrets, maskBytes, type Range } from '../../codec/index.ts'
 import type { DocumentState } from './byte-document.ts'
 
 /** Whether a document holds secrets, in what is open of its compressed rows too. */
@@ -8,3 +8,20 @@ export const documentHasSecrets = ({ layout, formats, opened }: DocumentState): 
   [...formats.values()].some((format) => format.startsWith('sasl')) ||
   hasSecrets(layout) ||
   opened.some((row) => row.layout !== null && hasSecrets(row.layout))
+
+/** The secret bytes of the document, or of one of its opened rows. */
+export const documentSecrets = (state: DocumentState, layout = state.layout): Range[] =>
+  findSecrets(
+    layout,
+    state.opened.flatMap((row) => row.layout ?? []),
+  )
+
+/** The bytes for a URL, an embed or a file. */
+export const sharedBytes = (state: DocumentState, showSecrets: boolean): Uint8Array =>
+  showSecrets ? state.bytes : maskBytes(state.bytes, documentSecrets(state))
+
+/** What Save and Share offer. The first is the default. */
+export const SECRET_CHOICES = [
+  { value: 'mask', label: 'Mask secrets' },
+  { value: 'include', label: 'Include secrets' },
+] as const

@@ -1,19 +1,20 @@
 /** The address that shows the page as it is now: version, side, selection, open compressed rows, chosen formats and edited bytes. */
 import { SIDES, type Side } from '../../../codec/index.ts'
+import { sharedBytes } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { encodeLink, type LinkState } from '../../shell/link/link.ts'
 import { apiHref, wholeAddress } from '../../shell/router.ts'
 import type { Exchange } from './exchange.ts'
 
 /** What a link to the current page contains. `side` is used if nothing is selected. */
-export function currentState(exchange: Exchange, side?: Side): LinkState {
+export function currentState(exchange: Exchange, side?: Side, showSecrets = false): LinkState {
   const { selected } = selectionStore.getState()
   const shown = SIDES.find((known) => exchange[known].id === selected?.document) ?? side
   const states = SIDES.map((side) => ({ side, ...exchange[side].store.getState() }))
   const open = states.flatMap(({ side, opened }) => opened.map(({ path }) => ({ side, path })))
   const chosen = states.flatMap(({ side, formats }) => [...formats].map(([path, format]) => ({ side, path, format })))
   const bytesOf = (side: Side): Uint8Array | undefined =>
-    exchange.isEdited(side) ? exchange[side].store.getState().bytes : undefined
+    exchange.isEdited(side) ? sharedBytes(exchange[side].store.getState(), showSecrets) : undefined
   const { filling } = exchange.store.getState()
   const request = bytesOf('request')
   const response = bytesOf('response')
@@ -37,8 +38,8 @@ export interface CurrentLink {
 }
 
 /** The whole link. */
-export function currentLink(exchange: Exchange, side?: Side): CurrentLink {
-  const state = currentState(exchange, side)
+export function currentLink(exchange: Exchange, side?: Side, showSecrets = false): CurrentLink {
+  const state = currentState(exchange, side, showSecrets)
   const { search, hash, omitted } = encodeLink(state)
   return { href: wholeAddress(apiHref(state.api, search)) + hash, omitted }
 }

@@ -1,5 +1,5 @@
 /** Puts what the address says into the exchange, and the exchange into the address as it changes. */
-import { SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
+import { isMasked, SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
 import { onKeepNow } from '../../ui/keep-now.ts'
 import { FILLING_WORDS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -81,6 +81,8 @@ type Link = LinkState | BrokenLink
 async function begin(exchange: Exchange, visit: Visit, hash: string, link?: Link): Promise<void> {
   if (link) showBytes(exchange, link)
   const readAt = await showKept(exchange, visit, hash)
+  if (link && SIDES.some((side) => isMasked(exchange[side].store.getState().layout)))
+    exchange.store.setState({ notice: 'The secrets in this link are masked: asterisks have replaced their bytes.' })
   if (link && !('broken' in link))
     await Promise.all((link.open ?? []).map(({ side, path }) => exchange[side].open(path)))
   keepExchange(

@@ -1,5 +1,5 @@
 /** Keeps the edits of an API's page: in this tab when the reader goes to another page, and in the browser's storage. */
-import { sameBytes, SIDES } from '../../../codec/index.ts'
+import { ASTERISK, sameBytes, SIDES } from '../../../codec/index.ts'
 import { createKeeper, type Draft } from '../../document/keeper.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { claimDocument, keptDocuments } from '../../shell/kept.ts'
@@ -25,7 +25,8 @@ export async function showKept(exchange: Exchange, visit: Visit, hash: string): 
   if (!kept) return undefined
   // The address was written last, and has the same.
   if (isSame(exchange, kept)) return found.info.changedAt
-  if (!isAhead(kept, hash)) return undefined
+  // An earlier release can have stored what is now masked in the URL.
+  if (!isAhead(kept, hash) && !isSame(exchange, kept, isMaskedCopy)) return undefined
   const { filling = 'smallest' } = kept
   if (filling !== exchange.store.getState().filling) exchange.begin(filling)
   exchange.setVersion(kept.version)
@@ -35,12 +36,15 @@ export async function showKept(exchange: Exchange, visit: Visit, hash: string): 
   return found.info.changedAt
 }
 
-const isSame = (exchange: Exchange, kept: KeptExchange): boolean =>
+const isMaskedCopy = (original: Uint8Array, copy: Uint8Array): boolean =>
+  original.length === copy.length && copy.every((byte, i) => byte === original[i] || byte === ASTERISK)
+
+const isSame = (exchange: Exchange, kept: KeptExchange, matches = sameBytes): boolean =>
   exchange.version() === kept.version &&
   exchange.store.getState().filling === (kept.filling ?? 'smallest') &&
   SIDES.every((side) => {
     const { bytes } = kept[side] ?? {}
-    return bytes ? sameBytes(bytes, exchange[side].store.getState().bytes) : !exchange.isEdited(side)
+    return bytes ? matches(bytes, exchange[side].store.getState().bytes) : !exchange.isEdited(side)
   })
 
 /**

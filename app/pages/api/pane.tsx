@@ -28,7 +28,8 @@ export const shownSide = (exchange: Exchange, side: Side): ShownBytes => ({
   title: SIDE_WORDS[side],
   link: () => {
     const documents = SIDES.filter(exchange.isEdited).map((edited) => exchange[edited])
-    return { href: currentLink(exchange, side).href, documents }
+    // The menu refuses to copy it while secrets are hidden.
+    return { href: currentLink(exchange, side, true).href, documents }
   },
 })
 

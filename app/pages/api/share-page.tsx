@@ -11,10 +11,11 @@ import { shownSide } from './pane.tsx'
 /** Open as long as it is mounted. */
 export function SharePage({ onClose }: { readonly onClose: () => void }) {
   const exchange = useExchange()
-  const [{ shown, link }] = useState(() => ({
-    shown: SIDES.map((side) => shownSide(exchange, side)),
-    link: { ...currentLink(exchange), what: whatItShows(exchange) },
-  }))
+  const [shown] = useState(() => SIDES.map((side) => shownSide(exchange, side)))
+  const link = (showSecrets: boolean) => ({
+    ...currentLink(exchange, undefined, showSecrets),
+    what: whatItShows(exchange),
+  })
   return <ShareDialog shown={shown} link={link} onClose={onClose} />
 }
 

@@ -14,9 +14,10 @@ interface CopyFieldProps {
   readonly text: string
   /** The frames whose bytes are in the address, if it has any. */
   readonly frames: readonly Pick<Shared, 'state'>[]
+  readonly showSecrets: boolean
 }
 
-export function CopyField({ label, text, frames }: CopyFieldProps) {
+export function CopyField({ label, text, frames, showSecrets }: CopyFieldProps) {
   const [outcome, setOutcome] = useState('')
   const field = useRef<HTMLTextAreaElement>(null)
   const copy = async (): Promise<void> => {
@@ -43,7 +44,7 @@ export function CopyField({ label, text, frames }: CopyFieldProps) {
           Copy {label.toLowerCase()}
         </Button>
       </div>
-      {text.includes('#') && frames.some(({ state }) => documentHasSecrets(state)) && (
+      {showSecrets && text.includes('#') && frames.some(({ state }) => documentHasSecrets(state)) && (
         <p className="share-warning">
           The bytes in this address hold a password or a token, also where the page hides it. Everybody who gets the
           address can read it.

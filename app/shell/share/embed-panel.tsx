@@ -12,9 +12,9 @@ const FOOT = 80
 const EXPLANATION = 255
 const MOST_HEIGHT = 600
 
-export function EmbedPanel({ subject }: { readonly subject: Shared }) {
+export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared; readonly showSecrets: boolean }) {
   const { layout, part, caption } = subject
-  const href = embedHref(subject)
+  const href = embedHref(subject, showSecrets)
   if (href === undefined)
     return (
       <p>This frame is more than an address can carry (1 MiB). A picture can show its beginning, or a part of it.</p>
@@ -34,6 +34,7 @@ export function EmbedPanel({ subject }: { readonly subject: Shared }) {
       <CopyField
         label="Code"
         frames={[subject]}
+        showSecrets={showSecrets}
         text={`<iframe src="${escaped(href)}" title="${escaped(caption)}" width="100%" height="${String(size)}" loading="lazy"></iframe>`}
       />
       {href.length > MOST_CHARACTERS && (

@@ -17,16 +17,17 @@ interface LinkPanelProps {
   readonly link: SharedLink
   /** All frames of the page. */
   readonly frames: readonly Shared[]
+  readonly showSecrets: boolean
 }
 
-export function LinkPanel({ link: { href, what, omitted }, frames }: LinkPanelProps) {
+export function LinkPanel({ link: { href, what, omitted }, frames, showSecrets }: LinkPanelProps) {
   const isLong = omitted !== undefined || (href ?? '').length > MOST_CHARACTERS
   return (
     <>
       {href !== undefined && (
         <>
           <p className="share-what">{what}</p>
-          <CopyField label="Link" text={href} frames={frames} />
+          <CopyField label="Link" text={href} frames={frames} showSecrets={showSecrets} />
         </>
       )}
       {omitted !== undefined && <p className="share-warning">{omitted}</p>}
@@ -39,7 +40,7 @@ export function LinkPanel({ link: { href, what, omitted }, frames }: LinkPanelPr
           <Button
             look="line"
             onClick={() => {
-              const { bytes, name } = fileOf(frames)
+              const { bytes, name } = fileOf(frames, showSecrets)
               save(bytes, name)
             }}
           >

@@ -9,6 +9,7 @@ import {
   type PictureLook,
   type Theme,
 } from '../../../codec/index.ts'
+import { documentSecrets } from '../../document/secret-content.ts'
 import { Button } from '../../ui/button.tsx'
 import { warn } from '../../ui/messages.ts'
 import { save } from '../../ui/save-bytes.ts'
@@ -42,8 +43,16 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
   const [caption, setCaption] = useState(subject.caption)
   const showSecrets = useView((view) => view.secretsShown)
   const picture = useMemo(
-    () => framePicture(layout, { look, theme, caption, showSecrets, ...(part && { range: part }) }),
-    [layout, part, look, theme, caption, showSecrets],
+    () =>
+      framePicture(layout, {
+        look,
+        theme,
+        caption,
+        showSecrets,
+        secrets: documentSecrets(state, layout),
+        ...(part && { range: part }),
+      }),
+    [state, layout, part, look, theme, caption, showSecrets],
   )
   const nameAs = (ending: string): string => fileNameOf(state.spec, part?.name ?? '').replace(/bin$/, ending)
   const savePng = async (): Promise<void> => {

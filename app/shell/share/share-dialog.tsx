@@ -1,5 +1,6 @@
 /** The dialog that shares what a page shows: as a link, inside another page, or as a picture. */
 import { useState } from 'react'
+import { documentHasSecrets, SECRET_CHOICES } from '../../document/secret-content.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -11,7 +12,7 @@ import './share-dialog.css'
 
 interface ShareDialogProps {
   readonly shown: readonly ShownBytes[]
-  readonly link: SharedLink
+  readonly link: (showSecrets: boolean) => SharedLink
   readonly onClose: () => void
 }
 
@@ -26,6 +27,8 @@ export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
   const [subjects] = useState(() => sharedIn(shown))
   const [way, setWay] = useState<(typeof WAYS)[number]['value']>('link')
   const [chosen, setChosen] = useState(0)
+  const [secrets, setSecrets] = useState<(typeof SECRET_CHOICES)[number]['value']>('mask')
+  const showSecrets = secrets === 'include'
   const subject = subjects[chosen]!
   return (
     <Dialog title="Share" onClose={onClose}>
@@ -39,9 +42,14 @@ export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
             onChange={(value) => setChosen(Number(value))}
           />
         )}
+        {way !== 'picture' && subjects.some(({ state }) => documentHasSecrets(state)) && (
+          <Segmented label="Secrets" options={SECRET_CHOICES} value={secrets} onChange={setSecrets} />
+        )}
       </div>
-      {way === 'link' && <LinkPanel link={link} frames={subjects.filter(({ part }) => !part)} />}
-      {way === 'embed' && <EmbedPanel key={chosen} subject={subject} />}
+      {way === 'link' && (
+        <LinkPanel link={link(showSecrets)} showSecrets={showSecrets} frames={subjects.filter(({ part }) => !part)} />
+      )}
+      {way === 'embed' && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
       {way === 'picture' && <PicturePanel key={chosen} subject={subject} />}
     </Dialog>
   )

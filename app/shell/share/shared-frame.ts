@@ -12,6 +12,7 @@ import {
 } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
 import { frameOf } from '../../document/examples.ts'
+import { sharedBytes } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutShown, layoutWith, type ShownBytes } from '../../document/shown-bytes.ts'
 import { bytesHref, fileNameOf, partOfFrame, type SelectedPart } from '../../viewer/copy/copy-forms.ts'
@@ -53,8 +54,9 @@ export function sharedIn(shown: readonly ShownBytes[]): Shared[] {
  * The address that shows the frame or its part alone, without the site around it; undefined if the frame is too large for
  * one. Selected bytes are named by a field that has some of them, and by their offsets.
  */
-export function embedHref({ state, layout, part }: Shared): string | undefined {
-  const { bytes, opened, formats } = state
+export function embedHref({ state, layout, part }: Shared, showSecrets: boolean): string | undefined {
+  const { opened, formats } = state
+  const bytes = sharedBytes(state, showSecrets)
   const isField = part !== undefined && part.row >= 0
   const at = part && (isField ? layout.path(part.row) : frameParts(layout, part)[0]?.path)
   const range = part && !isField ? `&bytes=${String(part.start)}-${String(part.end)}` : ''
@@ -68,7 +70,9 @@ export function embedHref({ state, layout, part }: Shared): string | undefined {
   }
   const { side, version, apiKey } = state.spec
   const api = getApi(apiKey)!
-  const filling = (['smallest', 'example'] as const).find((one) => sameBytes(frameOf(one, api, side, version), bytes))
+  const filling = (['smallest', 'example'] as const).find((one) =>
+    sameBytes(frameOf(one, api, side, version), state.bytes),
+  )
   const { search, hash, omitted } = encodeLink({
     api: api.name,
     version,
@@ -83,10 +87,15 @@ export function embedHref({ state, layout, part }: Shared): string | undefined {
 }
 
 /** A file that the page opens again: lines that name API and version, or only bytes where these are not known. */
-export function fileOf(frames: readonly Shared[]): { readonly bytes: Uint8Array; readonly name: string } {
-  const { bytes, spec } = frames[0]!.state
-  const whole = frames.flatMap(({ state }) => (isWhole(state) ? [{ ...state.spec, bytes: state.bytes }] : []))
-  if (whole.length === 0) return { bytes, name: fileNameOf(spec, '') }
+export function fileOf(
+  frames: readonly Shared[],
+  showSecrets: boolean,
+): { readonly bytes: Uint8Array; readonly name: string } {
+  const { spec } = frames[0]!.state
+  const whole = frames.flatMap(({ state }) =>
+    isWhole(state) ? [{ ...state.spec, bytes: sharedBytes(state, showSecrets) }] : [],
+  )
+  if (whole.length === 0) return { bytes: sharedBytes(frames[0]!.state, showSecrets), name: fileNameOf(spec, '') }
   const name = `${specTitle(spec).replaceAll(' ', '-')}.jsonl`
   return { bytes: utf8Encode(whole.map((frame) => `${frameLine(frame)}\n`).join('')), name }
 }

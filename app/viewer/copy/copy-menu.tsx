@@ -1,8 +1,8 @@
 /** The menu that copies a frame, or what is selected of it, in the forms that people and programs take; and saves its bytes. */
 import { save } from '../../ui/save-bytes.ts'
 import { useState } from 'react'
-import { literalLabel, LITERAL_LANGUAGES, secretsIn } from '../../../codec/index.ts'
-import { documentHasSecrets } from '../../document/secret-content.ts'
+import { literalLabel, LITERAL_LANGUAGES, overlaps } from '../../../codec/index.ts'
+import { documentHasSecrets, documentSecrets } from '../../document/secret-content.ts'
 import { useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
@@ -33,7 +33,8 @@ export function CopyMenu(words: MenuWords) {
     if (isRefused) say(`Not ${done}: these bytes hold a password or a token. Show it first`)
     return isRefused
   }
-  const partHasSecret = (): boolean => secretsIn(layout).some(({ start, end }) => start < part.end && end > part.start)
+  const partHasSecret = (): boolean =>
+    overlaps(documentSecrets(shown.document.store.getState(), layout), part.start, part.end)
   const copy = async (form: CopyForm, label: string): Promise<void> => {
     if (refuses('copied', partHasSecret())) return
     try {
