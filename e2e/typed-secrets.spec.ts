@@ -1,4 +1,5 @@
 /** A field for a secret can be typed in to its end, and is masked when it is left. */
+import { readFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
 import { grid, openApi, row, type } from './support/workbench.ts'
 
@@ -17,6 +18,12 @@ test('a token stays open while it is typed and is masked afterwards, also for co
   await expect(page.getByText(/^Not copied/)).toBeVisible()
   await page.getByRole('button', { name: 'Show secrets' }).click()
   await expect(hmac).toContainText('s3cr3t')
+  // The URL is masked even while secrets are shown.
+  await expect(page).toHaveURL(/at=[^&]*Hmac.*#1\./)
+  await page.reload()
+  await expect(page.getByText('The secrets in this link are masked')).toBeVisible()
+  await page.getByRole('button', { name: 'Show secrets' }).click()
+  await expect(hmac).toContainText('***')
 })
 
 test('masked bytes do not leave the page in a link, also in that of the other side, or as a file', async ({
@@ -38,4 +45,19 @@ test('masked bytes do not leave the page in a link, also in that of the other si
   await choose('response', /^Download/, /^Not saved/)
   await choose('request', /^Link/, /^Not copied/)
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('before')
+})
+
+test('Save masks a password unless secrets are included', async ({ page }) => {
+  await page.goto('')
+  await page.getByLabel('A file with bytes').setInputFiles('codec/testdata/secrets/sasl-plain.pcap')
+  for (const isIncluded of [false, true]) {
+    await page.getByRole('button', { name: /^Save/ }).click()
+    if (isIncluded) await page.getByText('Include secrets').click()
+    const download = page.waitForEvent('download')
+    await page
+      .getByRole('menuitem', { name: /^Capture/ })
+      .first()
+      .click()
+    expect(readFileSync(await (await download).path()).includes('Pw7testQz9abcdefX')).toBe(isIncluded)
+  }
 })

@@ -45,6 +45,8 @@ describe('wirescope frames', () => {
   it('prints one object for each frame with --format jsonl', async () => {
     const [request, response] = objectsOf(await frames(session, '--format', 'jsonl'))
     expect(request).toEqual({
+      client: '127.0.0.1:52384',
+      broker: '127.0.0.1:9092',
       ...{ stream: 0, dir: 'request', n: 0, apiKey: 18, apiName: 'ApiVersions', version: 2, correlationId: 0 },
       ...{ t: 0.007374, hex: '000000150012000200000000000b6b61666b616a732d6c6162' },
       ...{ size: 25, complete: true, problems: [] },
@@ -105,10 +107,12 @@ describe('wirescope frames', () => {
       const outcome = await runWith(['frames', '-f', 'jsonl', ...args], '', world)
       const all = objectsOf(outcome)
       // The TLS connection was captured first, so it is stream 0 and times count from it.
+      const shift = ({ t }: Record<string, unknown>): number => Number((Number(t) + 1.392253).toFixed(6))
       const shifted = one.map((line) => ({
         ...line,
         stream: Number(line.stream) + 1,
-        t: Number((Number(line.t) + 1.392253).toFixed(6)),
+        t: shift(line),
+        ...(line.closed !== undefined && { closed: { ...line.closed, t: shift(line.closed as typeof line) } }),
       }))
       expect(all.slice(0, one.length)).toEqual(shifted)
       expect(all.slice(one.length).map(({ hex, n }) => ({ hex, n }))).toEqual(one.map(({ hex, n }) => ({ hex, n })))
@@ -186,6 +190,30 @@ describe('wirescope frames', () => {
     expect(await runWith(['frames'], gzipSync(session), { write })).toMatchObject({ status: 0, notes: '' })
   })
 
+  it('prints the newest JSON line while the input is idle', async () => {
+    let lines = 0
+    const head = session.subarray(0, 2000)
+    const expected = objectsOf(await frames(head, '-f', 'jsonl')).filter(({ complete }) => complete === true)
+    const world: Partial<Io> = {
+      chunks: async function* () {
+        yield new Uint8Array(head)
+        await expect.poll(() => lines, { timeout: 20_000 }).toBe(expected.length)
+      },
+      write: (text) => {
+        lines += Buffer.from(text).toString().split('\n').length - 1
+        return Promise.resolve()
+      },
+    }
+    expect((await runWith(['frames', '-f', 'jsonl'], '', world)).status).toBe(0)
+  })
+
+  it('prints the same JSON Lines for a file, which it reads twice', async () => {
+    const args = ['frames', '-f', 'jsonl']
+    const { out } = await runWith([...args, 'trace.pcap'], session, { isFile: () => true })
+    expect(out).toContain('"closed"')
+    expect(out).toBe((await runWith(args, session)).out)
+  })
+
   it('prints an exchange before the next packets arrive', async () => {
     let out = ''
     const seen: number[] = []
@@ -197,7 +225,7 @@ describe('wirescope frames', () => {
         }
       },
       write: (text) => {
-        out += String(text)
+        out += Buffer.from(text).toString()
         return Promise.resolve()
       },
     }

@@ -1,11 +1,21 @@
 /** `wirescope frames`: every frame of captures, logs and other files, as exchanges or as JSON Lines. */
-import { formatSkipped, FrameList, InputSequence } from '../../codec/index.ts'
+import {
+  captureForm,
+  formatSkipped,
+  FrameList,
+  InputSequence,
+  NotTrafficError,
+  peek,
+  type Connection,
+} from '../../codec/index.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
+import { UsageError } from '../usage-error.ts'
 import { openInputs } from './open-input.ts'
+import { Printer } from './printer.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from './writer-options.ts'
 
 const HELP = `Usage: wirescope frames [OPTIONS] [FILE | FOLDER | -]...
@@ -35,24 +45,23 @@ export const FRAMES: Command = {
 
 async function frames(args: Arguments, io: Io): Promise<number> {
   const list = new FrameList()
-  const writer = openWriter(list, args, io)
+  const writer = openWriter(list, args, io, { unansweredLast: true })
   const progress = new Progress(io)
-  const flush = async (): Promise<void> => {
-    const output = writer.output()
-    if (output.length === 0) return
-    progress.clear()
-    await io.write(output)
-  }
-  /** What was found is written before more is read, so that live traffic is printed as it arrives. */
-  async function* flushing(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-    for await (const chunk of chunks) {
-      yield chunk
-      await flush()
-    }
-  }
+  const printer = new Printer(writer, io, () => progress.clear())
+  const lastFrames = writer.format === 'jsonl' ? await findLastFrames(args.positionals, io, progress) : undefined
   const sequence = new InputSequence(list, {
-    sink: writer.take,
-    onClose: writer.takeClose,
+    sink: (index, bytes, gaps) => {
+      try {
+        writer.take(index, bytes, gaps)
+      } catch (error) {
+        throw error instanceof NotTrafficError
+          ? new UsageError(`${error.message}; --format raw writes its parts`)
+          : error
+      }
+      const ended = lastFrames?.get(index)
+      if (ended) writer.close(ended)
+    },
+    onClose: writer.close,
     onRemark: (text) => {
       progress.clear()
       io.note(text)
@@ -60,14 +69,44 @@ async function frames(args: Arguments, io: Io): Promise<number> {
     onProgress: (bytes) => progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(0)} MiB, ${String(list.length)} frames`),
   })
   for await (const { name, chunks } of openInputs(args.positionals, io))
-    await sequence.read({ name, chunks: flushing(chunks) })
+    await sequence.read({ name, chunks: printer.follow(chunks, !lastFrames) })
   sequence.end()
-  writer.end()
-  await flush()
+  await printer.end()
   const skipped = formatSkipped(list.skipped)
   progress.clear()
   if (skipped !== undefined) io.note(skipped)
   if (list.length === 0) io.note('There is no frame to show.')
   const isIncomplete = 'refused-file' in list.skipped || 'unparsed-line' in list.skipped
   return isIncomplete || list.connections.length === 0 ? EXIT.broken : EXIT.decoded
+}
+
+/** Enough to recognise a capture. */
+const HEAD_BYTES = 24
+
+/**
+ * Indexes captures in advance, because a connection can close long after its last frame, whose JSON line says so. Gives
+ * the closed connections by that frame; undefined if the input cannot be read twice.
+ */
+async function findLastFrames(
+  names: readonly string[],
+  io: Io,
+  progress: Progress,
+): Promise<ReadonlyMap<number, Connection> | undefined> {
+  if (names.length === 0) return undefined
+  for (const name of names)
+    if (name === '-' || (io.isFile?.(name) !== true && !(await io.filesIn(name)))) return undefined
+  const list = new FrameList()
+  const sequence = new InputSequence(list, {
+    onProgress: () => progress.step(`Indexing: ${String(list.length)} frames`),
+  })
+  // The second pass reports what is wrong with the input.
+  for await (const input of openInputs(names, { ...io, note: () => undefined })) {
+    const { head, chunks } = await peek(input.chunks, HEAD_BYTES)
+    if (!captureForm(head)) break
+    await sequence.read({ ...input, chunks })
+  }
+  sequence.end()
+  const last = new Map<Connection, number>()
+  for (let index = 0; index < list.length; index++) last.set(list.connections[list.connection(index)]!, index)
+  return new Map([...last].flatMap(([connection, index]) => (connection.closed ? [[index, connection] as const] : [])))
 }

@@ -1,5 +1,5 @@
 /** The options that say which exchanges are written, and how, for all commands that write some. */
-import { parseFilter } from '../../codec/index.ts'
+import { CONVERSATION_FORMATS, ConversationWriter, parseFilter } from '../../codec/index.ts'
 import type { FrameList } from '../../codec/index.ts'
 import { choiceOption, flagOption, textOption } from '../arguments.ts'
 import { COLOUR_CHOICES, painter } from '../colours.ts'
@@ -7,10 +7,6 @@ import type { Arguments } from '../command.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
-import { ExchangeWriter } from './exchange-writer.ts'
-import { BINARY_FORMS, FRAME_FORMS } from './frame-forms.ts'
-
-const FORMATS = ['text', 'jsonl', 'pcapng', 'raw'] as const
 
 export const WRITER_OPTIONS = {
   filter: { type: 'string' },
@@ -46,13 +42,23 @@ ${columns([
 ])}`
 
 /** Writes the exchanges of a list as the options say. Rejects with UsageError. */
-export function openWriter(list: FrameList, args: Arguments, io: Io): ExchangeWriter {
-  const format = choiceOption(args, 'format', FORMATS) ?? 'text'
-  if (BINARY_FORMS.includes(format) && io.outIsTerminal)
+export function openWriter(
+  list: FrameList,
+  args: Arguments,
+  io: Io,
+  { unansweredLast = false } = {},
+): ConversationWriter {
+  const format = choiceOption(args, 'format', CONVERSATION_FORMATS) ?? 'text'
+  if ((format === 'pcapng' || format === 'raw') && io.outIsTerminal)
     throw new UsageError(`--format ${format} is binary: redirect the output with > FILE`)
   const filter = parseFilter(textOption(args, 'filter') ?? '')
   if (filter.problem !== undefined) throw new UsageError(filter.problem)
   const paint = painter(choiceOption(args, 'color', COLOUR_CHOICES) ?? 'auto', io)
-  const form = format === 'text' ? undefined : FRAME_FORMS[format](list, flagOption(args, 'show-secrets'))
-  return new ExchangeWriter(list, { filter, form, paint })
+  return new ConversationWriter(list, {
+    format,
+    filter,
+    paint,
+    unansweredLast,
+    showSecrets: flagOption(args, 'show-secrets'),
+  })
 }

@@ -1,8 +1,9 @@
 /** `wirescope tap`: forwards between clients and brokers, and shows every frame in the terminal and in a page. */
+import type { ConversationWriter } from '../../codec/index.ts'
 import { flagOption, sizeOption, textOption } from '../arguments.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
-import type { ExchangeWriter } from '../frames/exchange-writer.ts'
+import { Printer } from '../frames/printer.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from '../frames/writer-options.ts'
 import { columns } from '../help.ts'
 import type { Io, OutputFile } from '../io.ts'
@@ -111,22 +112,17 @@ async function tap(args: Arguments, io: Io): Promise<number> {
 }
 
 /** Prints what the tap sees, until it ends. */
-async function print(kept: KeptFrames, writer: ExchangeWriter, io: Io): Promise<void> {
-  const flush = async (): Promise<void> => {
-    const output = writer.output()
-    if (output.length > 0) await io.write(output)
-  }
-  for await (const steps of readKept(kept)) {
+async function print(kept: KeptFrames, writer: ConversationWriter, io: Io): Promise<void> {
+  const printer = new Printer(writer, io)
+  for await (const steps of printer.follow(readKept(kept), true)) {
     for (const step of steps)
       if ('bytes' in step) writer.take(step.index, step.bytes, [])
       else if ('lost' in step) {
         writer.skip()
         io.note(lostText(step.lost))
-      } else if (step.closed) writer.close(step.closed.index)
-    await flush()
+      } else if (step.closed) writer.close(step.closed)
   }
-  writer.end()
-  await flush()
+  await printer.end()
 }
 
 /** Writes what the tap sees into a file, until it ends. A full disk ends only the file. */

@@ -1,7 +1,6 @@
 /** Times between the rows of a list: silence, and answers that come after other exchanges began. */
-import { waitOf, type FrameList } from '../../../codec/index.ts'
+import { isFirst, waitOf, type FrameList } from '../../../codec/index.ts'
 import type { RowList } from './row-list.ts'
-import { isFirst } from './sides.ts'
 
 /** A time without any frame gets a row from here on, in microseconds. */
 const IDLE = 30_000

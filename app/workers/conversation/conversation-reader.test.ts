@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { FrameList, readConversation } from '../../../codec/index.ts'
+import { COUNTED, FrameList, readConversation } from '../../../codec/index.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
-import { COUNTED, MARKS, type ConversationReply, type ConversationRow, type ConversationState } from './types.ts'
+import { MARKS, type ConversationReply, type ConversationRow, type ConversationState } from './types.ts'
 
 const bytesOf = (name: string): Uint8Array<ArrayBuffer> =>
   new Uint8Array(gunzipSync(readFileSync(new URL(`../../../codec/testdata/captures/${name}.gz`, import.meta.url))))

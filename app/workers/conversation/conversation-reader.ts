@@ -2,7 +2,7 @@
  * A conversation in files or in live traffic, read for the page. Rows, filters and single exchanges can be asked for at any
  * time. The worker runs it; it needs nothing of a browser but files and streams.
  */
-import { formatSkipped, StoredConversation } from '../../../codec/index.ts'
+import { formatSkipped, framesOf, StoredConversation } from '../../../codec/index.ts'
 import { Contents, MOST_SEEN } from './contents.ts'
 import { exportFrames } from './export-frames.ts'
 import { FileReading } from './file-reading.ts'
@@ -10,7 +10,6 @@ import { LiveReading, type TapAddress } from './live-reading.ts'
 import { readExchange } from './read-exchange.ts'
 import type { Reading, ReadingParts } from './reading.ts'
 import { ShownList } from './shown-list.ts'
-import { framesOf } from './sides.ts'
 import { pause } from './turns.ts'
 import type { ConversationReply, ConversationState, ExportForm, FoundRow, ReadExchange, SentRows } from './types.ts'
 import { VisibleRows } from './visible-rows.ts'
@@ -127,14 +126,14 @@ export class ConversationReader {
   }
 
   /** The exchanges of the list as a file, or only one of them. */
-  async export(form: ExportForm, frame?: number): Promise<Blob> {
+  async export(format: ExportForm, frame?: number, showSecrets = false): Promise<Blob> {
     const { rows } = this.#shown
     const { list } = this.#stored
     const exchanges = frame === undefined ? rows.firstFrames() : [frame]
     const failures = rows.failures === 0 || frame !== undefined ? [] : list.connections
     return exportFrames(
       this.#stored,
-      form,
+      { format, showSecrets },
       exchanges.flatMap((first) => framesOf(list, first)),
       failures.filter(({ failure }) => failure !== undefined),
     )

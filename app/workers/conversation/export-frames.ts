@@ -1,55 +1,40 @@
-/** Frames of a conversation as a file for other programs. */
-import {
-  frameLine,
-  PcapngWriter,
-  specOf,
-  utf8Encode,
-  type Connection,
-  type StoredConversation,
-} from '../../../codec/index.ts'
+/** Reads frames of a conversation again, and writes them to a blob. */
+import { ConversationWriter, type Connection, type Gap, type StoredConversation } from '../../../codec/index.ts'
 import type { ExportForm } from './types.ts'
 
 /** Frames that are read before their bytes go to the file. */
-const TOGETHER = 2000
+const BATCH_SIZE = 2000
 
 /** Frames are written in the order of the list. Attempts to connect are only in captures. */
 export async function exportFrames(
   stored: StoredConversation,
-  form: ExportForm,
+  options: { readonly format: ExportForm; readonly showSecrets: boolean },
   frames: readonly number[],
-  failures: readonly Connection[] = [],
+  failures: readonly Connection[],
 ): Promise<Blob> {
   const { list } = stored
-  const writer = new PcapngWriter(list)
-  const parts: Blob[] = form === 'pcapng' ? [new Blob([new Uint8Array(writer.head)])] : []
-  // Frames with missing bytes would lead readers of raw frames to a wrong place.
-  const wanted = Int32Array.from(form === 'raw' ? frames.filter((frame) => list.isComplete(frame)) : frames).sort()
+  const writer = new ConversationWriter(list, options)
+  // The browser can keep a blob outside the memory.
+  const parts: Blob[] = []
+  const flush = (): void => void parts.push(new Blob([new Uint8Array(writer.output())]))
+  // Frames with missing bytes would lead readers of raw frames to a wrong offset.
+  const wanted = Int32Array.from(frames.filter((frame) => options.format !== 'raw' || list.isComplete(frame))).sort()
   const lastFrames = new Map<number, number>()
   for (const index of wanted) lastFrames.set(list.connection(index), index)
-  for (let at = 0; at < wanted.length; at += TOGETHER) {
-    const some = [...wanted.subarray(at, at + TOGETHER)]
-    const found = new Map<number, Uint8Array<ArrayBuffer>[]>()
-    // Frames are read in the order of the file, so the last one of a connection can come early.
-    const closes: (() => void)[] = []
-    await stored.readFrames(some, (index, bytes, gaps) => {
-      const { side = 'request', version = -1 } = specOf(list, index, bytes)
-      const connection = list.connections[list.connection(index)]!
-      const block =
-        form === 'raw'
-          ? bytes
-          : form === 'jsonl'
-            ? utf8Encode(`${frameLine({ side, apiKey: list.apiKey(index), version, bytes })}\n`)
-            : writer.frame(connection, list.isResponse(index), list.start + list.time(index), bytes, gaps)
-      const closed = form === 'pcapng' && lastFrames.get(connection.index) === index ? connection.closed : undefined
-      found.set(index, [new Uint8Array(block)])
-      if (closed)
-        closes.push(() => found.get(index)!.push(new Uint8Array(writer.close(connection, list.start + closed.time))))
-    })
-    for (const close of closes) close()
-    // Frames of a tap can be dropped meanwhile. The browser can keep a blob outside the memory.
-    parts.push(new Blob(some.flatMap((index) => found.get(index) ?? [])))
+  for (let at = 0; at < wanted.length; at += BATCH_SIZE) {
+    const batch = [...wanted.subarray(at, at + BATCH_SIZE)]
+    // They come in the order of the file, and those of a tap can be dropped meanwhile.
+    const found = new Map<number, readonly [Uint8Array, readonly Gap[]]>()
+    await stored.readFrames(batch, (index, bytes, gaps) => found.set(index, [bytes.slice(), gaps]))
+    for (const index of batch) {
+      const frame = found.get(index)
+      if (frame) writer.take(index, ...frame)
+      if (lastFrames.get(list.connection(index)) === index) writer.close(list.connections[list.connection(index)]!)
+    }
+    flush()
   }
-  if (form === 'pcapng')
-    parts.push(new Blob(failures.map((one) => new Uint8Array(writer.attempt(one, list.start + (one.time ?? 0))))))
+  for (const connection of failures) writer.attempt(connection)
+  writer.end()
+  flush()
   return new Blob(parts)
 }

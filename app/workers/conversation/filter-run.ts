@@ -1,8 +1,7 @@
 /** Finds the exchanges that match a filter, in turns of a few milliseconds, as far as their contents are known. */
-import { matchesFilter, type Filter, type StoredConversation } from '../../../codec/index.ts'
+import { framesOf, matchesFilter, type Filter, type StoredConversation } from '../../../codec/index.ts'
 import type { Contents } from './contents.ts'
 import type { Ints } from './ints.ts'
-import { framesOf } from './sides.ts'
 import { pause, TURN } from './turns.ts'
 
 /** Exchanges whose bytes are read together. */

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { FrameList, PcapngWriter, readConversation, type Connection } from '../../../codec/index.ts'
+import { COUNTED, FrameList, PcapngWriter, readConversation, type Connection } from '../../../codec/index.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
-import { COUNTED, type ConversationReply, type ConversationRow, type ConversationState, type TapInfo } from './types.ts'
+import { type ConversationReply, type ConversationRow, type ConversationState, type TapInfo } from './types.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 

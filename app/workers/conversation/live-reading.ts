@@ -1,8 +1,7 @@
 /** Brings the frames of a running `wirescope tap` into a conversation, keeps the newest, and drops older ones. */
-import { type StoredInput } from '../../../codec/index.ts'
+import { isFirst, type StoredInput } from '../../../codec/index.ts'
 import { NewestBytes } from './newest-bytes.ts'
 import type { Reading, ReadingParts, ReadingState } from './reading.ts'
-import { isFirst } from './sides.ts'
 import { inTurns } from './turns.ts'
 import type { TapInfo, TapState } from './types.ts'
 

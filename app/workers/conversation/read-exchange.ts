@@ -1,7 +1,10 @@
 /** Reads the bytes of one exchange, for the page to show. */
 import {
   decodeAs,
+  framesOf,
   hasSecrets,
+  isFirst,
+  sidesOf,
   specOf,
   worstOf,
   type FrameList,
@@ -9,7 +12,6 @@ import {
   type StoredConversation,
 } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
-import { framesOf, isFirst, sidesOf } from './sides.ts'
 import type { ReadExchange } from './types.ts'
 import type { VisibleRows } from './visible-rows.ts'
 

@@ -1,10 +1,9 @@
 /** The list that the page shows: all exchanges or those that match a filter, and the part of it that is in view. */
-import { parseFilter, type Filter, type StoredConversation } from '../../../codec/index.ts'
+import { isFirst, parseFilter, type Filter, type StoredConversation } from '../../../codec/index.ts'
 import type { Contents } from './contents.ts'
 import { FilterRun, type FilterParts } from './filter-run.ts'
 import { Ints } from './ints.ts'
 import { RowList, type RowKind } from './row-list.ts'
-import { isFirst } from './sides.ts'
 
 const ALL: readonly RowKind[] = ['exchange', 'idle', 'rebalance', 'failure']
 /** What is shown beside the exchanges that match these filters. */

@@ -1,21 +1,8 @@
 /** What the page and the worker of a conversation say to each other. */
-import type { FrameError, Region } from '../../../codec/index.ts'
+import type { COUNTED, FrameError, Region } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
 
 /** Filters that are counted for everybody, by the words of the filter. */
-export const COUNTED = [
-  'error',
-  'unanswered',
-  'rebalance',
-  'records',
-  'retry',
-  'throttled',
-  'slow',
-  'transaction',
-  'leader',
-  'coordinator',
-  'session',
-] as const
 export type Counted = (typeof COUNTED)[number]
 
 /** A client or a broker. */

@@ -1,4 +1,6 @@
 /** Saves the exchanges of the list as a file for other programs. */
+import { useState } from 'react'
+import { SECRET_CHOICES } from '../../../document/secret-content.ts'
 import { numberText } from '../../../ui/number-text.ts'
 import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
 import { MenuContent, type MenuWords } from '../../../ui/menu.tsx'
@@ -14,19 +16,22 @@ const FORMS: readonly {
 }[] = [
   { form: 'pcapng', end: 'pcapng', label: 'Capture', hint: 'pcapng, for Wireshark and for this page' },
   { form: 'jsonl', end: 'jsonl', label: 'JSON Lines', hint: 'one frame in each line, with API and version' },
-  { form: 'raw', end: 'bin', label: 'Raw frames', hint: 'only their bytes, one after another' },
+  { form: 'raw', end: 'bin', label: 'Raw frames', hint: 'the bytes of complete frames, one after another' },
 ]
 
 export function ExportMenu(words: MenuWords) {
   const conversation = useConversation()
   const state = useConversationState((open) => open.state)
   const selected = useConversationState((open) => open.selected)
+  const [secrets, setSecrets] = useState('mask')
   const save = async (form: ExportForm, end: string, frame?: number): Promise<void> => {
     const name = (state?.name ?? 'frames').replace(/\.(pcap|pcapng|cap|log)$/i, '')
+    // The choice holds for one file.
+    setSecrets('mask')
     say('Writing the file')
     try {
       saveBlob(
-        await conversation.export(form, frame),
+        await conversation.export(form, frame, secrets === 'include'),
         `${name}${frame !== undefined ? `-${String(frame)}` : state?.filter === '' ? '' : '-part'}.${end}`,
       )
     } catch (error) {
@@ -36,6 +41,7 @@ export function ExportMenu(words: MenuWords) {
   const count = state?.filter === '' ? state.exchanges : (state?.matches ?? 0)
   // Files of a broker were never sent.
   const isTraffic = (state?.servers.length ?? 0) > 0
+  const mayHaveSecrets = state?.hasSecrets === true || state?.phase === 'reading' || state?.phase === 'searching'
   const items = (frame?: number) =>
     FORMS.filter(({ form }) => form !== 'pcapng' || isTraffic).map(({ form, end, label, hint }) => ({
       label,
@@ -45,6 +51,9 @@ export function ExportMenu(words: MenuWords) {
   return (
     <MenuContent
       {...words}
+      {...(mayHaveSecrets && {
+        subject: { title: 'Secrets', value: secrets, options: SECRET_CHOICES, onChange: setSecrets },
+      })}
       groups={[
         { title: count === 1 ? 'One exchange' : `All ${numberText(count)} exchanges of the list`, items: items() },
         ...(selected === null ? [] : [{ title: 'Only the selected one', items: items(selected) }]),

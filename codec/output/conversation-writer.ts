@@ -1,0 +1,150 @@
+/** Writes a conversation as text, JSON Lines, pcapng or raw frames: filtered, and with its secrets masked. */
+import { concat } from '../bytes/byte-arrays.ts'
+import { utf8Encode } from '../bytes/utf8.ts'
+import { ExchangeTracker } from '../conversation/exchanges.ts'
+import { type Exchange, type Filter, matchesFilter } from '../conversation/filter.ts'
+import type { Connection, FrameList } from '../conversation/frame-list.ts'
+import { findFrameSecrets } from '../conversation/frame-secrets.ts'
+import type { FrameSink, Gap } from '../conversation/kafka-stream.ts'
+import { maskBytes } from '../layout/secrets.ts'
+import { PcapngWriter } from '../sources/capture/write-pcapng.ts'
+import { exchangeLine, type LinePaint } from './exchange-line.ts'
+import { type FramePosition, JsonLines } from './json-lines.ts'
+
+export const CONVERSATION_FORMATS = ['text', 'jsonl', 'pcapng', 'raw'] as const
+export type ConversationFormat = (typeof CONVERSATION_FORMATS)[number]
+
+export interface WriterOptions {
+  /** `text`, the default, has a line for each exchange. The others write each frame. */
+  readonly format?: ConversationFormat
+  readonly filter?: Filter
+  readonly showSecrets?: boolean
+  /** Writes unanswered requests at the end, not when their connection closes. Not for pcapng, where the close must follow them. */
+  readonly unansweredLast?: boolean
+  /** Colours parts of the text. */
+  readonly paint?: LinePaint
+}
+
+/** Thrown when a log segment or another file of a broker is to be written as pcapng. */
+export class NotTrafficError extends RangeError {}
+
+interface Frame {
+  readonly index: number
+  readonly bytes: Uint8Array
+  readonly gaps: readonly Gap[]
+  readonly position: FramePosition | undefined
+}
+
+export class ConversationWriter {
+  readonly format: ConversationFormat
+  readonly #list: FrameList
+  readonly #options: WriterOptions
+  /** Undefined if frames are written as they come. */
+  readonly #tracker: ExchangeTracker | undefined
+  /** The frames of pending exchanges, if the format or the filter needs their bytes. */
+  readonly #buffered: Map<number, Frame> | undefined
+  readonly #lines: JsonLines | undefined
+  readonly #packets: PcapngWriter | undefined
+  readonly #deferredCloses: Connection[] = []
+  #parts: Uint8Array[] = []
+  #text = ''
+
+  constructor(list: FrameList, options: WriterOptions = {}) {
+    const { format = 'text', filter: { terms } = { terms: [] } } = options
+    this.format = format
+    this.#list = list
+    this.#options = options
+    if (format === 'text' || terms.length > 0) this.#tracker = new ExchangeTracker(list, this.#writeExchange)
+    if (format !== 'text' || terms.some(({ needs }) => needs === 'bytes')) this.#buffered = new Map()
+    if (format === 'jsonl') this.#lines = new JsonLines(list)
+    if (format === 'pcapng') this.#parts.push((this.#packets = new PcapngWriter(list)).head)
+  }
+
+  /** Connections that closed after their last JSON line was released, so that it lacks `closed`. */
+  get lateCloses(): number {
+    return this.#lines?.lateCloses ?? 0
+  }
+
+  /** Takes frames in the order of the list. Without a filter, JSON Lines, pcapng and raw can be given any subset. */
+  readonly take: FrameSink = (index, bytes, gaps) => {
+    if (this.#packets && !['message', 'sasl-token'].includes(this.#list.kind(index)))
+      throw new NotTrafficError('this is a file of a broker, not traffic')
+    const position = this.#lines?.locate(index, bytes)
+    if (this.#tracker) {
+      this.#buffered?.set(index, { index, bytes: new Uint8Array(bytes), gaps, position })
+      this.#tracker.take(index, bytes, gaps)
+    } else this.#writeFrame({ index, bytes, gaps, position })
+  }
+
+  /** Takes a connection after its last frame. Its pending requests are unanswered. */
+  readonly close = (connection: Connection): void => {
+    const list = this.#list
+    if (this.#tracker?.hasPending(connection.index) === true) {
+      if (this.#options.unansweredLast === true && !this.#packets) {
+        if (this.#lines) this.#deferredCloses.push(connection)
+        return
+      }
+      this.#tracker.end((request) => list.connection(request) === connection.index)
+    }
+    this.#lines?.close(connection)
+    if (this.#packets && connection.closed)
+      this.#parts.push(this.#packets.close(connection, list.start + connection.closed.time))
+  }
+
+  /** Takes a failed attempt to connect. Only pcapng can hold it. */
+  attempt(connection: Connection): void {
+    if (this.#packets) this.#parts.push(this.#packets.attempt(connection, this.#list.start + (connection.time ?? 0)))
+  }
+
+  /** Frames are missing here, so it is not known which requests have a response. */
+  skip(): void {
+    this.#tracker?.dropBefore(Infinity)
+    this.#buffered?.clear()
+  }
+
+  /** For live input: the JSON lines so far no longer wait to see whether their connection closes. */
+  release(): void {
+    this.#lines?.release()
+  }
+
+  /** Ends the input. Pending requests are unanswered. */
+  end(): void {
+    this.#tracker?.end()
+    for (const connection of this.#deferredCloses.splice(0)) this.close(connection)
+    this.release()
+  }
+
+  /** What was written since the last call. */
+  output(): Uint8Array {
+    const bytes = this.#parts.length > 0 ? concat(this.#parts) : utf8Encode(this.#lines?.output() ?? this.#text)
+    this.#parts = []
+    this.#text = ''
+    return bytes
+  }
+
+  readonly #writeExchange = (exchange: Exchange): void => {
+    const { filter, paint } = this.#options
+    const frames = this.#buffered && [exchange.request, exchange.response].flatMap((i) => this.#buffered?.get(i) ?? [])
+    this.#buffered?.delete(exchange.request)
+    this.#buffered?.delete(exchange.response)
+    const withBytes = frames ? { ...exchange, bytes: () => frames.map(({ bytes }) => bytes) } : exchange
+    if (filter && !matchesFilter(filter, withBytes)) return
+    if (this.format === 'text') this.#text += `${exchangeLine(exchange, paint)}\n`
+    else for (const frame of frames!) this.#writeFrame(frame)
+  }
+
+  #writeFrame({ index, bytes, gaps, position }: Frame): void {
+    const list = this.#list
+    const secrets = this.#options.showSecrets === true ? [] : findFrameSecrets(list, index, bytes, gaps)
+    if (this.#lines) {
+      this.#lines.write(index, bytes, gaps, secrets, position!)
+      return
+    }
+    const masked = maskBytes(bytes, secrets)
+    const connection = list.connections[list.connection(index)]!
+    const time = list.start + list.time(index)
+    this.#parts.push(
+      this.#packets?.frame(connection, list.isResponse(index), time, masked, gaps) ?? new Uint8Array(masked),
+    )
+  }
+}

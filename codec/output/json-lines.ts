@@ -1,0 +1,184 @@
+/** The frames of a list as the JSON Lines that docs/json-output.md documents. Programs depend on the names. */
+import type { Range } from '../bytes/range.ts'
+import { quotedText, visibleJson } from '../bytes/visible-text.ts'
+import { getApi } from '../catalog/apis.ts'
+import { MAX_PENDING } from '../conversation/exchanges.ts'
+import type { Connection, FrameKind, FrameList } from '../conversation/frame-list.ts'
+import { specOf } from '../conversation/frame-spec-of.ts'
+import { clientIdAt } from '../conversation/frame-start.ts'
+import type { Gap } from '../conversation/kafka-stream.ts'
+import { diagnose } from '../diagnose/diagnose.ts'
+import { formatRemark } from '../diagnose/remarks.ts'
+import { formatProblem } from '../layout/format-problem.ts'
+import { maskHex } from '../layout/secrets.ts'
+import { otherPeer } from '../net/byte-stream.ts'
+import { plural } from './format-value.ts'
+
+/** What is named where other frames have their API. */
+const NAMES: Readonly<Record<Exclude<FrameKind, 'message'>, string>> = {
+  'sasl-token': 'SaslRawToken',
+  'record-batch': 'RecordBatch',
+  'offset-index': 'OffsetIndex',
+  'time-index': 'TimeIndex',
+  'transaction-index': 'TransactionIndex',
+  'producer-snapshot': 'ProducerSnapshot',
+  'text-file': 'TextFile',
+}
+
+/** What a line says that depends on earlier frames. */
+export interface FramePosition {
+  /** The number of the frame among the complete ones of its connection; null if it is truncated. */
+  readonly n: number | null
+  /** The same of its request. */
+  readonly request: number | null | undefined
+  /** The latest client id of the connection. */
+  readonly clientId: string
+}
+
+interface Line {
+  json: string
+  /** Whether it is the newest line of an open connection, and so may get `closed`. */
+  isHeld: boolean
+}
+
+/** Characters that may queue up behind a held line. */
+const MAX_QUEUED = 1 << 25
+
+const toSeconds = (microseconds: number): number => Math.round(microseconds) / 1e6
+
+export class JsonLines {
+  lateCloses = 0
+  readonly #list: FrameList
+  /** By connection. */
+  readonly #counts: number[] = []
+  readonly #clientIds = new Map<number, string>()
+  readonly #lastLines = new Map<number, Line>()
+  /** The `n` of requests without a response so far. */
+  readonly #numbers = new Map<number, number | null>()
+  #oldest = 0
+  #next = 0
+  readonly #queue: Line[] = []
+  #queued = 0
+
+  constructor(list: FrameList) {
+    this.#list = list
+  }
+
+  /** Takes frames in order. Those in between count too, so a frame has the same `n` in every selection. */
+  locate(index: number, bytes: Uint8Array): FramePosition {
+    const list = this.#list
+    for (let frame = Math.max(this.#next, list.first); frame < index; frame++) this.#count(frame)
+    this.#next = index + 1
+    const connection = list.connection(index)
+    const own = list.isResponse(index) ? '' : (clientIdAt(bytes, 0, bytes.length) ?? '')
+    if (own !== '') this.#clientIds.set(connection, own)
+    const clientId = this.#clientIds.get(connection) ?? list.connections[connection]!.clientId ?? ''
+    return { ...this.#count(index), clientId }
+  }
+
+  write(
+    index: number,
+    bytes: Uint8Array,
+    gaps: readonly Gap[],
+    secrets: readonly Range[],
+    { n, request, clientId }: FramePosition,
+  ): void {
+    const list = this.#list
+    const stream = list.connection(index)
+    const { names, client = 0 } = list.connections[stream]!
+    const kind = list.kind(index)
+    const isResponse = list.isResponse(index)
+    const isMessage = kind === 'message'
+    const isTraffic = isMessage || kind === 'sasl-token'
+    const isKnown = isMessage && (!isResponse || request !== undefined || list.apiKey(index) >= 0)
+    const apiKey = isKnown ? list.apiKey(index) : null
+    const complete = list.isComplete(index)
+    const json = visibleJson({
+      stream,
+      dir: !isTraffic ? null : isResponse ? 'response' : 'request',
+      n,
+      apiKey,
+      apiName: !isMessage ? NAMES[kind] : apiKey === null ? 'Unpaired' : (getApi(apiKey)?.name ?? null),
+      version: isKnown ? list.version(index) : null,
+      correlationId: isMessage ? list.correlationId(index) : null,
+      request,
+      t: list.hasTimes ? toSeconds(list.time(index)) : null,
+      hex: maskHex(bytes, secrets),
+      size: list.size(index),
+      complete,
+      // What does not decode behind missing bytes is no mistake.
+      problems: complete ? listProblems(list, index, bytes, clientId) : listGaps(gaps, list.size(index) - bytes.length),
+      ...(isTraffic && names[1] !== '' && { client: names[client], broker: names[otherPeer(client)] }),
+    })
+    const previous = this.#lastLines.get(stream)
+    if (previous) previous.isHeld = false
+    const line = { json, isHeld: isTraffic }
+    this.#lastLines.set(stream, line)
+    this.#queue.push(line)
+    this.#queued += json.length
+  }
+
+  close({ index, closed }: Connection): void {
+    const line = this.#lastLines.get(index)
+    this.#lastLines.delete(index)
+    this.#clientIds.delete(index)
+    if (!line) return
+    line.isHeld = false
+    if (!closed) return
+    if (line.json === '') this.lateCloses++
+    else {
+      const t = this.#list.hasTimes ? toSeconds(closed.time) : null
+      const property = `,"closed":${JSON.stringify({ by: closed.by, reset: closed.reset, t })}`
+      line.json = `${line.json.slice(0, -1)}${property}}`
+      this.#queued += property.length
+    }
+  }
+
+  release(): void {
+    for (const line of this.#queue) line.isHeld = false
+  }
+
+  /** Removes and returns the lines before the first held one. */
+  output(): string {
+    let text = ''
+    let count = 0
+    for (const line of this.#queue) {
+      if (line.isHeld && this.#queued <= MAX_QUEUED) break
+      text += `${line.json}\n`
+      this.#queued -= line.json.length
+      line.json = ''
+      count++
+    }
+    this.#queue.splice(0, count)
+    return text
+  }
+
+  #count(index: number): Pick<FramePosition, 'n' | 'request'> {
+    const list = this.#list
+    const connection = list.connection(index)
+    const n = list.isComplete(index) ? (this.#counts[connection] ?? 0) : null
+    if (n !== null) this.#counts[connection] = n + 1
+    const partner = list.isResponse(index) ? list.partner(index) : -1
+    const request = this.#numbers.get(partner)
+    this.#numbers.delete(partner)
+    if (!list.isResponse(index)) this.#numbers.set(index, n)
+    while (this.#numbers.size > MAX_PENDING) this.#numbers.delete(this.#oldest++)
+    return { n, request }
+  }
+}
+
+function listProblems(list: FrameList, index: number, bytes: Uint8Array, clientId: string): string[] {
+  const { layout, problems, remarks } = diagnose(bytes, specOf(list, index))
+  const sentences = [...problems.map(formatProblem), ...remarks.map(formatRemark)]
+  const row = layout.row('header.clientId')
+  if (clientId !== '' && row >= 0 && layout.value(row) === null)
+    sentences.push(
+      `The client id is left out, as clients may do after their first request (KIP-1313): ${quotedText(clientId)}.`,
+    )
+  return sentences
+}
+
+const listGaps = (gaps: readonly Gap[], missing: number): string[] =>
+  gaps.length === 0
+    ? [`The input lacks the last ${plural(missing, 'byte')} of the frame.`]
+    : gaps.map(({ at, length }) => `The input lacks ${plural(length, 'byte')} of the frame at offset ${String(at)}.`)
