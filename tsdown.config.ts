@@ -11,7 +11,12 @@ const shared = {
 export default defineConfig([
   {
     ...shared,
-    entry: { index: 'codec/public/index.ts', codec: 'codec/public/codec.ts' },
+    entry: {
+      index: 'codec/public/index.ts',
+      codec: 'codec/public/codec.ts',
+      conversation: 'codec/public/conversation.ts',
+      format: 'codec/public/format.ts',
+    },
     // In a file of its own, so that a bundle that needs only the checksum leaves out the catalog.
     outputOptions: { codeSplitting: { groups: [{ name: 'crc32c', test: /crc32c\.ts$/ }] } },
     outDir: 'lib',

@@ -44,11 +44,14 @@ it('prints what the examples in the manual say', () => {
     )
 })
 
-it.each(['wirescope/codec'])('exports from %s exactly what the manual lists', (entry) => {
-  const section = MANUAL.split('\n## ').find((text) => text.startsWith(`Reference: \`${entry}\``))!
-  const listed = [...section.matchAll(/^\| `(\w+)/gm)].map(([, name]) => name)
-  expect(runProgram(`console.log(Object.keys(await import('${entry}')).join())`).split(',')).toEqual(listed.sort())
-})
+it.each(['wirescope/codec', 'wirescope/conversation', 'wirescope/format'])(
+  'exports from %s exactly what the manual lists',
+  (entry) => {
+    const section = MANUAL.split('\n## ').find((text) => text.startsWith(`Reference: \`${entry}\``))!
+    const listed = [...section.matchAll(/^\| `(\w+)/gm)].map(([, name]) => name)
+    expect(runProgram(`console.log(Object.keys(await import('${entry}')).join())`).split(',')).toEqual(listed.sort())
+  },
+)
 
 it('bundles crc32c alone to under 3 kB', async () => {
   const entry = writeProgram("export { crc32c } from 'wirescope/codec'", 'mjs')

@@ -1,0 +1,21 @@
+/** The entry `wirescope/conversation`. Every name here is a promise to users, and is described in docs/library.md. */
+export { FrameList, latencyOf, maskFrame, matchesFilter, parseFilter, readConversation, specOf } from './released.ts'
+export { ExchangeTracker } from '../conversation/exchanges.ts'
+export { formatSkipped } from '../net/skipped.ts'
+export { ConversationWriter } from '../output/conversation-writer.ts'
+export type {
+  Connection,
+  Exchange,
+  Filter,
+  FrameError,
+  FrameFacts,
+  FrameKind,
+  FrameSink,
+  Gap,
+  Note,
+  ReadOptions,
+  Source,
+  SourceInput,
+} from './released.ts'
+export type { ConnectionClose } from '../net/byte-stream.ts'
+export type { ConversationFormat, WriterOptions } from '../output/conversation-writer.ts'
