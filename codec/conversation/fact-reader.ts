@@ -28,7 +28,7 @@ export interface FrameDetails {
   keyType: number
   /** Topic, partition and leader. */
   readonly leaders: number[]
-  /** A hash of the message without its header. */
+  /** A hash of a request without its header. */
   bodyHash: number
 }
 
@@ -52,7 +52,7 @@ export class FactReader {
   readonly #texts = new Names()
   readonly #topicIds = new Names(base64UrlEncode)
   readonly #nameOfId = new Map<number, number>()
-  readonly #clients = new Map<number, number>()
+  readonly #clients: number[] = []
   readonly #table = new FactTable((id) => this.#texts.textOf(id))
   readonly #skimmer = new Skimmer<What>(wanted, (what, start, end) => this.#take(what, start, end))
   /** What the facts are made of. */
@@ -88,8 +88,10 @@ export class FactReader {
     if (apiKey === undefined) return NO_FACTS
     this.#skimmer.read(bytes, end, side, apiKey, version)
     const start = this.#skimmer.bodyStart
-    this.details.bodyHash = hashOf(bytes, start, Math.min(end, start + HASHED)) ^ (end - start)
-    if (side === 'request') this.#rememberClient(list.connection(index))
+    if (side === 'request') {
+      this.details.bodyHash = hashOf(bytes, start, Math.min(end, start + HASHED)) ^ (end - start)
+      this.#rememberClient(list.connection(index))
+    }
     if (this.#forwarded) {
       const inner = (this.#bytes = this.#forwarded)
       this.#skimmer.read(inner, inner.length, 'request', uint16At(inner, 4), uint16At(inner, 6))
@@ -132,9 +134,11 @@ export class FactReader {
     const { details } = this
     details.sessionId = details.bodyHash = details.keyType = 0
     details.sessionEpoch = -1
-    details.asked.length = details.forgotten.length = details.leaders.length = 0
+    clear(details.asked)
+    clear(details.forgotten)
+    clear(details.leaders)
     this.#bytes = bytes
-    this.#key.length = 0
+    clear(this.#key)
     if (this.#seen.size > 0) this.#seen.clear()
     this.#last = this.#forwarded = undefined
     this.#topic = this.#partition = -1
@@ -149,10 +153,10 @@ export class FactReader {
   }
 
   #rememberClient(connection: number): void {
-    const known = this.#clients.get(connection)
+    const known = this.#clients[connection]
     const at = this.#key.indexOf(CODES.client)
     if (at === 0) {
-      if (known !== this.#key[1]) this.#clients.set(connection, this.#key[1]!)
+      if (known !== this.#key[1]) this.#clients[connection] = this.#key[1]!
     } else if (known !== undefined) this.#key.unshift(CODES.client, known)
   }
 
@@ -278,6 +282,11 @@ export class FactReader {
   #push(what: What, value: number): void {
     if (this.#key.length < 2 * MOST) this.#key.push(CODES[what], value)
   }
+}
+
+/** Unlike setting the length, this keeps the memory for the next frame. */
+function clear(numbers: number[]): void {
+  while (numbers.length > 0) numbers.pop()
 }
 
 /** One number for both. */

@@ -39,11 +39,8 @@ export function specOf(list: FrameList, index: number, bytes?: Uint8Array): List
   // A broker that does not know the version of ApiVersions answers in the first one.
   const isOldForm =
     apiKey === API_VERSIONS && side === 'response' && bytes && uint16At(bytes, RESPONSE_HEAD) === UNSUPPORTED_VERSION
-  return {
-    format: 'size+header+body',
-    side,
-    ...(apiKey >= 0 && { apiKey, version: isOldForm ? 0 : list.version(index) }),
-  }
+  const format = 'size+header+body'
+  return apiKey < 0 ? { format, side } : { format, side, apiKey, version: isOldForm ? 0 : list.version(index) }
 }
 
 /** The topic of the partition whose folder a file is in. Only the metadata log has `.checkpoint` files. */

@@ -1,4 +1,5 @@
 /** Texts that many frames repeat, each decoded once. */
+import { int32At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 
 interface Name {
@@ -36,7 +37,12 @@ export class Names {
 /** A hash of a part of the bytes. */
 export function hashOf(bytes: Uint8Array, start: number, end: number): number {
   let hash = end - start
-  for (let at = start; at < end; at++) hash = Math.imul(hash ^ bytes[at]!, 0x01000193)
+  let at = start
+  for (; at + 4 <= end; at += 4) {
+    hash = Math.imul(hash ^ int32At(bytes, at), 0x9e3779b1)
+    hash ^= hash >>> 15
+  }
+  for (; at < end; at++) hash = Math.imul(hash ^ bytes[at]!, 0x01000193)
   return hash ^ (hash >>> 15)
 }
 

@@ -42,6 +42,7 @@ export class ConversationNotes {
   readonly #reader: FactReader
   readonly #sessions: FetchSessions
   readonly #notes = new Map<number, readonly Note[]>()
+  #newestNoted = -1
   readonly #asked = new Map<number, Asked>()
   /** By what is asked for: the newest request without an answer, and the errors of those that failed. */
   readonly #open = new Map<number, number>()
@@ -61,7 +62,7 @@ export class ConversationNotes {
 
   /** What is noted of an exchange; `frame` is its request, or a response without one. */
   of(frame: number): readonly Note[] {
-    return this.#notes.get(frame) ?? NOTHING
+    return frame > this.#newestNoted ? NOTHING : (this.#notes.get(frame) ?? NOTHING)
   }
 
   /** Takes the next frame of the list, and returns what it is about. */
@@ -95,7 +96,7 @@ export class ConversationNotes {
     remember(this.#asked, index, { facts, id, keyType: this.#reader.details.keyType })
     if (HEARTBEATS.includes(list.apiKey(index))) return
     const error = this.#failed.get(id)
-    this.#failed.delete(id)
+    if (error !== undefined) this.#failed.delete(id)
     const earlier = this.#open.get(id)
     if (error !== undefined) this.#add(index, 'retry', `Sent again after ${error}`)
     else if (
@@ -188,6 +189,7 @@ export class ConversationNotes {
   #add(request: number, kind: NoteKind, text: string): void {
     const notes = this.of(request)
     if (!notes.some((note) => note.kind === kind)) this.#notes.set(request, [...notes, { kind, text }])
+    this.#newestNoted = Math.max(this.#newestNoted, request)
     // They are about in the order of their frames.
     for (const oldest of this.#notes.keys()) {
       if (oldest >= this.#list.first) break

@@ -45,7 +45,7 @@ export const RST = 4
 export const ACK = 16
 
 export const ipv4Text = (address: number): string =>
-  [address >>> 24, (address >> 16) & 255, (address >> 8) & 255, address & 255].join('.')
+  `${address >>> 24}.${(address >> 16) & 255}.${(address >> 8) & 255}.${address & 255}`
 
 /** The addresses of an IPv6 packet, as they are written before a port; undefined for IPv4. */
 export const ipv6Addresses = (bytes: Uint8Array, ip: number): readonly [string, string] | undefined =>

@@ -8,7 +8,7 @@ import { findFrameSecrets } from '../conversation/frame-secrets.ts'
 import type { FrameSink, Gap } from '../conversation/kafka-stream.ts'
 import { maskBytes } from '../layout/secrets.ts'
 import { PcapngWriter } from '../sources/capture/write-pcapng.ts'
-import { exchangeLine, type LinePaint } from './exchange-line.ts'
+import { ExchangeLines, type LinePaint } from './exchange-line.ts'
 import { type FramePosition, JsonLines } from './json-lines.ts'
 
 export const CONVERSATION_FORMATS = ['text', 'jsonl', 'pcapng', 'raw'] as const
@@ -35,6 +35,9 @@ interface Frame {
   readonly position: FramePosition | undefined
 }
 
+/** Text is encoded in pieces of this length, before the garbage collector has to move its many parts. */
+const MAX_TEXT = 1 << 14
+
 export class ConversationWriter {
   readonly format: ConversationFormat
   readonly #list: FrameList
@@ -46,6 +49,7 @@ export class ConversationWriter {
   readonly #lines: JsonLines | undefined
   readonly #packets: PcapngWriter | undefined
   readonly #deferredCloses: Connection[] = []
+  readonly #exchangeLines: ExchangeLines
   #parts: Uint8Array[] = []
   #text = ''
 
@@ -54,6 +58,7 @@ export class ConversationWriter {
     this.format = format
     this.#list = list
     this.#options = options
+    this.#exchangeLines = new ExchangeLines(options.paint)
     if (format === 'text' || terms.length > 0) this.#tracker = new ExchangeTracker(list, this.#writeExchange)
     if (format !== 'text' || terms.some(({ needs }) => needs === 'bytes')) this.#buffered = new Map()
     if (format === 'jsonl') this.#lines = new JsonLines(list)
@@ -116,21 +121,28 @@ export class ConversationWriter {
 
   /** What was written since the last call. */
   output(): Uint8Array {
-    const bytes = this.#parts.length > 0 ? concat(this.#parts) : utf8Encode(this.#lines?.output() ?? this.#text)
+    if (this.#lines) return utf8Encode(this.#lines.output())
+    this.#encodeText()
+    const bytes = concat(this.#parts)
     this.#parts = []
-    this.#text = ''
     return bytes
   }
 
   readonly #writeExchange = (exchange: Exchange): void => {
-    const { filter, paint } = this.#options
+    const { filter } = this.#options
     const frames = this.#buffered && [exchange.request, exchange.response].flatMap((i) => this.#buffered?.get(i) ?? [])
     this.#buffered?.delete(exchange.request)
     this.#buffered?.delete(exchange.response)
     const withBytes = frames ? { ...exchange, bytes: () => frames.map(({ bytes }) => bytes) } : exchange
     if (filter && !matchesFilter(filter, withBytes)) return
-    if (this.format === 'text') this.#text += `${exchangeLine(exchange, paint)}\n`
+    if (this.format === 'text') this.#text += `${this.#exchangeLines.format(exchange)}\n`
     else for (const frame of frames!) this.#writeFrame(frame)
+    if (this.#text.length > MAX_TEXT) this.#encodeText()
+  }
+
+  #encodeText(): void {
+    this.#parts.push(utf8Encode(this.#text))
+    this.#text = ''
   }
 
   #writeFrame({ index, bytes, gaps, position }: Frame): void {

@@ -3,31 +3,73 @@ import { visibleText } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
 import { type Exchange, latencyOf } from '../conversation/filter.ts'
 import { type FrameFacts, NO_FACTS } from '../conversation/frame-facts.ts'
+import type { Connection } from '../conversation/frame-list.ts'
 
 export type LinePaint = (ink: 'dim' | 'bold' | 'error', text: string) => string
 
 /** Names that are shown before the line says how many more there are. */
 const MOST_NAMES = 3
 
-export function exchangeLine(exchange: Exchange, paint: LinePaint = (_, text) => text): string {
-  const { list, request, response } = exchange
-  const first = request >= 0 ? request : response
-  const { names, client = 0 } = list.connections[list.connection(first)]!
-  const [from, to] = [names[client], names[client === 0 ? 1 : 0]]
-  const facts = exchange.facts()
-  const { subject, errors } = describe(facts[0] ?? NO_FACTS, facts[1] ?? NO_FACTS)
-  const sizes =
-    list.kind(first) === 'message'
-      ? `${sizeText(exchange, request)} → ${sizeText(exchange, response)}`
-      : sizeText(exchange, first)
-  let line = list.hasTimes ? `${paint('dim', (list.time(first) / 1e6).toFixed(6).padStart(11))}  ` : ''
-  if (from !== '') line += `${(to === '' ? from : `${from} → ${to}`).padEnd(39)}  `
-  line += `${paint('bold', nameOf(exchange).padEnd(24))}  ${sizes.padEnd(17)}  `
-  line += answerText(exchange, facts[0]?.isOneWay === true).padStart(9) + subject
-  if (errors !== '') line += `  ${paint('error', errors)}`
-  const notes = exchange.notes()
-  if (notes.length > 0) line += `  ${visibleText(notes.map(({ text }) => text).join('; '))}`
-  return line.trimEnd()
+/** Texts that are cached before all are dropped. */
+const MAX_CACHED = 1 << 12
+
+function cache<Key>(texts: Map<Key, string>, key: Key, text: string): string {
+  if (texts.size >= MAX_CACHED) texts.clear()
+  texts.set(key, text)
+  return text
+}
+
+/** For the exchanges of one list. Most columns repeat, and formatting them anew takes longer than reading the capture. */
+export class ExchangeLines {
+  readonly #paint: LinePaint
+  readonly #peers = new Map<number, string>()
+  readonly #names = new Map<number | string, string>()
+
+  constructor(paint: LinePaint = (_, text) => text) {
+    this.#paint = paint
+  }
+
+  format(exchange: Exchange): string {
+    const paint = this.#paint
+    const { list, request, response } = exchange
+    const first = request >= 0 ? request : response
+    const connection = list.connection(first)
+    const kind = list.kind(first)
+    const api = kind === 'message' ? (list.apiKey(first) << 16) | (list.version(first) & 0xffff) : kind
+    const facts = exchange.facts()
+    const notes = exchange.notes()
+    const { subject, errors } = describe(facts[0] ?? NO_FACTS, facts[1] ?? NO_FACTS)
+    const sizes =
+      kind === 'message'
+        ? `${sizeText(exchange, request)} → ${sizeText(exchange, response)}`
+        : sizeText(exchange, first)
+    const answer = answerText(exchange, facts[0]?.isOneWay === true)
+    let line = list.hasTimes ? `${paint('dim', toFixed(list.time(first), 1e6, 6).padStart(11))}  ` : ''
+    line += this.#peers.get(connection) ?? cache(this.#peers, connection, peersText(list.connections[connection]!))
+    line += this.#names.get(api) ?? cache(this.#names, api, column(paint('bold', nameOf(exchange).padEnd(24))))
+    line += `${sizes.padEnd(17)}  ${answer.padStart(9)}${subject}`
+    if (errors !== '') line += `  ${paint('error', errors)}`
+    for (let i = 0; i < notes.length; i++) line += (i === 0 ? '  ' : '; ') + visibleText(notes[i]!.text)
+    return answer === '' ? line.trimEnd() : line
+  }
+}
+
+/** Adds the separator. Unlike `+`, `join` gives a flat string, which is quick to copy. */
+const column = (text: string): string => [text, '  '].join('')
+
+function peersText({ names, client = 0 }: Connection): string {
+  const [from, to] = client === 0 ? names : [names[1], names[0]]
+  return from === '' ? '' : column((to === '' ? from : `${from} → ${to}`).padEnd(39))
+}
+
+/** `(value / unit).toFixed(digits)`, by integer arithmetic where rounding is beyond doubt. */
+function toFixed(value: number, unit: number, digits: 1 | 6): string {
+  const scale = digits === 1 ? 10 : 1e6
+  const exact = value / (unit / scale)
+  const rounded = Math.round(exact)
+  if (value < 0 || Math.abs(exact - rounded) > 0.49) return (value / unit).toFixed(digits)
+  const whole = Math.floor(rounded / scale)
+  return `${String(whole)}.${String((rounded - whole * scale) | 0).padStart(digits, '0')}`
 }
 
 interface Description {
@@ -86,7 +128,7 @@ function answerText(exchange: Exchange, isOneWay: boolean): string {
   return !exchange.list.hasTimes
     ? ''
     : latency < 1e6
-      ? `${(latency / 1e3).toFixed(1)} ms`
+      ? `${toFixed(latency, 1e3, 1)} ms`
       : `${(latency / 1e6).toFixed(1)} s`
 }
 
