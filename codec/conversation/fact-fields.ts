@@ -1,5 +1,5 @@
 /** Which fields say what a frame is about, by what the schemas say of them. */
-import type { Wanted } from './skim.ts'
+import type { Wanted } from '../message/skim.ts'
 
 /** What a field tells. */
 export const WHATS = [

@@ -2,9 +2,14 @@
 import { base64UrlEncode } from '../bytes/base64.ts'
 import { int32At, int64At, uint16At } from '../bytes/numbers.ts'
 import { utf8Encode } from '../bytes/utf8.ts'
+import { getApi } from '../catalog/apis.ts'
+import { headerVersionOf, messageOf, resolveHeader, type Side } from '../frame/header.ts'
 import { readAs } from '../inside/choose-format.ts'
 import { decodeAs } from '../inside/decode.ts'
+import { Skimmer } from '../message/skim.ts'
 import { KNOWN_TOPICS } from '../payloads/carriers.ts'
+import { resolveMessage } from '../schema/resolve.ts'
+import type { ResolvedMessage } from '../schema/types.ts'
 import { countRecords } from './count-records.ts'
 import { wanted, WHATS, type What } from './fact-fields.ts'
 import { FactTable, NO_FACTS, type FrameFacts } from './frame-facts.ts'
@@ -13,7 +18,6 @@ import { specOf } from './frame-spec-of.ts'
 import type { Gap } from './kafka-stream.ts'
 import { hashOf, Names } from './names.ts'
 import { ownRecords } from './own-records.ts'
-import { Skimmer } from './skim.ts'
 
 /** What differs from frame to frame, so that it is not part of the facts. */
 export interface FrameDetails {
@@ -55,6 +59,8 @@ export class FactReader {
   readonly #clients: number[] = []
   readonly #table = new FactTable((id) => this.#texts.textOf(id))
   readonly #skimmer = new Skimmer<What>(wanted, (what, start, end) => this.#take(what, start, end))
+  /** Header and body, by API, version and side. */
+  readonly #schemas = new Map<number, readonly [ResolvedMessage, ResolvedMessage]>()
   /** What the facts are made of. */
   readonly #key: number[] = []
   readonly #seen = new Set<number>()
@@ -86,17 +92,35 @@ export class FactReader {
     const spec = specOf(list, index, bytes)
     const { side = 'request', apiKey, version = 0 } = spec
     if (apiKey === undefined) return NO_FACTS
-    this.#skimmer.read(bytes, end, side, apiKey, version)
-    const start = this.#skimmer.bodyStart
+    const start = this.#skim(bytes, end, side, apiKey, version)
     if (side === 'request') {
       this.details.bodyHash = hashOf(bytes, start, Math.min(end, start + HASHED)) ^ (end - start)
       this.#rememberClient(list.connection(index))
     }
     if (this.#forwarded) {
       const inner = (this.#bytes = this.#forwarded)
-      this.#skimmer.read(inner, inner.length, 'request', uint16At(inner, 4), uint16At(inner, 6))
+      this.#skim(inner, inner.length, 'request', uint16At(inner, 4), uint16At(inner, 6))
     }
     return this.#facts()
+  }
+
+  /** Returns where the body begins; 0 if that is not known. */
+  #skim(bytes: Uint8Array, end: number, side: Side, apiKey: number, version: number): number {
+    const id = (apiKey << 16) | (version << 1) | (side === 'request' ? 0 : 1)
+    let schemas = this.#schemas.get(id)
+    if (!schemas) {
+      const api = getApi(apiKey)
+      if (!api || version < 0 || version > api.versions.hi) return 0
+      schemas = [
+        resolveHeader(side, headerVersionOf(api, side, version)),
+        resolveMessage(messageOf(api, side), version),
+      ]
+      this.#schemas.set(id, schemas)
+    }
+    const start = this.#skimmer.scan(schemas[0], bytes, 4, end)
+    if (start < 0) return 0
+    this.#skimmer.scan(schemas[1], bytes, start, end)
+    return start
   }
 
   /** A part of a file of a broker. What is in its records is only read for topics that Kafka itself writes. */

@@ -1,0 +1,198 @@
+/** Scans a message without making rows: to extract a few fields from millions of frames, or to see whether bytes fit it. */
+import { int32At, uint16At } from '../bytes/numbers.ts'
+import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType } from '../schema/types.ts'
+import { FIXED } from './plan.ts'
+
+/** Says what a field is wanted as; undefined for one that is passed over. `parent` is the array or struct around it. */
+export type Wanted<What> = (
+  field: ResolvedField,
+  message: ResolvedMessage,
+  parent: ResolvedField | undefined,
+) => What | undefined
+
+/** Gets the bytes of a wanted field, without the length in front of them. Null is not told. Records can be truncated. */
+export type Visit<What> = (what: What, start: number, end: number) => void
+
+type StepKind = 'fixed' | 'string' | 'bytes' | 'records' | 'array' | 'struct'
+
+interface Step<What> {
+  readonly kind: StepKind
+  readonly what: What | undefined
+  /** Bytes of a fixed one. */
+  readonly size: number
+  readonly compact: boolean
+  readonly nullable: boolean
+  readonly tagged: boolean
+  /** Of an array. */
+  readonly element: Step<What> | undefined
+  readonly struct: Steps<What> | undefined
+}
+
+interface Steps<What> {
+  readonly steps: readonly Step<What>[]
+  readonly flexible: boolean
+  /** Tagged fields that have something wanted. */
+  readonly tagged: ReadonlyMap<number, Step<What>>
+}
+
+/** How a scan ends if the message is not complete. These are not thrown, because most candidates for a frame fail. */
+export const BROKEN = -1
+export const TRUNCATED = -2
+
+const NO_BYTES = new Uint8Array(0)
+
+/** Each method that reads returns the offset after its part, BROKEN or TRUNCATED. */
+export class Skimmer<What> {
+  readonly #wanted: Wanted<What>
+  readonly #visit: Visit<What>
+  readonly #messages = new WeakMap<ResolvedMessage, Steps<What>>()
+  #bytes: Uint8Array = NO_BYTES
+  #end = 0
+  #frameSize: number | undefined
+  /** The number that was read last. */
+  #value = 0
+
+  constructor(wanted: Wanted<What> = () => undefined, visit: Visit<What> = () => undefined) {
+    this.#wanted = wanted
+    this.#visit = visit
+  }
+
+  /** With `frameSize`, lengths are validated: one above it is BROKEN, and so is a null that the schema does not allow. */
+  scan(message: ResolvedMessage, bytes: Uint8Array, start: number, end: number, frameSize?: number): number {
+    this.#bytes = bytes
+    this.#end = end
+    this.#frameSize = frameSize
+    const result = this.#struct(this.#messages.get(message) ?? this.#plan(message), start)
+    this.#bytes = NO_BYTES
+    return result
+  }
+
+  #plan(message: ResolvedMessage): Steps<What> {
+    const stepsOf = ({ fields, flexible, tagged }: ResolvedStruct, parent?: ResolvedField): Steps<What> => {
+      const steps: Step<What>[] = []
+      for (const field of fields) {
+        const step = stepOf(field, field.type, parent)
+        const last = steps.at(-1)
+        if (last && isPassed(last) && isPassed(step)) steps[steps.length - 1] = { ...last, size: last.size + step.size }
+        else steps.push(step)
+      }
+      const taggedSteps = tagged
+        .map((field) => [field.tag, stepOf(field, field.type, parent)] as const)
+        .filter(([, step]) => hasWanted(step))
+      return { steps, flexible, tagged: new Map(taggedSteps) }
+    }
+    const stepOf = (field: ResolvedField, type: ResolvedType, parent?: ResolvedField): Step<What> => {
+      const size = FIXED[type.kind] ?? 0
+      const { kind } = type
+      return {
+        kind:
+          size > 0
+            ? 'fixed'
+            : kind === 'string' || kind === 'records' || kind === 'array' || kind === 'struct'
+              ? kind
+              : 'bytes',
+        what: kind === 'array' || kind === 'struct' ? undefined : this.#wanted(field, message, parent),
+        size,
+        compact: field.compact,
+        nullable: field.nullable && type === field.type,
+        tagged: field.tag >= 0,
+        element: type.kind === 'array' ? stepOf(field, type.element, parent) : undefined,
+        struct: type.kind === 'struct' ? stepsOf(type.struct, field) : undefined,
+      }
+    }
+    const plan = stepsOf(message)
+    this.#messages.set(message, plan)
+    return plan
+  }
+
+  #struct({ steps, flexible, tagged }: Steps<What>, start: number): number {
+    let at = start
+    for (const step of steps) if ((at = this.#step(step, at)) < 0) return at
+    return flexible ? this.#tags(tagged, at) : at
+  }
+
+  #step(step: Step<What>, start: number): number {
+    if (step.kind === 'fixed') return this.#pass(step.what, start, step.size)
+    if (step.kind === 'struct')
+      return step.nullable ? this.#nullableStruct(step, start) : this.#struct(step.struct!, start)
+    const at = step.compact ? this.#varint(start) : this.#length(start, step.kind === 'string')
+    if (at < 0) return at
+    const length = step.compact ? this.#value - 1 : this.#value
+    if (this.#isInvalid(length, step.nullable)) return BROKEN
+    if (length < 0) return at
+    if (step.kind === 'records' && step.what !== undefined && at + length > this.#end)
+      this.#visit(step.what, at, this.#end)
+    return step.kind === 'array' ? this.#elements(step.element!, at, length) : this.#pass(step.what, at, length)
+  }
+
+  #isInvalid(length: number, nullable: boolean): boolean {
+    return this.#frameSize !== undefined && (length > this.#frameSize || length < (nullable ? -1 : 0))
+  }
+
+  /** Null is a negative int8, but in a tagged field the varint 0. */
+  #nullableStruct({ tagged, struct }: Step<What>, start: number): number {
+    const at = tagged ? this.#varint(start) : this.#pass(undefined, start, 1)
+    return at < 0 || (tagged ? this.#value === 0 : this.#bytes[start]! >= 0x80) ? at : this.#struct(struct!, at)
+  }
+
+  #elements(element: Step<What>, start: number, count: number): number {
+    if (isPassed(element)) return this.#pass(undefined, start, element.size * count)
+    let at = start
+    for (let i = 0; i < count && at >= 0; i++) {
+      at = this.#step(element, at)
+      // There can be any number of elements without bytes.
+      if (at === start) break
+    }
+    return at
+  }
+
+  #tags(known: ReadonlyMap<number, Step<What>>, start: number): number {
+    let at = this.#varint(start)
+    for (let left = this.#value; left > 0 && at >= 0; left--) {
+      if ((at = this.#varint(at)) < 0) break
+      const step = known.get(this.#value)
+      if ((at = this.#varint(at)) < 0) break
+      const size = this.#value
+      if (this.#isInvalid(size, false)) return BROKEN
+      // The size says where the next field begins, even if this one is broken.
+      const end = this.#end
+      this.#end = Math.min(end, at + size)
+      if (step) this.#step(step, at)
+      this.#end = end
+      at = this.#pass(undefined, at, size)
+    }
+    return at
+  }
+
+  #pass(what: What | undefined, start: number, length: number): number {
+    const end = start + length
+    if (end > this.#end) return TRUNCATED
+    if (what !== undefined) this.#visit(what, start, end)
+    return end
+  }
+
+  #length(start: number, isShort: boolean): number {
+    const end = this.#pass(undefined, start, isShort ? 2 : 4)
+    if (end >= 0) this.#value = isShort ? (uint16At(this.#bytes, start) << 16) >> 16 : int32At(this.#bytes, start)
+    return end
+  }
+
+  #varint(start: number): number {
+    for (let at = start, value = 0; at < start + 5; at++) {
+      if (at >= this.#end) return TRUNCATED
+      const byte = this.#bytes[at]!
+      value |= (byte & 0x7f) << (7 * (at - start))
+      if (byte >= 0x80) continue
+      this.#value = value >>> 0
+      return at + 1
+    }
+    return BROKEN
+  }
+}
+
+const isPassed = <What>({ kind, what }: Step<What>): boolean => kind === 'fixed' && what === undefined
+
+const hasWanted = <What>({ what, element, struct }: Step<What>): boolean =>
+  what !== undefined ||
+  (element !== undefined && hasWanted(element)) ||
+  (struct !== undefined && (struct.steps.some(hasWanted) || struct.tagged.size > 0))
