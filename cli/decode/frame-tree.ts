@@ -6,32 +6,59 @@ import type { Paint } from '../colours.ts'
 /** One line for each row: name, type, value, [offset, size], and with words the description. */
 export function* treeLines(layout: Layout, paint: Paint, showSecrets: boolean, words?: Words): Iterable<string> {
   if (layout.rowCount === 0) return
-  yield rowText(layout, 0, paint, showSecrets, words)
-  // The open rows: where each ends, and what is drawn before the rows below it.
-  const open = [{ end: layout.rowCount, rails: '' }]
-  for (let row = 1; row < layout.rowCount; row++) {
-    while (open.at(-1)!.end <= row) open.pop()
-    const { end: last, rails } = open.at(-1)!
-    yield paint('dim', `${rails}+-- `) + rowText(layout, row, paint, showSecrets, words)
+  // A frame can have millions of rows, and the time goes with the number of strings that are joined.
+  const root = new Indent('', '')
+  const open = [{ end: layout.rowCount, indent: root }]
+  for (let row = 0; row < layout.rowCount; row++) {
+    while (open[open.length - 1]!.end <= row) open.pop()
+    const { end: last, indent } = open[open.length - 1]!
+    yield indent.label(layout, row, paint) + rowText(layout, row, paint, showSecrets, words)
     const end = layout.subtreeEnd(row)
-    if (end > row + 1) open.push({ end, rails: rails + (end < last ? '|   ' : '    ') })
+    if (end > row + 1) open.push({ end, indent: indent.below(row === 0 ? '' : end < last ? '|   ' : '    ') })
+  }
+}
+
+/** What is drawn before the rows of one level. It caches the start of their lines, which is the same in each element of an array. */
+class Indent {
+  readonly #below = new Map<string, Indent>()
+  readonly #labels = new Map<object, { readonly name: string; readonly text: string }>()
+
+  constructor(
+    readonly rails: string,
+    readonly branch = '+-- ',
+  ) {}
+
+  below(rail: string): Indent {
+    let indent = this.#below.get(rail)
+    if (!indent) this.#below.set(rail, (indent = new Indent(this.rails + rail)))
+    return indent
+  }
+
+  /** Rails, name and type. */
+  label(layout: Layout, row: number, paint: Paint): string {
+    const shape = layout.shape(row)
+    const name = layout.name(row)
+    const cached = this.#labels.get(shape)
+    if (cached?.name === name) return cached.text
+    const text = [
+      paint('dim', this.rails + this.branch),
+      spaced(paint(shape.region, name)),
+      spaced(typeText(layout, row)),
+    ].join('')
+    this.#labels.set(shape, { name, text })
+    return text
   }
 }
 
 function rowText(layout: Layout, row: number, paint: Paint, showSecrets: boolean, words: Words | undefined): string {
-  const shape = layout.shape(row)
-  const type = typeText(layout, row)
   const value = shownValue(layout, row, showSecrets)
   const length = lengthText(layout, row)
   const start = layout.start(row)
-  const place = paint('dim', `[0x${hexDigits(start)}, ${layout.end(row) - start}B]`)
-  const about = words && shape.role !== 'element' ? (describeRow(layout, row, words) ?? '') : ''
-  // One after another and not by join(): a frame can have millions of rows.
-  let text = withPart(paint(shape.region, layout.name(row)), type)
-  if (value !== '') text = withPart(text, `= ${value}`)
-  if (length !== undefined) text = withPart(text, paint('dim', `(${length})`))
-  text = withPart(text, place)
-  return about === '' ? text : withPart(text, paint('dim', about))
+  const about = words && layout.shape(row).role !== 'element' ? (describeRow(layout, row, words) ?? '') : ''
+  let text = value === '' ? '' : `= ${value} `
+  if (length !== undefined) text += spaced(paint('dim', `(${length})`))
+  text += paint('dim', `[0x${hexDigits(start)}, ${layout.end(row) - start}B]`)
+  return about === '' ? text : `${text} ${paint('dim', about)}`
 }
 
-const withPart = (text: string, part: string): string => (text === '' ? part : part === '' ? text : `${text} ${part}`)
+const spaced = (text: string): string => (text === '' ? '' : `${text} `)

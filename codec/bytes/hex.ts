@@ -1,10 +1,14 @@
 /** Bytes and numbers as hexadecimal text, and text as bytes. */
 import { utf8Decode, utf8Encode } from './utf8.ts'
 
-const PAIRS = Array.from({ length: 256 }, (_, byte) => hexDigits(byte, 2))
+const PAIRS = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'))
+const UNPADDED = PAIRS.map((pair) => pair.replace(/^0+/, ''))
 
 /** A number with at least this many digits: `hexDigits(26)` is `001a`, the form of offsets. */
 export function hexDigits(value: number, digits = 4): string {
+  // toString(16) is slow, and a tree has an offset on each line.
+  if (digits === 4 && value === (value & 0xffffff))
+    return UNPADDED[value >> 16]! + PAIRS[(value >> 8) & 0xff]! + PAIRS[value & 0xff]!
   return value.toString(16).padStart(digits, '0')
 }
 

@@ -34,24 +34,11 @@ export function readValue(tape: Tape, row: number): Value | undefined {
 }
 
 function scalarAt(shape: NodeShape, bytes: Uint8Array, start: number, end: number): Value {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   switch (shape.code) {
     case 'bool':
       return bytes[start] !== 0
     case 'int8':
-      return view.getInt8(start)
-    case 'int16':
-      return view.getInt16(start)
-    case 'uint16':
-      return view.getUint16(start)
-    case 'int32':
-      return view.getInt32(start)
-    case 'uint32':
-      return view.getUint32(start)
-    case 'int64':
-      return view.getBigInt64(start)
-    case 'float64':
-      return view.getFloat64(start)
+      return (bytes[start]! << 24) >> 24
     case 'uuid':
       return uuidText(bytes.subarray(start, end))
     case 'uvarint':
@@ -66,6 +53,26 @@ function scalarAt(shape: NodeShape, bytes: Uint8Array, start: number, end: numbe
       return uvarlongAt(bytes, start)
     case 'signedVarlong':
       return BigInt.asIntN(64, uvarlongAt(bytes, start))
+    default:
+      return fixedAt(shape, new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength), start)
+  }
+}
+
+/** Apart from the others, because making a DataView takes longer than reading a varint. */
+function fixedAt(shape: NodeShape, view: DataView, start: number): Value {
+  switch (shape.code) {
+    case 'int16':
+      return view.getInt16(start)
+    case 'uint16':
+      return view.getUint16(start)
+    case 'int32':
+      return view.getInt32(start)
+    case 'uint32':
+      return view.getUint32(start)
+    case 'int64':
+      return view.getBigInt64(start)
+    case 'float64':
+      return view.getFloat64(start)
     case 'fixed32':
       return view.getUint32(start, true)
     case 'fixed64':
