@@ -28,14 +28,16 @@ export interface DecodedFrame {
 /** The exit status for a frame. */
 export const statusOf = ({ severity }: DecodedFrame): number => (isBroken(severity) ? EXIT.broken : EXIT.decoded)
 
-/** The most byte spaces that are opened for one frame. */
-const MOST_SPACES = 10_000
+/** Compressed batches that are opened for one frame. */
+const MAX_BATCHES = 10_000
 
 export interface OpenOptions {
   /** The maximum decompressed size of one batch in bytes. */
   readonly limit?: number
   /** The topic of all records. */
   readonly topic?: string
+  /** Gets a sentence if batches are left compressed. */
+  readonly onLimit?: (note: string) => void
 }
 
 /** `chosen`: the options that apply to every frame. */
@@ -43,14 +45,14 @@ export async function* decodeFrames(
   { count, frames }: Pick<FoundInput, 'count' | 'frames'>,
   chosen: Partial<FrameSpec>,
   progress: Progress,
-  { limit, topic }: OpenOptions = {},
+  { limit, topic, onLimit }: OpenOptions = {},
 ): AsyncGenerator<DecodedFrame> {
   let index = 0
   for await (const found of frames) {
     const diagnosed = diagnoseFound(found, chosen)
     const read = topic === undefined ? diagnosed.layout : readAs(diagnosed.layout, '', `topic:${topic}`)
     const diagnosis = { ...diagnosed, layout: withRecords(read) }
-    const spaces = await openSpaces(diagnosis.layout, limit)
+    const spaces = await openSpaces(diagnosis.layout, { limit, onLimit })
     const severity = worstOf([diagnosis, ...spaces.slice(1).flatMap(({ problems }) => problems)])
     yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, severity }
     // A closed pipe is noticed only if other events can be handled in between.
@@ -58,13 +60,20 @@ export async function* decodeFrames(
   }
 }
 
-async function openSpaces(frame: Layout, limit: number | undefined): Promise<Layout[]> {
+async function openSpaces(frame: Layout, { limit, onLimit }: OpenOptions): Promise<Layout[]> {
   const spaces = [frame]
   for (let space = 0; space < spaces.length; space++) {
     const layout = spaces[space]!
-    for (let row = 0; row < layout.rowCount && spaces.length < MOST_SPACES; row++)
-      if (mayBeCompressed(layout, row) && isCompressed(layout, row))
-        spaces.push(await openCompressed(layout, row, limit === undefined ? {} : { limit }))
+    for (let row = 0; row < layout.rowCount; row++) {
+      if (!mayBeCompressed(layout, row) || !isCompressed(layout, row)) continue
+      if (spaces.length > MAX_BATCHES) {
+        onLimit?.(
+          `Only ${MAX_BATCHES} batches of a frame are decompressed: ${layout.path(row)} and later ones are not.`,
+        )
+        return spaces
+      }
+      spaces.push(await openCompressed(layout, row, limit === undefined ? {} : { limit }))
+    }
   }
   return spaces
 }

@@ -102,6 +102,10 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
   const frames = decodeFrames({ count: found.count, frames: allFrames() }, chosen, progress, {
     ...(limit !== undefined && { limit }),
     ...(topic !== undefined && { topic }),
+    onLimit: (note) => {
+      found.isIncomplete = true
+      io.note(note)
+    },
   })
   return { found, frames, progress }
 }

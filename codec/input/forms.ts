@@ -11,7 +11,7 @@ import { LIST_FORMS, readNumberLists } from './literals/number-lists.ts'
 import type { InputForm } from './parsed-input.ts'
 import { readBase64, readBase64InText, readBrokenBase64, readFramesInBase64, readOnlyWord } from './plain/base64.ts'
 import { readHexInText } from './plain/hex-in-text.ts'
-import { readPlainHex } from './plain/plain-hex.ts'
+import { readDamagedHexLines, readPlainHex } from './plain/plain-hex.ts'
 import { type FormReader, problemAt } from './recovery.ts'
 import { behindSize } from './size-apart.ts'
 import { readFollowStream } from './streams/follow-stream.ts'
@@ -98,13 +98,14 @@ const refuseKeyLog: FormReader = (source) => {
   )
 }
 
-/** Readers of texts that show values. They are read as they are: quotation marks in them are parts of values. */
+/** Readers of texts that are read as they are, because their quotation marks or line breaks have a meaning. */
 export const VALUE_READERS: readonly FormReader[] = [
   readFieldRows,
   readRequestLog,
   readFrameLines,
   readMessageLog,
   refuseKeyLog,
+  readDamagedHexLines,
 ]
 
 /** Readers in the order in which they try a text of unknown form; the first that accepts it is right. */

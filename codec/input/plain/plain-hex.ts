@@ -1,4 +1,5 @@
 /** Reads a text that is only hexadecimal bytes: with any separators and comments. */
+import { hexDecode } from '../../bytes/hex.ts'
 import { stripPackets } from '../packets/strip.ts'
 import type { InputProblem } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
@@ -72,6 +73,37 @@ export const readPlainHex: FormReader = (source, forced) => {
   const piece = { sink: bytes.sink, heading: '', start, end, places: bytes.places }
   const { chunks } = stripPackets([piece], skips)
   return { form: 'hex', chunks, skipped: skips.list() }
+}
+
+/** Fewer lines do not show that each is meant as a frame. */
+const MIN_WHOLE_LINES = 3
+
+/** A frame on each line, of which a few are truncated. Read as one run of bytes, those would swallow the frames after them. */
+export const readDamagedHexLines: FormReader = (source) => {
+  if (source.lineCount <= MIN_WHOLE_LINES || /[^\da-f\s]/i.test(source.text)) return undefined
+  const runs: { digits: string; readonly isWhole: boolean }[] = []
+  let [whole, others] = [0, 0]
+  for (let line = 0; line < source.lineCount; line++) {
+    const digits = source.line(line).replace(/\s/g, '')
+    if (digits === '') continue
+    const isWhole = isWholeFrames(digits)
+    if (isWhole) whole++
+    else others++
+    if (runs.at(-1)?.isWhole === isWhole) runs.at(-1)!.digits += digits
+    else runs.push({ digits, isWhole })
+  }
+  if (whole < MIN_WHOLE_LINES * others || isWholeFrames(runs.map(({ digits }) => digits).join(''))) return undefined
+  const chunks = runs.map(({ digits }) => ({
+    bytes: hexDecode(digits.slice(0, digits.length & ~1))!,
+    holes: digits.length % 2 === 0 ? [] : [{ at: digits.length >> 1 }],
+  }))
+  return { form: 'hex', chunks, skipped: [] }
+}
+
+function isWholeFrames(digits: string): boolean {
+  let at = 0
+  for (let size; (size = parseInt(digits.slice(at, at + 8), 16)) >= 4;) at += 8 + 2 * size
+  return at === digits.length
 }
 
 /** Values as psql prints them, one on each line: all digits follow one `\x`. */

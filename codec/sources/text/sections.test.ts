@@ -86,6 +86,11 @@ it('does not end a section inside a wrapped frame', async () => {
   expect([list.length, list.skipped]).toEqual([40, {}])
 })
 
+it.each([30, 31])('loses no frame after a hex line that is truncated to %i digits', async (digits) => {
+  const list = await read([request(1), response(1), request(2).slice(0, digits), request(3), response(3)], 1000)
+  expect([list.length, list.partner(1), list.partner(4)]).toEqual([5, 0, 3])
+})
+
 it('has no limit on entries or lists in one text', () => {
   expect((parseInput('{"requestHeader":{}}\n'.repeat(10_001)) as ParsedInput).documents).toHaveLength(10_001)
   const { chunks } = parseInput('sent [0, 0, 0, 4, 0, 0, 0, 1]\n'.repeat(20_001)) as ParsedInput
