@@ -61,13 +61,22 @@ it.each(['decode', 'frames', 'picture'])('%s names a TLS key log and prints none
   expect(notes).not.toContain('1b1b')
 })
 
+it.each([
+  ['element 3 of this JSON is not a frame', JSON.stringify([...FRAMES, {}])],
+  ['this JSON is malformed', JSON.stringify(FRAMES, null, 2).slice(0, -9)],
+])('says that %s', async (cause, input) => {
+  const { status, notes } = await runWith(['frames'], input)
+  expect(status).toBe(1)
+  expect(notes).toContain(cause)
+})
+
 it.each(['decode', 'encode'])('%s fails on a truncated gzip file, after its frames', async (command) => {
   const { status, out, notes } = await runWith([command], gzipSync(LOG).subarray(0, -4))
   expect([status, out]).toEqual([1, (await runWith([command], LOG)).out])
   expect(notes).toContain('truncated')
 })
 
-it.each(['frames', 'encode'])('%s counts the lines of a log that have no frame', async (command) => {
-  const { notes } = await runWith([command], `started\n${LOG}${LOG.slice(0, 200)}\n`)
+it.each(['frames', 'encode', 'decode -f jsonl'])('%s counts the lines of a log that have no frame', async (command) => {
+  const { notes } = await runWith(command.split(' '), `started\n${LOG}${LOG.slice(0, 200)}\n`)
   expect(notes).toBe('Skipped: 2 lines have no frame.')
 })

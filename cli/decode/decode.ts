@@ -1,6 +1,6 @@
 /** `wirescope decode`: bytes in any form to a tree, JSON or annotated bytes. */
 import type { Words } from '../../codec/index.ts'
-import { fieldLines, findSecrets, loadWords, markdownTable, visibleJson } from '../../codec/index.ts'
+import { fieldLines, findSecrets, formatSkipped, loadWords, markdownTable, visibleJson } from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
 import { COLOUR_CHOICES, painter, type Paint } from '../colours.ts'
 import type { Arguments, Command } from '../command.ts'
@@ -46,6 +46,7 @@ async function decode(args: Arguments, io: Io): Promise<number> {
     if (format === 'jsonl') await writeAll([jsonPieces(frameJson(frame, showSecrets)), ['\n']], io)
     else await writeAll(frameParts(frame, format, paint, showSecrets, words), io, '\n')
   }
+  if (format === 'jsonl' && found.skippedLines > 0) io.note(formatSkipped({ 'text-line': found.skippedLines })!)
   const skipped = format === 'jsonl' ? [] : skippedText(skippedIn(found, hide), paint, found.moreSkipped)
   if (skipped.length > 0) await io.write(['', ...skipped, ''].join('\n'))
   return found.isIncomplete ? EXIT.broken : status

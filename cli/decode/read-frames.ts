@@ -47,6 +47,7 @@ export interface InputSummary {
   /** The first skipped parts of the text, and the number of further ones. */
   readonly skipped: ParsedInput['skipped'][number][]
   moreSkipped: number
+  skippedLines: number
   /** Whether a part of the input could not be read. A note has said why. */
   isIncomplete: boolean
 }
@@ -83,6 +84,7 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
     count: first.isLast ? first.count : undefined,
     skipped: [],
     moreSkipped: 0,
+    skippedLines: 0,
     isIncomplete: false,
   }
   async function* allFrames(): AsyncGenerator<FoundFrame> {
@@ -94,6 +96,7 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
       for (const part of isInputProblem(input) ? [] : input.skipped)
         if (found.skipped.length < MAX_LISTED_SKIPS) found.skipped.push(part)
         else found.moreSkipped++
+      found.skippedLines += section.skippedLines
       yield* section.frames
     }
     if (found.moreSkipped > 0)

@@ -29,7 +29,7 @@ const PROBLEMS: Record<InputProblemCode, (problem: InputProblem) => string> = {
   'log-line': () =>
     'this is a log line of a Kafka client, but the message in it could not be read. Paste the whole line, with the header of the request, as the client printed it',
   'json-frame': ({ actual }) =>
-    `element ${actual} of this JSON is not a frame. Each needs "apiKey", "version", and either "dir" and "hex", or "side", "header" and a "body" that fits its schema. "wirescope encode" names a value that does not fit`,
+    `${actual} is not a frame. Each needs "apiKey", "version", and either "dir" and "hex", or "side", "header" and a "body" that fits its schema. "wirescope encode" names the mistake`,
   'tls-key-log': () =>
     'this is a TLS key log (SSLKEYLOGFILE). It holds session secrets and no frames, and Wirescope does not decrypt captures. Use "wirescope tap" to see TLS traffic',
   'inexact-dump': ({ actual, expected }) =>

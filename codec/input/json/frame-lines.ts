@@ -48,7 +48,7 @@ export const readFrameLines: FormReader = (source, forced) => {
       source,
       'json-frame',
       { start: 0, end: 0 },
-      { expected: 'frame', actual: all.indexOf(undefined) + 1 },
+      { expected: 'frame', actual: `element ${all.indexOf(undefined) + 1} of this JSON` },
     )
   const skips = new Skips(source)
   const chunks: InputChunk[] = []
@@ -60,6 +60,13 @@ export const readFrameLines: FormReader = (source, forced) => {
     else skips.addLine(line, 'prose')
   }
   if (chunks.length > 0) return { form: 'frame-lines', chunks, skipped: skips.list() }
+  if (forced === undefined && /"side"\s*:/.test(source.text) && !source.text.includes('"hex"'))
+    return problemAt(
+      source,
+      'json-frame',
+      { start: 0, end: 0 },
+      { expected: 'frame', actual: 'this JSON is malformed or' },
+    )
   const facts = { expected: '"hex"', actual: '', form: 'frame-lines' } as const
   return forced === undefined ? undefined : problemAt(source, 'not-this-form', { start: 0, end: 0 }, facts)
 }
