@@ -28,7 +28,10 @@ export const decompressedName = (name: string): string => name.replace(/(?<=.)\.
 export async function* decompressFile(input: Chunks, onDamage?: (note: string) => void): AsyncGenerator<Uint8Array> {
   const { head, chunks } = await peek(input, 4)
   const name = detectCompression(head)
-  if (name === undefined) return yield* chunks
+  if (name === undefined) {
+    yield* chunks
+    return
+  }
   const codec = await codecNamed(name).load()
   try {
     yield* codec.decompressChunks?.(chunks) ?? decompressAtOnce(codec, chunks)

@@ -107,5 +107,7 @@ it('refuses an endless text that cannot be divided', async () => {
 it('decompresses gzip members wherever the chunks end', async () => {
   const file = Buffer.concat([gzipSync('one '), gzipSync(''), gzipSync('two')])
   for (let size = 1; size <= file.length; size++)
-    expect(Buffer.from(await readBytes(decompressFile(inChunks(file, size), expect.fail))).toString()).toBe('one two')
+    expect(
+      Buffer.from(await readBytes(decompressFile(inChunks(file, size), (note) => expect.fail(note)))).toString(),
+    ).toBe('one two')
 })
