@@ -1,26 +1,32 @@
 /** What a tap keeps, and then what comes, as a capture that never ends. */
-import { PcapngWriter } from '../../codec/index.ts'
+import { ConversationWriter } from '../../codec/index.ts'
 import type { KeptFrames } from './kept-frames.ts'
 import { readKept, type Step } from './read-kept.ts'
 
 /** `skipsCleared`: without the frames that somebody cleared in a page. */
 export async function* captureStream(kept: KeptFrames, skipsCleared = false): AsyncGenerator<Uint8Array> {
   const { list } = kept
-  const writer = new PcapngWriter()
-  /** Microseconds since 1970, of the last frame. */
-  let time = list.start
-  const write = (step: Step): Uint8Array => {
+  // The tap masks frames before it keeps them.
+  const writer = new ConversationWriter(list, { format: 'pcapng', showSecrets: true })
+  /** Of the last frame or close. */
+  let time = 0
+  const write = (step: Step): void => {
     if ('bytes' in step) {
-      const { index, bytes } = step
-      time = list.start + list.time(index)
-      return writer.frame(list.connections[list.connection(index)]!, list.isResponse(index), time, bytes)
-    }
-    if ('lost' in step) return writer.remark(lostText(step.lost), time)
-    if (step.closed?.closed) time = list.start + step.closed.closed.time
-    return step.closed ? writer.close(step.closed, time) : writer.remark(step.remark ?? '', time)
+      time = list.time(step.index)
+      writer.take(step.index, step.bytes, [])
+    } else if ('lost' in step) writer.remark(lostText(step.lost), time)
+    else if (step.closed) {
+      // A reader must also learn of a connection that the tap itself has ended.
+      const { closed = { by: 'client', reset: false, time } } = step.closed
+      time = closed.time
+      writer.close({ ...step.closed, closed })
+    } else writer.remark(step.remark ?? '', time)
   }
-  yield writer.head
-  for await (const steps of readKept(kept, skipsCleared)) yield Buffer.concat(steps.map(write))
+  yield writer.output()
+  for await (const steps of readKept(kept, skipsCleared)) {
+    for (const step of steps) write(step)
+    yield writer.output()
+  }
 }
 
 export const lostText = (count: number): string =>

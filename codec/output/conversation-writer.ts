@@ -101,6 +101,11 @@ export class ConversationWriter {
     if (this.#packets) this.#parts.push(this.#packets.attempt(connection, this.#list.start + (connection.time ?? 0)))
   }
 
+  /** Takes a sentence for the reader, at a time of the list. Only pcapng can hold it. */
+  remark(text: string, time: number): void {
+    if (this.#packets) this.#parts.push(this.#packets.remark(text, this.#list.start + time))
+  }
+
   /** Frames are missing here, so it is not known which requests have a response. */
   skip(): void {
     this.#tracker?.dropBefore(Infinity)
