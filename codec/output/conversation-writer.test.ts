@@ -39,7 +39,7 @@ function writeExchange(options: WriterOptions, missing = 0) {
     stream.end(5e5, { peer: 1, reset: true, time: 5e5 })
     writer.close(connection)
   }
-  return { writer, text, reset, lines: () => (text().match(/.+/g) ?? []).map((line): unknown => JSON.parse(line)) }
+  return { writer, text, reset, lines: () => (text().match(/.+/g) ?? []).map((line) => JSON.parse(line) as unknown) }
 }
 
 it('holds the newest line of a connection for its close', () => {
