@@ -34,7 +34,7 @@ export function changedRanges(before: Layout, after: Layout): Range[] {
       shift = by
       from = to = start
     }
-    while (to < end && bytes[to] === changed[to + by]) to++
+    to = firstDifference(bytes, changed, to, end, by)
     return to >= end
   }
 
@@ -59,6 +59,13 @@ export function changedRanges(before: Layout, after: Layout): Range[] {
     else markRow(0)
   }
   return ranges
+}
+
+/** The first offset in `[start, end)` at which `a` differs from `b`, `shift` further on. Apart, so that its loop has only locals. */
+function firstDifference(a: Uint8Array, b: Uint8Array, start: number, end: number, shift: number): number {
+  let at = start
+  while (at < end && a[at] === b[at + shift]) at++
+  return at
 }
 
 /** For each child of the new row: the child of the old row that it continues. */

@@ -1,4 +1,4 @@
-/** Sixteen rows of the grid: drawn again when the bytes change, but not for hover, selection or another width. */
+/** A few rows of the grid: drawn again when the bytes change, but not for hover, selection or another width. */
 import { memo, useLayoutEffect, useRef, type ReactNode } from 'react'
 import { hexDigits, type Layout } from '../../../codec/index.ts'
 import { offsetDigits } from './columns.ts'
@@ -6,7 +6,7 @@ import { dimText } from './dim-text.ts'
 import { asciiOf, hexOf, maskedHex, runsOfRows, type Run } from './runs.ts'
 
 /** Rows of sixteen bytes that are drawn and dropped together. */
-const CHUNK_ROWS = 16
+const CHUNK_ROWS = 2
 /** Bytes of these rows. */
 export const CHUNK_BYTES = CHUNK_ROWS * 16
 
@@ -14,7 +14,7 @@ interface ByteRowsProps {
   readonly layout: Layout
   /** Whether passwords and tokens are shown. */
   readonly secretsShown: boolean
-  /** Which sixteen rows. */
+  /** Which chunk. */
   readonly chunk: number
 }
 
@@ -75,7 +75,8 @@ function runElement(run: Run, bytes: Uint8Array, masked: boolean): ReactNode {
   const look = ['run', `run-${run.shade}`, run.odd && 'run-odd', run.continued && run.start % 16 === 8 && 'run-on']
   return (
     <span
-      key={run.start}
+      // Not its offset: an insertion before it would replace the element.
+      key="run"
       className={look.filter(Boolean).join(' ')}
       data-region={run.region ?? undefined}
       data-label={run.label ?? undefined}

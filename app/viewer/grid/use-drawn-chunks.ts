@@ -11,7 +11,10 @@ export interface ChunkWindow {
 }
 
 /** Chunks of the first render, which does not know how much is in view. */
-const FIRST_CHUNKS = 4
+const FIRST_CHUNKS = 1024 / CHUNK_BYTES
+
+/** A frame up to this size is drawn whole, so that scrolling it renders nothing. */
+const MAX_WHOLE_CHUNKS = 512 / CHUNK_BYTES
 
 /** The height of a chunk in pixels. */
 export const chunkHeight = ({ columns, rowHeight }: GridSize): number => (CHUNK_BYTES / columns) * rowHeight
@@ -42,6 +45,6 @@ export function useDrawnChunks(
       observer.disconnect()
     }
   }, [scroller, height])
-  if (isPrinting) return { first: 0, end: count }
+  if (isPrinting || count <= MAX_WHOLE_CHUNKS) return { first: 0, end: count }
   return { first: Math.min(seen.first, Math.max(0, count - 1)), end: Math.min(seen.end, count) }
 }

@@ -24,7 +24,7 @@ export function LongTree({ entries, row, active, ref }: LongTreeProps) {
   }, [])
   if (usePrinting()) return entries.map(row)
   return (
-    <Virtualizer ref={ref} data={entries} itemSize={ROW_HEIGHT} bufferSize={300} keepMounted={[active]}>
+    <Virtualizer ref={ref} data={entries} itemSize={ROW_HEIGHT} bufferSize={100} keepMounted={[active]}>
       {row}
     </Virtualizer>
   )
