@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test'
+import { readFileSync } from 'node:fs'
 import { expectBytes, paste, pastedGrid } from './support/paste.ts'
 
 const REQUEST = '00000012 0012 0000 00000007 0008 64656d6f2d617070'
@@ -49,4 +50,25 @@ test('request and response of a stream open side by side in the workbench, and t
   await expect(page).toHaveURL(/api\/ApiVersions\/\?v=0.*#1\./)
   await page.goBack()
   await expect(page.getByRole('region', { name: 'Frames' }).getByRole('button')).toHaveCount(3)
+})
+
+test('a paste has the filter, the notes and the Save menu of a capture', async ({ page }) => {
+  const refused = RESPONSE.replace('00000007 0000', '00000007 0023')
+  await paste(page, [LATER, REQUEST, refused].join('\n'))
+  const frames = page.getByRole('region', { name: 'Frames' }).getByRole('button')
+  await page.getByRole('button', { name: 'Errors 1' }).click()
+  await expect(frames).toHaveText([/ApiVersions.*request/, /ApiVersions.*response/])
+  await frames.last().click()
+  await expect(page.getByRole('group', { name: 'Notes on the exchange' })).toContainText('UNSUPPORTED_VERSION')
+
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save exchanges' }).click()
+  await page
+    .getByRole('menuitem', { name: /^Raw frames/ })
+    .first()
+    .click()
+  expect(readFileSync(await (await download).path(), 'hex')).toBe((REQUEST + refused).replaceAll(' ', ''))
+
+  await page.getByRole('searchbox', { name: 'Filter exchanges' }).fill('OffsetDelete')
+  await expect(frames).toHaveText([/OffsetDelete/])
 })

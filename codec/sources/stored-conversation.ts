@@ -1,9 +1,11 @@
 /** A conversation in files: its frames are listed once, and their bytes are read again when somebody asks for them. */
 import { FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
-import type { StopSignal } from '../find-frames/found-frame.ts'
+import type { FoundFrame, StopSignal } from '../find-frames/found-frame.ts'
 import type { FileHead, FileSource, ReadOptions, StoredInput, StoredPart } from './source.ts'
 import { InputSequence } from './sources.ts'
+import { FrameLister } from './text/frame-lister.ts'
+import { TEXT } from './text/text.ts'
 
 export type { StoredInput }
 
@@ -40,18 +42,31 @@ export class StoredConversation {
     sequence.end()
   }
 
+  /** Lists frames that were found already, as those of a paste. The `place` of each is its index in `frames`. */
+  addFrames(frames: readonly Omit<FoundFrame, 'layout'>[]): void {
+    const { buffered } = this.#addPart(TEXT)
+    const lister = new FrameLister(this.list, {
+      sink: (index, bytes, gaps) => void buffered.set(index, { bytes, gaps }),
+    })
+    for (const [chunk, frame] of frames.entries()) lister.add({ ...frame, chunk })
+  }
+
+  #addPart(source: FileSource): Part {
+    const { length, connections } = this.list
+    const part: Part = {
+      source,
+      files: [],
+      buffered: new Map(),
+      firstConnection: connections.length,
+      firstFrame: length,
+    }
+    this.#parts.push(part)
+    return part
+  }
+
   /** Returns the options that record what is needed to read it again. */
   #addFile(input: StoredInput, source: FileSource, offset: number): ReadOptions {
-    const { length, connections } = this.list
-    if (offset === 0)
-      this.#parts.push({
-        source,
-        files: [],
-        buffered: new Map(),
-        firstConnection: connections.length,
-        firstFrame: length,
-      })
-    const { files, buffered } = this.#parts.at(-1)!
+    const { files, buffered } = offset === 0 ? this.#addPart(source) : this.#parts.at(-1)!
     const heads: FileHead[] = []
     files.push({ input, source, heads, offset })
     const sink: FrameSink = (index, bytes, gaps) => void buffered.set(index, { bytes, gaps })

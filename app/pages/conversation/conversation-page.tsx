@@ -3,13 +3,13 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { CapturePage } from './capture/capture-page.tsx'
 import { openServedFiles, type ServedView } from '../../shell/conversation/served-files.ts'
 import type { Visit } from '../../shell/router.ts'
-import { ExchangeList } from './exchange-list.tsx'
+import { PastedConversation } from './pasted-conversation.tsx'
 import { FrameView } from './frame-view.tsx'
 import { followConversation } from './keep-conversation.ts'
 import { PastedText } from './pasted-text.tsx'
 import { PasteBox } from '../../shell/paste/paste-box.tsx'
 import { usePaste } from '../../shell/paste/paste-store.ts'
-import { pairUp } from '../../text/spec-words.ts'
+import type { FoundFrame } from '../../workers/paste-types.ts'
 import '../../shell/paste/paste-box.css'
 import '../../viewer/diagnosis/diagnosis-panel.css'
 import './conversation-page.css'
@@ -59,7 +59,7 @@ function PastePage({ visit }: { readonly visit: Visit }) {
   useEffect(() => {
     document.title = 'Pasted bytes · Wirescope'
   }, [])
-  const pairs = useMemo(() => pairUp(frames ?? []), [frames])
+  const pairs = useMemo(() => partnersOf(frames ?? []), [frames])
   const frame = frames?.[selected]
   const index = frame === undefined ? undefined : pairs.get(selected)
   const partner = index === undefined ? undefined : frames?.[index]
@@ -83,7 +83,7 @@ function PastePage({ visit }: { readonly visit: Visit }) {
           {hasInput && <PastedText visit={visit} frames={frames} />}
           {hasSecrets && <p className="paste-note">Not added to recent documents: it holds a password or a token</p>}
         </div>
-        {frames.length > 1 && <ExchangeList frames={frames} pairs={pairs} />}
+        {frames.length > 1 && <PastedConversation frames={frames} pairs={pairs} />}
         <FrameView key={frameKey(frame)} frame={frame} partner={partner} place={foot} />
       </main>
       <div ref={setFoot} className="readout-place" />
@@ -110,4 +110,12 @@ function frameKey(frame: object): number {
   const known = keys.get(frame) ?? nextKey++
   keys.set(frame, known)
   return known
+}
+
+/** The index of the other frame of each exchange, from both sides. */
+function partnersOf(frames: readonly FoundFrame[]): ReadonlyMap<number, number> {
+  const partners = new Map<number, number>()
+  for (const [index, { partner }] of frames.entries())
+    if (partner !== undefined) partners.set(index, partner).set(partner, index)
+  return partners
 }

@@ -8,10 +8,12 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import { documentOf, knownDocument } from './frame-documents.ts'
 import { foreignWords } from '../../text/spec-words.ts'
 
-interface ExchangeListProps {
+export interface ExchangeListProps {
   readonly frames: readonly FoundFrame[]
   /** The index of the partner of each frame that has one. */
   readonly pairs: ReadonlyMap<number, number>
+  /** The frames that pass a filter, by index; undefined shows all. */
+  readonly matching?: ReadonlyMap<number, unknown> | undefined
 }
 
 interface Exchange {
@@ -21,8 +23,9 @@ interface Exchange {
 }
 
 /** All frames as pairs. A frame without a partner is alone on its side. */
-function exchangesOf({ frames, pairs }: ExchangeListProps): Exchange[] {
+function exchangesOf({ frames, pairs, matching }: ExchangeListProps): Exchange[] {
   return frames.flatMap((frame, index): Exchange[] => {
+    if (matching?.has(index) === false) return []
     const partner = pairs.get(index)
     const onRight = isFramed(frame.spec) && frame.spec.side === 'response'
     if (onRight) return partner === undefined ? [{ left: null, right: index }] : []
@@ -31,8 +34,8 @@ function exchangesOf({ frames, pairs }: ExchangeListProps): Exchange[] {
 }
 
 /** The list; arrow keys go from frame to frame. */
-export function ExchangeList({ frames, pairs }: ExchangeListProps) {
-  const exchanges = useMemo(() => exchangesOf({ frames, pairs }), [frames, pairs])
+export function ExchangeList({ frames, pairs, matching }: ExchangeListProps) {
+  const exchanges = useMemo(() => exchangesOf({ frames, pairs, matching }), [frames, pairs, matching])
   const selected = usePaste((state) => state.selected)
   const select = usePaste((state) => state.select)
   /** Frames that nobody has looked at have no document, so that they are not decoded for the list. */

@@ -9,7 +9,7 @@ import { Button } from '../../ui/button.tsx'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { bytesNow, onFrameEdit } from './frame-documents.ts'
 
-/** More frames are easier to find in a list with a filter. */
+/** More frames are worth a capture's view, with times and lanes. */
 const FEW = 4
 
 interface PastedTextProps {
@@ -41,7 +41,7 @@ export function PastedText({ visit, frames }: PastedTextProps) {
             openFiles([file ?? new File([text], 'Pasted text')])
           }}
         >
-          Filter and search
+          Show timeline
         </Button>
       )}
     </>

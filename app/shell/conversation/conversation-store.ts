@@ -13,10 +13,11 @@ import type {
   FoundRow,
   ReadExchange,
 } from '../../workers/conversation/types.ts'
+import type { FoundFrame } from '../../workers/paste-types.ts'
 import { Stopped, WorkerClient } from '../../workers/worker-client.ts'
 
 export interface OpenConversation {
-  /** Empty for live traffic. */
+  /** Empty for live traffic and for a paste. */
   readonly files: readonly File[]
   readonly isLive: boolean
   /** Null until the worker says something. */
@@ -61,6 +62,7 @@ export class Conversation {
   /** Exchanges that were shown. Their frames can have edits. */
   readonly #seen = new Map<number, ReadExchange>()
   #client: Client | undefined
+  #isOpen = false
   #steps = Promise.resolve()
 
   constructor(private readonly start: () => Worker = startWorker) {}
@@ -77,6 +79,17 @@ export class Conversation {
     this.#send((reader) => reader.open(files, filter))
   }
 
+  /** Takes the frames of a paste in place of what is open. */
+  openPaste(frames: readonly FoundFrame[]): void {
+    this.#begin({}, null)
+    this.#send((reader) => reader.openPaste(frames))
+  }
+
+  /** The frames of a paste that pass the filter, by their index: the first frame of each one's exchange. */
+  matchingFrames(): Promise<ReadonlyMap<number, number>> {
+    return this.#call((reader) => reader.matchingFrames())
+  }
+
   /** Shows the frames of a tap in place of what is open. If they are open already, it reconnects and keeps them. */
   openTap(tap: TapAddress, filter: string): void {
     if (!this.store.getState().isLive) this.#begin({ isLive: true, filter }, null)
@@ -85,6 +98,7 @@ export class Conversation {
 
   /** Ends the worker and forgets what it read. */
   close(): void {
+    this.#isOpen = false
     this.#client?.close()
     this.#seen.clear()
     this.store.setState(NOTHING)
@@ -165,11 +179,6 @@ export class Conversation {
     return this.#call((reader) => reader.export(...options))
   }
 
-  get #isOpen(): boolean {
-    const { files, isLive } = this.store.getState()
-    return files.length > 0 || isLive
-  }
-
   #call<T>(call: Call<T>): Promise<T> {
     return this.#client && this.#isOpen ? this.#client.call(call) : Promise.reject(new Stopped('Nothing is open'))
   }
@@ -184,6 +193,7 @@ export class Conversation {
 
   #begin(what: Partial<OpenConversation>, first: number | null): void {
     if (this.#isOpen) this.close()
+    this.#isOpen = true
     this.store.setState({ ...NOTHING, ...what })
     this.prepare().onUpdate = (update) => {
       this.store.setState(update)

@@ -3,6 +3,7 @@
  * time. The worker runs it; it needs nothing of a browser but files and streams.
  */
 import { formatSkipped, framesOf, StoredConversation } from '../../../codec/index.ts'
+import type { FoundFrame } from '../paste-types.ts'
 import { Contents, MOST_SEEN } from './contents.ts'
 import { exportFrames } from './export-frames.ts'
 import { FileReading } from './file-reading.ts'
@@ -66,6 +67,24 @@ export class ConversationReader {
     const reading = (this.#reading = new FileReading(this.#parts, files))
     this.filter(filter)
     await reading.run()
+  }
+
+  /** Takes the frames of a paste. Resolves when all is known. */
+  async openPaste(frames: readonly FoundFrame[]): Promise<void> {
+    this.#stored.addFrames(frames)
+    const reading = (this.#reading = new FileReading(this.#parts, [], 'paste'))
+    this.filter('')
+    await reading.run()
+  }
+
+  /** For each frame of a paste that passes the filter, by its index in the paste: the first frame of its exchange. */
+  matchingFrames(): Map<number, number> {
+    const { list } = this.#stored
+    return new Map(
+      this.#shown.rows
+        .firstFrames()
+        .flatMap((first) => framesOf(list, first).map((frame) => [list.place(frame), first])),
+    )
   }
 
   /** Follows live traffic; again, if it has ended. Resolves when it ends. */

@@ -14,10 +14,11 @@ export class FileReading implements Reading {
   #phase: ConversationState['phase'] = 'reading'
   #bytesRead = 0
 
-  constructor(parts: ReadingParts, files: readonly File[]) {
+  constructor(parts: ReadingParts, files: readonly File[], name?: string) {
     this.#parts = parts
     this.#files = files
-    this.#name = files.length === 1 ? files[0]!.name : `${files[0]!.name} and ${String(files.length - 1)} more`
+    this.#name =
+      name ?? (files.length === 1 ? files[0]!.name : `${files[0]!.name} and ${String(files.length - 1)} more`)
     this.#size = files.reduce((sum, { size }) => sum + size, 0)
   }
 

@@ -74,7 +74,7 @@ export function ConversationList({ state, onOpen }: ConversationListProps) {
   )
 }
 
-function FilterField({ state }: { readonly state: ConversationState }) {
+export function FilterField({ state }: { readonly state: ConversationState }) {
   const conversation = useConversation()
   const text = useConversationState(({ filter }) => filter)
   const words =
@@ -121,7 +121,7 @@ const CHIPS: readonly { readonly filter: Counted; readonly label: string }[] = [
   { filter: 'records', label: 'Records' },
 ]
 
-function Chips({ state }: { readonly state: ConversationState }) {
+export function Chips({ state }: { readonly state: ConversationState }) {
   const conversation = useConversation()
   const { filter, counts, exchanges, searched, phase } = state
   const isSearching = phase === 'reading' || searched < 1

@@ -107,20 +107,26 @@ function ExchangeHead({ exchange, shown, onBack }: ExchangeHeadProps) {
           </Button>
         )}
       </span>
-      {row.errors.length + row.notes.length + row.told.length > 0 && (
-        <ul className="exchange-notes">
-          {row.errors.map(({ code, name }) => (
-            <li key={code} className="is-error">
-              Error {code}: {name}
-            </li>
-          ))}
-          {row.notes.map((text) => (
-            <li key={text}>{visibleText(text)}</li>
-          ))}
-          {row.told.length > 0 && <li className="is-told">{visibleText(row.told.join(' · '))}</li>}
-        </ul>
-      )}
+      <ExchangeNotes row={row} />
     </header>
+  )
+}
+
+/** The errors of an exchange, and what the frames around it show. */
+export function ExchangeNotes({ row }: Pick<ReadExchange, 'row'>) {
+  if (row.errors.length + row.notes.length + row.told.length === 0) return null
+  return (
+    <ul className="exchange-notes">
+      {row.errors.map(({ code, name }) => (
+        <li key={code} className="is-error">
+          Error {code}: {name}
+        </li>
+      ))}
+      {row.notes.map((text) => (
+        <li key={text}>{visibleText(text)}</li>
+      ))}
+      {row.told.length > 0 && <li className="is-told">{visibleText(row.told.join(' · '))}</li>}
+    </ul>
   )
 }
 
