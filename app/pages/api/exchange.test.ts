@@ -174,3 +174,10 @@ describe('an exchange', () => {
     expect(now(exchange).bytes).toEqual(encodeFrame({ side: 'request', apiKey: PRODUCE, version: 9, body }))
   })
 })
+
+test('an unedited response stays the example when the edited request changes version', async () => {
+  const exchange = createExchange(getApi('Produce')!, 12, { filling: 'example' })
+  await exchange.request.edit({ op: 'set', path: 'header.clientId', value: 'mine' })
+  exchange.setVersion(13)
+  expect([exchange.isEdited('request'), exchange.isEdited('response')]).toEqual([true, false])
+})
