@@ -24,7 +24,7 @@ function createBrowser() {
         own.add(wanted)
         return Promise.resolve(true)
       },
-      draft: () => (text === '' ? null : draftOf(text)),
+      draft: () => (text === '' ? null : text === 'secret' ? text : draftOf(text)),
       rename: () => `copy ${++copies}`,
       onWritten: (isKept) => written.push(isKept),
     })
@@ -54,6 +54,21 @@ describe('a keeper', () => {
     tab.write('two')
     await keepNow()
     expect(await contentOf(documents, 'a')).toBe('two')
+  })
+
+  it('leaves a stored document whose secret it recognises, but removes what it wrote itself', async () => {
+    const { documents, openTab } = createBrowser()
+    const changedAt = Date.now()
+    await documents.write({ ...draftOf(''), id: 'a', changedAt }, 'of an earlier release')
+    const tab = openTab('a', changedAt)
+    const storedAfter = async (text: string) => {
+      tab.write(text)
+      await keepNow()
+      return contentOf(documents, 'a')
+    }
+    expect(await storedAfter('secret')).toBe('of an earlier release')
+    expect(await storedAfter('sec')).toBe('sec')
+    expect(await storedAfter('secret')).toBeUndefined()
   })
 
   it('removes a document that has nothing to keep any more', async () => {

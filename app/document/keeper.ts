@@ -16,8 +16,8 @@ export interface KeeperParts {
   readonly readAt?: number
   /** Resolves to whether only this tab can write the document from now on. */
   readonly claim: (id: string) => Promise<boolean>
-  /** What there is to keep; null where there is nothing, or nothing that may be kept. */
-  readonly draft: () => Draft | null | Promise<Draft | null>
+  /** What there is to keep; null where there is nothing, `secret` where it may not be kept. */
+  readonly draft: () => Draft | null | 'secret' | Promise<Draft | null>
   /** Gives the document another id, because this tab may not write the one that it began with. Returns the id. */
   readonly rename: () => string
   /** Called with whether the storage has the document, after each write that no other change has followed yet. */
@@ -34,6 +34,7 @@ export function createKeeper(
   let claimed: Promise<string> | undefined
   let writing = Promise.resolve()
   let writes = 0
+  let hasWritten = false
   /** Ends the calls at `keepNow`; undefined while the storage has everything. */
   let stop: (() => void) | undefined
 
@@ -52,8 +53,11 @@ export function createKeeper(
     const own = await (claimed ??= claimOne())
     const now = await draft()
     let isKept = false
-    if (now === null) await documents.remove([own])
-    else {
+    if (now === null || now === 'secret') {
+      // What this page wrote can hold the start of the secret. What was stored before stays: an earlier release may not have known it for one.
+      if (now === null || hasWritten) await documents.remove([own])
+    } else {
+      hasWritten = true
       const { content, ...info } = now
       isKept = await documents.write({ ...info, id: own, changedAt }, content)
     }

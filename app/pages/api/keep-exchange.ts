@@ -91,13 +91,14 @@ export function keepExchange(exchange: Exchange, first: string, readAt: number |
   if (isNew && SIDES.some(exchange.isEdited)) changed()
 }
 
-/** What to keep; null where nothing is edited, and where a side may hold secrets. */
-function draftOf(exchange: Exchange, addressed: number): Draft | null {
+/** What to keep; null where nothing is edited. */
+function draftOf(exchange: Exchange, addressed: number): Draft | null | 'secret' {
   const edited = SIDES.filter(exchange.isEdited)
   const states = edited.map((side) => exchange[side].store.getState())
   const hasSecrets = states.some(documentHasSecrets)
   exchange.store.setState({ hasSecrets })
-  if (edited.length === 0 || hasSecrets) return null
+  if (hasSecrets) return 'secret'
+  if (edited.length === 0) return null
   const version = exchange.version()
   const { name } = exchange.api
   const sides = states.map(({ bytes, formats }, i) => [edited[i]!, { bytes, formats }] as const)

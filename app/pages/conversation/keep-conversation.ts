@@ -107,15 +107,16 @@ function createConversation(first: string, readAt: number | undefined): Conversa
   return one
 }
 
-/** What to keep; null where there are no frames, and where one may hold secrets. */
-function draftOf(one: Conversation): Draft | null {
+/** What to keep; null where there are no frames. */
+function draftOf(one: Conversation): Draft | null | 'secret' {
   const { text, file, form, found, selected } = one.changed ?? one.pasted
   const frames = found?.frames ?? []
   const states = frames.map((frame) => knownDocument(frame)?.store.getState())
   const hasSecrets = found?.hasSecrets === true || states.some((state) => state && documentHasSecrets(state))
   if (one === shown) pasteStore.setState({ hasSecrets })
   const [first] = frames
-  if (!first || hasSecrets) return null
+  if (hasSecrets) return 'secret'
+  if (!first) return null
   const edited = frames.flatMap((frame, index): EditedFrame[] => {
     const { bytes, spec, formats } = states[index] ?? { ...frame, formats: NO_FORMATS }
     const isEdited = bytes !== frame.bytes || spec !== frame.spec || formats.size > 0
