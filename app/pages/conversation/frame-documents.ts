@@ -24,7 +24,9 @@ export function documentOf(frame: FoundFrame): ByteDocument {
   const known = documents.get(frame)
   if (known) return known
   const { bytes, spec } = frame
-  const made = createByteDocument({ id: `frame-${String(++opened)}`, bytes, spec, formats: NO_FORMATS })
+  // A log segment's folder names the topic, by which the secrets of Kafka's own topics are known.
+  const formats = 'topic' in spec ? new Map([['', `topic:${String(spec.topic)}`]]) : NO_FORMATS
+  const made = createByteDocument({ id: `frame-${String(++opened)}`, bytes, spec, formats })
   documents.set(frame, made)
   made.store.subscribe((now, before) => {
     if (now.layout !== before.layout) for (const listener of listeners) listener(frame)
