@@ -1,6 +1,10 @@
 /** What axe has to say of a page. */
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
+
+const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
 /** What it finds, a line each, with all rules or only with `rules`. */
 export async function findings(page: Page, rules?: readonly string[]): Promise<string[]> {
@@ -14,7 +18,8 @@ export async function graveFindings(page: Page): Promise<string[]> {
 }
 
 async function violationsOf(page: Page, rules?: readonly string[]) {
-  const axe = new AxeBuilder({ page }).options({
+  // Legacy mode evaluates axe once, not again in a second page. It differs only for cross-origin frames.
+  const axe = new AxeBuilder({ page, axeSource }).setLegacyMode().options({
     resultTypes: ['violations'],
     ...(rules && { runOnly: { type: 'rule', values: [...rules] } }),
   })
