@@ -1,4 +1,5 @@
 /** The page's own icons: strokes on a 16 by 16 field, decorative, since every control carries its name in words. */
+import { memo } from 'react'
 
 const PATHS = {
   menu: 'M2 4.5h12M2 8h12M2 11.5h12',
@@ -25,19 +26,19 @@ const PATHS = {
 export type IconName = keyof typeof PATHS
 
 /** One icon, in the colour of the text around it. */
-export function Icon({ name, size = 16 }: { name: IconName; size?: number }) {
+export const Icon = memo(function Icon({ name, size = 16 }: { name: IconName; size?: number }) {
   return (
     <svg className="icon" width={size} height={size} viewBox="0 0 16 16" aria-hidden="true">
       <path d={PATHS[name]} />
     </svg>
   )
-}
+})
 
 /** The triangle of everything that folds; its owner turns it with `aria-expanded`. */
-export function Twist() {
+export const Twist = memo(function Twist() {
   return (
     <svg className="twist" width="10" height="10" viewBox="0 0 8 8" aria-hidden="true">
       <path d="M2 1l3.5 3L2 7z" />
     </svg>
   )
-}
+})

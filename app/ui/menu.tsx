@@ -1,5 +1,5 @@
 /** A button that opens a menu. The menu's code arrives with the first touch of the button, not with the page. */
-import { useState, useTransition, type ComponentType } from 'react'
+import { memo, useState, useTransition, type ComponentType } from 'react'
 import { Icon } from './icons.tsx'
 import { lazyPart } from './lazy-part.tsx'
 import { Awaited } from './overlay.ts'
@@ -22,7 +22,7 @@ interface MenuProps extends MenuWords {
 }
 
 /** The button, closed until it is first used. */
-export function Menu({ Open, ...words }: MenuProps) {
+export const Menu = memo(function Menu({ Open, ...words }: MenuProps) {
   const [wanted, setWanted] = useState(false)
   // Until the menu is there, the button stays and keeps the focus.
   const [isLoading, startLoading] = useTransition()
@@ -52,4 +52,4 @@ export function Menu({ Open, ...words }: MenuProps) {
       {isLoading && <Awaited onLeave={() => setWanted(false)} />}
     </>
   )
-}
+})

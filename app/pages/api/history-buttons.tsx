@@ -1,4 +1,5 @@
 /** Undo, redo, and the way back to what both sides began with; and whether the edits are not kept. */
+import { memo } from 'react'
 import { useStore } from 'zustand'
 import { IconButton } from '../../ui/button.tsx'
 import { announce } from '../../ui/messages.ts'
@@ -6,7 +7,7 @@ import { FILLING_WORDS } from '../../document/examples.ts'
 import { useEdited, useExchange, useExchangeState } from './exchange.ts'
 
 /** The three buttons; what there is nothing to do for is disabled. */
-export function HistoryButtons() {
+export const HistoryButtons = memo(function HistoryButtons() {
   const { history, reset } = useExchange()
   const { canUndo, canRedo } = useStore(history.store)
   const requestEdited = useEdited('request')
@@ -30,4 +31,4 @@ export function HistoryButtons() {
       />
     </div>
   )
-}
+})

@@ -29,8 +29,8 @@ export function useStretches(
 export function StripPicture({ stretches, width }: ReturnType<typeof useStretches>) {
   return (
     <svg viewBox={`0 0 ${String(width)} 1`} preserveAspectRatio="none" aria-hidden="true">
-      {stretches.map(({ start, region, x, width }) => (
-        <rect key={start} data-region={region ?? undefined} x={x} width={width} height={1} />
+      {stretches.map(({ region, x, width }, i) => (
+        <rect key={i} data-region={region ?? undefined} x={x} width={width} height={1} />
       ))}
     </svg>
   )

@@ -165,7 +165,7 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
 })
 
 /** The meaning first, then the description; each only where there is room for all of it. */
-function RowWords({ meaning = '', about = '' }: Partial<RowTexts>) {
+const RowWords = memo(function RowWords({ meaning = '', about = '' }: Partial<RowTexts>) {
   if (meaning === '' && about === '') return null
   return (
     <span className="row-words">
@@ -173,7 +173,7 @@ function RowWords({ meaning = '', about = '' }: Partial<RowTexts>) {
       {about !== '' && <span>{about}</span>}
     </span>
   )
-}
+})
 
 interface RowMarginProps {
   /** Hexadecimal; empty for a row without bytes. */
@@ -183,7 +183,7 @@ interface RowMarginProps {
 }
 
 /** What is left of every row: offset, size, the spine in the region's colour, a guide for each level. */
-export function RowMargin({ offset, size, level }: RowMarginProps) {
+export const RowMargin = memo(function RowMargin({ offset, size, level }: RowMarginProps) {
   return (
     <>
       <span className="row-offset">{offset}</span>
@@ -192,4 +192,4 @@ export function RowMargin({ offset, size, level }: RowMarginProps) {
       <span className="row-guides">{' '.repeat(level - 1)}</span>
     </>
   )
-}
+})
