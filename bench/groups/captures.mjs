@@ -62,6 +62,8 @@ function compareWithTshark(file) {
       value: theirs.value / ours.value,
       clock: theirs.clock / ours.clock,
       unit: 'times as fast',
+      goal: 5,
+      isLeast: true,
     },
   ]
 }

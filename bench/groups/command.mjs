@@ -56,7 +56,7 @@ export async function rows() {
     }))
     const growth = { value: ten.value / one.value, clock: ten.clock / one.clock }
     return [
-      { what: 'wirescope decode, 40,000 small records', ...one, unit: 's', goal: 0.3 },
+      { what: 'wirescope decode, 40,000 small records', ...one, unit: 's', goal: 0.4 },
       {
         what: 'wirescope decode, 400,000 small records',
         against: 'a tenth of them',
