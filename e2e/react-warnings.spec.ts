@@ -7,7 +7,6 @@ import { expect, test } from '@playwright/test'
 import { build } from 'vite'
 import apis from '../codec/catalog/apis.json' with { type: 'json' }
 import { createStaticServer } from '../cli/tap/page/static-server.mjs'
-import { someOf } from '../codec/testdata/runs.ts'
 
 test('React finds nothing to warn about when it takes over the pages', async ({ page }) => {
   // A build and 96 pages: 200 seconds where two processors are slow.
@@ -22,7 +21,7 @@ test('React finds nothing to warn about when it takes over the pages', async ({ 
     })
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     const root = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}/`
-    const paths = ['', ...someOf(apis).map(({ name }) => `api/${name}/`)]
+    const paths = ['', ...apis.map(({ name }) => `api/${name}/`)]
     const said: string[] = []
     let address = ''
     const note = (text: string) => said.push(`${address}: ${text}`)

@@ -134,7 +134,7 @@ function printSummary() {
   if (!isAll)
     console.log(
       'Only with `npm test -- --all`: complete sweeps, type-aware lint rules, real Kafka, Firefox and WebKit,' +
-        ' installs from a fresh clone and a git URL.',
+        " React's development checks, installs from a fresh clone and a git URL.",
     )
   console.log(`${total.passed} passed, ${total.failed} failed`)
 }
