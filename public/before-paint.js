@@ -6,6 +6,9 @@
     var theme = localStorage.getItem('wirescope.theme')
     if (theme === 'light' || theme === 'dark') root.setAttribute('data-theme', theme)
     if (localStorage.getItem('wirescope.rail') === 'closed') root.setAttribute('data-rail', 'closed')
+    new URLSearchParams(localStorage.getItem('wirescope.splits.1') || '').forEach((length, name) =>
+      root.style.setProperty('--split-' + name, length),
+    )
   } catch {
     // Storage can be forbidden; then the system decides.
   }
