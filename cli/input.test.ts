@@ -77,6 +77,7 @@ it.each(['decode', 'encode'])('%s fails on a truncated gzip file, after its fram
 })
 
 it.each(['frames', 'encode', 'decode -f jsonl'])('%s counts the lines of a log that have no frame', async (command) => {
-  const { notes } = await runWith(command.split(' '), `started\n${LOG}${LOG.slice(0, 200)}\n`)
-  expect(notes).toBe('Skipped: 2 lines have no frame.')
+  const { notes, status } = await runWith(command.split(' '), `started\n${LOG}${LOG.slice(0, 200)}\n`)
+  expect(notes).toMatch(/^Line 3 is truncated .*\nSkipped: 1 line has no frame/)
+  expect(status).toBe(1)
 })

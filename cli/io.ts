@@ -12,7 +12,7 @@ import { UsageError } from './usage-error.ts'
 export interface Io {
   /** The bytes of a file, or of standard input for `-` or without a name. */
   readonly read: (name: string | undefined) => Promise<Uint8Array>
-  /** The same in chunks, as they arrive. */
+  /** The same in chunks, as they arrive. An empty one means that a pipe is idle. */
   readonly chunks: (name: string | undefined) => AsyncIterable<Uint8Array>
   /** The paths of what is in a folder; undefined for a file. */
   readonly filesIn: (name: string) => Promise<readonly string[] | undefined>
@@ -80,15 +80,11 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean } {
   }
   return {
     read: (name) => readBytes(readable(open(name), name)),
-    chunks: (name) => readable(open(name), name),
-    isFile: (name) => {
-      try {
-        accessSync(name, constants.R_OK)
-        return statSync(name).isFile()
-      } catch {
-        return false
-      }
+    chunks: (name = '-') => {
+      const chunks = readable(open(name), name === '-' ? undefined : name)
+      return (name === '-' ? stdin.isTTY : isFile(name)) ? chunks : markIdle(chunks)
     },
+    isFile,
     filesIn: async (name) => {
       try {
         return (await readdir(name)).map((file) => join(name, file))
@@ -127,6 +123,40 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean } {
     site: fileURLToPath(new URL('../site', import.meta.url)),
     outIsTerminal: stdout.isTTY,
     env,
+  }
+}
+
+function isFile(name: string): boolean {
+  try {
+    accessSync(name, constants.R_OK)
+    return statSync(name).isFile()
+  } catch {
+    return false
+  }
+}
+
+/** How long lines from a pipe wait for more input before they are parsed. */
+const MAX_WAIT_MS = 500
+
+/** Adds an empty chunk when data has waited long enough. Waits add up, because a steady trickle never pauses for long. */
+export async function* markIdle(chunks: AsyncGenerator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let waited = 0
+  try {
+    for (let result = await chunks.next(); result.done !== true;) {
+      yield result.value
+      const [next, since] = [chunks.next(), performance.now()]
+      let timer: NodeJS.Timeout | undefined
+      const timeout = new Promise<'idle'>(
+        (resolve) => (timer = setTimeout(resolve, Math.max(0, MAX_WAIT_MS - waited), 'idle')),
+      )
+      const isIdle = (await Promise.race([next, timeout]).finally(() => clearTimeout(timer))) === 'idle'
+      waited = isIdle ? 0 : waited + performance.now() - since
+      if (isIdle) yield new Uint8Array(0)
+      result = await next
+    }
+  } finally {
+    // Not awaited: a read can be pending.
+    void chunks.return(undefined)
   }
 }
 

@@ -3,7 +3,7 @@ export * from './public/released.ts'
 export { MEANINGS } from './catalog/meaning-tables.ts'
 export { openedAs } from './inside/choose-format.ts'
 export type { ConnectionClose, PeerClose } from './net/byte-stream.ts'
-export { formatSkipped } from './net/skipped.ts'
+export { formatSkipped, hasUnreadableInput } from './net/skipped.ts'
 export { orderInputs } from './sources/input-order.ts'
 export type { FileContent } from './sources/read-file.ts'
 export {
@@ -15,7 +15,13 @@ export {
   readBytes,
 } from './sources/read-file.ts'
 export type { FoundSection, Section } from './sources/text/sections.ts'
-export { countSkippedLines, findFramesInFile, readSections } from './sources/text/sections.ts'
+export {
+  countSkippedLines,
+  findDamagedLines,
+  findFramesInFile,
+  formatDamagedLine,
+  readSections,
+} from './sources/text/sections.ts'
 export { InputSequence } from './sources/sources.ts'
 export { ASTERISK, findSecrets, isMasked, maskBytes, maskHex, maskSecrets, overlaps } from './layout/secrets.ts'
 export { ConversationAnalysis, COUNTED } from './conversation/analysis.ts'

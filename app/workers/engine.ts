@@ -1,7 +1,9 @@
 /** The work behind pasting: an input to frames, and the diagnosis of a frame. The worker loads it, and an embed. */
 import {
   diagnose,
+  findDamagedLines,
   findFrames,
+  formatDamagedLine,
   formatInputProblem,
   isInputProblem,
   spliced,
@@ -38,7 +40,9 @@ export async function readText(
     // The frames have the bytes.
     answer: { ...answer, chunks: answer.chunks.map(({ bytes: _, ...chunk }) => chunk) },
     frames,
-    refused: refused.map(({ line, reason }) => `Line ${String(line)}: ${reason}`),
+    refused: refused
+      .map(({ line, reason }) => `Line ${String(line)}: ${reason}`)
+      .concat(typeof input === 'string' ? findDamagedLines(input, answer).map(formatDamagedLine) : []),
     hasSecrets,
   }
 }

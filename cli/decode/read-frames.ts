@@ -4,6 +4,7 @@ import {
   captureForm,
   decodeAs,
   findFramesInFile,
+  formatDamagedLine,
   isInputProblem,
   KNOWN_TOPICS,
   listInputForms,
@@ -96,6 +97,8 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
       for (const part of isInputProblem(input) ? [] : input.skipped)
         if (found.skipped.length < MAX_LISTED_SKIPS) found.skipped.push(part)
         else found.moreSkipped++
+      for (const line of section.damagedLines) io.note(formatDamagedLine(line))
+      found.isIncomplete ||= section.damagedLines.length > 0
       found.skippedLines += section.skippedLines
       yield* section.frames
     }

@@ -8,6 +8,7 @@ import {
   isInputProblem,
   parseExactJson,
   parseInput,
+  findDamagedLines,
   readSections,
 } from '../../codec/index.ts'
 import { SECTION_LENGTH } from '../input.ts'
@@ -40,25 +41,31 @@ export interface DocumentSection {
   readonly documents: readonly Document[]
   /** Lines of a request log that have no entry. */
   readonly skippedLines: number
+  readonly damagedLines: readonly number[]
 }
 
 /** One JSON text, or one on each line. Throws EncodeError if the text is not JSON. */
 export async function* readDocuments(text: AsyncIterable<string>): AsyncGenerator<DocumentSection> {
   let isLog = false
-  const parse = (section: Section): { values: unknown[]; log?: ParsedInput; skippedLines: number } | undefined => {
+  const parse = (
+    section: Section,
+  ): ({ values: unknown[]; log?: ParsedInput } & Omit<DocumentSection, 'documents'>) | undefined => {
     const { text } = section.source
     const log = parseInput(text.includes('"requestHeader"') ? text : '', { form: 'request-log' })
     isLog ||= !isInputProblem(log)
-    if (isLog)
-      return { values: [], ...(!isInputProblem(log) && { log }), skippedLines: countSkippedLines(section.source, log) }
+    const damagedLines = findDamagedLines(text, log).map((line) => section.line + line)
+    if (isLog) {
+      const skippedLines = Math.max(0, countSkippedLines(section.source, log) - damagedLines.length)
+      return { values: [], ...(!isInputProblem(log) && { log }), skippedLines, damagedLines }
+    }
     const values = parseValues(section)
-    return values && { values, skippedLines: 0 }
+    return values && { values, skippedLines: 0, damagedLines }
   }
-  for await (const { values, log, skippedLines } of readSections(text, parse, SECTION_LENGTH)) {
+  for await (const { values, log, ...lines } of readSections(text, parse, SECTION_LENGTH)) {
     const documents = values.flatMap(framesIn)
     for (const entry of log?.documents ?? [])
       for (const frame of await encodeLogEntry(entry)) documents.push({ kind: 'logged', ...frame })
-    yield { documents, skippedLines }
+    yield { documents, ...lines }
   }
 }
 

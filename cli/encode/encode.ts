@@ -2,6 +2,7 @@
 import {
   BYTE_FORMS,
   bytesToText,
+  formatDamagedLine,
   formatSkipped,
   getApi,
   InputError,
@@ -90,7 +91,10 @@ async function encode(args: Arguments, io: Io): Promise<number> {
     throw new InputError('The input is binary data, not JSON. "wirescope decode" and "wirescope frames" read it.')
   let count = 0
   let skipped = 0
-  for await (const { documents, skippedLines } of readDocuments(input.text)) {
+  let damaged = 0
+  for await (const { documents, skippedLines, damagedLines } of readDocuments(input.text)) {
+    for (const line of damagedLines) io.note(formatDamagedLine(line))
+    damaged += damagedLines.length
     skipped += skippedLines
     const encoded: Encoded[] = []
     for (const document of documents) {
@@ -116,7 +120,7 @@ async function encode(args: Arguments, io: Io): Promise<number> {
     }
   }
   if (skipped > 0) io.note(formatSkipped({ 'text-line': skipped })!)
-  return input.isDamaged() ? EXIT.broken : EXIT.decoded
+  return input.isDamaged() || damaged > 0 ? EXIT.broken : EXIT.decoded
 }
 
 const written = ({ name, bytes }: Encoded, form: Form, number: string): string | Uint8Array =>

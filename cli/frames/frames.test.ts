@@ -198,6 +198,7 @@ describe('wirescope frames', () => {
       chunks: async function* () {
         yield new Uint8Array(head)
         await expect.poll(() => lines, { timeout: 20_000 }).toBe(expected.length)
+        yield new Uint8Array(session.subarray(head.length))
       },
       write: (text) => {
         lines += Buffer.from(text).toString().split('\n').length - 1

@@ -3,6 +3,7 @@ import {
   captureForm,
   formatSkipped,
   FrameList,
+  hasUnreadableInput,
   InputSequence,
   NotTrafficError,
   peek,
@@ -14,7 +15,7 @@ import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
 import { UsageError } from '../usage-error.ts'
-import { openInputs } from './open-input.ts'
+import { openInputs, readInputs } from './open-input.ts'
 import { Printer } from './printer.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from './writer-options.ts'
 
@@ -49,7 +50,7 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   const progress = new Progress(io)
   const printer = new Printer(writer, io, () => progress.clear())
   const lastFrames = writer.format === 'jsonl' ? await findLastFrames(args.positionals, io, progress) : undefined
-  const sequence = new InputSequence(list, {
+  await readInputs(args.positionals, list, io, {
     sink: (index, bytes, gaps) => {
       try {
         writer.take(index, bytes, gaps)
@@ -62,22 +63,15 @@ async function frames(args: Arguments, io: Io): Promise<number> {
       if (ended) writer.close(ended)
     },
     onClose: writer.close,
-    onRemark: (text) => {
-      progress.clear()
-      io.note(text)
-    },
-    onProgress: (bytes) => progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(0)} MiB, ${String(list.length)} frames`),
+    progress,
+    follow: (chunks) => printer.follow(chunks, !lastFrames),
   })
-  for await (const { name, chunks } of openInputs(args.positionals, io))
-    await sequence.read({ name, chunks: printer.follow(chunks, !lastFrames) })
-  sequence.end()
   await printer.end()
   const skipped = formatSkipped(list.skipped)
   progress.clear()
   if (skipped !== undefined) io.note(skipped)
   if (list.length === 0) io.note('There is no frame to show.')
-  const isIncomplete = 'refused-file' in list.skipped || 'unparsed-line' in list.skipped
-  return isIncomplete || list.connections.length === 0 ? EXIT.broken : EXIT.decoded
+  return hasUnreadableInput(list.skipped) || list.connections.length === 0 ? EXIT.broken : EXIT.decoded
 }
 
 /** Enough to recognise a capture. */

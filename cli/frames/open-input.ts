@@ -1,6 +1,8 @@
 /** The input of `wirescope frames`: files, folders and standard input, decompressed where they are compressed. */
-import { decompressFile, orderInputs, storedKind, visibleText } from '../../codec/index.ts'
+import type { FrameList, ReadOptions, SourceInput } from '../../codec/index.ts'
+import { decompressFile, InputSequence, orderInputs, storedKind, visibleText } from '../../codec/index.ts'
 import type { Io } from '../io.ts'
+import type { Progress } from '../progress.ts'
 import { UsageError } from '../usage-error.ts'
 
 /** The first packet of a capture is within these bytes. */
@@ -11,15 +13,48 @@ const MAX_NAMED = 5
 /** Such a file is opened even if it does not start like a capture, so that the user learns what is wrong with it. */
 const CAPTURE_NAME = /\.(pcap|pcapng|cap)\d*(\.gz|\.zst)?$/
 
-export interface OpenInput {
-  readonly name: string
-  readonly chunks: AsyncIterable<Uint8Array>
+/** One input for each file; folders give their files. Without names it is standard input. `onDamage` is told of truncated or corrupt compression. */
+export async function* openInputs(
+  names: readonly string[],
+  io: Io,
+  onDamage?: () => void,
+): AsyncGenerator<SourceInput> {
+  for await (const name of listInputs(names.length === 0 ? ['-'] : names, io)) {
+    const isNamed = names.length > 1 || name !== (names[0] ?? '-')
+    const chunks = decompressFile(io.chunks(name), (text) => {
+      onDamage?.()
+      io.note(isNamed ? `${name}: ${text}` : text)
+    })
+    yield { name, chunks, isNamed }
+  }
 }
 
-/** One input for each file; folders give their files. Without names it is standard input. */
-export async function* openInputs(names: readonly string[], io: Io): AsyncGenerator<OpenInput> {
-  for await (const name of listInputs(names.length === 0 ? ['-'] : names, io))
-    yield { name, chunks: decompressFile(io.chunks(name), io.note) }
+interface ReadInputsOptions extends Pick<ReadOptions, 'sink' | 'onClose'> {
+  readonly progress: Progress
+  /** Wraps the chunks of each input, to print between them. */
+  readonly follow?: (chunks: SourceInput['chunks']) => SourceInput['chunks']
+}
+
+/** Reads all inputs into a list, with progress and remarks on standard error. */
+export async function readInputs(
+  names: readonly string[],
+  list: FrameList,
+  io: Io,
+  { progress, follow, ...options }: ReadInputsOptions,
+): Promise<void> {
+  const note = (text: string): void => {
+    progress.clear()
+    io.note(text)
+  }
+  const sequence = new InputSequence(list, {
+    ...options,
+    onRemark: note,
+    onProgress: (bytes) => progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(0)} MiB, ${String(list.length)} frames`),
+  })
+  for await (const input of openInputs(names, { ...io, note }, () => list.skip('damaged-file')))
+    await sequence.read({ ...input, chunks: follow?.(input.chunks) ?? input.chunks })
+  sequence.end()
+  progress.clear()
 }
 
 /** The files in the order in which they are read, with each folder replaced by its captures or its files of a broker. */

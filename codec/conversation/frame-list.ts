@@ -84,6 +84,8 @@ export class FrameList {
   start = 0
   /** What the input holds besides frames. `formatSkipped` words it. */
   readonly skipped: SkippedCounts = {}
+  /** When the input ends so far: the time of its latest frame or packet. */
+  endTime = 0
   #hasTimes = false
   #length = 0
   #first = 0
@@ -140,6 +142,7 @@ export class FrameList {
     if (index % BLOCK === 0) this.#blocks.push(newBlock())
     const { words, floats } = this.#blocks.at(-1)!
     const at = (index % BLOCK) * WORDS
+    if (frame.time > this.endTime) this.endTime = frame.time
     floats[at / 2] = frame.time
     floats[at / 2 + 1] = frame.place
     words[at + SIZE] = frame.size

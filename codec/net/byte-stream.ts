@@ -65,3 +65,12 @@ export interface ByteStream {
 export const PEERS: readonly Peer[] = [0, 1]
 
 export const otherPeer = (peer: Peer): Peer => (peer === 0 ? 1 : 0)
+
+/** `host:port` of both sides. */
+export const endpointsOf = ({
+  names,
+  client = 0,
+}: Connection): { readonly client: string; readonly broker: string } => ({
+  client: names[client],
+  broker: names[otherPeer(client)],
+})

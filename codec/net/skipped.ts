@@ -23,11 +23,20 @@ const WORDING = {
   'text-line': ['line has no frame', 'lines have no frame'],
   'unparsed-line': ['line could not be parsed', 'lines could not be parsed'],
   'refused-entry': ['log entry does not fit its schema', 'log entries do not fit their schema'],
+  'damaged-line': ['line is truncated or malformed', 'lines are truncated or malformed'],
+  'damaged-file': ['truncated or damaged part of a file', 'truncated or damaged parts of files'],
+  'empty-file': ['empty file', 'empty files'],
   'refused-file': ['file is unsupported or over a limit', 'files are unsupported or over a limit'],
 } as const satisfies Record<string, readonly [string, string]>
 
 export type SkippedReason = keyof typeof WORDING
 export type SkippedCounts = Partial<Record<SkippedReason, number>>
+
+const LOSSES: readonly SkippedReason[] = ['unparsed-line', 'damaged-line', 'damaged-file', 'refused-file']
+
+/** Whether frames may have been lost because a part of the input is unreadable. */
+export const hasUnreadableInput = (counts: Readonly<SkippedCounts>): boolean =>
+  LOSSES.some((reason) => reason in counts)
 
 /** "Skipped: 10 UDP packets; 1 connection is not Kafka." Undefined if nothing was skipped. */
 export function formatSkipped(counts: Readonly<SkippedCounts>): string | undefined {

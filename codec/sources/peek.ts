@@ -7,17 +7,25 @@ export interface Peeked {
   readonly chunks: AsyncIterable<Uint8Array>
 }
 
-export async function peek(input: AsyncIterable<Uint8Array>, least: number): Promise<Peeked> {
+/** `isEnough` can end the wait while live input is idle. */
+export async function peek(
+  input: AsyncIterable<Uint8Array>,
+  least: number,
+  isEnough?: (head: Uint8Array) => boolean,
+): Promise<Peeked> {
   const iterator = plain(input)[Symbol.asyncIterator]()
   let head: Uint8Array = new Uint8Array(0)
+  let isIdle = false
   for (let next = await iterator.next(); next.done !== true; next = await iterator.next()) {
     // The first chunk is used as it is, if no other one is asked for.
     head = head.length === 0 ? next.value : concat([head, next.value])
-    if (head.length >= least) break
+    isIdle = next.value.length === 0 && isEnough?.(head) === true
+    if (isIdle || head.length >= least) break
     head = head.slice()
   }
   async function* chunks(): AsyncGenerator<Uint8Array> {
     yield head
+    if (isIdle) yield new Uint8Array(0)
     for (let next = await iterator.next(); next.done !== true; next = await iterator.next()) yield next.value
   }
   return { head, chunks: chunks() }

@@ -14,6 +14,7 @@ type Chunks = AsyncIterable<Uint8Array>
 /** For what has to be in memory at once: raw frames, and the content of a zstd file. */
 const MAX_BYTES = 2 ** 31 - 1
 const CHUNK_BYTES = 1 << 20
+const LF = 0x0a
 
 /** A zstd file can begin with a skippable frame, as pzstd writes it. */
 export function detectCompression(head: Uint8Array): 'gzip' | 'zstd' | undefined {
@@ -86,13 +87,13 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
 export interface FileContent {
   readonly head: Uint8Array
   readonly chunks: Chunks
-  /** Undefined for binary data. */
+  /** Undefined for binary data. An empty string means that live input is idle. */
   readonly text: AsyncIterable<string> | undefined
 }
 
 /** Opens decompressed bytes. `onNote` is told of a guessed encoding. Throws InputError. */
 export async function openContent(input: Chunks, onNote?: (note: string) => void): Promise<FileContent> {
-  const { head, chunks } = await peek(input, SAMPLE_BYTES)
+  const { head, chunks } = await peek(input, SAMPLE_BYTES, (start) => start.includes(LF))
   const magic = hexEncode(head.subarray(0, 272))
   const unsupported = UNSUPPORTED.find(([pattern]) => pattern.test(magic))
   if (unsupported) throw new InputError(`The file is ${unsupported[1]}.`)
@@ -101,8 +102,13 @@ export async function openContent(input: Chunks, onNote?: (note: string) => void
 }
 
 async function* decodeChunks(chunks: Chunks, decoder: ChunkDecoder): AsyncGenerator<string> {
-  for await (const chunk of chunks)
-    for (let at = 0; at < chunk.length; at += CHUNK_BYTES)
-      yield decoder.decode(chunk.subarray(at, at + CHUNK_BYTES), false)
-  yield decoder.decode(new Uint8Array(0), true)
+  for await (const chunk of chunks) {
+    if (chunk.length === 0) yield ''
+    for (let at = 0; at < chunk.length; at += CHUNK_BYTES) {
+      const text = decoder.decode(chunk.subarray(at, at + CHUNK_BYTES), false)
+      if (text !== '') yield text
+    }
+  }
+  const rest = decoder.decode(new Uint8Array(0), true)
+  if (rest !== '') yield rest
 }

@@ -7,7 +7,9 @@ import type { Segment } from '../net/segment.ts'
 export interface SourceInput {
   /** The name of the file: some formats are only known by it. */
   readonly name: string
-  /** All bytes from the start. A chunk may be overwritten when the next one is asked for. */
+  /** Whether remarks start with the name, because there are several inputs. */
+  readonly isNamed?: boolean
+  /** All bytes from the start. A chunk may be overwritten when the next is requested. An empty one means that live input is idle. */
   readonly chunks: AsyncIterable<Uint8Array>
 }
 
@@ -33,6 +35,8 @@ export interface ReadOptions {
   readonly onClose?: (connection: Connection) => void
   /** Gets a sentence about something that could not be read, or that is not Kafka. */
   readonly onRemark?: (text: string) => void
+  /** Gets a sentence about a truncated or damaged part of a file. By default it is counted and becomes a remark. */
+  readonly onDamage?: (text: string) => void
   /** Called with the number of bytes that were read so far. */
   readonly onProgress?: (bytes: number) => void
   readonly signal?: StopSignal

@@ -5,7 +5,7 @@ import { PCAP } from './capture/pcap.ts'
 import { PCAPNG } from './capture/pcapng.ts'
 import { LOG, STORED_FILE } from './log/log.ts'
 import { TEXT } from './text/text.ts'
-import { peek } from './peek.ts'
+import { peek, type Peeked } from './peek.ts'
 import { decompressFile } from './read-file.ts'
 import type { FileSource, ReadOptions, Source, SourceInput } from './source.ts'
 
@@ -19,9 +19,9 @@ export const sourceOf = (head: Uint8Array, name: string): FileSource =>
   SOURCES.find((source) => source.accepts(head, name)) ?? TEXT
 
 /** The source of an input, and all of its bytes. */
-export async function detectSource(input: SourceInput): Promise<{ source: FileSource; chunks: SourceInput['chunks'] }> {
+export async function detectSource(input: SourceInput): Promise<Peeked & { source: FileSource }> {
   const { head, chunks } = await peek(input.chunks, HEAD)
-  return { source: sourceOf(head, input.name), chunks }
+  return { source: sourceOf(head, input.name), head, chunks }
 }
 
 /** Reads inputs one after another into a list. Consecutive captures are one capture: connections go on from file to file. */
@@ -39,15 +39,35 @@ export class InputSequence {
 
   /** `onStart` gets the source, and the place of the input's first byte: 0 unless it continues a capture. It returns options for this input. */
   async read(input: SourceInput, onStart?: (source: FileSource, offset: number) => ReadOptions): Promise<FileSource> {
-    const { source, chunks } = await detectSource(input)
+    const { source, head, chunks } = await detectSource(input)
+    const reporters = this.#reporters(input)
+    if (source === TEXT && head.length === 0) {
+      this.#list.skip('empty-file')
+      this.#options.onRemark?.(`${input.name === '-' ? 'The input' : input.name} is empty.`)
+      return source
+    }
     if (!source.readPackets) this.end()
-    const options = { ...this.#options, ...onStart?.(source, this.#offset) }
+    const options = { ...this.#options, ...reporters, ...onStart?.(source, this.#offset) }
     if (source.readPackets) {
       this.#capture ??= new CaptureReader(this.#list, this.#options)
       this.#capture.startFile(this.#offset)
       await source.readPackets({ ...input, chunks: this.#counted(chunks) }, this.#list, options, this.#capture)
     } else await source.read({ ...input, chunks }, this.#list, options)
     return source
+  }
+
+  /** Like `read`, for an input that may be compressed with gzip or zstd. */
+  readCompressed(input: SourceInput): Promise<FileSource> {
+    return this.read({ ...input, chunks: decompressFile(input.chunks, this.#reporters(input).onDamage) })
+  }
+
+  #reporters({ name, isNamed }: SourceInput): Required<Pick<ReadOptions, 'onRemark' | 'onDamage'>> {
+    const onRemark = (text: string): void => this.#options.onRemark?.(isNamed === true ? `${name}: ${text}` : text)
+    const onDamage = (text: string): void => {
+      this.#list.skip('damaged-file')
+      onRemark(text)
+    }
+    return { onRemark, onDamage: this.#options.onDamage ?? onDamage }
   }
 
   /** Ends the connections that are still open. */
@@ -72,7 +92,7 @@ export async function readConversation(
   options: ReadOptions = {},
 ): Promise<Source> {
   const sequence = new InputSequence(list, options)
-  const source = await sequence.read({ ...input, chunks: decompressFile(input.chunks, options.onRemark) })
+  const source = await sequence.readCompressed(input)
   sequence.end()
   return source
 }

@@ -33,10 +33,13 @@ export class StoredConversation {
     const sequence = new InputSequence(this.list, options)
     let before = 0
     for (const input of inputs) {
-      await sequence.read({ name: input.name, chunks: input.chunks() }, (source, offset) => ({
-        ...this.#addFile(input, source, offset),
-        onProgress: (bytes) => options.onProgress?.(before + bytes),
-      }))
+      await sequence.read(
+        { name: input.name, chunks: input.chunks(), isNamed: inputs.length > 1 },
+        (source, offset) => ({
+          ...this.#addFile(input, source, offset),
+          onProgress: (bytes) => options.onProgress?.(before + bytes),
+        }),
+      )
       before += input.size
     }
     sequence.end()

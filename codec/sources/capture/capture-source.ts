@@ -51,3 +51,9 @@ async function* readFrom(
     at = end
   }
 }
+
+export const damagedAt = (offset: number): string =>
+  `The file is damaged at offset ${String(offset)}; reading continues after the damage.`
+
+export const truncatedAt = (offset: number, part: string): string =>
+  `The capture is truncated: it ends inside the ${part} at offset ${String(offset)}. Everything before that was read.`

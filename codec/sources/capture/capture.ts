@@ -90,6 +90,7 @@ export class CaptureReader implements PacketSink {
 
   /** Ends all connections, and says what could not be read. */
   end(): void {
+    this.#list.endTime = Math.max(this.#list.endTime, this.#origin.time)
     this.#tcp.end(this.#origin.time)
     this.#list.skip('fragment', this.#parser.fragments.unused)
     const { onRemark } = this.#options

@@ -3,7 +3,7 @@ import { findRecord, type Look } from '../find-record.ts'
 import { readRecords } from '../read-records.ts'
 import type { FileSource, PacketFormat } from '../source.ts'
 import { pcapKind, type PcapKind } from './capture-form.ts'
-import { captureSource } from './capture-source.ts'
+import { captureSource, damagedAt, truncatedAt } from './capture-source.ts'
 
 const FILE_HEADER = 24
 /** A longer packet means that the file is damaged: the largest that any program writes is 256 KiB. */
@@ -79,6 +79,7 @@ const FORMAT: PacketFormat = {
       input,
       (bytes, at, end, place, isLast) => {
         if (!isBegun || isFile(bytes, at, end)) {
+          if (end - at < FILE_HEADER && isLast) options.onDamage?.(truncatedAt(place, 'file header'))
           if (end - at < FILE_HEADER) return at
           kind = pcapKind(bytes.subarray(at, end))!
           isBegun = true
@@ -94,7 +95,10 @@ const FORMAT: PacketFormat = {
           if (next > at || isStillLost()) return next
         }
         const start = at + kind.packetHeader
-        if (start > end && isLast) capture.take(bytes, end, end, link, time, place)
+        if (start > end && isLast) {
+          options.onDamage?.(truncatedAt(place, 'packet'))
+          capture.take(bytes, end, end, link, time, place)
+        }
         if (start > end) return isLast ? end : at
         const stop = start + uint32(bytes, at + 8)
         const isRight = isPacket(bytes, at)
@@ -104,11 +108,12 @@ const FORMAT: PacketFormat = {
           // The times of the others are compared with the first, so that one has to be right.
           const next = findPacket(bytes, at + 1, end, isLast)
           if (!isRight || next < Math.min(stop, end) || (!first && next > stop)) {
-            options.onRemark?.(`The file is damaged at offset ${String(place)}; reading goes on behind it.`)
+            options.onDamage?.(damagedAt(place))
             return next
           }
           isLost = false
         }
+        if (stop > end) options.onDamage?.(truncatedAt(place, 'packet'))
         const seconds = uint32(bytes, at)
         const micros = (uint32(bytes, at + 4) * 1e6) / kind.resolution
         if (!first) {

@@ -4,7 +4,7 @@ import { findRecord, type Look } from '../find-record.ts'
 import { readRecords } from '../read-records.ts'
 import type { FileSource, PacketFormat } from '../source.ts'
 import { captureForm } from './capture-form.ts'
-import { captureSource } from './capture-source.ts'
+import { captureSource, damagedAt, truncatedAt } from './capture-source.ts'
 
 const SECTION = 0x0a0d0d0a
 const BYTE_ORDER = 0x1a2b3c4d
@@ -122,6 +122,7 @@ const FORMAT: PacketFormat = {
     await readRecords(
       input,
       (bytes, at, end, place, isLast) => {
+        if (end - at < FRAME && isLast && !isLost) options.onDamage?.(truncatedAt(place, 'block'))
         if (end - at < FRAME) return at
         if (isLost) {
           const next = findBlock(bytes, at, end, isLast)
@@ -133,9 +134,10 @@ const FORMAT: PacketFormat = {
           const next = findBlock(bytes, at + 1, end, isLast)
           // The last packet of a file can be cut.
           if (found === 'nothing' || next < end) {
-            options.onRemark?.(`The file is damaged at offset ${String(place)}; reading goes on behind it.`)
+            options.onDamage?.(damagedAt(place))
             return next
           }
+          options.onDamage?.(truncatedAt(place, 'block'))
         }
         const limit = Math.min(at + uint32(bytes, at + 4), end)
         const type = uint32(bytes, at)

@@ -66,7 +66,9 @@ describe('what is said about damage', () => {
   it('a file can end inside a batch, and begin inside one', async () => {
     const bytes = concat(batches)
     const cut = await read(bytes.subarray(0, -5))
-    expect(cut.remarks).toEqual([`The file ends inside the batch that begins at offset ${String(startOf(11))}.`])
+    expect(cut.remarks).toEqual([
+      `The file is truncated: it ends inside the batch that begins at offset ${String(startOf(11))}.`,
+    ])
     expect([cut.list.length, cut.list.isComplete(11)]).toEqual([12, false])
     const part = await read(bytes.subarray(20), 1 << 20, 'part')
     expect(part.found).toEqual(batches.slice(1).map(hex))

@@ -71,9 +71,9 @@ export class LogReader {
     const isCut = this.#next > size && this.#doubtful?.frame.place === this.#damage
     this.#addDoubtful(size)
     if (this.#damage < 0 || this.#isBlank) return
-    this.#options.onRemark?.(
+    this.#options.onDamage?.(
       isCut
-        ? `The file ends inside the batch that begins at offset ${String(this.#damage)}.`
+        ? `The file is truncated: it ends inside the batch that begins at offset ${String(this.#damage)}.`
         : `The file is damaged from offset ${String(this.#damage)} to its end.`,
     )
   }
@@ -107,7 +107,7 @@ export class LogReader {
   #leaveDamage(place: number): void {
     if (this.#damage < 0) return
     this.#addDoubtful(place)
-    this.#options.onRemark?.(
+    this.#options.onDamage?.(
       this.#damage === 0 && this.#next === 0
         ? `The file does not begin with a batch; the first one is at offset ${String(place)}.`
         : `The file is damaged from offset ${String(this.#damage)} to ${String(place)}.`,

@@ -73,9 +73,11 @@ it('accounts for each line of a request log', async () => {
     const remarks: string[] = []
     const { length: frames, skipped } = await read(lines, length, remarks)
     expect(frames).toBe(2 * lines.filter((line) => line === LOG).length)
-    expect(frames / 2 + (skipped['text-line'] ?? 0) + (skipped['refused-entry'] ?? 0)).toBe(lines.length)
-    expect(remarks.map((text) => Number(text.split(' ')[1]))).toEqual(
-      lines.flatMap((line, i) => (line === misfit ? [i + 1] : [])),
+    expect(
+      frames / 2 + (skipped['text-line'] ?? 0) + (skipped['refused-entry'] ?? 0) + (skipped['damaged-line'] ?? 0),
+    ).toBe(lines.length)
+    expect(remarks.map((text) => Number(text.split(' ')[1])).sort((a, b) => a - b)).toEqual(
+      lines.flatMap((line, i) => (line === misfit || line === LOG.slice(0, 200) ? [i + 1] : [])),
     )
   })
   await fc.assert(property, { seed: 1, numRuns: 30 })

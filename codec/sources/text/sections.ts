@@ -29,12 +29,12 @@ export async function* readSections<Parsed>(
   let [buffered, line, offset, wanted] = ['', 0, 0, length]
   for await (const text of texts) {
     buffered += text
-    while (buffered.length > wanted) {
-      const end = findSectionEnd(buffered, wanted)
+    for (let isIdle = text === '' && wanted === length; isIdle || buffered.length > wanted; isIdle = false) {
+      const end = isIdle ? findIdleEnd(buffered) : findSectionEnd(buffered, wanted)
       const source = new Source(buffered.slice(0, end))
       const parsed = end === 0 ? undefined : parse({ source, line, offset, isLast: false })
       if (parsed === undefined) {
-        wanted = end === 0 ? 2 * wanted : 4 * wanted <= MAX_RETRY_LENGTH ? 4 * wanted : Infinity
+        if (!isIdle) wanted = end === 0 ? 2 * wanted : 4 * wanted <= MAX_RETRY_LENGTH ? 4 * wanted : Infinity
         continue
       }
       yield parsed
@@ -58,10 +58,20 @@ function findSectionEnd(text: string, max: number): number {
   return 0
 }
 
+/** The end of the last whole line, unless that is inside pretty-printed JSON. */
+function findIdleEnd(text: string): number {
+  const end = text.lastIndexOf('\n') + 1
+  const lines = text.slice(0, end).trimEnd()
+  const last = lines.slice(lines.lastIndexOf('\n') + 1)
+  return /^\s+["{}[\]]|^\s+\S{1,22}$|[{[,]$/.test(last) ? findSectionEnd(lines, lines.length) : end
+}
+
 export interface FoundSection extends FoundInput {
   readonly isLast: boolean
   /** Lines that are not blank and gave no bytes. */
   readonly skippedLines: number
+  /** The numbers of lines with a truncated or malformed entry. They are not among `skippedLines`. */
+  readonly damagedLines: readonly number[]
 }
 
 /** In these forms, all other lines are skipped, even if they look like bytes. */
@@ -81,7 +91,7 @@ export async function* findFramesInFile(
   const finder = new FrameFinder(options)
   if (!text) {
     const found = await finder.find(recogniseInput(await readBytes(chunks), options.form ?? 'binary'))
-    yield { ...found, isLast: true, skippedLines: 0 }
+    yield { ...found, isLast: true, skippedLines: 0, damagedLines: [] }
     return
   }
   let form: InputForm | undefined
@@ -99,7 +109,9 @@ export async function* findFramesInFile(
   }
   for await (const [section, input] of readSections(text, parse, sectionLength)) {
     const found = await finder.find(shiftPositions(input, section))
-    yield { ...found, isLast: section.isLast, skippedLines: countSkippedLines(section.source, input) }
+    const damagedLines = findDamagedLines(section.source.text, input).map((line) => section.line + line)
+    const skippedLines = Math.max(0, countSkippedLines(section.source, input) - damagedLines.length)
+    yield { ...found, isLast: section.isLast, skippedLines, damagedLines }
   }
 }
 
@@ -151,3 +163,22 @@ export function countSkippedLines(source: Source, input: ParsedInput | InputProb
   }
   return count
 }
+
+/** Property names from the start, middle and end of an entry. */
+const ENTRY_PART = /"(?:dir":\s*"re|(?:hex|problems|requestHeader|totalTimeMs)"\s*:)|Completed request:\s*\{/
+
+/** The skipped lines of JSON Lines or of a request log that are not noise but what is left of an entry. They count from 1. */
+export function findDamagedLines(text: string, input: ParsedInput | InputProblem): number[] {
+  if (isInputProblem(input) || !ENTRY_FORMS.includes(input.form)) return []
+  const isUnclosed = (part: string): boolean =>
+    input.form === 'frame-lines' && part.startsWith('{') && !/\},?$/.test(part)
+  return input.skipped.flatMap(({ start, end, line }) =>
+    text
+      .slice(start, end)
+      .split('\n')
+      .flatMap((part, i) => (ENTRY_PART.test(part) || isUnclosed(part.trim()) ? [line + i] : [])),
+  )
+}
+
+export const formatDamagedLine = (line: number): string =>
+  `Line ${String(line)} is truncated or malformed JSON, so its frames are missing.`

@@ -6,7 +6,7 @@ import { readDumpedCapture } from '../capture/capture.ts'
 import { InputError, openContent } from '../read-file.ts'
 import type { FileSource, ReadOptions, SourceInput } from '../source.ts'
 import { FrameLister } from './frame-lister.ts'
-import { findFramesInFile } from './sections.ts'
+import { findFramesInFile, formatDamagedLine } from './sections.ts'
 
 /** The last source of the table: it accepts what no other does. */
 export const TEXT: FileSource = {
@@ -48,7 +48,7 @@ export async function readText(
   const content = await openContent(counted(), onRemark)
   const lister = new FrameLister(list, options)
   for await (const section of findFramesInFile(content, signal ? { signal } : {}, sectionLength)) {
-    const { input: found, frames, refused, count, skippedLines } = section
+    const { input: found, frames, refused, count, skippedLines, damagedLines } = section
     if (isInputProblem(found)) {
       onRemark?.(formatInputProblem(found))
       list.skip(['no-bytes', 'tls-key-log'].includes(found.problem) ? 'text-line' : 'unparsed-line', skippedLines)
@@ -57,6 +57,8 @@ export async function readText(
     if (found.capture && readDumpedCapture(found.capture, list, options)) continue
     if (found.understood) onRemark?.(formatUnderstood(found.understood).join(' '))
     for (const { line, reason } of refused) onRemark?.(`Line ${String(line)} cannot be encoded: ${reason}`)
+    for (const line of damagedLines) onRemark?.(formatDamagedLine(line))
+    list.skip('damaged-line', damagedLines.length)
     list.skip('text-line', skippedLines)
     list.skip('refused-entry', refused.length)
     if (count === 0 && refused.length > 0) lister.connect()
