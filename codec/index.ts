@@ -27,3 +27,6 @@ export { ASTERISK, findSecrets, isMasked, maskBytes, maskHex, maskSecrets, overl
 export { ConversationAnalysis, COUNTED } from './conversation/analysis.ts'
 export { ExchangeTracker, framesOf, isFirst, sidesOf } from './conversation/exchanges.ts'
 export { CONVERSATION_FORMATS, ConversationWriter, NotTrafficError } from './output/conversation-writer.ts'
+export { filterForRow, quoteFilterValue } from './conversation/filter-fields.ts'
+export type { Completion, FilterNames, TimeRange } from './conversation/filter-text.ts'
+export { completeFilter, narrowFilter, timeRangeOf, withTimeRange } from './conversation/filter-text.ts'

@@ -16,29 +16,31 @@ export const WRITER_OPTIONS = {
 } as const
 
 export const WRITER_HELP = [
-  ['--filter TEXT', 'only exchanges that match all words of the text (below)'],
+  ['--filter TEXT', 'only exchanges that match the filter (see below)'],
   [
     '-f, --format FORMAT',
-    'text, or jsonl: one JSON object for each frame;\npcapng (a capture) or raw bytes, with asterisks over secrets: checksums can then be wrong',
+    'text, or jsonl: one JSON object for each frame;\npcapng (a capture) or raw bytes, with secrets masked, which can invalidate checksums',
   ],
   ['--show-secrets', 'show passwords and tokens'],
   ['--color WHEN', 'auto, always or never'],
 ] as const
 
-export const FILTER_HELP = `Words of a filter; a minus in front means the opposite (--filter=-Fetch):
+export const FILTER_HELP = `Filter terms. All must match; || separates alternatives, ( ) group, and a leading minus negates (--filter=-Fetch):
 ${columns([
-  ['Fetch, Metadata', 'one of these APIs'],
-  ['v13', 'this version'],
-  ['error, error:35', 'any error code in the frames, or this one by number or name'],
-  ['unanswered, incomplete', 'no response was found; bytes are missing'],
-  ['slow, waiting', 'the answer took over 100 ms; it waited for records or members'],
-  ['records, throttled', 'there are records; the client has to wait'],
-  ['retry, rebalance', 'sent again after an error; members join or leave a group'],
-  ['leader, coordinator', 'another broker than before'],
-  ['transaction, session', 'records behind an open transaction; begin and end of fetch sessions'],
-  ['>100ms, <2s, >1MB', 'how long the answer took; how large one of the frames is'],
-  ['topic:orders, group:shop', 'a part of a name; also client:, connection:, id:'],
-  ['kettle, "two words"', 'a part of any name; a text in the bytes'],
+  ['Fetch, api:Metadata, v13', 'any of these APIs; this version'],
+  ['Acks=0, MaxWaitMs>500', 'any protocol field, with = != < <= > >='],
+  ['latency>100ms, size>1MB', 'also >100ms and >1MB; time>2s counts from the start of the capture'],
+  ['topic:orders, group:shop', 'part of a name; also client:, broker:, connection:, id:'],
+  ['client=shop-1', 'a whole name; also topic=, group=, broker=, api='],
+  ['error, error:35', 'any error code, or this one by number or name'],
+  ['is:failed, is:no-response', 'an error that is not routine, or the broker closed; a response was due'],
+  ['unanswered, incomplete', 'the input has no response; a frame is truncated'],
+  ['slow, waiting', 'latency over 100 ms; a long poll for records or members'],
+  ['records, throttled', 'has records; has a throttle time'],
+  ['retry, rebalance', 'a retried request; members join or leave a group'],
+  ['leader, coordinator', 'the leader or coordinator has changed'],
+  ['transaction, session', 'records held back by an open transaction; a fetch session begins or ends'],
+  ['kettle, "two words"', 'part of any name; a string in the bytes'],
 ])}`
 
 /** Writes the exchanges of a list as the options say. Rejects with UsageError. */
@@ -53,6 +55,7 @@ export function openWriter(
     throw new UsageError(`--format ${format} is binary: redirect the output with > FILE`)
   const filter = parseFilter(textOption(args, 'filter') ?? '')
   if (filter.problem !== undefined) throw new UsageError(filter.problem)
+  if (filter.hint !== undefined) io.note(filter.hint)
   const paint = painter(choiceOption(args, 'color', COLOUR_CHOICES) ?? 'auto', io)
   return new ConversationWriter(list, {
     format,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { ConversationNotes, encodeFrame, FrameList, matchesFilter, parseFilter, type Exchange } from '../index.ts'
+import { completeFilter, decodeFrame, filterForRow, narrowFilter, timeRangeOf, withTimeRange } from '../index.ts'
 
 const ID = 'AAAAAAAAAAAAAAAAAAAABw'
 
@@ -91,6 +92,35 @@ describe('a filter', () => {
     '-unanswered -incomplete -Produce',
     'Fetch error >100ms topic:orders "shop"',
     '-"kettle"',
+    ...[
+      'api:Fetch api:Metadata',
+      'api:1',
+      'api:fet',
+      'api=Fetch',
+      'latency>100ms',
+      'latency <= 150ms',
+      'size>10kB',
+      'time=1ms',
+    ],
+    ...['Produce || Fetch', 'Produce v3||error', '(Produce || error) && v13', '-(Produce || v1)', 'Fetch ||', 'Acks='],
+    ...[
+      'MaxWaitMs=0',
+      'max_wait_ms<500',
+      'ErrorCode == 6',
+      'ErrorCode=NOT_LEADER_OR_FOLLOWER',
+      'Partitions.ErrorCode!=0',
+    ],
+    ...[
+      'ClientId="shop-1"',
+      'request_api_key=1',
+      `TopicId=${ID}`,
+      'Topics=1',
+      '-Acks=0',
+      'client=shop-1 topic=orders',
+      'is:failed',
+    ],
+    // It is in "orders".
+    'Fetch or Produce',
   ])('lets an exchange through that matches %j', (text) => {
     const filter = parseFilter(text)
     expect(filter.problem).toBeUndefined()
@@ -116,6 +146,17 @@ describe('a filter', () => {
     'kettle',
     '"kettle"',
     'Fetch error kettle',
+    ...[
+      'Produce || Metadata',
+      '(Fetch || Produce) v1',
+      '-(Fetch || v1)',
+      'api:Produce',
+      '-api:Fetch',
+      'latency>1s',
+      'time>1s',
+    ],
+    ...['Acks=0', 'Acks!=0', 'MaxWaitMs>500', 'body.ErrorCode=6', 'client=shop', 'ClientId=null', 'is:no-response'],
+    ...['Produce or error', 'records >1B', '"a || b"'],
   ])('leaves out an exchange that does not match %j', (text) => {
     const filter = parseFilter(text)
     expect(filter.problem).toBeUndefined()
@@ -134,7 +175,42 @@ describe('a filter', () => {
   it.each([
     ['colour:red', 'no filter "colour:"'],
     ['>100', 'needs a unit'],
+    ['latency>100', 'needs a unit'],
+    ['Acks>all', 'needs a number'],
+    ['api:Fetsh', 'no API'],
+    ['(Fetch', 'parenthesis'],
+    ['('.repeat(99), 'nested'],
   ])('says what is wrong with %j', (text, said) => {
     expect(parseFilter(text).problem).toContain(said)
+  })
+})
+
+describe('writing a filter', () => {
+  it('has hints for what is valid but probably a mistake', () => {
+    expect(parseFilter('Fetch or Produce').hint).toContain('||')
+    expect(parseFilter('Ackz=0').hint).toContain('"Ackz"')
+  })
+
+  it('finds a frame by the value of each of its fields', () => {
+    const layout = decodeFrame(fetchRequest)
+    const filters = Array.from({ length: layout.rowCount }, (_, row) => filterForRow(layout, row) ?? []).flat()
+    expect(filters).toEqual(expect.arrayContaining(['ClientId=shop-1', 'Partition=0', 'RackId=""']))
+    expect(filters.filter((text) => !matchesFilter(parseFilter(text), exchange()))).toEqual([])
+  })
+
+  it('narrows all alternatives, and has one time range', () => {
+    expect(narrowFilter('Fetch || error', 'v1')).toBe('(Fetch || error) v1')
+    const filter = withTimeRange(withTimeRange('a || b', [0, 5]), [1500, 2e6])
+    expect(filter).toBe('(a || b) time>=0.001s time<=2s')
+    expect(timeRangeOf(filter)).toEqual([1000, 2e6])
+  })
+
+  it.each([
+    ['error -maxw', 'MaxWaitMs=', 7],
+    ['(topic:or', 'topic:orders', 1],
+    ['client=', 'client="my app"', 0],
+    ['lat', 'latency>', 0],
+  ])('completes %j', (typed, text, start) => {
+    expect(completeFilter(typed, { topic: ['errors', 'orders'], client: ['my app'] })[0]).toMatchObject({ text, start })
   })
 })
