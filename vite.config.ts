@@ -3,11 +3,13 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 import apis from './codec/catalog/apis.json' with { type: 'json' }
 import { contentSecurityPolicy } from './scripts/site/content-security-policy.ts'
+import { LIBRARY_ALIASES } from './scripts/site/library-aliases.ts'
 import { staticPages } from './scripts/site/static-pages.ts'
 
 export default defineConfig({
   base: './',
   plugins: [react(), contentSecurityPolicy(), staticPages(apis)],
+  resolve: { alias: LIBRARY_ALIASES },
   build: {
     target: 'es2022',
     // The editor is one script; scripts/built/budget.test.ts limits its size.

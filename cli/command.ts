@@ -18,6 +18,6 @@ export interface Command {
 
 /** The arguments after the name of the command. */
 export interface Arguments {
-  readonly values: Readonly<Record<string, string | boolean | undefined>>
+  readonly values: Readonly<Record<string, string | boolean | readonly string[] | undefined>>
   readonly positionals: readonly string[]
 }

@@ -30,3 +30,34 @@ export { CONVERSATION_FORMATS, ConversationWriter, NotTrafficError } from './out
 export { filterForRow, quoteFilterValue } from './conversation/filter-fields.ts'
 export type { Completion, FilterNames, TimeRange } from './conversation/filter-text.ts'
 export { completeFilter, narrowFilter, timeRangeOf, withTimeRange } from './conversation/filter-text.ts'
+export { findTopic, openValues, readHeaders, recordPartOf } from './inside/open-values.ts'
+export { loadCodecs } from './records/decompress.ts'
+export { detectHeader, detectPrefix } from './values/framing.ts'
+export { formatSchemaProblem, isSchemaFileName, loadSchemas, looksLikeSchema } from './values/load-schemas.ts'
+export { partitionKey } from './values/partitioners.ts'
+export { resolveValue } from './values/resolve.ts'
+export type { RecordPart, SchemaBinding, SchemaFile, Schemas, SchemaSources } from './values/types.ts'
+export { KIND_NAMES, MAX_SCHEMA_BYTES, MAX_SCHEMA_FILES, NO_SCHEMAS } from './values/types.ts'
+export { readSchemaFile } from './sources/schema-file.ts'
+export type { DecodedPart, ListedRecord } from './conversation/records/listed-record.ts'
+export {
+  describeBareWord,
+  describeLostTopicNames,
+  describePartProblem,
+  describeUnnamedTopics,
+  RecordNotes,
+} from './conversation/records/record-notes.ts'
+export { canHoldRecords, type RecordFrame, RecordReader, toRecordFrame } from './conversation/records/record-reader.ts'
+export type { RecordExchange, RecordOrigin } from './conversation/records/record-scan.ts'
+export { createRecordTest, mayHaveRecords, RecordOrigins, RecordScan } from './conversation/records/record-scan.ts'
+export { searchRecords } from './conversation/records/record-terms.ts'
+export {
+  CSV_HEADER,
+  describeSchema,
+  formatRecord,
+  formatTimestamp,
+  headersToText,
+  listMarks,
+  RECORD_FORMATS,
+  type RecordFormat,
+} from './output/record-lines.ts'

@@ -5,12 +5,15 @@ import {
   isBroken,
   isCompressed,
   openCompressed,
+  openValues,
   readAs,
+  RecordReader,
   withRecords,
   worstOf,
 } from '../../codec/index.ts'
 import { EXIT } from '../command.ts'
 import type { Progress } from '../progress.ts'
+import type { SchemaSupply } from '../schemas/schema-supply.ts'
 
 export interface DecodedFrame {
   readonly index: number
@@ -36,6 +39,7 @@ export interface OpenOptions {
   readonly limit?: number
   /** The topic of all records. */
   readonly topic?: string
+  readonly supply?: SchemaSupply
   /** Gets a sentence if batches are left compressed. */
   readonly onLimit?: (note: string) => void
 }
@@ -45,13 +49,21 @@ export async function* decodeFrames(
   { count, frames }: Pick<FoundInput, 'count' | 'frames'>,
   chosen: Partial<FrameSpec>,
   progress: Progress,
-  { limit, topic, onLimit }: OpenOptions = {},
+  { limit, topic, supply, onLimit }: OpenOptions = {},
 ): AsyncGenerator<DecodedFrame> {
   let index = 0
+  const reader = new RecordReader({ ignoresTransactions: true })
   for await (const found of frames) {
     const diagnosed = diagnoseFound(found, chosen)
     const read = topic === undefined ? diagnosed.layout : readAs(diagnosed.layout, '', `topic:${topic}`)
-    const diagnosis = { ...diagnosed, layout: withRecords(read) }
+    const frame = { index, bytes: found.bytes, spec: { ...found.spec, ...chosen } }
+    if (supply?.isGiven === true) reader.learn(frame)
+    const whole = withRecords(read)
+    const layout = openValues(whole, {
+      schemas: await supply?.fetchFor([frame]),
+      topicNames: reader.topicNames,
+    })
+    const diagnosis = { ...diagnosed, layout, ...(layout.tape !== whole.tape && { problems: layout.problems }) }
     const spaces = await openSpaces(diagnosis.layout, { limit, onLimit })
     const severity = worstOf([diagnosis, ...spaces.slice(1).flatMap(({ problems }) => problems)])
     yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, severity }

@@ -1,6 +1,7 @@
 /** The help of `wirescope decode`, and the part of it that `wirescope picture` has too. */
 import { columns } from '../help.ts'
 import { KNOWN_TOPICS, listInputForms } from '../../codec/index.ts'
+import { SCHEMA_HELP } from '../schemas/schema-options.ts'
 
 /** Names in lines of at most about 90 characters. */
 const wrapped = (names: readonly string[]): string =>
@@ -17,9 +18,10 @@ export const READ_HELP: readonly (readonly [option: string, meaning: string])[] 
   ['--side SIDE', 'request or response'],
   [
     '--layout LAYOUT',
-    'what the bytes are: size+header+body, header+body, body, recordset,\nmetadata-record-value, value:SCHEMA (a structure after its int16 version,\nsuch as value:OffsetCommitValue), reading:NAME (text, json, sasl-plain ...)',
+    'what the bytes are: size+header+body, header+body, body, recordset,\nmetadata-record-value, value:SCHEMA (a structure after its int16 version,\nsuch as value:OffsetCommitValue), reading:NAME (record-value, text, json,\njson-members, protobuf, schema-registry, schema-registry-protobuf, sasl-plain ...)',
   ],
   ['--topic NAME', `the topic of records, if it is one of Kafka's own:\n${wrapped(KNOWN_TOPICS)}`],
+  ...SCHEMA_HELP,
   ['--limit BYTES', 'the maximum size of one batch after decompression: 64MiB by default'],
 ]
 

@@ -23,6 +23,7 @@ import type { Arguments } from '../command.ts'
 import { openInput, SECTION_LENGTH } from '../input.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
+import { openSchemas, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import { UsageError } from '../usage-error.ts'
 import { type DecodedFrame, decodeFrames } from './decode-frames.ts'
 import { inputNotes } from './input-notes.ts'
@@ -36,6 +37,7 @@ export const READ_OPTIONS = {
   layout: { type: 'string' },
   topic: { type: 'string' },
   limit: { type: 'string' },
+  ...SCHEMA_OPTIONS,
 } as const
 
 const FORM_NAMES = listInputForms().map(({ form }) => form)
@@ -68,7 +70,9 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
   const form = choiceOption(args, 'form', FORM_NAMES)
   const chosen = chosenSpec(args)
   const limit = sizeOption(args, 'limit')
-  const topic = choiceOption(args, 'topic', KNOWN_TOPICS)
+  const supply = await openSchemas(args, io)
+  // Other topics matter only for choosing a schema.
+  const topic = supply.isGiven ? textOption(args, 'topic') : choiceOption(args, 'topic', KNOWN_TOPICS)
 
   const progress = new Progress(io)
   const content = await openInput(file, io, progress, form === 'binary')
@@ -86,7 +90,7 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
     skipped: [],
     moreSkipped: 0,
     skippedLines: 0,
-    isIncomplete: false,
+    isIncomplete: supply.status !== 0,
   }
   async function* allFrames(): AsyncGenerator<FoundFrame> {
     for (let section: FoundSection | undefined = first; section; section = (await sections.next()).value) {
@@ -108,6 +112,7 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
   const frames = decodeFrames({ count: found.count, frames: allFrames() }, chosen, progress, {
     ...(limit !== undefined && { limit }),
     ...(topic !== undefined && { topic }),
+    supply,
     onLimit: (note) => {
       found.isIncomplete = true
       io.note(note)

@@ -14,8 +14,10 @@ import { EXIT } from '../command.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
+import { readWithSchemas } from '../schemas/read-with-schemas.ts'
+import { openSchemas } from '../schemas/schema-options.ts'
 import { UsageError } from '../usage-error.ts'
-import { openInputs, readInputs } from './open-input.ts'
+import { canReadTwice, openInputs } from './open-input.ts'
 import { Printer } from './printer.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from './writer-options.ts'
 
@@ -46,11 +48,12 @@ export const FRAMES: Command = {
 
 async function frames(args: Arguments, io: Io): Promise<number> {
   const list = new FrameList()
-  const writer = openWriter(list, args, io, { unansweredLast: true })
+  const supply = await openSchemas(args, io)
+  const writer = openWriter(list, args, io, supply, { unansweredLast: true })
   const progress = new Progress(io)
   const printer = new Printer(writer, io, () => progress.clear())
   const lastFrames = writer.format === 'jsonl' ? await findLastFrames(args.positionals, io, progress) : undefined
-  await readInputs(args.positionals, list, io, {
+  await readWithSchemas(supply, args.positionals, list, io, {
     sink: (index, bytes, gaps) => {
       try {
         writer.take(index, bytes, gaps)
@@ -70,8 +73,9 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   const skipped = formatSkipped(list.skipped)
   progress.clear()
   if (skipped !== undefined) io.note(skipped)
+  for (const note of writer.listNotes(supply.advice)) io.note(note)
   if (list.length === 0) io.note('There is no frame to show.')
-  return hasUnreadableInput(list.skipped) || list.connections.length === 0 ? EXIT.broken : EXIT.decoded
+  return hasUnreadableInput(list.skipped) || list.connections.length === 0 ? EXIT.broken : supply.status
 }
 
 /** Enough to recognise a capture. */
@@ -86,9 +90,7 @@ async function findLastFrames(
   io: Io,
   progress: Progress,
 ): Promise<ReadonlyMap<number, Connection> | undefined> {
-  if (names.length === 0) return undefined
-  for (const name of names)
-    if (name === '-' || (io.isFile?.(name) !== true && !(await io.filesIn(name)))) return undefined
+  if (!(await canReadTwice(names, io))) return undefined
   const list = new FrameList()
   const sequence = new InputSequence(list, {
     onProgress: () => progress.step(`Indexing: ${String(list.length)} frames`),

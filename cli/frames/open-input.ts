@@ -105,3 +105,18 @@ async function* headOf(name: string, io: Io): AsyncGenerator<Uint8Array> {
   }
   yield* head
 }
+
+/** Whether all inputs are files or folders, and not pipes. */
+export async function canReadTwice(names: readonly string[], io: Io): Promise<boolean> {
+  for (const name of names) if (name === '-' || (io.isFile?.(name) !== true && !(await io.filesIn(name)))) return false
+  return names.length > 0
+}
+
+/** For `follow`: does some work after each chunk was read. */
+export const afterEach = (work: () => Promise<void>) =>
+  async function* (chunks: SourceInput['chunks']): AsyncGenerator<Uint8Array> {
+    for await (const chunk of chunks) {
+      yield chunk
+      await work()
+    }
+  }

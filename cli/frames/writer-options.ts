@@ -1,11 +1,13 @@
 /** The options that say which exchanges are written, and how, for all commands that write some. */
 import { CONVERSATION_FORMATS, ConversationWriter, parseFilter } from '../../codec/index.ts'
-import type { FrameList } from '../../codec/index.ts'
+import type { Filter, FrameList } from '../../codec/index.ts'
 import { choiceOption, flagOption, textOption } from '../arguments.ts'
 import { COLOUR_CHOICES, painter } from '../colours.ts'
 import type { Arguments } from '../command.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
+import { SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
+import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { UsageError } from '../usage-error.ts'
 
 export const WRITER_OPTIONS = {
@@ -13,6 +15,7 @@ export const WRITER_OPTIONS = {
   format: { type: 'string', short: 'f' },
   'show-secrets': { type: 'boolean' },
   color: { type: 'string' },
+  ...SCHEMA_OPTIONS,
 } as const
 
 export const WRITER_HELP = [
@@ -21,6 +24,7 @@ export const WRITER_HELP = [
     '-f, --format FORMAT',
     'text, or jsonl: one JSON object for each frame;\npcapng (a capture) or raw bytes, with secrets masked, which can invalidate checksums',
   ],
+  ...SCHEMA_HELP,
   ['--show-secrets', 'show passwords and tokens'],
   ['--color WHEN', 'auto, always or never'],
 ] as const
@@ -40,7 +44,10 @@ ${columns([
   ['retry, rebalance', 'a retried request; members join or leave a group'],
   ['leader, coordinator', 'the leader or coordinator has changed'],
   ['transaction, session', 'records held back by an open transaction; a fetch session begins or ends'],
-  ['kettle, "two words"', 'part of any name; a string in the bytes'],
+  ['key:k1, value:PAID', 'part of a decoded key or value; key:=k1 is a whole key, value:null a tombstone'],
+  ['header:trace=ab', 'a record header with this name, and part of its value; also header:trace'],
+  ['partition:3, offset:10..20', 'records there; also offset:>=10 and partition:0,2'],
+  ['kettle, "two words"', 'part of any name; a string in the bytes, also in compressed batches'],
 ])}`
 
 /** Writes the exchanges of a list as the options say. Rejects with UsageError. */
@@ -48,20 +55,28 @@ export function openWriter(
   list: FrameList,
   args: Arguments,
   io: Io,
+  supply: SchemaSupply,
   { unansweredLast = false } = {},
 ): ConversationWriter {
   const format = choiceOption(args, 'format', CONVERSATION_FORMATS) ?? 'text'
   if ((format === 'pcapng' || format === 'raw') && io.outIsTerminal)
     throw new UsageError(`--format ${format} is binary: redirect the output with > FILE`)
-  const filter = parseFilter(textOption(args, 'filter') ?? '')
-  if (filter.problem !== undefined) throw new UsageError(filter.problem)
-  if (filter.hint !== undefined) io.note(filter.hint)
+  const filter = filterOption(args, io)
   const paint = painter(choiceOption(args, 'color', COLOUR_CHOICES) ?? 'auto', io)
   return new ConversationWriter(list, {
     format,
     filter,
     paint,
+    schemas: supply.isGiven ? () => supply.schemas : undefined,
     unansweredLast,
     showSecrets: flagOption(args, 'show-secrets'),
   })
+}
+
+/** Throws UsageError. */
+export function filterOption(args: Arguments, io: Io): Filter {
+  const filter = parseFilter(textOption(args, 'filter') ?? '')
+  if (filter.problem !== undefined) throw new UsageError(filter.problem)
+  if (filter.hint !== undefined) io.note(filter.hint)
+  return filter
 }

@@ -3,12 +3,16 @@ import { stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { decompressedName, decompressFile, peek } from '../../codec/index.ts'
+import { decompressedName, decompressFile, FrameList, peek } from '../../codec/index.ts'
 import { flagOption, integerOption } from '../arguments.ts'
 import { EXIT, type Arguments, type Command } from '../command.ts'
 import { listInputs } from '../frames/open-input.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
+import { Progress } from '../progress.ts'
+import { readWithSchemas } from '../schemas/read-with-schemas.ts'
+import { openSchemas, SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
+import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { openPage } from '../tap/page/open-page.ts'
 import { newSecret, type Route, type Routes } from '../tap/page/page-server.ts'
 import { UsageError } from '../usage-error.ts'
@@ -26,6 +30,7 @@ Options:
 ${columns([
   ['--open', 'open the site in the browser'],
   ['-p, --port N', `the port; by default ${DEFAULT_PORT}, or a free one if that is in use`],
+  ...SCHEMA_HELP,
 ])}
 
 Examples:
@@ -37,7 +42,7 @@ export const SERVE: Command = {
   name: 'serve',
   summary: 'serve the site on this machine, and open captures or dumps in it',
   help: HELP,
-  options: { open: { type: 'boolean' }, port: { type: 'string', short: 'p' } },
+  options: { open: { type: 'boolean' }, port: { type: 'string', short: 'p' }, ...SCHEMA_OPTIONS },
   run: serve,
 }
 
@@ -50,8 +55,10 @@ interface ServedFile {
 
 async function serve(args: Arguments, io: Io): Promise<number> {
   const port = integerOption(args, 'port', 1, 65535)
+  const supply = await openSchemas(args, io)
   const files: ServedFile[] = []
   for await (const path of listInputs(args.positionals, io)) files.push(await openFile(path, io))
+  if (supply.registry && files.length > 0) await fetchSchemas(files, supply, io)
   // Before the URL is printed, so that a signal right after it ends the server cleanly.
   const stopped = io.stopped()
   const page = await openPage(io, {
@@ -59,13 +66,26 @@ async function serve(args: Arguments, io: Io): Promise<number> {
     defaultPort: DEFAULT_PORT,
     opensBrowser: flagOption(args, 'open'),
     secret: newSecret(),
-    query: files.length > 0 ? 'serve' : undefined,
-    routes: fileRoutes(files),
+    query: files.length > 0 ? 'serve' : supply.isGiven ? 'schemas' : undefined,
+    routes: { ...supply.routes, ...fileRoutes(files) },
   })
   io.note('Press Ctrl+C to stop.')
   await stopped
   await page.close()
   return EXIT.decoded
+}
+
+/** The page never calls the registry, so the files are searched for schema ids first. The page reports what is wrong with them. */
+function fetchSchemas(files: readonly ServedFile[], supply: SchemaSupply, io: Io): Promise<void> {
+  const names = files.map(({ name }, index) => `${index}/${name}`)
+  const served: Io = {
+    ...io,
+    chunks: (name) => files[names.indexOf(name!)]!.read(),
+    isFile: () => true,
+    filesIn: () => Promise.resolve(undefined),
+    note: () => undefined,
+  }
+  return readWithSchemas(supply, names, new FrameList(), served, { progress: new Progress(io) })
 }
 
 /** Throws UsageError for a file that is unreadable or empty. */

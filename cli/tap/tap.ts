@@ -1,5 +1,5 @@
 /** `wirescope tap`: forwards between clients and brokers, and shows every frame in the terminal and in a page. */
-import type { ConversationWriter } from '../../codec/index.ts'
+import { type ConversationWriter, toRecordFrame } from '../../codec/index.ts'
 import { flagOption, sizeOption, textOption } from '../arguments.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
@@ -7,6 +7,8 @@ import { Printer } from '../frames/printer.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from '../frames/writer-options.ts'
 import { columns } from '../help.ts'
 import type { Io, OutputFile } from '../io.ts'
+import { openSchemas } from '../schemas/schema-options.ts'
+import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { UsageError } from '../usage-error.ts'
 import { captureStream, lostText } from './capture-stream.ts'
 import { openExample } from './example.ts'
@@ -68,6 +70,7 @@ export const TAP: Command = {
 }
 
 async function tap(args: Arguments, io: Io): Promise<number> {
+  const supply = await openSchemas(args, io)
   const example = flagOption(args, 'example') ? await openExample(io) : undefined
   const options = await forwardOptions(args, io, example?.broker)
   const keep = sizeOption(args, 'keep') ?? KEEP
@@ -78,11 +81,11 @@ async function tap(args: Arguments, io: Io): Promise<number> {
     note: (text) => io.note(text),
   })
   const { kept } = conversation
-  const writer = openWriter(conversation.list, args, io)
+  const writer = openWriter(conversation.list, args, io, supply)
   const forwarding = await startTap(options, conversation).catch((error: unknown) => {
     throw new UsageError((error as Error).message)
   })
-  const printed = print(kept, writer, io)
+  const printed = print(kept, writer, supply, io)
   const name = textOption(args, 'write')
   let recorded: Promise<void> | undefined
   const ending = new AbortController()
@@ -90,7 +93,7 @@ async function tap(args: Arguments, io: Io): Promise<number> {
   try {
     const brokers = options.brokers.map(addressText)
     io.note(`Clients: ${forwarding.address}, in place of ${brokers.join(',')}`)
-    page = await openTapPage(args, io, { kept, tap: { address: forwarding.address, brokers, keep } })
+    page = await openTapPage(args, io, { kept, tap: { address: forwarding.address, brokers, keep } }, supply.routes)
     // Last, because it empties the file: a tap that cannot start leaves it as it was.
     if (name !== undefined) recorded = record(kept, await io.create(name), io)
     void example?.play(forwarding.address, ending.signal).then(
@@ -112,17 +115,22 @@ async function tap(args: Arguments, io: Io): Promise<number> {
 }
 
 /** Prints what the tap sees, until it ends. */
-async function print(kept: KeptFrames, writer: ConversationWriter, io: Io): Promise<void> {
+async function print(kept: KeptFrames, writer: ConversationWriter, supply: SchemaSupply, io: Io): Promise<void> {
   const printer = new Printer(writer, io)
   for await (const steps of printer.follow(readKept(kept), true)) {
     for (const step of steps)
-      if ('bytes' in step) writer.take(step.index, step.bytes, [])
-      else if ('lost' in step) {
+      if ('bytes' in step) {
+        if (supply.registry) await supply.fetchFor([toRecordFrame(kept.list, step.index, step.bytes)])
+        // Frames can be dropped while the registry responds.
+        if (step.index >= kept.list.first) writer.take(step.index, step.bytes, [])
+        else io.note(lostText(1))
+      } else if ('lost' in step) {
         writer.skip()
         io.note(lostText(step.lost))
       } else if (step.closed) writer.close(step.closed)
   }
   await printer.end()
+  for (const note of writer.listNotes(supply.advice)) io.note(note)
 }
 
 /** Writes what the tap sees into a file, until it ends. A full disk ends only the file. */

@@ -20,9 +20,11 @@ const NOT_ASCII = /[ -~]?[^ -~]+/g
 const NOT_ASCII_IN_JSON = /[ -~]?[^ -~\n]+/g
 
 const reveal = (text: string, escape: (character: string) => string, unsure = NOT_ASCII): string =>
-  text.replace(unsure, (stretch) =>
-    stretch.replace(PARTS, (part, hidden: string | undefined) => (hidden === undefined ? part : escape(hidden))),
-  )
+  !/[^ -~]/.test(text)
+    ? text
+    : text.replace(unsure, (stretch) =>
+        stretch.replace(PARTS, (part, hidden: string | undefined) => (hidden === undefined ? part : escape(hidden))),
+      )
 
 const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' }
 
@@ -45,8 +47,11 @@ export function quotedText(text: string, most = Infinity): string {
 
 /** The value as JSON that parses to the same value; `indent` as for JSON.stringify. */
 export const visibleJson = (value: unknown, indent?: number): string =>
+  visibleJsonText(JSON.stringify(value, null, indent))
+
+export const visibleJsonText = (json: string): string =>
   reveal(
-    JSON.stringify(value, null, indent),
+    json,
     (character) => character.replace(/[^]/g, (unit) => `\\u${hexDigits(unit.charCodeAt(0))}`),
     NOT_ASCII_IN_JSON,
   )

@@ -1,5 +1,4 @@
 /** The terms of the filter language, except those on fields. A string in place of a term is a problem. */
-import { utf8Encode } from '../bytes/utf8.ts'
 import { listApis } from '../catalog/apis.ts'
 import { endpointsOf } from '../net/byte-stream.ts'
 import { API, apiName } from './api-keys.ts'
@@ -8,11 +7,14 @@ import type { FrameFacts } from './frame-facts.ts'
 import type { Connection } from './frame-list.ts'
 import { NOTE_KINDS } from './notes.ts'
 import { type Exchange, firstFrameOf, hasFailed, lacksResponse, latencyOf, waitOf } from './outcome.ts'
+import { RECORD_KEYS, recordContains } from './records/record-terms.ts'
 
 export interface FilterTerm {
   /** What has to be read for it: the list knows the rest at once. */
   readonly needs: 'list' | 'facts' | 'bytes'
   readonly matches: (exchange: Exchange) => boolean
+  /** A bare word, which among exchanges searches only names. */
+  readonly word?: string
 }
 
 /** Microseconds and bytes of each unit. */
@@ -58,19 +60,6 @@ const isUnanswered = ({ list, request, response, facts, isAwaited }: Exchange): 
 
 const has = (names: readonly string[], part: string): boolean =>
   names.some((name) => name.toLowerCase().includes(part.toLowerCase()))
-
-/** A text in the names or in the bytes. */
-export function containing(text: string): FilterTerm {
-  const wanted = utf8Encode(text)
-  return { needs: 'bytes', matches: (exchange) => exchange.bytes().some((bytes) => includes(bytes, wanted)) }
-}
-
-function includes(bytes: Uint8Array, wanted: Uint8Array): boolean {
-  if (wanted.length === 0) return true
-  for (let at = bytes.indexOf(wanted[0]!); at >= 0; at = bytes.indexOf(wanted[0]!, at + 1))
-    if (wanted.every((byte, i) => bytes[at + i] === byte)) return true
-  return false
-}
 
 /** The quantities of an exchange, and their units. */
 const MEASURES = {
@@ -157,11 +146,19 @@ export function word(text: string): FilterTerm | string {
   )
   // Also the beginning of an API's name, while somebody types it.
   const apis = apisContaining(text)
-  return { needs: 'facts', matches: (exchange) => apis.has(apiKeyOf(exchange)) || isName.matches(exchange) }
+  const inRecord = recordContains(text)
+  return {
+    needs: 'facts',
+    word: text,
+    matches: (exchange) =>
+      apis.has(apiKeyOf(exchange)) ||
+      isName.matches(exchange) ||
+      (exchange.record !== undefined && inRecord(exchange.record)),
+  }
 }
 
 /** What can be before a colon. */
-const KEYS: Readonly<Record<string, (value: string) => FilterTerm | string>> = {
+const KEYS: Readonly<Record<string, (value: string, isQuoted?: boolean) => FilterTerm | string>> = {
   api: (value) => {
     const apis = /^\d+$/.test(value) ? new Set([Number(value)]) : apisContaining(value)
     return apis.size > 0 ? apiTerm(apis) : `There is no API "${value}".`
@@ -178,13 +175,14 @@ const KEYS: Readonly<Record<string, (value: string) => FilterTerm | string>> = {
     ofFacts(({ errors }) => errors.some(({ code, name }) => String(code) === value || has([name], value))),
   connection: (value) => ofList((exchange) => String(exchange.list.connection(framesOf(exchange)[0]!)) === value),
   id: (value) => ofList((exchange) => String(exchange.list.correlationId(framesOf(exchange)[0]!)) === value),
+  ...RECORD_KEYS,
 }
 
 export const FILTER_KEYS: readonly string[] = /* @__PURE__ */ Object.keys(KEYS)
 
 export const isFilterKey = (key: string): boolean => Object.hasOwn(KEYS, key)
 
-export const keyed = (key: string, value: string): FilterTerm | string =>
+export const keyed = (key: string, value: string, isQuoted?: boolean): FilterTerm | string =>
   isFilterKey(key)
-    ? KEYS[key]!(value)
+    ? KEYS[key]!(value, isQuoted)
     : `There is no filter "${key}:"; there are ${FILTER_KEYS.map((name) => `${name}:`).join(', ')}.`

@@ -1,8 +1,9 @@
 /** The filter language of page and CLI: `Fetch error latency>100ms (topic:orders || Acks=0) "kettle"`. */
 import { getApi } from '../catalog/apis.ts'
 import { fieldTerms, isKnownField, type Operator } from './filter-fields.ts'
-import { apiTerm, containing, type FilterTerm, isFilterKey, isProperty, keyed, property, word } from './filter-terms.ts'
+import { apiTerm, type FilterTerm, isFilterKey, isProperty, keyed, property, word } from './filter-terms.ts'
 import type { Exchange } from './outcome.ts'
+import { containing } from './records/record-terms.ts'
 
 export type { Exchange, FilterTerm }
 export { latencyOf, waitOf } from './outcome.ts'
@@ -14,6 +15,8 @@ export interface Filter {
   readonly problem?: string
   /** What was probably meant by a part that is valid. */
   readonly hint?: string
+  /** Whether it depends on the names of topics. */
+  readonly usesTopics?: boolean
 }
 
 const COSTS: readonly FilterTerm['needs'][] = ['list', 'facts', 'bytes']
@@ -83,7 +86,7 @@ class Parser {
     if (key === undefined) return isQuoted ? [containing(value)] : this.#word(value)
     if (value === '' && !isQuoted) return isFilterKey(key) ? [] : this.#word(`${key}:`)
     const api = key === 'api' ? getApi(/^\d+$/.test(value) ? Number(value) : value) : undefined
-    return api?.apiKey ?? asTerms(keyed(key, value))
+    return api?.apiKey ?? asTerms(keyed(key, value, isQuoted))
   }
 
   #group(): FilterTerm[] | string {
@@ -140,7 +143,13 @@ export function parseFilter(text: string): Filter {
   const parser = new Parser(text)
   const terms = parser.alternatives()
   const { problem, hint } = parser
-  return { terms, ...(problem !== undefined && { problem }), ...(hint !== undefined && { hint }) }
+  const usesTopics = /\btopic\s*[:=!]/i.test(text) || terms.some((term) => term.word !== undefined)
+  return {
+    terms,
+    ...(usesTopics && { usesTopics }),
+    ...(problem !== undefined && { problem }),
+    ...(hint !== undefined && { hint }),
+  }
 }
 
 export const matchesFilter = ({ terms }: Filter, exchange: Exchange): boolean => matchesAll(terms, exchange)

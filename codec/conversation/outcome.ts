@@ -4,6 +4,7 @@ import type { FrameFacts } from './frame-facts.ts'
 import type { FrameList } from './frame-list.ts'
 import { isTls, SIZE_LENGTH } from './frame-start.ts'
 import type { Note } from './notes.ts'
+import type { ListedRecord } from './records/listed-record.ts'
 import { isRoutineError } from './usual-errors.ts'
 
 /** A request with its response, or one of them. */
@@ -21,6 +22,10 @@ export interface Exchange {
   /** Whether it is a Produce request with acks=0 after which the broker closed the connection. */
   readonly isLost?: () => boolean
   readonly bytes: () => readonly Uint8Array[]
+  /** Searches its records with schemas and topic names. `decodes` says whether the test looks at keys or values. */
+  readonly someRecord?: (test: (record: ListedRecord) => boolean, decodes: boolean) => boolean
+  /** In a list of records: the one that is being filtered. */
+  readonly record?: ListedRecord
 }
 
 type Frames = Pick<Exchange, 'list' | 'request' | 'response'>

@@ -23,7 +23,7 @@ export async function applyEdit(shown: Layout, edit: Edit): Promise<Uint8Array> 
   const held = heldBy(layout, edit)
   const holder = held < 0 ? undefined : findHolder(layout, held)
   if (holder) {
-    const inside = editInside(layout, holder, edit)
+    const inside = editInside(layout, holder, edit, editDecompressed)
     // If they cannot be read, the field that the layout shows can still be edited.
     return edit.op !== 'set' || layout.row(edit.path) < 0 ? inside : inside.catch(() => spliceEdit(layout, edit))
   }
@@ -58,6 +58,12 @@ function heldBy(layout: Layout, edit: Edit): number {
 
 /** Whether the row is the base timestamp of a batch, on which its max timestamp depends. */
 const movesTimestamps = (layout: Layout, row: number): boolean => layout.shape(row).words === 'batch.baseTimestamp'
+
+/** A value in a compressed batch can be compressed itself. */
+function editDecompressed(layout: Layout, edit: Edit): Uint8Array | Promise<Uint8Array> {
+  const field = compressedField(layout, heldBy(layout, edit))
+  return field ? editField(layout, field, edit) : spliceEdit(layout, edit)
+}
 
 async function editField(layout: Layout, field: CompressedField, edit: Edit): Promise<Uint8Array> {
   const inner = await openCompressed(layout, field.row)

@@ -2,7 +2,7 @@
 import { crc32c } from '../bytes/crc32c.ts'
 import { EncodeError } from '../bytes/encode-error.ts'
 import { Writer } from '../bytes/writer.ts'
-import { opened } from '../inside/nested-formats.ts'
+import { openedLike } from '../inside/nested-formats.ts'
 import type { Layout } from '../layout/layout.ts'
 import { topicAround } from '../payloads/topic-around.ts'
 import type { Codec } from '../records/compression/codecs.ts'
@@ -20,15 +20,23 @@ import { concat, sameBytes } from '../bytes/byte-arrays.ts'
 import { Patches } from './patches.ts'
 
 /** The bytes of the whole layout after the edit. Rejects with EncodeError, also if the compressed bytes cannot be read. */
-export async function editInside(layout: Layout, holder: Holder, edit: Edit): Promise<Uint8Array> {
+export async function editInside(
+  layout: Layout,
+  holder: Holder,
+  edit: Edit,
+  editPlain: (plain: Layout, edit: Edit) => Uint8Array | Promise<Uint8Array> = spliceEdit,
+): Promise<Uint8Array> {
   const content = await contentOf(layout, holder, edit.path)
   const owner = layout.path(holder.owner)
   const isBatch = holder.count !== undefined
   const before = isBatch ? sealBatch(plainBatch(ownerBytes(layout, holder), content.bytes)) : content.bytes
   const inside = isBatch ? 'records.batch[0]' : 'records'
   const within = (path: string): string => inside + path.slice(owner.length)
-  const plain = opened(decodeRecordSet(before), formatsInside(layout, holder, within))
-  const after = await atOuterPath(owner, inside, () => spliceEdit(plain, { ...edit, path: within(edit.path) }))
+  const plain = openedLike(layout, decodeRecordSet(before), formatsInside(layout, holder, within), {
+    layout,
+    row: holder.row,
+  })
+  const after = await atOuterPath(owner, inside, () => editPlain(plain, { ...edit, path: within(edit.path) }))
   // Content that the edit does not change keeps its bytes, though another compressor would write others.
   if (sameBytes(after, before)) return layout.bytes
   return isBatch

@@ -77,6 +77,10 @@ function setValue(layout: Layout, path: string, value: Value, patches: Patches):
   const shape = layout.shape(row)
   const bytes = encodeNode(layout, row, value, path)
   const parent = layout.parent(row)
+  if (shape.encodesParent === true) {
+    if (value !== layout.value(row)) patches.add(layout.start(parent), layout.end(parent), bytes)
+    return parent
+  }
   const before = layout.children(parent).findLast((sibling) => sibling < row)
   const prefixed = before !== undefined && layout.shape(before).role === 'prefix'
   patches.add(prefixed ? layout.start(before) : layout.start(row), layout.end(row), bytes)
@@ -121,6 +125,18 @@ function elementRows(layout: Layout, row: number): readonly number[] {
   return layout.children(row).filter((child) => ELEMENTS.includes(layout.shape(child).role))
 }
 
+/** Writes an array of blocks again, with other elements. */
+function rewriteBlocks(
+  layout: Layout,
+  row: number,
+  patches: Patches,
+  change: (elements: Uint8Array[]) => Uint8Array[],
+): number {
+  const elements = elementRows(layout, row).map((at) => layout.bytes.subarray(layout.start(at), layout.end(at)))
+  patches.add(layout.start(row), layout.end(row), layout.shape(row).joinElements!(change(elements)))
+  return row
+}
+
 function insert(
   layout: Layout,
   path: string,
@@ -139,6 +155,8 @@ function insert(
     if (value instanceof Uint8Array) return value
     throw new EncodeError(path, 'a batch as bytes', typeof value)
   })
+  if (shape.joinElements)
+    return rewriteBlocks(layout, row, patches, (all) => [...all.slice(0, to), ...added, ...all.slice(to)])
   if (shape.role === 'batch') {
     const order = rows.map((_, i) => i)
     order.splice(to, 0, ...added.map((_, i) => -1 - i))
@@ -178,6 +196,8 @@ function remove(layout: Layout, path: string, patches: Patches): number {
   const { role } = layout.shape(row)
   if (role !== 'tag' && !ELEMENTS.includes(role))
     throw new EncodeError(path, 'an element or a tagged field', layout.shape(row).type)
+  if (layout.shape(parent).joinElements)
+    return rewriteBlocks(layout, parent, patches, (all) => all.toSpliced(layout.indexOf(row), 1))
   if (role === 'record') {
     const rows = recordRows(layout, parent)
     arrangeRecords(
@@ -207,6 +227,8 @@ function move(layout: Layout, path: string, to: number, patches: Patches): numbe
     throw new EncodeError(path, `a place from 0 to ${String(rows.length - 1)}`, String(to))
   const order = rows.map((_, i) => i)
   order.splice(to, 0, ...order.splice(from, 1))
+  if (layout.shape(parent).joinElements)
+    return rewriteBlocks(layout, parent, patches, (all) => order.map((i) => all[i]!))
   if (layout.shape(row).role === 'record') arrangeRecords(layout, parent, order, [], patches)
   else {
     const low = Math.min(from, to)

@@ -19,7 +19,9 @@ export function encloseLengths(layout: Layout, row: number, patches: Patches): v
     patches.add(start, end, writeCount(layout, measure, Number(layout.value(measure)) + delta))
   }
   for (let i = line.length - 1; i >= 0; i--) {
-    const measure = measureIn(layout, line[i]!)
+    const measure = layout.shape(line[i]!).joinElements
+      ? blockSizeOf(layout, line[i + 1] ?? -1, line[i]!)
+      : measureIn(layout, line[i]!)
     if (measure >= 0) follow(measure)
     const prefix = i === 0 ? -1 : prefixOf(layout, line[i]!, line[i - 1]!)
     if (prefix >= 0) follow(prefix)
@@ -30,6 +32,12 @@ export function encloseLengths(layout: Layout, row: number, patches: Patches): v
 function prefixOf(layout: Layout, row: number, parent: number): number {
   const before = layout.children(parent).findLast((sibling) => sibling < row)
   return before !== undefined && layout.shape(before).role === 'prefix' ? before : -1
+}
+
+/** The size of the Avro block that holds an element, if it has one. */
+function blockSizeOf(layout: Layout, element: number, array: number): number {
+  const head = layout.children(array).findLast((row) => row < element && layout.shape(row).role !== 'element')
+  return head !== undefined && layout.shape(head).role === 'measure' ? head : -1
 }
 
 /** The length in `parent` that counts the bytes after it; the frame's size is one level deeper, in its own group. */

@@ -2,7 +2,7 @@
 import { quotedText } from '../bytes/visible-text.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { NestedFormat } from '../payloads/nested-format.ts'
-import { allFormats, opened, formatNamed } from './nested-formats.ts'
+import { allFormats, openedLike, formatNamed } from './nested-formats.ts'
 
 /** What a menu needs to know of a nested format. */
 export type FormatInfo = Pick<NestedFormat, 'name' | 'label' | 'group'>
@@ -34,5 +34,5 @@ export function readAs(layout: Layout, path: string, name: string | null): Layou
 /** The layout with nested formats opened, and these formats chosen by path. */
 export function openedAs(layout: Layout, chosen: ReadonlyMap<string, string>): Layout {
   const plain = (layout.subject.readPlain ?? layout.subject.read)(layout.bytes)
-  return opened(plain, chosen)
+  return openedLike(layout, plain, chosen)
 }

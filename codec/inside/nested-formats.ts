@@ -22,14 +22,19 @@ import { SASL_OAUTHBEARER } from '../payloads/sasl-oauthbearer.ts'
 import { SASL_PLAIN } from '../payloads/sasl-plain.ts'
 import { SASL_SCRAM } from '../payloads/sasl-scram.ts'
 import { keyFormat, METADATA_RECORD, REMOTE_LOG_RECORD, schemaFormat } from '../payloads/versioned.ts'
+import { JSON_MEMBERS } from '../values/json.ts'
+import { NO_SCHEMAS } from '../values/types.ts'
+import { createValueFormat } from '../values/value-rows.ts'
 
 /** Formats that are not record types. */
 const GENERAL: readonly NestedFormat[] = [
   TEXT,
   JSON_TEXT,
+  JSON_MEMBERS,
   ...NUMBERS,
   SCHEMA_REGISTRY,
   SCHEMA_REGISTRY_PROTOBUF,
+  createValueFormat(NO_SCHEMAS),
   PROTOBUF,
   TELEMETRY,
   STICKY_USER_DATA,
@@ -73,6 +78,17 @@ const theReaders = (): Readers =>
 
 /** Opens the nested formats in a layout: those that the fields are known to hold, and those chosen by hand. */
 export const opened = (plain: Layout, chosen?: ChosenFormats): Layout => annotate(plain, theReaders(), chosen)
+
+/** Opens `plain` as `model` is opened, its keys and values too. */
+export function openedLike(
+  model: Layout,
+  plain: Layout,
+  chosen = model.subject.formats,
+  origin = plain.origin,
+): Layout {
+  const layout = opened(plain, chosen)
+  return model.subject.openValues?.(layout, origin) ?? layout
+}
 
 let known: ReadonlyMap<string, NestedFormat> | undefined
 

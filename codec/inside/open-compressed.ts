@@ -4,7 +4,7 @@ import { compressedField } from '../payloads/compressed-field.ts'
 import { openCompressedField } from '../payloads/open-field.ts'
 import { TELEMETRY } from '../payloads/telemetry.ts'
 import { openCompressedRecords, type OpenOptions } from '../records/open-compressed.ts'
-import { opened } from './nested-formats.ts'
+import { openedLike } from './nested-formats.ts'
 
 /**
  * The content of a compressed row, or of the batch or message around it, as a separate layout over the decompressed
@@ -16,5 +16,5 @@ export async function openCompressed(layout: Layout, row: number, options: OpenO
   const plain = field
     ? await openCompressedField(layout, field, TELEMETRY, options)
     : await openCompressedRecords(layout, row, options)
-  return opened(plain, layout.subject.formats)
+  return openedLike(layout, plain)
 }

@@ -1,7 +1,7 @@
 /** Lays out the records of large batches in their places, for edits and for output that shows every row. */
 import { Layout } from '../layout/layout.ts'
 import { layOutRecords } from '../records/later-records.ts'
-import { opened } from './nested-formats.ts'
+import { openedLike } from './nested-formats.ts'
 
 /** The same layout with the records of all batches, or only of the batch around the byte at `offset`. */
 export function withRecords(layout: Layout, offset?: number): Layout {
@@ -10,5 +10,5 @@ export function withRecords(layout: Layout, offset?: number): Layout {
   // One pass over the bytes is faster than adding rows to those that are there.
   if (offset === undefined) return subject.read(bytes, Infinity)
   const plain = (subject.readPlain ?? subject.read)(bytes)
-  return opened(new Layout(layOutRecords(plain.tape, offset), plain.subject, origin), subject.formats)
+  return openedLike(layout, new Layout(layOutRecords(plain.tape, offset), plain.subject, origin))
 }

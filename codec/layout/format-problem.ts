@@ -92,6 +92,21 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
   'not-opened': (_, a) => `is ${a} and is shown as it is`,
   'wrong-form': (e, a) =>
     `does not follow its format: expected ${e}, but found ${a}. Check what these bytes are, or read them in another format`,
+  'schema-missing': (e, a) =>
+    `needs the schema with id ${a}${e === 0 ? '' : ', and none of the given schemas fits'}. Drop its .avsc or .proto file on the page, or pass --schemas or --registry to the CLI`,
+  'wrong-schema': (e, a) => `does not fit ${e}: ${a}. Likely cause: wrong schema, or a truncated value`,
+  'bytes-left-over': (e, a) =>
+    `has ${bytes(a)} left over after ${e}. Likely cause: wrong schema, such as an older version`,
+  'unknown-fields': (e, a) =>
+    `has unknown fields (${a}), which ${e} lacks or declares with another type. Likely cause: an older or wrong schema`,
+  'prefix-missing': (e, a) =>
+    `is plain ${e}, and the registry prefix is missing. A registry deserializer rejects its first byte, 0x${hexDigits(Number(a), 2)}, with "Unknown magic byte". Use matching serializers in producer and consumer`,
+  'prefix-not-skipped': (e, a) =>
+    `has a registry prefix of ${bytes(e)} (schema id ${a}) before the data. If the prefix is not skipped, a plain decoder fails or returns wrong values`,
+  'id-width': (e, a) =>
+    `has a schema id of ${bytes(a)}. A deserializer that expects ${e} has the wrong id width and looks up another id. Confluent and Apicurio 3 use 4 bytes, Apicurio 2 uses 8`,
+  'values-closed': (e) =>
+    `keys and values from here on stay bytes, after ${e} rows. The list of records decodes all of them`,
   'needs-api': () => 'A response does not say which API it answers. Choose the API and version of its request',
 }
 
@@ -117,3 +132,7 @@ export function formatProblem(problem: Problem): string {
   const where = `At 0x${hexDigits(start)}`
   return visibleText(`${where}${path === '' ? ': ' : `, ${path} `}${sentence}.`.replace(/\.\.$/, '.'))
 }
+
+/** The sentence without its place: it follows the name of what has the problem. */
+export const describeProblem = (problem: Omit<Problem, 'path' | 'end'>): string =>
+  SENTENCES[problem.code](problem.expected, problem.actual, { ...problem, path: '', end: problem.start })

@@ -16,6 +16,12 @@ export interface LayoutSubject {
   readonly read: ReadBytes
   /** The same, but does not open nested formats. */
   readonly readPlain?: ReadBytes
+  /** Opens keys and values in another layout as they are in this one. `origin` is the batch that its records are from. */
+  readonly openValues?: (layout: Layout, origin?: Layout['origin']) => Layout
+  /** Topic names by id, from other frames. */
+  readonly topicNames?: ReadonlyMap<string, string>
+  /** The nested format that all the bytes have. */
+  readonly format?: string
   /** Nested formats chosen by hand, by path. */
   readonly formats?: ReadonlyMap<string, string>
   /** @deprecated Use `formats`. */

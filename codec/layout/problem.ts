@@ -72,6 +72,14 @@ export type ProblemCode =
   | 'left-out' // bytes that the input leaves out, or empty if that is not known; 0
   | 'not-opened' // format that is shown as it is; its name
   | 'wrong-form' // what belongs here; what is here
+  | 'schema-missing' // schemas that were tried; the schema id
+  | 'wrong-schema' // the schema; why the bytes do not fit
+  | 'bytes-left-over' // the schema; bytes after its last field
+  | 'unknown-fields' // the schema; the numbers of Protobuf fields
+  | 'prefix-missing' // what the value is; its first byte
+  | 'prefix-not-skipped' // bytes of the prefix; its schema id
+  | 'id-width' // bytes of a schema id that a consumer expects; bytes that it has
+  | 'values-closed' // rows of keys and values that are shown; none
   | 'needs-api' // an API to read a response by; none
 
 /** The mistake that gives the stored checksum; `changed-after` if no known mistake does. */

@@ -75,6 +75,8 @@ function fixedAt(shape: NodeShape, view: DataView, start: number): Value {
       return view.getFloat64(start)
     case 'fixed32':
       return view.getUint32(start, true)
+    case 'sfixed32':
+      return view.getInt32(start, true)
     case 'fixed64':
       return view.getBigUint64(start, true)
     case 'sfixed64':
@@ -139,8 +141,16 @@ export function contentStart(shape: NodeShape, bytes: Uint8Array, start: number)
 /** The count of an array is the value of its first child; null is written as -1, or as 0 if counts are compact. */
 function countValue(tape: Tape, row: number): number | null | undefined {
   if (tape.subtreeEnd(row) === row + 1) return undefined
+  if (tape.shape(row).joinElements) return countElements(tape, row)
   const count = readValue(tape, row + 1)
   return typeof count !== 'number' ? undefined : count < 0 ? null : count
+}
+
+function countElements(tape: Tape, row: number): number {
+  let count = 0
+  for (let child = row + 1; child < tape.subtreeEnd(row); child = tape.subtreeEnd(child))
+    if (tape.shape(child).role === 'element') count++
+  return count
 }
 
 /** A nullable struct that is null is a leaf: it consists of its marker. */

@@ -1,5 +1,6 @@
 /** The shape of a row: its name, how its bytes are read, and its role among its neighbours. */
 import type { ResolvedField, ResolvedStruct, ResolvedType, Value } from '../schema/types.ts'
+import type { Tape } from './tape.ts'
 
 /** The seven colour-coded regions of the legend. */
 export const REGIONS = ['frame', 'header', 'request', 'batch', 'record', 'response', 'tags'] as const
@@ -30,6 +31,7 @@ export type ValueCode =
   | 'uvarlong'
   | 'signedVarlong'
   | 'fixed32'
+  | 'sfixed32'
   | 'fixed64'
   | 'sfixed64'
   | 'float'
@@ -117,4 +119,16 @@ export interface NodeShape {
   readonly encodeElement?: (value: Value) => Uint8Array
   /** For an array in a nested format: the value of a new element. */
   readonly newElement?: () => Value
+  /** For an array that is written in blocks: encodes it from its elements. Edits take these as bytes. */
+  readonly joinElements?: (elements: readonly Uint8Array[]) => Uint8Array
+  /** Whether `encode` gives the bytes of the parent: another union index needs another value after it. */
+  readonly encodesParent?: boolean
+  /** The description from a user's schema. */
+  readonly about?: string
+  /** The names of values, as of an enum. */
+  readonly names?: Readonly<Record<number, string>>
+  /** What a value stands for, such as the date of a timestamp. */
+  readonly meaning?: (value: Value) => string | undefined
+  /** For zlib data: adds the rows of the inflated bytes. */
+  readonly readInflated?: (tape: Tape) => void
 }

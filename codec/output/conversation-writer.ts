@@ -8,8 +8,10 @@ import { findFrameSecrets } from '../conversation/frame-secrets.ts'
 import type { FrameSink, Gap } from '../conversation/kafka-stream.ts'
 import { maskBytes } from '../layout/secrets.ts'
 import { PcapngWriter } from '../sources/capture/write-pcapng.ts'
+import type { Schemas } from '../values/types.ts'
 import { ExchangeLines, type LinePaint } from './exchange-line.ts'
 import { type FramePosition, JsonLines } from './json-lines.ts'
+import { WriterRecords } from './writer-records.ts'
 
 export const CONVERSATION_FORMATS = ['text', 'jsonl', 'pcapng', 'raw'] as const
 export type ConversationFormat = (typeof CONVERSATION_FORMATS)[number]
@@ -21,6 +23,8 @@ export interface WriterOptions {
   readonly showSecrets?: boolean
   /** Writes unanswered requests at the end, not when their connection closes. Not for pcapng, where the close must follow them. */
   readonly unansweredLast?: boolean
+  /** The current schemas of keys and values. With them, the text has a line for each record too. */
+  readonly schemas?: (() => Schemas) | undefined
   /** Colours parts of the text. */
   readonly paint?: LinePaint
 }
@@ -50,6 +54,8 @@ export class ConversationWriter {
   readonly #packets: PcapngWriter | undefined
   readonly #deferredCloses: Connection[] = []
   readonly #exchangeLines: ExchangeLines
+  readonly #records: WriterRecords | undefined
+  #hasMatches = false
   #parts: Uint8Array[] = []
   #text = ''
 
@@ -60,7 +66,9 @@ export class ConversationWriter {
     this.#options = options
     this.#exchangeLines = new ExchangeLines(options.paint)
     if (format === 'text' || terms.length > 0) this.#tracker = new ExchangeTracker(list, this.#writeExchange)
-    if (format !== 'text' || terms.some(({ needs }) => needs === 'bytes')) this.#buffered = new Map()
+    if (format !== 'text' || options.schemas || terms.some(({ needs }) => needs === 'bytes')) this.#buffered = new Map()
+    if (this.#tracker && (this.#buffered ?? options.filter?.usesTopics))
+      this.#records = new WriterRecords(list, options.showSecrets)
     if (format === 'jsonl') this.#lines = new JsonLines(list)
     if (format === 'pcapng') this.#parts.push((this.#packets = new PcapngWriter(list)).head)
   }
@@ -76,6 +84,7 @@ export class ConversationWriter {
       throw new NotTrafficError('this is a file of a broker, not traffic')
     const position = this.#lines?.locate(index, bytes)
     if (this.#tracker) {
+      this.#records?.learn({ index, bytes, gaps })
       this.#buffered?.set(index, { index, bytes: new Uint8Array(bytes), gaps, position })
       this.#tracker.take(index, bytes, gaps)
     } else this.#writeFrame({ index, bytes, gaps, position })
@@ -124,6 +133,12 @@ export class ConversationWriter {
     this.release()
   }
 
+  /** Sentences on what the filter could not search, and on what it lost. */
+  listNotes(schemaAdvice?: string): string[] {
+    const { filter } = this.#options
+    return (filter && this.#records?.listNotes(filter, this.#hasMatches, schemaAdvice)) ?? []
+  }
+
   /** What was written since the last call. */
   output(): Uint8Array {
     if (this.#lines) return utf8Encode(this.#lines.output())
@@ -134,14 +149,19 @@ export class ConversationWriter {
   }
 
   readonly #writeExchange = (exchange: Exchange): void => {
-    const { filter } = this.#options
+    const { filter, schemas } = this.#options
     const frames = this.#buffered && [exchange.request, exchange.response].flatMap((i) => this.#buffered?.get(i) ?? [])
     this.#buffered?.delete(exchange.request)
     this.#buffered?.delete(exchange.response)
-    const withBytes = frames ? { ...exchange, bytes: () => frames.map(({ bytes }) => bytes) } : exchange
+    if (schemas && this.#records) this.#records.reader.schemas = schemas()
+    const withBytes = frames
+      ? { ...exchange, someRecord: this.#records?.search(frames), bytes: () => frames.map(({ bytes }) => bytes) }
+      : exchange
     if (filter && !matchesFilter(filter, withBytes)) return
+    this.#hasMatches = true
     if (this.format === 'text') this.#text += `${this.#exchangeLines.format(exchange)}\n`
     else for (const frame of frames!) this.#writeFrame(frame)
+    if (this.format === 'text' && schemas) this.#text += this.#records!.format(frames!)
     if (this.#text.length > MAX_TEXT) this.#encodeText()
   }
 
@@ -152,6 +172,7 @@ export class ConversationWriter {
 
   #writeFrame({ index, bytes, gaps, position }: Frame): void {
     const list = this.#list
+    this.#records?.learnSaved({ index, bytes, gaps })
     const secrets = this.#options.showSecrets === true ? [] : findFrameSecrets(list, index, bytes, gaps)
     if (this.#lines) {
       this.#lines.write(index, bytes, gaps, secrets, position!)

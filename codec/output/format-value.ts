@@ -6,6 +6,7 @@ import type { Layout } from '../layout/layout.ts'
 import { MASK } from '../layout/secrets.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import type { Value } from '../schema/types.ts'
+import { summarizeRow } from './row-summary.ts'
 
 export interface ShownValue {
   readonly text: string
@@ -25,6 +26,8 @@ export function formatValue(layout: Layout, row: number, showSecrets = false): S
   if (shape.secret === true && !showSecrets && layout.end(row) > layout.start(row)) return { text: MASK, look: 'plain' }
   if (shape.role === 'undecoded' || shape.role === 'opaque' || isOpened(layout, row))
     return { text: plural(layout.end(row) - layout.start(row), 'byte'), look: 'count' }
+  const summary = summarizeRow(layout, row)
+  if (summary !== undefined) return { text: summary, look: shape.role === 'group' ? 'count' : 'plain' }
   const content = layout.content(row)
   if (!content) return showValue(shape, layout.value(row))
   switch (shape.code) {

@@ -52,6 +52,7 @@ function rowText(layout: Layout, row: number, words: Words | undefined): string 
  */
 export function describeRow(layout: Layout, row: number, words: Words): string | undefined {
   const shape = layout.shape(row)
+  if (shape.about !== undefined) return visibleText(shape.about.replace(/\s+/g, ' '))
   if (shape.words !== undefined) return words.node(shape.words)
   if (shape.role === 'element') return words.node('array.element')
   if (!shape.field || shape.role !== 'field') return undefined

@@ -16,7 +16,8 @@ import { bitsOf, entryOf, knownMeaningOf } from './value-meaning.ts'
 
 /** A few words such as `UNSUPPORTED_VERSION`, `30 s`, `offset 12`; undefined if the value needs no explanation. */
 export function meaningOf(layout: Layout, row: number): string | undefined {
-  const { role, code } = layout.shape(row)
+  const { role, code, meaning } = layout.shape(row)
+  if (meaning) return meaning(layout.value(row) ?? null)
   // Bytes mean nothing by themselves, and their value is a copy.
   if (layout.content(row) && role !== 'opaque' && code !== 'string' && code !== 'compactString') return undefined
   const value = layout.value(row)
@@ -25,7 +26,8 @@ export function meaningOf(layout: Layout, row: number): string | undefined {
 
 /** The same for a row whose value has been read. */
 export function meaningOfValue(layout: Layout, row: number, value: Value): string | undefined {
-  const { words, label, role } = layout.shape(row)
+  const { words, label, role, meaning, names } = layout.shape(row)
+  if (meaning ?? names) return meaning?.(value) ?? names?.[Number(value)]
   if (label === 'request_api_key') return getApi(Number(value))?.name
   if (role === 'opaque') return packingWords(layout, row)
   switch (words) {

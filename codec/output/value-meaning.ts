@@ -102,6 +102,12 @@ export function entryOf(table: MeaningTable, value: unknown): MeaningValue | und
 
 /** The named values of a row's field, by number; undefined for a field whose values have no names. */
 export function meaningsOf(layout: Layout, row: number): MeaningChoices | undefined {
+  const { names, type, code } = layout.shape(row)
+  if (names) {
+    const toValue = code === 'signedVarlong' ? BigInt : Number
+    const values = Object.entries(names).map(([key, name]) => ({ value: toValue(key), name }))
+    return { table: type, about: 'The values that the schema names.', values }
+  }
   const { table, tableName } = knownMeaningOf(layout, row) ?? {}
   if (!table || tableName === undefined) return undefined
   return { table: tableName, about: table.about, values: choicesOf(table, layout.shape(row).code) }

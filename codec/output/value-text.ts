@@ -7,6 +7,7 @@ import { MASK } from '../layout/secrets.ts'
 import { BYTES } from '../layout/shape.ts'
 import type { Value } from '../schema/types.ts'
 import { meaningOf, meaningOfValue } from './meaning.ts'
+import { summarizeRow } from './row-summary.ts'
 import { valueMeaningOf } from './value-meaning.ts'
 
 /** Content longer than this is not shown, only its size. */
@@ -16,6 +17,8 @@ const MOST_BYTES = 32
 export function valueText(layout: Layout, row: number): string {
   const shape = layout.shape(row)
   if (shape.code === 'none') return ''
+  const summary = summarizeRow(layout, row)
+  if (summary !== undefined) return summary
   // Bytes are only looked at, so they are not copied.
   const value = BYTES.has(shape.code) ? layout.content(row) : layout.value(row)
   switch (shape.code) {
@@ -41,7 +44,7 @@ function scalarText(layout: Layout, row: number, value: Value | undefined): stri
     return shape.code === 'uuid' ? withMeaning(layout, row, value, value) : quotedText(value)
   if (value instanceof Uint8Array) {
     if (shape.carries !== undefined && !layout.isLeaf(row)) return byteCount(value.length)
-    const meaning = shape.role === 'opaque' ? meaningOf(layout, row) : undefined
+    const meaning = shape.role === 'opaque' || shape.meaning ? meaningOf(layout, row) : undefined
     return meaning === undefined ? bytesText(value) : `${bytesText(value)} (${meaning})`
   }
   const text = shape.role === 'checksum' ? `0x${hexDigits(Number(value), 8)}` : `${value as number}`

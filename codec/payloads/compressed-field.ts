@@ -5,14 +5,14 @@
 import type { Layout } from '../layout/layout.ts'
 import { messageOf } from '../layout/message-of.ts'
 import { contentStart } from '../layout/read-value.ts'
-import type { Codec } from '../records/compression/codecs.ts'
 import { codecWithId } from '../records/compression/codecs.ts'
+import type { AnyCodec } from '../records/decompress.ts'
 import { findHolder } from '../records/is-compressed.ts'
 import { laterIn } from '../records/later-records.ts'
 
 export interface CompressedField {
   readonly row: number
-  readonly codec: Codec
+  readonly codec: AnyCodec
   /** Half-open range of the compressed bytes, after the field's length. */
   readonly start: number
   readonly end: number
@@ -20,7 +20,9 @@ export interface CompressedField {
 
 /** The compressed content of the row, or undefined. */
 export function compressedField(layout: Layout, row: number): CompressedField | undefined {
-  if (row < 1 || row >= layout.rowCount || layout.shape(row).name !== 'Metrics' || !layout.isLeaf(row)) return undefined
+  if (row < 1 || row >= layout.rowCount) return undefined
+  if (layout.shape(row).readInflated) return { row, codec: 'zlib', start: layout.start(row), end: layout.end(row) }
+  if (layout.shape(row).name !== 'Metrics' || !layout.isLeaf(row)) return undefined
   const parent = layout.parent(row)
   if (messageOf(layout.shape(parent))?.schema.name !== 'PushTelemetryRequest') return undefined
   const type = layout.children(parent).find((child) => layout.shape(child).name === 'CompressionType')

@@ -26,6 +26,7 @@ export function decodeNested(bytes: Uint8Array, format: NestedFormat): Layout {
   const message = messageOf(shape)
   return new Layout(tape, {
     kind: 'value',
+    format: format.name,
     read: (other) => decodeNested(other, format),
     ...(message ? { schema: message.schema, version: message.version } : {}),
   })

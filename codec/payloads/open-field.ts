@@ -16,7 +16,10 @@ export async function openCompressedField(
   { limit, decompress: open = decompress }: OpenOptions = {},
 ): Promise<Layout> {
   const compressed = layout.bytes.subarray(field.start, field.end)
-  const content = await open(field.codec, compressed, limit === undefined ? {} : { limit })
+  const { codec } = field
+  const { readInflated } = layout.shape(field.row)
+  const options = limit === undefined ? {} : { limit }
+  const content = await (codec === 'zlib' ? decompress(codec, compressed, options) : open(codec, compressed, options))
   const read = (bytes: Uint8Array, first: boolean): Layout => {
     const tape = new Tape(bytes)
     const shape: NodeShape = {
@@ -29,7 +32,8 @@ export async function openCompressedField(
       words: 'opaque.content',
     }
     const root = tape.open(tape.use([shape]), 0)
-    format.read(tape, 0, bytes.length, shape.region, new Map())
+    if (readInflated) readInflated(tape)
+    else format.read(tape, 0, bytes.length, shape.region, new Map())
     if (first) noteStream(tape, content, 2)
     tape.close(root, bytes.length)
     return new Layout(tape, { kind: 'value', read: (other) => read(other, false) }, { layout, row: field.row })

@@ -7,12 +7,14 @@ import type { NodeShape, Region } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
 import type { Value } from '../schema/types.ts'
 
-const known = new WeakMap<Tape, Map<string, number>>()
+const known = new WeakMap<Tape, Map<object, Map<string, number>>>()
 
-/** The number of the shape with this key on the tape. The shape is made and added at the first call. */
-export function shapeOn(tape: Tape, key: string, make: () => NodeShape): number {
-  let shapes = known.get(tape)
-  if (!shapes) known.set(tape, (shapes = new Map<string, number>()))
+/** The number of the shape with this key on the tape. The shape is made and added at the first call. Each `owner`, such as a field of a schema, has its own keys. */
+export function shapeOn(tape: Tape, key: string, make: () => NodeShape, owner: object = tape): number {
+  let owners = known.get(tape)
+  if (!owners) known.set(tape, (owners = new Map<object, Map<string, number>>()))
+  let shapes = owners.get(owner)
+  if (!shapes) owners.set(owner, (shapes = new Map<string, number>()))
   let shape = shapes.get(key)
   if (shape === undefined) shapes.set(key, (shape = tape.use([make()])))
   return shape

@@ -9,6 +9,13 @@ export interface ProtobufField {
   /** The name of the message's type. */
   readonly message?: string
   readonly fields?: () => ProtobufMessage | undefined
+  /** The values of an enum. */
+  readonly names?: Readonly<Record<number, string>>
+  readonly isMap?: boolean
+  readonly oneof?: string | undefined
+  /** Of an extension: its full name in brackets. */
+  readonly jsonName?: string | undefined
+  readonly about?: string | undefined
 }
 
 /** Fields by number. */

@@ -10,6 +10,10 @@ import { byRegion, undecodedShape } from './payload-rows.ts'
 /** Kinds of values, with the names used in .proto files. */
 const KINDS = {
   bool: 'bool',
+  int32: 'signedVarlong',
+  uint32: 'uvarint',
+  sint32: 'varint',
+  sfixed32: 'sfixed32',
   uint64: 'uvarlong',
   int64: 'signedVarlong',
   sint64: 'varlong',
@@ -26,20 +30,36 @@ export type ScalarKind = keyof typeof KINDS
 
 const NAMES = Object.keys(KINDS) as ScalarKind[]
 
+export const isScalarKind = (name: string): name is ScalarKind => Object.hasOwn(KINDS, name)
+
 /** Indexes in the table of a region. */
 export const TAG = 0
 export const LENGTH = 1
 export const UNDECODED = 2
-export const valueShape = (kind: ScalarKind): number => 3 + NAMES.indexOf(kind)
-export const elementShape = (kind: ScalarKind): number => 3 + NAMES.length + NAMES.indexOf(kind)
+export const END_TAG = 3
+export const valueShape = (kind: ScalarKind): number => 4 + NAMES.indexOf(kind)
+export const elementShape = (kind: ScalarKind): number => 4 + NAMES.length + NAMES.indexOf(kind)
 
 export const protobufTable = byRegion((region: Region): readonly NodeShape[] => [
-  { name: 'tag', type: 'uvarint', region, role: 'tagNumber', code: 'uvarint', words: 'protobuf.tag' },
+  tagRow(region, 'tag'),
   { name: 'length', type: 'uvarint', region, role: 'measure', code: 'uvarint', words: 'protobuf.length' },
   undecodedShape(region),
+  tagRow(region, 'endTag'),
   ...NAMES.map((kind) => valueRow(region, kind, 'value', 'field')),
   ...NAMES.map((kind) => valueRow(region, kind, '', 'element')),
 ])
+
+const WIRE_TYPE_NAMES = ['VARINT', 'I64', 'LEN', 'SGROUP', 'EGROUP', 'I32']
+
+const tagRow = (region: Region, name: string): NodeShape => ({
+  name,
+  type: 'uvarint',
+  region,
+  role: 'tagNumber',
+  code: 'uvarint',
+  words: 'protobuf.tag',
+  meaning: (tag) => `field ${Number(tag) >>> 3}, ${WIRE_TYPE_NAMES[Number(tag) & 7] ?? ''}`,
+})
 
 const valueRow = (region: Region, kind: ScalarKind, name: string, role: 'field' | 'element'): NodeShape => ({
   name,
@@ -52,7 +72,7 @@ const valueRow = (region: Region, kind: ScalarKind, name: string, role: 'field' 
 })
 
 /** Encodes one value, without its tag and length. Throws EncodeError. */
-function encodeKind(kind: ScalarKind, value: Value): Uint8Array {
+export function encodeKind(kind: ScalarKind, value: Value): Uint8Array {
   switch (kind) {
     case 'string':
       if (typeof value !== 'string') throw new EncodeError('value', 'text', describe(value))
@@ -68,6 +88,16 @@ function encodeKind(kind: ScalarKind, value: Value): Uint8Array {
       return littleEndian(kind === 'float' ? 4 : 8, (view) =>
         kind === 'float' ? view.setFloat32(0, value, true) : view.setFloat64(0, value, true),
       )
+    case 'uint32':
+    case 'sint32':
+      return encodeScalar(KINDS[kind], value, 'value')
+    case 'int32':
+    case 'sfixed32': {
+      const number = whole(kind, value, -(2n ** 31n), 2n ** 31n - 1n)
+      // A negative int32 is sign-extended to ten bytes.
+      if (kind === 'int32') return varint(BigInt.asUintN(64, number))
+      return littleEndian(4, (view) => view.setInt32(0, Number(number), true))
+    }
     case 'fixed32':
       return littleEndian(4, (view) => view.setUint32(0, Number(whole(kind, value, 0n, 2n ** 32n - 1n)), true))
     case 'fixed64':

@@ -57,7 +57,10 @@ const tableOf = byRegion((region) => [
     encodeElement: (value) => encodeScalar('varint', value, 'index'),
     newElement: () => 0,
   },
-  { ...scalar(region, 'length', 'varint', 'array.count', 'count') },
+  {
+    ...scalar(region, 'length', 'varint', 'array.count', 'count'),
+    meaning: (count) => (count === 0 ? 'short for [0], the first message' : undefined),
+  },
   { ...scalar(region, 'index', 'varint', 'registry.index', 'element') },
   { name: 'payload', type: 'Protobuf', region, role: 'field', code: 'rawBytes', words: 'registry.payload' },
   undecodedShape(region),
@@ -107,7 +110,7 @@ export const SCHEMA_REGISTRY: NestedFormat = {
  * The ends of the varints at `at`: a count, and that many indexes. Undefined if they cannot be read. A count of 0 means
  * the first message.
  */
-function indexEnds(bytes: Uint8Array, at: number, end: number): number[] | undefined {
+export function indexEnds(bytes: Uint8Array, at: number, end: number): number[] | undefined {
   const ends: number[] = []
   let count = 0
   for (let from = at; ends.length <= count;) {
@@ -119,6 +122,18 @@ function indexEnds(bytes: Uint8Array, at: number, end: number): number[] | undef
     from = to
   }
   return ends
+}
+
+/** Adds the rows of indexes that `indexEnds` has accepted. */
+export function addIndexRows(tape: Tape, start: number, end: number, region: Region): void {
+  const base = tape.use(tableOf(region))
+  const list = tape.open(base + INDEXES, start)
+  let at = start
+  for (const next of indexEnds(tape.bytes, start, end)!) {
+    tape.leaf(base + (at === start ? COUNT : INDEX), at, next)
+    at = next
+  }
+  tape.close(list, end)
 }
 
 /** Magic, schema id, the indexes of the message in the schema, and the message. */
@@ -141,13 +156,8 @@ export const SCHEMA_REGISTRY_PROTOBUF: NestedFormat = {
       if (end > from) tape.leaf(base + REST, from, end)
       return { label }
     }
-    const list = tape.open(base + INDEXES, from)
-    let at = from
-    ends.forEach((next, i) => {
-      tape.leaf(base + (i === 0 ? COUNT : INDEX), at, next)
-      at = next
-    })
-    tape.close(list, at)
+    const at = ends.at(-1)!
+    addIndexRows(tape, from, at, region)
     const message = tape.open(base + MESSAGE, at)
     readProtobuf(tape, at, end, region)
     tape.close(message, end)

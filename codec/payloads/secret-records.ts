@@ -106,7 +106,7 @@ function findConnectorConfigs(bytes: Uint8Array): Range[] {
   return ranges
 }
 
-function hasSecretProperty(bytes: Uint8Array, start: number, end: number): boolean {
+export function hasSecretProperty(bytes: Uint8Array, start: number, end: number): boolean {
   const json = utf8Decode(bytes.subarray(start, end))
   for (const [, name = ''] of json.matchAll(/"([\w.-]+)"\s*:\s*"[^"]/g)) if (SECRET_CONFIG.test(name)) return true
   // Connection URLs: `?password=...` and `//user:password@host`, which can be truncated.

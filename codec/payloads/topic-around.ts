@@ -27,7 +27,7 @@ export const topicAround = (layout: Layout, batch: number, shown: () => string |
   chosenTopic(layout, batch) ?? (layout.subject.kind === 'records' ? shown() : topicOf(surroundings(layout, batch)))
 
 /** The topic that was chosen by hand for a row around this row. */
-function chosenTopic({ tape, subject }: Layout, row: number): string | undefined {
+export function chosenTopic({ tape, subject }: Layout, row: number): string | undefined {
   for (const [path, name] of subject.formats ?? []) {
     const at = name.startsWith(TOPIC) ? rowOf(tape, path) : -1
     if (at >= 0 && at <= row && row < tape.subtreeEnd(at)) return name.slice(TOPIC.length)
@@ -36,7 +36,7 @@ function chosenTopic({ tape, subject }: Layout, row: number): string | undefined
 }
 
 /** The remembered fields before a row, on the path from the root to it. */
-function surroundings(layout: Layout, row: number): Surroundings {
+export function surroundings(layout: Layout, row: number): Surroundings {
   const around = new Map<string, unknown>()
   for (const at of layout.lineage(row))
     for (const sibling of layout.children(layout.parent(at) < 0 ? 0 : layout.parent(at))) {

@@ -1,6 +1,6 @@
 /** Compresses and decompresses with any codec. The code of a codec is loaded when it is first needed. */
-import type { Codec, StreamForm } from './compression/codecs.ts'
-import { codecNamed } from './compression/codecs.ts'
+import type { Codec, StreamCodec, StreamForm } from './compression/codecs.ts'
+import { CODEC_NAMES, codecNamed } from './compression/codecs.ts'
 import type { StreamProblemCode } from './compression/output.ts'
 import { Output, StreamError } from './compression/output.ts'
 import type { Framing } from './compression/xerial.ts'
@@ -29,13 +29,40 @@ export interface DecompressOptions {
   readonly magic?: number
 }
 
+/** The codecs of batches, and that of AWS Glue's values. */
+export type AnyCodec = Codec | 'zlib'
+
+const loaded = new Map<AnyCodec, StreamCodec>()
+
+async function loadCodec(name: AnyCodec): Promise<StreamCodec> {
+  if (!loaded.has(name))
+    loaded.set(name, name === 'zlib' ? (await import('./compression/gzip.ts')).ZLIB : await codecNamed(name).load())
+  return loaded.get(name)!
+}
+
+/** Loads the code that `decompressLoaded` needs. */
+export async function loadCodecs(): Promise<void> {
+  await Promise.all([...CODEC_NAMES, 'zlib' as const].map(loadCodec))
+}
+
 /** Never rejects because of the bytes. Memory use is at most a small multiple of the result. */
 export async function decompress(
-  codec: Codec,
+  codec: AnyCodec,
+  bytes: Uint8Array,
+  options?: DecompressOptions,
+): Promise<Decompressed> {
+  await loadCodec(codec)
+  return decompressLoaded(codec, bytes, options)!
+}
+
+/** The same for callers that cannot wait, such as filters. Undefined if the codec is not loaded. */
+export function decompressLoaded(
+  codec: AnyCodec,
   bytes: Uint8Array,
   { limit = DECOMPRESSED_LIMIT, magic = 2 }: DecompressOptions = {},
-): Promise<Decompressed> {
-  const { decompress: read } = await codecNamed(codec).load()
+): Decompressed | undefined {
+  const read = loaded.get(codec)?.decompress
+  if (!read) return undefined
   const output = new Output(limit, bytes.length * 4)
   const form: StreamForm = {}
   let problem: StreamProblem | undefined
@@ -61,10 +88,10 @@ export interface CompressOptions {
 
 /** Compresses the bytes in the same form as Kafka's Java client. The output is not byte for byte the same. */
 export async function compress(
-  codec: Codec,
+  codec: AnyCodec,
   bytes: Uint8Array,
   { magic = 2, framing = 'xerial' }: CompressOptions = {},
 ): Promise<Uint8Array> {
-  const { compress: write } = await codecNamed(codec).load()
+  const { compress: write } = await loadCodec(codec)
   return write(bytes, magic, { framing })
 }

@@ -1,5 +1,6 @@
 /** All sources of frames. A new one is a folder beside this file and a line here. */
 import type { FrameList } from '../conversation/frame-list.ts'
+import { loadCodecs } from '../records/decompress.ts'
 import { CaptureReader } from './capture/capture.ts'
 import { PCAP } from './capture/pcap.ts'
 import { PCAPNG } from './capture/pcapng.ts'
@@ -91,6 +92,8 @@ export async function readConversation(
   list: FrameList,
   options: ReadOptions = {},
 ): Promise<Source> {
+  // Filters search compressed batches, and cannot wait for their codecs.
+  await loadCodecs()
   const sequence = new InputSequence(list, options)
   const source = await sequence.readCompressed(input)
   sequence.end()

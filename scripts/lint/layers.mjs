@@ -15,6 +15,7 @@ export const CODEC_LAYERS = [
   'message',
   'records',
   'payloads',
+  'values',
   'frame',
   'inside',
   'edit',
@@ -52,7 +53,7 @@ export const APP_LAYERS = [
 ]
 
 /** Packages that `codec/` may import: pure libraries that run anywhere. */
-export const CODEC_PACKAGES = ['pako']
+export const CODEC_PACKAGES = ['pako', 'jsonc-parser', 'protobufjs']
 
 /**
  * Files of `codec/` that run only in Node and are not part of the library: tests, the code that loads their fixtures,

@@ -21,7 +21,7 @@ export interface PageOptions {
   readonly port: number
   readonly secret: string
   /** Tells the page what to show. Without it the URL is that of the front page, which needs no token. */
-  readonly query: 'live' | 'serve' | undefined
+  readonly query: 'live' | 'serve' | 'schemas' | undefined
   readonly routes: Routes
 }
 

@@ -22,14 +22,14 @@ interface TapSource {
   readonly tap: { readonly address: string; readonly brokers: readonly string[]; readonly keep: number }
 }
 
-export async function openTapPage(args: Arguments, io: Io, source: TapSource): Promise<Page> {
+export async function openTapPage(args: Arguments, io: Io, source: TapSource, routes: Routes): Promise<Page> {
   return openPage(io, {
     port: integerOption(args, 'page-port', 1, 65535),
     defaultPort: DEFAULT_PORT,
     opensBrowser: flagOption(args, 'open'),
     secret: await keptSecret(io.env),
     query: 'live',
-    routes: tapRoutes(source),
+    routes: { ...routes, ...tapRoutes(source) },
   })
 }
 

@@ -2,7 +2,7 @@
  * Reads and writes gzip (RFC 1952). pako reads the deflate streams; this file reads and verifies the header and trailer
  * of each member.
  */
-import { gzip, Inflate, Z_SYNC_FLUSH } from 'pako'
+import { deflate, gzip, Inflate, Z_SYNC_FLUSH } from 'pako'
 import { crc32 } from '../../bytes/crc32.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import type { StreamCodec } from './codecs.ts'
@@ -80,8 +80,8 @@ function headEnd(bytes: Uint8Array, start: number): number {
 }
 
 /** Returns where the stream ends. After an error, the output still in pako's buffer is kept too. */
-function inflate(bytes: Uint8Array, start: number, output: Output): number {
-  const inflater = new Inflate({ raw: true, chunkSize: CHUNK })
+function inflate(bytes: Uint8Array, start: number, output: Output, raw = true): number {
+  const inflater = new Inflate({ raw, chunkSize: CHUNK })
   const { strm } = inflater as unknown as InflateState
   let at = start
   inflater.onData = (chunk) => {
@@ -139,3 +139,9 @@ const littleEndian = (bytes: Uint8Array, at: number): number =>
 export const gzipCompress = (bytes: Uint8Array): Uint8Array => gzip(bytes)
 
 export const GZIP: StreamCodec = { decompress: gzipDecompress, decompressChunks, compress: gzipCompress }
+
+/** RFC 1950, in which AWS Glue compresses single values. */
+export const ZLIB: StreamCodec = {
+  decompress: (bytes, output) => void inflate(bytes, 0, output, false),
+  compress: (bytes) => deflate(bytes),
+}

@@ -1,0 +1,225 @@
+/** `wirescope records`, and schemas and record filters in the other commands. */
+import { once } from 'node:events'
+import { createReadStream, existsSync } from 'node:fs'
+import { readdir } from 'node:fs/promises'
+import { createServer, type RequestListener } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { Readable } from 'node:stream'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { concat } from '../../codec/bytes/byte-arrays.ts'
+import { encodeRecords, type RecordBatch, utf8Encode } from '../../codec/index.ts'
+import { capturePath, SCHEMA_FOLDER, schemaText, trueRecords, VALUE_CAPTURES } from '../../codec/testdata/values.ts'
+import { runWith } from '../fake-io.ts'
+import { type Io, plainBytes } from '../io.ts'
+
+const SEGMENT = 'orders-3/00000000000000000000.log'
+const SCHEMAS = ['--schemas', SCHEMA_FOLDER]
+
+/** Reads real files; standard input and SEGMENT have `input`, in small chunks. */
+function run(args: readonly string[], input: Uint8Array = new Uint8Array(0), env: Io['env'] = {}) {
+  const pieces = Array.from({ length: Math.ceil(input.length / 70) }, (_, i) => input.slice(70 * i, 70 * i + 70))
+  return runWith(args, '', {
+    env,
+    isFile: (name) => name === SEGMENT || existsSync(name),
+    chunks: (name = '-') =>
+      (name === '-' || name === SEGMENT ? Readable.from(pieces) : createReadStream(name)).map(plainBytes),
+    filesIn: (name) =>
+      readdir(name).then(
+        (files) => files.map((file) => `${name}/${file}`),
+        () => undefined,
+      ),
+  })
+}
+
+async function list(...[args, ...rest]: Parameters<typeof run>) {
+  const outcome = await run(['records', ...args, '-f', 'jsonl'], ...rest)
+  return {
+    ...outcome,
+    rows: outcome.out
+      .split('\n')
+      .slice(0, -1)
+      .map((line) => JSON.parse(line) as Record<string, unknown>),
+  }
+}
+
+const expectedRows = (name: string) =>
+  ['Produce', 'Fetch'].flatMap((apiName) =>
+    trueRecords(name).map(({ topic, key, value }, offset) => ({
+      ...{ apiName, topic, partition: 0, offset, key: key.json, value: value?.json ?? null },
+      ...{ tombstone: value === null, valueSchemaId: value?.schemaId ?? value?.schemaGuid ?? null },
+    })),
+  )
+
+const textRecord = (value: string) => ({ key: null, value: utf8Encode(value) })
+
+it.each(VALUE_CAPTURES)('lists the true values of %s, each produced and fetched', async (name) => {
+  const { rows, notes, status } = await list([capturePath(name), ...SCHEMAS])
+  expect(rows).toMatchObject(expectedRows(name))
+  expect(rows.map(({ value }) => value)).toEqual(expectedRows(name).map(({ value }) => value))
+  expect([notes, status]).toEqual(['', 0])
+  const { out } = await run(['frames', capturePath(name), '-f', 'jsonl', '--filter', 'records'])
+  for (const { stream, n, apiName } of rows)
+    expect(out).toMatch(new RegExp(`"stream":${String(stream)},"dir":"\\w+","n":${String(n)},.*"${String(apiName)}"`))
+})
+
+it('says how to supply a missing schema, and finds imports beside a file', async () => {
+  expect((await list([capturePath('avro')])).notes).toMatch(/No schema for id 11, 12, 13.*--schemas/)
+  const { rows } = await list([capturePath('protobuf'), '--schemas', `${SCHEMA_FOLDER}/shipment.proto`])
+  expect(rows).toMatchObject(expectedRows('protobuf').map((row) => ({ ...row, valueMatch: 'fits' })))
+})
+
+it.each([
+  ['key:1003', [3]],
+  ['value:PAID', [1, 4, 7]],
+  ['value:null', [8]],
+  ['"café cup"', [2, 5]],
+  ['spoon -offset:5', [7]],
+  ['header:__value_schema_id', [7]],
+  ['header:source=check offset:>=6', [6, 7]],
+  ['(offset:1..2,4 || key:0xdc0f) partition:0 topic:orders', [1, 2, 4, 6]],
+  ['partition:1', []],
+])('filters by %s', async (filter, offsets) => {
+  const { rows } = await list([capturePath('avro'), ...SCHEMAS, '--filter', `Produce ${filter}`])
+  expect(rows.map(({ offset }) => offset)).toEqual(offsets)
+})
+
+describe('frames', () => {
+  it.each([
+    ['json-schema', '"review-2"'],
+    ['protobuf', '"ship-3"'],
+    ['protobuf', 'key:=ship-3'],
+  ])('searches the compressed batches of %s for %s', async (name, filter) => {
+    const { out } = await run(['frames', capturePath(name), '--filter', filter])
+    expect(out.match(/Produce|Fetch/g)).toEqual(['Produce', 'Fetch'])
+  })
+
+  it('warns of lost topic names, of ids without a name, and of a bare word', async () => {
+    const save = (filter: string) => run(['frames', capturePath('avro'), '--filter', filter, '-f', 'pcapng'])
+    const saved = await save('Fetch')
+    expect(saved.notes).toMatch(/lose topic names.*orders-avro/)
+    expect((await save('Fetch || Metadata')).notes).toBe('')
+    expect((await save('buyer1')).notes).toContain('"buyer1" in quotes')
+    for (const command of ['frames', 'records'])
+      expect((await run([command, '--filter', 'topic:orders'], saved.bytes)).notes).toContain(
+        'Topic ids without a name',
+      )
+  })
+
+  it('gives decode the fields of values, or the id that is missing', async () => {
+    const { bytes } = await run(['frames', capturePath('avro'), '--filter', 'Produce', '-f', 'jsonl'])
+    expect((await run(['decode', ...SCHEMAS], bytes)).out).toContain('email string = "buyer7@shop.example"')
+    expect((await run(['decode'], bytes)).out).toContain('needs the schema with id 12')
+  })
+})
+
+describe('a segment', () => {
+  it.each([SEGMENT, '-'])('has its aborted transactions marked, read from %s', async (name) => {
+    const data = (producerId: bigint): RecordBatch => ({ attributes: 0x10, producerId, records: [textRecord('x')] })
+    const marker = (producerId: bigint, type: number): RecordBatch => ({
+      ...{ attributes: 0x30, producerId },
+      records: [{ key: Uint8Array.of(0, 0, 0, type), value: new Uint8Array(6) }],
+    })
+    const batches = [data(1n), data(2n), marker(1n, 0), data(1n), marker(2n, 1), marker(1n, 1), data(2n)]
+    const { rows } = await list(
+      [name],
+      await encodeRecords(batches.map((batch, i) => ({ ...batch, baseOffset: BigInt(i) }))),
+    )
+    expect(rows.map(({ control, aborted }) => control ?? aborted)).toEqual([
+      true,
+      false,
+      'abort',
+      false,
+      'commit',
+      'commit',
+      false,
+    ])
+  })
+
+  it.each([0, 1, 2] as const)('has the offsets of compressed records of magic %i', async (magic) => {
+    const bytes = await encodeRecords([{ magic, attributes: 1, baseOffset: 40n, records: ['a', 'b'].map(textRecord) }])
+    expect((await list([SEGMENT], bytes)).rows).toMatchObject([
+      { topic: 'orders', partition: 3, offset: 40, value: 'a' },
+      { offset: 41 },
+    ])
+  })
+
+  it.each(['records', 'frames'])('says in %s that a truncated batch was not searched', async (command) => {
+    const batch = await encodeRecords([{ records: ['first', 'second'].map(textRecord) }])
+    const { notes } = await run([command, SEGMENT, '--filter', 'value:third'], concat([batch, batch.subarray(0, -3)]))
+    expect(notes).toContain('Not fully searched: 1 truncated batch.')
+  })
+
+  it('keeps CSV cells from becoming formulas, and long numbers exact', async () => {
+    const bytes = await encodeRecords([
+      { records: ['=1+1', '@a', ' -2', 'a,"b"', '{\n"n": 9007199254740993}'].map(textRecord) },
+    ])
+    const { out } = await run(['records', SEGMENT, '-f', 'csv'], bytes)
+    for (const cell of ["'=1+1", "'@a", `"' -2"`, '"a,""b"""']) expect(out).toContain(`,,${cell},`)
+    expect((await list([SEGMENT], bytes)).out).toContain('"value":{"n": 9007199254740993}')
+  })
+})
+
+it.each(['connect-configs', 'metadata-lz4'])('masks the secrets in %s', async (name) => {
+  const file = `codec/testdata/secrets/${name}.pcap`
+  const [masked, shown] = [await list([file]), await list([file, '--show-secrets'])]
+  expect(shown.out).toContain('Pw7testQz9abcdefX')
+  expect(masked.out).not.toContain('Pw7testQz9abcdefX')
+  expect(masked.rows).toHaveLength(shown.rows.length)
+})
+
+describe('--registry', () => {
+  async function startRegistry(respond: RequestListener) {
+    const paths: string[] = []
+    const server = createServer((request, response) => {
+      paths.push(request.url!)
+      respond(request, response)
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    onTestFinished(() => server.close().closeAllConnections())
+    return { paths, option: ['--registry', `http://127.0.0.1:${(server.address() as AddressInfo).port}/api/`] }
+  }
+
+  const env = { WIRESCOPE_REGISTRY_AUTH: 'me:secret', WIRESCOPE_REGISTRY_TIMEOUT_MS: '120000' }
+  const shop: RequestListener = ({ url, headers }, response) => {
+    const isMoney = url === '/api/subjects/shop%2Fmoney/versions/2'
+    const references = isMoney ? [] : [{ name: 'money.proto', subject: 'shop/money', version: 2 }]
+    response.statusCode = headers.authorization === `Basic ${btoa('me:secret')}` ? 200 : 401
+    response.end(
+      JSON.stringify({
+        schemaType: 'PROTOBUF',
+        schema: schemaText(isMoney ? 'money.proto' : 'shipment.proto'),
+        references,
+      }),
+    )
+  }
+
+  it('fetches each schema and reference once', async () => {
+    const { paths, option } = await startRegistry(shop)
+    expect((await list([capturePath('protobuf'), ...option], undefined, env)).rows).toMatchObject(
+      expectedRows('protobuf'),
+    )
+    expect(paths).toHaveLength(5)
+    expect(paths).toContain('/api/schemas/guids/d332702d-dadd-4688-8a53-9553972dcd40')
+    const { out } = await run(
+      ['frames', capturePath('protobuf'), ...option, '--filter', 'value:PACKED'],
+      undefined,
+      env,
+    )
+    expect(out.match(/"state":"PACKED"/g)).toHaveLength(4)
+  })
+
+  it.each<[string, RequestListener]>([
+    ['HTTP 401', (_, response) => response.writeHead(401).end()],
+    ['HTTP 404', (_, response) => response.writeHead(404).end()],
+    ['redirects', (_, response) => response.writeHead(302, { location: '/' }).end()],
+    ['not JSON', (_, response) => response.end('<html>')],
+    ['Unknown type', (_, response) => response.end('{"schema":"\\"strng\\""}')],
+    ['timed out', () => undefined],
+  ])('still lists the records, with one message: %s', async (reason, respond) => {
+    const { option } = await startRegistry(respond)
+    const given = reason === 'timed out' ? { WIRESCOPE_REGISTRY_TIMEOUT_MS: '20' } : env
+    const { rows, notes, status } = await list([capturePath('protobuf'), ...option], undefined, given)
+    expect([rows.length, status]).toEqual([14, 0])
+    expect(notes.split('\n')).toEqual([expect.stringContaining(reason)])
+  })
+})

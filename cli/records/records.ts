@@ -1,0 +1,173 @@
+/** `wirescope records`: one line for each record in captures, log segments and dumps. */
+import {
+  createRecordTest,
+  CSV_HEADER,
+  describeUnnamedTopics,
+  type Filter,
+  formatRecord,
+  formatSkipped,
+  FrameList,
+  hasUnreadableInput,
+  loadCodecs,
+  RECORD_FORMATS,
+  type RecordExchange,
+  type RecordFormat,
+  RecordNotes,
+  type RecordOrigin,
+  RecordOrigins,
+  RecordReader,
+  RecordScan,
+  toRecordFrame,
+} from '../../codec/index.ts'
+import { choiceOption, flagOption } from '../arguments.ts'
+import { type Arguments, type Command, EXIT } from '../command.ts'
+import { afterEach, canReadTwice, readInputs } from '../frames/open-input.ts'
+import { FILTER_HELP, filterOption } from '../frames/writer-options.ts'
+import { columns } from '../help.ts'
+import type { Io } from '../io.ts'
+import { Progress } from '../progress.ts'
+import { openSchemas, SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
+import type { SchemaSupply } from '../schemas/schema-supply.ts'
+
+const HELP = `Usage: wirescope records [OPTIONS] [FILE | FOLDER | -]...
+
+Prints one line for each record: topic, partition, offset, timestamp, key, value and headers. A record that is produced
+and fetched appears twice. Text and JSON are recognised; Avro and Protobuf need their schemas.
+It reads everything that "wirescope frames" reads.
+
+Options:
+${columns([
+  ['--filter TEXT', 'only records that match the filter (see below)'],
+  ['-f, --format FORMAT', 'text (default), jsonl or csv'],
+  ...SCHEMA_HELP,
+  ['--show-secrets', 'show passwords and tokens in configuration topics'],
+])}
+
+${FILTER_HELP}
+
+Examples:
+  wirescope records trace.pcap --schemas schemas/ --filter 'Produce topic:orders key:1042'
+  wirescope records orders-0/ --registry http://localhost:8081 --format jsonl
+`
+
+export const RECORDS: Command = {
+  name: 'records',
+  summary: 'the records in captures and log segments, with Avro and Protobuf decoded',
+  help: HELP,
+  options: {
+    ...SCHEMA_OPTIONS,
+    filter: { type: 'string' },
+    format: { type: 'string', short: 'f' },
+    'show-secrets': { type: 'boolean' },
+  },
+  run: records,
+}
+
+/** How much of a pipe waits for the end of a transaction. */
+const MAX_HELD_BYTES = 32 << 20
+const MAX_BUFFERED_TEXT = 1 << 16
+
+async function records(args: Arguments, io: Io): Promise<number> {
+  const names = args.positionals
+  const format = choiceOption(args, 'format', RECORD_FORMATS) ?? 'text'
+  const filter = filterOption(args, io)
+  const supply = await openSchemas(args, io)
+  await loadCodecs()
+  const progress = new Progress(io)
+  const reader = new RecordReader({ showSecrets: flagOption(args, 'show-secrets') })
+  const list = new FrameList()
+  const scan = new RecordScan(list, reader)
+  const printer = new RecordPrinter(scan, { format, filter, supply, progress, io })
+  let canLookAhead = await canReadTwice(names, io)
+  const maxHeld = canLookAhead ? 0 : MAX_HELD_BYTES
+  const print = async (exchanges: readonly RecordExchange[]): Promise<void> => {
+    if (canLookAhead && dependsOnLaterFrames(reader, exchanges)) {
+      canLookAhead = false
+      await lookAhead(names, reader, io, progress)
+    }
+    await printer.print(exchanges)
+  }
+  const follow = afterEach(() => print(scan.drain(maxHeld)))
+  await readInputs(names, list, io, { sink: scan.take, onClose: scan.end, progress, follow })
+  scan.end()
+  await print(scan.drain())
+  for (const note of [formatSkipped(list.skipped) ?? [], printer.listNotes()].flat()) io.note(note)
+  return hasUnreadableInput(list.skipped) || list.connections.length === 0 ? EXIT.broken : supply.status
+}
+
+const dependsOnLaterFrames = (reader: RecordReader, exchanges: readonly RecordExchange[]): boolean =>
+  reader.unnamedIds.size > 0 || exchanges.some(({ frames }) => frames.some((frame) => reader.hasOpenTransaction(frame)))
+
+/** Learns all topic names and ends of transactions. The main pass reports what is wrong with the input. */
+function lookAhead(names: readonly string[], reader: RecordReader, io: Io, progress: Progress): Promise<void> {
+  const list = new FrameList()
+  return readInputs(
+    names,
+    list,
+    { ...io, note: () => undefined },
+    {
+      sink: (...frame) => reader.learn(toRecordFrame(list, ...frame)),
+      progress,
+    },
+  )
+}
+
+interface PrinterOptions {
+  readonly format: RecordFormat
+  readonly filter: Filter
+  readonly supply: SchemaSupply
+  readonly progress: Progress
+  readonly io: Io
+}
+
+class RecordPrinter {
+  readonly #notes = new RecordNotes()
+  readonly #origins: RecordOrigins
+  readonly #unnamedIds = new Set<string>()
+  #text: string
+  #isEmpty = true
+
+  constructor(
+    readonly scan: RecordScan,
+    readonly options: PrinterOptions,
+  ) {
+    this.#origins = new RecordOrigins(scan.list)
+    this.#text = options.format === 'csv' ? CSV_HEADER : ''
+  }
+
+  async print(exchanges: readonly RecordExchange[]): Promise<void> {
+    const { reader } = this.scan
+    const { format, filter, supply } = this.options
+    reader.schemas = await supply.fetchFor(exchanges.flatMap(({ frames }) => frames))
+    for (const exchange of exchanges) {
+      const matches = createRecordTest(exchange, filter, this.#notes)
+      let origin: RecordOrigin | undefined
+      for (const record of reader.read(exchange.frames, this.#notes.addFault)) {
+        const { topic, topicId, frame } = record.batch
+        if (topic === null && topicId !== undefined) this.#unnamedIds.add(topicId)
+        if (!matches(record)) continue
+        this.#isEmpty = false
+        this.#text += formatRecord(record, format, (origin ??= this.#origins.of(frame)))
+        this.#notes.addDecoded(record)
+        if (this.#text.length > MAX_BUFFERED_TEXT) await this.#flush()
+      }
+    }
+    if (this.#text !== '') await this.#flush()
+  }
+
+  listNotes(): string[] {
+    const isSearch = this.options.filter.terms.length > 0
+    return [
+      ...(this.#isEmpty ? [isSearch ? 'No record matches the filter.' : 'There is no record to show.'] : []),
+      ...this.#notes.format(isSearch ? 'searched' : 'listed', this.options.supply.advice),
+      ...describeUnnamedTopics([...this.#unnamedIds]),
+    ]
+  }
+
+  #flush(): Promise<void> {
+    const text = this.#text
+    this.#text = ''
+    this.options.progress.clear()
+    return this.options.io.write(text)
+  }
+}

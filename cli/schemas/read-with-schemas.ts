@@ -1,0 +1,29 @@
+/** Reads inputs so that each frame reaches its sink only after the registry was asked for its schemas. */
+import { type RecordFrame, toRecordFrame } from '../../codec/index.ts'
+import { afterEach, readInputs } from '../frames/open-input.ts'
+import type { SchemaSupply } from './schema-supply.ts'
+
+export async function readWithSchemas(
+  supply: SchemaSupply,
+  ...[names, list, io, options]: Parameters<typeof readInputs>
+): Promise<void> {
+  if (!supply.registry) return readInputs(names, list, io, options)
+  const { sink, onClose, follow = (chunks) => chunks } = options
+  const frames: RecordFrame[] = []
+  const deferred: (() => void)[] = []
+  const release = async (): Promise<void> => {
+    await supply.fetchFor(frames.splice(0))
+    for (const call of deferred.splice(0)) call()
+  }
+  await readInputs(names, list, io, {
+    ...options,
+    sink: (index, bytes, gaps) => {
+      const copy = bytes.slice()
+      frames.push(toRecordFrame(list, index, copy, gaps))
+      deferred.push(() => sink?.(index, copy, gaps))
+    },
+    onClose: (connection) => deferred.push(() => onClose?.(connection)),
+    follow: (chunks) => afterEach(release)(follow(chunks)),
+  })
+  await release()
+}

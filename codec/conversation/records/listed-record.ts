@@ -1,0 +1,129 @@
+/** One occurrence of a record in a conversation. Its key and value are decoded on first use, with secrets masked. */
+import { hexEncode } from '../../bytes/hex.ts'
+import { uint16At } from '../../bytes/numbers.ts'
+import { utf8Decode } from '../../bytes/utf8.ts'
+import { valueOf } from '../../frame/value-of.ts'
+import { opened } from '../../inside/nested-formats.ts'
+import { isBroken } from '../../layout/problem.ts'
+import { findSecrets, MASK, maskBytes } from '../../layout/secrets.ts'
+import { toKafkaJson } from '../../message/kafka-json.ts'
+import type { RecordFormats } from '../../payloads/carriers.ts'
+import { decodeNested } from '../../payloads/decode-value.ts'
+import type { NestedFormat } from '../../payloads/nested-format.ts'
+import { hasSecretProperty } from '../../payloads/secret-records.ts'
+import { METADATA_RECORD } from '../../payloads/versioned.ts'
+import type { Long, PlainRecord } from '../../records/walk-records.ts'
+import { readText } from '../../values/json.ts'
+import { type ResolvedValue, resolveValue } from '../../values/resolve.ts'
+import type { RecordPart, Schemas } from '../../values/types.ts'
+
+/** What the records of a batch have in common. */
+export interface BatchContext {
+  readonly frame: number
+  /** The offset of the batch in its frame. */
+  readonly start: number
+  /** Null if only the id is known, or neither. */
+  readonly topic: string | null
+  readonly topicId: string | undefined
+  readonly partition: number | null
+  readonly isControl: boolean
+  readonly isAborted: boolean
+  /** The error with which the broker rejected produced records. */
+  readonly error: string | undefined
+  /** Of control records and of Kafka's own topics. */
+  readonly formats: RecordFormats | undefined
+  readonly isSecretTopic: boolean
+  readonly showSecrets: boolean
+  readonly schemas: Schemas
+  /** The parts that had a schema id in earlier records of the topic. */
+  readonly framedParts: Set<RecordPart>
+}
+
+export interface DecodedPart extends Omit<ResolvedValue, 'format' | 'text'> {
+  /** `kafka` is a structure of Kafka's own. */
+  readonly format: ResolvedValue['format'] | 'kafka' | 'masked'
+  /** The text itself, hex for bytes, and otherwise JSON. */
+  readonly text: string
+  readonly hasSecrets?: boolean
+}
+
+const MASKED: DecodedPart = { format: 'masked', text: MASK, hasSecrets: true }
+
+export class ListedRecord {
+  #key: DecodedPart | null | undefined
+  #value: DecodedPart | null | undefined
+
+  constructor(
+    readonly batch: BatchContext,
+    /** Its position in the batch. */
+    readonly index: number,
+    readonly raw: PlainRecord,
+    /** Null for a produced record without a successful response. */
+    readonly offset: Long | null,
+    readonly timestamp: Long | null,
+  ) {}
+
+  get isDecoded(): boolean {
+    return this.#key !== undefined || this.#value !== undefined
+  }
+
+  get key(): DecodedPart | null {
+    const { key } = this.raw
+    return (this.#key ??= key && (this.#decodeOwn(key, this.batch.formats?.key) ?? this.#resolve(key, 'key')))
+  }
+
+  get value(): DecodedPart | null {
+    return (this.#value ??= this.raw.value && this.#decodeValue(this.raw.value))
+  }
+
+  #decodeValue(bytes: Uint8Array): DecodedPart {
+    const { formats, isControl, topic, isSecretTopic, showSecrets } = this.batch
+    const { key } = this.raw
+    // A segment of the metadata log can be given without the folder that names its topic.
+    const mayBeMetadata = topic === null && !key && bytes[0] === 1
+    const format = formats
+      ? formats.value(key ? uint16At(key, isControl ? 2 : 0) : -1)
+      : mayBeMetadata
+        ? METADATA_RECORD
+        : undefined
+    const own = this.#decodeOwn(bytes, format)
+    if (own) return own
+    const value = this.#resolve(bytes, 'value')
+    if (showSecrets) return value
+    const isConfig =
+      isSecretTopic || (value.text.startsWith('{"properties":') && key && /connector-|task-/.test(utf8Decode(key)))
+    return isConfig && (value.format === 'bytes' || hasSecretProperty(bytes, 0, bytes.length)) ? MASKED : value
+  }
+
+  #decodeOwn(bytes: Uint8Array, format: NestedFormat | undefined): DecodedPart | undefined {
+    if (!format?.fits(bytes)) return undefined
+    const layout = opened(decodeNested(bytes, format))
+    const { schema, version = 0, readAs = version } = layout.subject
+    const secrets = this.batch.showSecrets ? [] : findSecrets(layout)
+    const hasSecrets = secrets.length > 0
+    const shown = hasSecrets ? decodeNested(maskBytes(bytes, secrets), format) : layout
+    if (!schema || shown.problems.some(({ severity }) => isBroken(severity))) return hasSecrets ? MASKED : undefined
+    const text = JSON.stringify({ type: schema.name, data: toKafkaJson(schema, readAs, valueOf(shown)) })
+    return { format: 'kafka', text, hasSecrets }
+  }
+
+  #resolve(bytes: Uint8Array, part: RecordPart): DecodedPart {
+    const { schemas, topic, topicId, framedParts } = this.batch
+    const expectsPrefix = framedParts.has(part)
+    const value = resolveValue(bytes, {
+      schemas,
+      part,
+      topic: topic ?? topicId,
+      headers: this.raw.headers,
+      expectsPrefix,
+    })
+    if (value.framing && value.type && !expectsPrefix) framedParts.add(part)
+    return value.text === undefined ? { ...value, text: hexEncode(bytes) } : (value as DecodedPart)
+  }
+}
+
+export function decodeHeaderValue(bytes: Uint8Array | null): DecodedPart | null {
+  if (!bytes) return null
+  const text = readText(bytes)
+  return text === undefined ? { format: 'bytes', text: hexEncode(bytes) } : { format: 'text', text }
+}

@@ -1,0 +1,77 @@
+/** How transactions ended, from their markers, from EndTxn requests, and from the lists in Fetch responses (KIP-98). */
+import { type Batch, listBatches, listRecords, type Long } from '../../records/walk-records.ts'
+import type { PartitionData, ScannedFrame } from './scan-frame.ts'
+
+interface Ending {
+  /** The offset of a marker, or the frame of an EndTxn request. */
+  readonly at: Long
+  readonly isAborted: boolean
+}
+
+/** By the type in the key of a control record. */
+const CONTROL_TYPES = [
+  'abort',
+  'commit',
+  'leader-change',
+  'snapshot-header',
+  'snapshot-footer',
+  'kraft-version',
+  'kraft-voters',
+]
+
+export const controlTypeOf = (key: Uint8Array | null): string => CONTROL_TYPES[key?.[3] ?? -1] ?? 'unknown'
+
+/** The index of the first ending at or after a position. */
+function search(endings: readonly Ending[], at: Long): number {
+  let [low, high] = [0, endings.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (endings[middle]!.at < at) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+const keyOf = ({ topic, partition }: PartitionData, producerId: Long): string =>
+  `${topic.name ?? topic.id ?? ''} ${partition ?? ''} ${producerId}`
+
+export class Transactions {
+  /** In order; markers by partition and producer, requests by producer. */
+  readonly #endings = new Map<string, Ending[]>()
+
+  learn(frame: number, { partitions, ending }: ScannedFrame): void {
+    if (ending) this.#add(String(ending.producerId), { at: frame, isAborted: ending.isAborted })
+    for (const data of partitions)
+      for (const batch of data.records ? listBatches(data.records) : [])
+        if (batch.isControl && batch.transaction !== undefined)
+          for (const { key, offset } of listRecords(batch))
+            this.#add(keyOf(data, batch.transaction), { at: offset, isAborted: controlTypeOf(key) === 'abort' })
+  }
+
+  /** Undefined if the end of its transaction is not known. `producedIn` is the frame of a Produce request. */
+  isAborted(data: PartitionData, batch: Batch, offset: Long | null, producedIn?: number): boolean | undefined {
+    const { transaction: producer } = batch
+    if (producer === undefined || batch.isControl) return false
+    const requested = producedIn === undefined ? undefined : this.#next(String(producer), producedIn)
+    if (requested || offset === null) return requested?.isAborted
+    const key = keyOf(data, producer)
+    if (data.aborted)
+      return data.aborted.some(
+        ({ producerId, firstOffset }) =>
+          producerId === producer && firstOffset <= offset && (this.#next(key, firstOffset)?.at ?? Infinity) > offset,
+      )
+    return this.#next(key, offset)?.isAborted
+  }
+
+  #next(key: string, at: Long): Ending | undefined {
+    const endings = this.#endings.get(key) ?? []
+    return endings[search(endings, at)]
+  }
+
+  #add(key: string, ending: Ending): void {
+    const endings = this.#endings.get(key) ?? []
+    this.#endings.set(key, endings)
+    const index = search(endings, ending.at)
+    if (endings[index]?.at !== ending.at) endings.splice(index, 0, ending)
+  }
+}

@@ -1,0 +1,214 @@
+/**
+ * Opens the keys and values of applications in a layout. It runs after nested formats and secrets are known, and only for
+ * layouts that people look at: diagnosis and filters decode without it.
+ */
+import { utf8Decode } from '../bytes/utf8.ts'
+import { Graft, shapeIndex } from '../layout/graft.ts'
+import { Layout } from '../layout/layout.ts'
+import type { NodeShape } from '../layout/shape.ts'
+import type { Tape } from '../layout/tape.ts'
+import { childRows } from '../message/value.ts'
+import { decodeNested } from '../payloads/decode-value.ts'
+import { chosenTopic, surroundings } from '../payloads/topic-around.ts'
+import type { RecordHeader } from '../records/value.ts'
+import { isSchemaHeader, readPrefix } from '../values/framing.ts'
+import { type ResolvedValue, resolveValue, type ValueContext } from '../values/resolve.ts'
+import { NO_SCHEMAS, type RecordPart, type Schemas } from '../values/types.ts'
+import {
+  addHeaderRows,
+  addValueRows,
+  createValueFormat,
+  describeValue,
+  noteValueProblem,
+  RECORD_VALUE,
+} from '../values/value-rows.ts'
+import { opened } from './nested-formats.ts'
+
+export interface ValueOptions {
+  readonly schemas?: Schemas
+  /** Topic names by id, for versions that send only the id. */
+  readonly topicNames?: ReadonlyMap<string, string> | undefined
+  /** Values stay closed after this many rows were added. */
+  readonly maxRows?: number
+}
+
+const MAX_ROWS = 2 ** 22
+
+/** The layout with rows for registry prefixes, Avro and Protobuf. Its edits and decompressed batches have them too. */
+export function openValues(layout: Layout, options: ValueOptions = {}, origin = layout.origin): Layout {
+  const { subject } = layout
+  const isAlone = subject.format === RECORD_VALUE
+  let tape = isAlone
+    ? decodeNested(layout.bytes, createValueFormat(options.schemas ?? NO_SCHEMAS)).tape
+    : new ValuePass(layout, options, origin).run()
+  // Formats can be chosen for the new rows too.
+  if (tape !== layout.tape && [...(subject.formats?.keys() ?? [])].some((path) => path.includes('payload')))
+    tape = opened(new Layout(tape, subject, layout.origin), subject.formats).tape
+  return new Layout(
+    tape,
+    {
+      ...subject,
+      read: (bytes, rowsAtOnce) => openValues(subject.read(bytes, rowsAtOnce), options, origin),
+      openValues: (other, from) => openValues(other, options, from),
+      ...(options.topicNames && { topicNames: options.topicNames }),
+    },
+    layout.origin,
+  )
+}
+
+const PARTS: Readonly<Record<string, RecordPart>> = {
+  'record.key': 'key',
+  'record.value': 'value',
+  'message.key': 'key',
+  'message.value': 'value',
+}
+
+/** Whether rows of this shape are keys or values that are not null. */
+export const recordPartOf = ({ role, words = '' }: NodeShape): RecordPart | undefined =>
+  role === 'field' ? PARTS[words] : undefined
+
+/** The topic of the records at a row: its name, or its id if the name is unknown. */
+export function findTopic(layout: Layout, row: number, names = layout.subject.topicNames): string | undefined {
+  if (layout.origin) return findTopic(layout.origin.layout, layout.origin.row, names)
+  const around = layout.subject.kind === 'records' ? undefined : surroundings(layout, row)
+  const topic = chosenTopic(layout, row) ?? around?.get('Topic') ?? around?.get('Name') ?? around?.get('TopicId')
+  return typeof topic === 'string' ? (names?.get(topic) ?? topic) : undefined
+}
+
+export function readHeaders(layout: Layout, record: number): RecordHeader[] {
+  return childRows(layout.tape, record).flatMap((row) => {
+    if (layout.shape(row).role !== 'recordHeader') return []
+    const [, key, ...rest] = childRows(layout.tape, row)
+    if (key === undefined || rest.length === 0) return []
+    return [{ key: utf8Decode(layout.content(key)!), value: layout.content(rest.at(-1)!) ?? null }]
+  })
+}
+
+class ValuePass {
+  #graft: Graft | undefined
+  #addedRows = 0
+  #topic: string | undefined
+  /** The parts that had a schema id earlier in the batch. */
+  readonly #framed = new Set<RecordPart>()
+  readonly #missingIds = new Set<string | number>()
+  readonly #shapes = new Map<string, NodeShape>()
+  readonly #chosen: ReadonlySet<number>
+  readonly #schemas: Schemas
+
+  constructor(
+    readonly layout: Layout,
+    readonly options: ValueOptions,
+    readonly origin: Layout['origin'],
+  ) {
+    this.#schemas = options.schemas ?? NO_SCHEMAS
+    this.#chosen = new Set([...(layout.subject.formats?.keys() ?? [])].map((path) => layout.row(path)))
+    if (origin) this.#topic = findTopic(origin.layout, origin.row, options.topicNames)
+  }
+
+  run(): Tape {
+    const { layout } = this
+    const { tape } = layout
+    const { maxRows = MAX_ROWS, topicNames } = this.options
+    const parts = tape.shapes.map(recordPartOf)
+    if (parts.every((part) => part === undefined)) return tape
+    const needsTopic = !this.origin && this.#schemas.bound.size > 0
+    for (let row = 0; row < tape.length; row++) {
+      const { role } = tape.shape(row)
+      if (role === 'batch' || role === 'message') {
+        this.#framed.clear()
+        if (needsTopic) this.#topic = findTopic(layout, row, topicNames)
+      }
+      if (role !== 'record' && role !== 'message') continue
+      if (this.#addedRows > maxRows) return this.#finishEarly(row)
+      const end = tape.subtreeEnd(row)
+      const headers = this.#mayHaveSchemaHeader(row, end) ? readHeaders(layout, row) : undefined
+      for (let child = row + 1; child < end; child = tape.subtreeEnd(child)) {
+        const part = parts[shapeIndex(tape, child)]
+        if (part) this.#openPart(child, part, headers)
+        else if (headers && tape.shape(child).role === 'recordHeader') this.#openHeader(child)
+      }
+      row = end - 1
+    }
+    return this.#graft?.finish() ?? tape
+  }
+
+  #finishEarly(row: number): Tape {
+    const tape = this.#graft!.finish()
+    const [start, end] = [this.layout.start(row), tape.bytes.length]
+    tape.note({ code: 'values-closed', severity: 'info', start, end, row: 0, expected: this.#addedRows, actual: '' })
+    return tape
+  }
+
+  /** Whether a header's name starts with `__` or `ap`. This runs for each record on each keystroke. */
+  #mayHaveSchemaHeader(record: number, end: number): boolean {
+    const { tape } = this.layout
+    for (let row = end - 1; tape.depthOf(row) > tape.depthOf(record); row--) {
+      const { words } = tape.shape(row)
+      if (words === 'record.headerCount') break
+      if (words !== 'header.key') continue
+      const at = tape.start(row)
+      if (tape.bytes[at] === 0x5f || (tape.bytes[at] === 0x61 && tape.bytes[at + 1] === 0x70)) return true
+    }
+    return false
+  }
+
+  #isClosed(row: number): boolean {
+    const { secret, carries } = this.layout.shape(row)
+    return this.layout.isLeaf(row) && secret !== true && carries === undefined && !this.#chosen.has(row)
+  }
+
+  #openPart(row: number, part: RecordPart, headers: RecordHeader[] | undefined): void {
+    const { layout } = this
+    const schemas = this.#schemas
+    const start = layout.start(row)
+    const first = layout.bytes[start]!
+    const expectsPrefix = this.#framed.has(part)
+    const isPlain = first > 3 && first !== 0xc3 && !headers && !expectsPrefix && schemas.all.length === 0
+    if (isPlain || !this.#isClosed(row)) return
+    const end = layout.end(row)
+    const context: ValueContext = { schemas, part, topic: this.#topic, headers, expectsPrefix }
+    const value = resolveValue(layout.bytes.subarray(start, end), context)
+    // One binary value in 256 starts like a prefix, so only a decoded one says what the topic holds.
+    if (value.framing && value.type) this.#framed.add(part)
+    const hasRows = value.framing !== undefined || value.type !== undefined
+    if (!hasRows && !value.problem) return
+    this.#open(row, hasRows ? describeValue(value) : undefined, (tape) => {
+      if (this.#isNewProblem(value)) noteValueProblem(tape, start, end, value.problem)
+      if (hasRows) addValueRows(tape, start, end, value, context)
+    })
+  }
+
+  #isNewProblem({ problem, framing }: ResolvedValue): boolean {
+    // The decompressed content reports its own.
+    if (framing?.isCompressed === true) return false
+    if (problem?.code !== 'schema-missing') return true
+    const isNew = !this.#missingIds.has(problem.actual)
+    this.#missingIds.add(problem.actual)
+    return isNew
+  }
+
+  #openHeader(header: number): void {
+    const { layout } = this
+    const [, key, , row] = childRows(layout.tape, header)
+    if (row === undefined || !isSchemaHeader(layout.value(key!) as string) || !this.#isClosed(row)) return
+    const framing = readPrefix(layout.content(row)!)
+    if (!framing) return
+    this.#open(row, `schema id ${framing.id}`, (tape) =>
+      addHeaderRows(tape, layout.start(row), layout.end(row), framing),
+    )
+  }
+
+  #open(row: number, carries: string | undefined, write: (tape: Tape) => void): void {
+    const shape = this.layout.shape(row)
+    this.#graft ??= new Graft(this.layout.tape)
+    this.#graft.leaf(row, (tape) => {
+      const before = tape.length
+      write(tape)
+      this.#addedRows += tape.length - before
+      if (carries === undefined) return shape
+      const key = `${shape.words ?? ''} ${carries}`
+      if (!this.#shapes.has(key)) this.#shapes.set(key, { ...shape, carries, format: RECORD_VALUE })
+      return this.#shapes.get(key)!
+    })
+  }
+}

@@ -1,0 +1,137 @@
+/** Records as text, JSON Lines or CSV. Programs depend on the names, which docs/records.md lists. */
+import { visibleJsonText, visibleText } from '../bytes/visible-text.ts'
+import { decodeHeaderValue, type DecodedPart, type ListedRecord } from '../conversation/records/listed-record.ts'
+import { describePartProblem } from '../conversation/records/record-notes.ts'
+import type { RecordOrigin } from '../conversation/records/record-scan.ts'
+import { controlTypeOf } from '../conversation/records/transactions.ts'
+import type { Long } from '../records/walk-records.ts'
+import type { RecordPart } from '../values/types.ts'
+
+export const RECORD_FORMATS = ['text', 'jsonl', 'csv'] as const
+export type RecordFormat = (typeof RECORD_FORMATS)[number]
+
+export const CSV_HEADER =
+  'topic,partition,offset,timestamp,key,value,headers,apiName,stream,n,keyFormat,keySchemaId,valueFormat,valueSchemaId,marks\r\n'
+
+/** With its line break. */
+export function formatRecord(record: ListedRecord, format: RecordFormat, origin: RecordOrigin): string {
+  if (format === 'csv') return `${toCsv(record, origin)}\r\n`
+  return `${format === 'jsonl' ? visibleJsonText(toJson(record, origin)) : `${origin.apiName.padEnd(7)} ${recordToText(record)}`}\n`
+}
+
+export function listMarks({ batch, raw }: ListedRecord): string[] {
+  const marks: string[] = []
+  if (batch.isControl) marks.push(`control: ${controlTypeOf(raw.key)}`)
+  else if (raw.value === null) marks.push('tombstone')
+  if (batch.isAborted) marks.push('aborted')
+  if (batch.error !== undefined) marks.push(`rejected: ${batch.error}`)
+  return marks
+}
+
+/** The end of the year 9999. */
+const MAX_TIME = 253_402_300_799_999
+let lastSecond = { second: NaN, text: '' }
+
+/** ISO 8601 in UTC. Date is slow, and neighbouring records mostly share their second. */
+export function formatTimestamp(timestamp: Long | null): string {
+  if (typeof timestamp !== 'number' || timestamp < 0 || timestamp > MAX_TIME) return String(timestamp ?? '')
+  const second = Math.floor(timestamp / 1000)
+  if (second !== lastSecond.second) lastSecond = { second, text: new Date(timestamp).toISOString().slice(0, -4) }
+  return `${lastSecond.text}${String(timestamp % 1000).padStart(3, '0')}Z`
+}
+
+const isString = ({ format }: DecodedPart): boolean => format === 'text' || format === 'bytes' || format === 'masked'
+
+const partToJson = (part: DecodedPart | null): string =>
+  !part ? 'null' : isString(part) ? JSON.stringify(part.text) : part.text
+
+const partToText = (part: DecodedPart | null): string =>
+  part?.format === 'bytes' ? `0x${part.text}` : partToJson(part)
+
+/** `avro, schema id 12`; empty without a schema. */
+export function describeSchema(part: DecodedPart | null): string {
+  if (!part || (!part.framing && !part.type && !part.problem)) return ''
+  const { format, framing, match, type, problem } = part
+  return [
+    match === 'fits' ? `fits ${format} ${type?.name ?? ''}`.trimEnd() : format !== 'bytes' && format,
+    framing && `schema id ${framing.id}`,
+    problem?.code.replaceAll('-', ' '),
+  ]
+    .filter(Boolean)
+    .join(', ')
+}
+
+export const headersToText = ({ raw }: ListedRecord): string =>
+  raw.headers.map(({ key, value }) => `${key}=${partToText(decodeHeaderValue(value))}`).join(' ')
+
+function withSchema(part: DecodedPart | null): string {
+  const schema = describeSchema(part)
+  return schema === '' ? partToText(part) : `${partToText(part)} (${schema})`
+}
+
+export function recordToText(record: ListedRecord): string {
+  const { topic, topicId, partition } = record.batch
+  const place = partition === null ? '' : `${topic ?? topicId ?? '?'}[${partition}] `
+  let line = `${place}offset=${record.offset ?? '?'} ${formatTimestamp(record.timestamp) || '-'} key=${withSchema(record.key)} value=${withSchema(record.value)}`
+  if (record.raw.headers.length > 0) line += ` headers={${headersToText(record)}}`
+  for (const mark of listMarks(record)) line += ` [${mark}]`
+  return visibleText(line)
+}
+
+const longToJson = (value: Long | null): string => (typeof value === 'bigint' ? `"${value}"` : String(value))
+
+function headersToJson({ raw }: ListedRecord): string {
+  if (raw.headers.length === 0) return '[]'
+  const headers = raw.headers.map(({ key, value }) => {
+    const decoded = decodeHeaderValue(value)
+    return { key, value: decoded?.text ?? null, format: decoded?.format ?? null }
+  })
+  return JSON.stringify(headers)
+}
+
+function schemaToJson(name: RecordPart, part: DecodedPart | null): string {
+  const format = `,"${name}Format":${part ? `"${part.format}"` : 'null'},"${name}SchemaId":`
+  if (!part) return `${format}null`
+  const { framing, type, match, problem } = part
+  let json = framing ? `${format}${JSON.stringify(framing.id)},"${name}Framing":"${framing.name}"` : `${format}null`
+  if (type?.name) json += `,"${name}Type":${JSON.stringify(type.name)}`
+  if (match) json += `,"${name}Match":"${match}"`
+  if (problem)
+    json += `,"${name}Problem":${JSON.stringify({ code: problem.code, message: describePartProblem(name, part) })}`
+  return json
+}
+
+function toJson(record: ListedRecord, { apiName, stream, n }: RecordOrigin): string {
+  const { key, value, batch } = record
+  const control = batch.isControl ? `"${controlTypeOf(record.raw.key)}"` : 'null'
+  return (
+    `{"topic":${JSON.stringify(batch.topic)},"partition":${longToJson(batch.partition)},"offset":${longToJson(record.offset)}` +
+    `,"timestamp":${longToJson(record.timestamp)},"key":${partToJson(key)},"value":${partToJson(value)}` +
+    `,"headers":${headersToJson(record)},"apiName":"${apiName}","stream":${stream},"n":${longToJson(n)}` +
+    schemaToJson('key', key) +
+    schemaToJson('value', value) +
+    `,"tombstone":${!value && !batch.isControl},"control":${control},"aborted":${batch.isAborted}` +
+    (batch.topicId === undefined ? '' : `,"topicId":"${batch.topicId}"`) +
+    (batch.error === undefined ? '}' : `,"error":"${batch.error}"}`)
+  )
+}
+
+/** Null is an empty cell, and an empty string is `""`. An apostrophe keeps spreadsheets from evaluating a cell (OWASP). */
+function toCell(value: string | Long | null | undefined): string {
+  if (typeof value !== 'string') return String(value ?? '')
+  const text = value.replace(/[^\t\n\r]+/g, visibleText)
+  const safe = /^[\t\n\r]|^\s*[-=+@\uff0b\uff0d\uff1d\uff20]/.test(text) ? `'${text}` : text
+  return /^$|[",;\s]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe
+}
+
+function toCsv(record: ListedRecord, { apiName, stream, n }: RecordOrigin): string {
+  const { key, value, batch } = record
+  const textOf = (part: DecodedPart | null) => part && (isString(part) ? part.text : visibleJsonText(part.text))
+  return [
+    ...[batch.topic ?? batch.topicId, batch.partition, record.offset, formatTimestamp(record.timestamp) || null],
+    ...[textOf(key), textOf(value), visibleJsonText(headersToJson(record)), apiName, stream, n],
+    ...[key?.format, key?.framing?.id, value?.format, value?.framing?.id, listMarks(record).join(', ') || null],
+  ]
+    .map(toCell)
+    .join()
+}

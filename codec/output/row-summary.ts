@@ -1,0 +1,22 @@
+/** What some rows of keys and values show in place of their plain value. */
+import { visibleText } from '../bytes/visible-text.ts'
+import type { Layout } from '../layout/layout.ts'
+import { childRows } from '../message/value.ts'
+
+const MAX_TOKEN_LENGTH = 160
+
+/** Undefined for all other rows. */
+export function summarizeRow(layout: Layout, row: number): string | undefined {
+  const { words, type, code } = layout.shape(row)
+  if (words === 'registry.indexes') {
+    const indexes = childRows(layout.tape, row)
+      .slice(1)
+      .map((child) => Number(layout.value(child)))
+    return `[${indexes.join(', ') || '0'}]`
+  }
+  if (words !== 'json.syntax' && (words !== 'json.value' || code === 'none')) return undefined
+  // JSON is already escaped.
+  const token = layout.value(row) as string
+  const text = visibleText(token.length > MAX_TOKEN_LENGTH ? `${token.slice(0, MAX_TOKEN_LENGTH)}…` : token)
+  return type === 'string' ? `"${text}"` : text
+}

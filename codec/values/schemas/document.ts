@@ -1,0 +1,86 @@
+/** The text of one schema, its JSON with positions, and errors that name a line. */
+import { type Node, type ParseError, parseTree, printParseErrorCode, visit } from 'jsonc-parser'
+import type { SchemaFile, SchemaKind, SchemaProblem } from '../types.ts'
+
+export interface SchemaDocument extends SchemaFile {
+  readonly kind: SchemaKind
+  /** Of an Avro schema. */
+  readonly tree?: Node
+  /** What the file's name or the registry binds it to. */
+  readonly targets: readonly string[]
+  /** Whether it was fetched only because another schema refers to it. */
+  readonly isReference?: boolean
+  /** `subject/version` in a registry. */
+  readonly version?: string
+  /** The `version` of other documents, by the name under which they are imported. */
+  readonly references?: ReadonlyMap<string, string>
+}
+
+export class InvalidSchema extends Error {
+  readonly problem: SchemaProblem
+
+  constructor(file: string, line: number | undefined, message: string) {
+    super(message)
+    this.problem = { file, message, severity: 'error', ...(line !== undefined && { line }) }
+  }
+}
+
+export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length
+
+export function failAt({ name, text }: SchemaFile, { offset }: { readonly offset: number }, message: string): never {
+  throw new InvalidSchema(name, lineAt(text, offset), message)
+}
+
+export const baseName = (path: string): string => path.split(/[/\\]/).at(-1)!
+
+/** The document with this path, or else the one whose path shares the longest ending with it, at least the base name. */
+export function findByPath(documents: readonly SchemaDocument[], path: string): SchemaDocument | undefined {
+  const exact = documents.find(({ name }) => name === path)
+  if (exact) return exact
+  for (const parts = path.split(/[/\\]/); parts.length > 0; parts.shift()) {
+    const found = documents.find(({ name }) => `/${name}`.endsWith(`/${parts.join('/')}`))
+    if (found) return found
+  }
+  return undefined
+}
+
+/** The document, and all that it refers to directly or indirectly. */
+export function withReferences(document: SchemaDocument, all: readonly SchemaDocument[]): Set<SchemaDocument> {
+  const found = new Set([document])
+  for (const { references } of found)
+    for (const version of references?.values() ?? [])
+      for (const other of all) if (other.version === version) found.add(other)
+  return found
+}
+
+/** The parser is recursive. */
+const MAX_JSON_DEPTH = 500
+
+/** Comments are allowed, as in Avro's Java parser. Throws InvalidSchema. */
+export function parseJson(file: SchemaFile): Node {
+  let depth = 0
+  const enter = (offset: number): void => {
+    if (++depth > MAX_JSON_DEPTH)
+      failAt(file, { offset }, `The JSON is nested more than ${MAX_JSON_DEPTH} levels deep.`)
+  }
+  const leave = (): void => void depth--
+  const onError = (code: ParseError['error'], offset: number): never =>
+    failAt(file, { offset }, `Invalid JSON:${printParseErrorCode(code).replace(/[A-Z]/g, ' $&').toLowerCase()}.`)
+  visit(file.text, { onObjectBegin: enter, onArrayBegin: enter, onObjectEnd: leave, onArrayEnd: leave, onError })
+  return parseTree(file.text)!
+}
+
+export const member = (node: Node, key: string): Node | undefined =>
+  node.type === 'object'
+    ? node.children!.findLast(({ children }) => children![0]!.value === key)?.children![1]
+    : undefined
+
+export function stringOf(node: Node, key: string): string | undefined {
+  const value: unknown = member(node, key)?.value
+  return typeof value === 'string' ? value : undefined
+}
+
+export function integerOf(node: Node, key: string): number | undefined {
+  const value: unknown = member(node, key)?.value
+  return Number.isSafeInteger(value) ? (value as number) : undefined
+}
