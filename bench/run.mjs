@@ -10,7 +10,18 @@ import { parseArgs } from 'node:util'
 import { isMissed, table } from './table.mjs'
 
 /** Each is a file in groups/. */
-const GROUPS = ['records', 'metadata', 'large', 'keys', 'compression', 'command', 'hostile', 'captures']
+const GROUPS = [
+  'records',
+  'metadata',
+  'large',
+  'keys',
+  'compression',
+  'command',
+  'hostile',
+  'captures',
+  'values',
+  'segment',
+]
 
 /** @typedef {import('./measure.mjs').Row} Row */
 
