@@ -15,10 +15,11 @@ import { PICTURE } from './picture.ts'
 import { RECORDS } from './records/records.ts'
 import { SCHEMA } from './schema.ts'
 import { SERVE } from './serve/serve.ts'
+import { SUMMARY } from './summary.ts'
 import { TAP } from './tap/tap.ts'
 import { UsageError } from './usage-error.ts'
 
-const COMMANDS: readonly Command[] = [DECODE, FRAMES, RECORDS, TAP, SERVE, ENCODE, DIFF, SCHEMA, PICTURE]
+const COMMANDS: readonly Command[] = [DECODE, FRAMES, SUMMARY, RECORDS, TAP, SERVE, ENCODE, DIFF, SCHEMA, PICTURE]
 
 /** Runs `wirescope` with these arguments and resolves to its exit status. */
 export async function run(args: readonly string[], world: Io): Promise<number> {

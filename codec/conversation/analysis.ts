@@ -1,28 +1,39 @@
 /** What is known of all exchanges in a list, for random access: facts, notes, counts, and whether there are secrets. */
-import { ExchangeTracker, framesOf, isFirst, sidesOf } from './exchanges.ts'
-import { type Exchange, waitOf } from './filter.ts'
+import { ExchangeTracker, isFirst } from './exchanges.ts'
 import type { FrameFacts } from './frame-facts.ts'
 import type { FrameList } from './frame-list.ts'
 import { frameHasSecrets } from './frame-secrets.ts'
 import type { Gap } from './kafka-stream.ts'
 import { type ConversationNotes, NOTE_KINDS } from './notes.ts'
+import { type Exchange, firstFrameOf, hasFailed, lacksResponse, waitOf } from './outcome.ts'
+import { Inspection } from './summary/inspection.ts'
 
 /** The filter terms whose matches are counted. */
-export const COUNTED = ['error', 'unanswered', 'slow', 'records', 'throttled', ...NOTE_KINDS] as const
+export const COUNTED = [
+  'is:failed',
+  'is:no-response',
+  'error',
+  'unanswered',
+  'slow',
+  'records',
+  'throttled',
+  ...NOTE_KINDS,
+] as const
 
 export class ConversationAnalysis {
   readonly list: FrameList
   readonly notes: ConversationNotes
-  readonly counts = Object.fromEntries(COUNTED.map((name) => [name, 0])) as Record<(typeof COUNTED)[number], number>
+  readonly inspection: Inspection
+  readonly #counts = Object.fromEntries(COUNTED.map((name) => [name, 0])) as Record<(typeof COUNTED)[number], number>
   hasSecrets = false
   /** Whether frames are searched as they come, so that responses can still follow. Otherwise the list is complete. */
   isLive = false
   /** Whether there are requests that expect no response. */
   hasOneWay = false
   readonly #tracker: ExchangeTracker
-  /** By frame, as far as the search is, without those of dropped frames. */
-  readonly #facts: FrameFacts[] = []
-  #dropped = 0
+  /** These two depend on what comes later, so they cannot be counted again when frames are dropped. */
+  readonly #failed = new Set<number>()
+  readonly #overdue = new Set<number>()
   /** Live exchanges that were complete after others had begun. */
   #completed: number[] = []
 
@@ -34,11 +45,16 @@ export class ConversationAnalysis {
       this.#count(exchange, 1)
     })
     this.notes = this.#tracker.notes
+    this.inspection = new Inspection(list, this.notes)
+  }
+
+  get counts(): Readonly<Record<(typeof COUNTED)[number], number>> {
+    return { ...this.#counts, 'is:failed': this.#failed.size, 'is:no-response': this.#overdue.size }
   }
 
   /** Frames that were searched, and dropped ones. */
   get searched(): number {
-    return this.#dropped + this.#facts.length
+    return this.inspection.length
   }
 
   /** Those that begin in the list. */
@@ -49,14 +65,17 @@ export class ConversationAnalysis {
 
   /** Takes the next frame with its bytes. */
   search(index: number, bytes: Uint8Array, gaps: readonly Gap[]): void {
-    this.#facts.push(this.#tracker.take(index, bytes, gaps, this.#canBeAnswered(index)))
+    this.inspection.takeNoted(index, bytes, this.#tracker.take(index, bytes, gaps, this.#canBeAnswered(index)))
     this.hasSecrets ||= frameHasSecrets(this.list, index, bytes, gaps)
   }
 
   /** Exchanges that are complete since the last call, with a response or because their connection has ended. */
   takeCompleted(): readonly number[] {
     this.#tracker.end((request) => !this.#canBeAnswered(request) && this.list.partner(request) < 0)
-    const completed = this.#completed
+    this.inspection.settle()
+    const lost = [...this.inspection.lost].filter((request) => !this.#failed.has(request))
+    for (const request of lost) this.#failed.add(request)
+    const completed = this.#completed.concat(lost)
     this.#completed = []
     return completed
   }
@@ -70,28 +89,17 @@ export class ConversationAnalysis {
     for (let index = list.first; index < frame; index++)
       if (isFirst(list, index) && !this.#tracker.isPending(index)) this.#count(this.exchangeAt(index), -1)
     this.#tracker.dropBefore(frame)
-    this.#facts.splice(0, frame - this.#dropped)
-    this.#dropped = frame
+    this.inspection.dropBefore(frame)
+    for (const set of [this.#failed, this.#overdue]) for (const first of set) if (first < frame) set.delete(first)
   }
 
   exchangeAt(first: number): Exchange {
-    return {
-      list: this.list,
-      ...sidesOf(this.list, first),
-      facts: () => this.exchangeFacts(first),
-      notes: () => this.notes.of(first),
-      isAwaited: () => this.isAwaited(first),
-      bytes: () => [],
-    }
+    return Object.assign(this.inspection.exchangeAt(first), { isAwaited: () => this.isAwaited(first) })
   }
 
   /** Undefined until the search has come to the frame. */
   factsOf(frame: number): FrameFacts | undefined {
-    return this.#facts[frame - this.#dropped]
-  }
-
-  protected exchangeFacts(first: number): readonly FrameFacts[] {
-    return framesOf(this.list, first).flatMap((index) => this.factsOf(index) ?? [])
+    return this.inspection.factsOf(frame)
   }
 
   #canBeAnswered(request: number): boolean {
@@ -100,7 +108,10 @@ export class ConversationAnalysis {
 
   /** Counts a complete exchange; with -1 no longer. */
   #count(exchange: Exchange, by: 1 | -1): void {
-    const { list, counts } = this
+    const { list } = this
+    const counts = this.#counts
+    if (hasFailed(exchange)) this.#failed.add(firstFrameOf(exchange))
+    if (lacksResponse(exchange)) this.#overdue.add(exchange.request)
     const facts = exchange.facts()
     const isOneWay = facts[0]?.isOneWay === true
     if (facts.some(({ errors }) => errors.length > 0)) counts.error += by

@@ -11,13 +11,21 @@ import { KNOWN_TOPICS } from '../payloads/carriers.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import type { ResolvedMessage } from '../schema/types.ts'
 import { countRecords } from './count-records.ts'
-import { wanted, WHATS, type What } from './fact-fields.ts'
+import { memberTopics, wanted, WHATS, type What } from './fact-fields.ts'
 import { FactTable, NO_FACTS, type FrameFacts } from './frame-facts.ts'
 import type { FrameList } from './frame-list.ts'
 import { specOf } from './frame-spec-of.ts'
 import type { Gap } from './kafka-stream.ts'
 import { hashOf, Names } from './names.ts'
 import { ownRecords } from './own-records.ts'
+
+/** The batches of one partition in a frame. */
+export interface RecordSet {
+  readonly topic: number
+  readonly partition: number
+  readonly start: number
+  readonly end: number
+}
 
 /** What differs from frame to frame, so that it is not part of the facts. */
 export interface FrameDetails {
@@ -34,10 +42,14 @@ export interface FrameDetails {
   readonly leaders: number[]
   /** A hash of a request without its header. */
   bodyHash: number
+  readonly recordSets: RecordSet[]
+  /** The partitions of a Produce or Fetch response that have an error. */
+  readonly failed: { readonly topic: number; readonly partition: number; readonly code: number }[]
+  clusterId: string | undefined
+  /** Whether a complete frame does not fit its schema. */
+  isMalformed: boolean
 }
 
-/** Of the formats in which consumers say what they want and get. */
-const LAST_CONSUMER_VERSION = 3
 /** Names that are kept of one frame. */
 const MOST = 10_000
 /** Values that are compared one by one before a set is faster. */
@@ -51,11 +63,14 @@ const CODES = Object.fromEntries(WHATS.map((what, code) => [what, code])) as Rea
 export class FactReader {
   readonly details: FrameDetails = {
     ...{ sessionId: 0, sessionEpoch: -1, keyType: 0, asked: [], forgotten: [], leaders: [], bodyHash: 0 },
+    ...{ recordSets: [], failed: [], clusterId: undefined, isMalformed: false },
   }
   readonly #list: FrameList
   readonly #texts = new Names()
   readonly #topicIds = new Names(base64UrlEncode)
   readonly #nameOfId = new Map<number, number>()
+  /** The same as text. */
+  readonly #topicNames = new Map<string, string>()
   readonly #clients: number[] = []
   readonly #table = new FactTable((id) => this.#texts.textOf(id))
   readonly #skimmer = new Skimmer<What>(wanted, (what, start, end) => this.#take(what, start, end))
@@ -66,6 +81,7 @@ export class FactReader {
   readonly #seen = new Set<number>()
   #bytes: Uint8Array = new Uint8Array(0)
   #last: What | undefined
+  #hasEarlyError = false
   #topic = -1
   #partition = -1
   #highWatermark = 0
@@ -81,7 +97,10 @@ export class FactReader {
   }
 
   /** The name of a topic in the details. */
-  readonly topicOf = (id: number): string => this.#texts.textOf(id)
+  readonly topicOf = (id: number): string => (id < 0 ? '' : this.#texts.textOf(id))
+
+  /** The name of a topic id if any frame so far has given it; otherwise the text itself. */
+  readonly topicName = (text: string): string => this.#topicNames.get(text) ?? text
 
   /** Reads a frame up to the first missing byte. */
   read(index: number, bytes: Uint8Array, gaps: readonly Gap[] = []): FrameFacts {
@@ -101,6 +120,7 @@ export class FactReader {
       const inner = (this.#bytes = this.#forwarded)
       this.#skim(inner, inner.length, 'request', uint16At(inner, 4), uint16At(inner, 6))
     }
+    this.details.isMalformed &&= list.isComplete(index) && int32At(bytes, 0) + 4 === end
     return this.#facts()
   }
 
@@ -118,9 +138,8 @@ export class FactReader {
       this.#schemas.set(id, schemas)
     }
     const start = this.#skimmer.scan(schemas[0], bytes, 4, end)
-    if (start < 0) return 0
-    this.#skimmer.scan(schemas[1], bytes, start, end)
-    return start
+    this.details.isMalformed ||= start < 0 || this.#skimmer.scan(schemas[1], bytes, start, end) !== end
+    return Math.max(0, start)
   }
 
   /** A part of a file of a broker. What is in its records is only read for topics that Kafka itself writes. */
@@ -131,27 +150,10 @@ export class FactReader {
     if (KNOWN_TOPICS.includes(topic))
       return { ...this.#facts(), contents: ownRecords(readAs(decodeAs(bytes, spec), '', `topic:${topic}`)) }
     const name = utf8Encode(topic)
-    this.#add('topic', this.#texts.idOf(name, 0, name.length))
+    const id = this.#texts.idOf(name, 0, name.length)
+    this.#add('topic', id)
+    this.details.recordSets.push({ topic: id, partition: -1, start: 0, end: bytes.length })
     return this.#facts()
-  }
-
-  /**
-   * Consumers say in a format of their own which topics they want, and get: the version, then the topics; of an assignment
-   * each with its partitions. Other members, such as those of Connect, have other formats.
-   */
-  #addTopicsOfMember(start: number, end: number, hasPartitions: boolean): void {
-    const bytes = this.#bytes
-    if (end - start < 6 || uint16At(bytes, start) > LAST_CONSUMER_VERSION) return
-    const found: number[] = []
-    let at = start + 6
-    for (let left = int32At(bytes, start + 2); left > 0; left--) {
-      const next = at + 2 + (at + 2 > end ? 0 : uint16At(bytes, at))
-      const after = hasPartitions && next + 4 <= end ? next + 4 + 4 * int32At(bytes, next) : next
-      if (next > end || after > end || after < next || next === at + 2) return
-      found.push(at + 2, next)
-      at = after
-    }
-    for (let i = 0; i < found.length; i += 2) this.#add('topic', this.#texts.idOf(bytes, found[i]!, found[i + 1]!))
   }
 
   #reset(bytes: Uint8Array): void {
@@ -161,6 +163,10 @@ export class FactReader {
     clear(details.asked)
     clear(details.forgotten)
     clear(details.leaders)
+    clear(details.recordSets)
+    clear(details.failed)
+    details.clusterId = undefined
+    details.isMalformed = this.#hasEarlyError = false
     this.#bytes = bytes
     clear(this.#key)
     if (this.#seen.size > 0) this.#seen.clear()
@@ -207,8 +213,13 @@ export class FactReader {
       case 'forgottenId':
         this.#takeTopic(what, start, end)
         break
+      case 'cluster':
+        details.clusterId = this.#texts.textOf(this.#texts.idOf(bytes, start, end))
+        break
       case 'error':
-        if (uint16At(bytes, start) !== 0) this.#add(what, (uint16At(bytes, start) << 16) >> 16)
+      case 'partError':
+      case 'earlyError':
+        if (uint16At(bytes, start) !== 0) this.#takeError(what, (uint16At(bytes, start) << 16) >> 16)
         break
       case 'throttle':
       case 'maxWait':
@@ -223,7 +234,9 @@ export class FactReader {
       case 'records': {
         const count = countRecords(bytes, start, end)
         this.#records += count
-        if (count > 0) this.#openHere = 0
+        if (count === 0) break
+        this.#openHere = 0
+        details.recordSets.push({ topic: this.#topic, partition: this.#partition, start, end })
         break
       }
       case 'partition':
@@ -232,7 +245,8 @@ export class FactReader {
         break
       case 'subscription':
       case 'assignment':
-        this.#addTopicsOfMember(start, end, what === 'assignment')
+        for (const name of memberTopics(bytes, start, end, what === 'assignment'))
+          this.#add('topic', this.#texts.idOf(bytes, name.start, name.end))
         break
       case 'forwarded':
         this.#forwarded = bytes.subarray(start - 4, end)
@@ -266,6 +280,14 @@ export class FactReader {
     this.#last = what
   }
 
+  #takeError(what: What, code: number): void {
+    this.#add('error', code)
+    this.#hasEarlyError = what === 'earlyError'
+    if (what !== 'partError' || this.#topic < 0) return
+    this.#add('failedTopic', this.#topic)
+    if (this.#last === 'partition') this.details.failed.push({ topic: this.#topic, partition: this.#partition, code })
+  }
+
   /** A name, or an id whose name an earlier frame may have told. */
   #takeTopic(what: 'topic' | 'topicId' | 'forgotten' | 'forgottenId', start: number, end: number): void {
     const bytes = this.#bytes
@@ -274,10 +296,15 @@ export class FactReader {
     else {
       if (isZero(bytes, start, end)) return
       const id = this.#topicIds.idOf(bytes, start, end)
-      if (this.#last === 'topic') this.#nameOfId.set(id, this.#topic)
-      else this.#topic = this.#nameOfId.get(id) ?? this.#nameUnknown(id)
+      if (this.#last !== 'topic') this.#topic = this.#nameOfId.get(id) ?? this.#nameUnknown(id)
+      else if (this.#nameOfId.get(id) !== this.#topic) {
+        this.#nameOfId.set(id, this.#topic)
+        this.#topicNames.set(this.#topicIds.textOf(id), this.topicOf(this.#topic))
+      }
     }
     if (what === 'topic' || what === 'topicId') this.#add('topic', this.#topic)
+    if (this.#hasEarlyError) this.#add('failedTopic', this.#topic)
+    this.#hasEarlyError = false
   }
 
   /** The id itself, until a frame tells the name. */
@@ -309,8 +336,8 @@ export class FactReader {
 }
 
 /** Unlike setting the length, this keeps the memory for the next frame. */
-function clear(numbers: number[]): void {
-  while (numbers.length > 0) numbers.pop()
+function clear(items: unknown[]): void {
+  while (items.length > 0) items.pop()
 }
 
 /** One number for both. */

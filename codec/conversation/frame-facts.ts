@@ -17,6 +17,8 @@ export interface FrameFacts {
   readonly topics: readonly string[]
   readonly groups: readonly string[]
   readonly errors: readonly FrameError[]
+  /** The topics that the errors are of, if they are not of the whole response. */
+  readonly failedTopics?: readonly string[] | undefined
   /** Records that applications wrote, as the headers of their batches say. */
   readonly records: number
   /** What the records of Kafka's own topics say. */
@@ -91,6 +93,7 @@ export class FactTable {
       topics: texts('topic'),
       groups: texts('group'),
       errors: numbers('error').map((code) => ({ code, name: errorName(code) })),
+      failedTopics: values.has('failedTopic') ? texts('failedTopic') : undefined,
       records: number('records'),
       contents: [],
       reasons: texts('reason'),

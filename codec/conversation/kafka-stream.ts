@@ -2,7 +2,7 @@
 import { int32At } from '../bytes/numbers.ts'
 import { concat } from '../bytes/byte-arrays.ts'
 import { PendingRequests } from '../frame/pairing.ts'
-import { type ByteStream, type Origin, otherPeer, type PeerClose } from '../net/byte-stream.ts'
+import { type ByteStream, type Origin, otherPeer, type PeerClose, portOf } from '../net/byte-stream.ts'
 import { isBrokerPort } from '../net/segment.ts'
 import type { Connection, FrameList, Peer } from './frame-list.ts'
 import {
@@ -59,6 +59,7 @@ export class KafkaStream implements ByteStream {
   #retries = MAX_RETRIES
   /** Segments that start like a TLS record, where the handshake is missing. */
   #tlsRecords = 0
+  #hasServerData = false
   /** Bytes that are in no frame of the list: those that are there, and those that were not captured. */
   #unframed = 0
   #missing = 0
@@ -166,7 +167,8 @@ export class KafkaStream implements ByteStream {
       if (connection.failure === undefined) list.skip(this.#missing > 0 ? 'no-frame' : 'no-data', 1, connection)
     } else {
       if (this.#tlsRecords > 0) connection.protocol ??= 'tls'
-      const hasBrokerPort = connection.names.some((name) => isBrokerPort(Number(name.split(':').at(-1))))
+      if (!this.#hasServerData) connection.isSilent = true
+      const hasBrokerPort = connection.names.some((name) => isBrokerPort(portOf(name)))
       const mayBeKafka =
         connection.protocol === undefined && (hasBrokerPort || (hadFrames && connection.client === undefined))
       list.skip(connection.protocol === 'tls' ? 'tls' : mayBeKafka ? 'no-frame' : 'not-kafka', 1, connection)
@@ -177,6 +179,7 @@ export class KafkaStream implements ByteStream {
   /** Looks at a segment of a connection on probation. False if it is of another protocol. */
   #examine(half: PartialFrame, data: Uint8Array, start: number, end: number): boolean {
     const { protocol, client } = this.#connection
+    this.#hasServerData ||= half.peer !== client
     const startsRequest = (): boolean => isRequestHeader(data, start, end) && isRequestStart(data, start, end, false)
     if (protocol === undefined) {
       // What came before only looked like the start of a frame.

@@ -141,8 +141,8 @@ it('a new leader and a new coordinator are noted, but not the first ones', () =>
     [],
     [],
     [
-      'The leader of orders-3 is now 2, before 1',
-      'The coordinator of shipping is now 2 at kafka-2:9092, before 1 at kafka-1:9092',
+      'The leader of orders-3 moved from broker 1 to 2',
+      'The coordinator of shipping moved from broker 1 at kafka-1:9092 to 2 at kafka-2:9092',
     ],
   ])
 })

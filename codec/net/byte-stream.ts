@@ -14,6 +14,8 @@ export interface Connection {
   client?: Peer
   /** What it carries if that is not Kafka. */
   protocol?: 'tls' | 'other'
+  /** For another protocol: whether the server never sent a byte. */
+  isSilent?: boolean
   /** As its first request says; empty if that has none. */
   clientId?: string
   /** When it was first seen, in microseconds since the start of the list. */
@@ -74,3 +76,7 @@ export const endpointsOf = ({
   client: names[client],
   broker: names[otherPeer(client)],
 })
+
+export const hostOf = (address: string): string => address.slice(0, Math.max(0, address.lastIndexOf(':')))
+
+export const portOf = (address: string): number => Number(address.slice(address.lastIndexOf(':') + 1))

@@ -3,9 +3,11 @@ import { concat } from '../bytes/byte-arrays.ts'
 import { utf8Encode } from '../bytes/utf8.ts'
 import { ExchangeTracker } from '../conversation/exchanges.ts'
 import { type Exchange, type Filter, matchesFilter } from '../conversation/filter.ts'
+import type { FrameFacts } from '../conversation/frame-facts.ts'
 import type { Connection, FrameList } from '../conversation/frame-list.ts'
 import { findFrameSecrets } from '../conversation/frame-secrets.ts'
 import type { FrameSink, Gap } from '../conversation/kafka-stream.ts'
+import { ConversationNotes } from '../conversation/notes.ts'
 import { maskBytes } from '../layout/secrets.ts'
 import { PcapngWriter } from '../sources/capture/write-pcapng.ts'
 import type { Schemas } from '../values/types.ts'
@@ -25,6 +27,8 @@ export interface WriterOptions {
   readonly unansweredLast?: boolean
   /** The current schemas of keys and values. With them, the text has a line for each record too. */
   readonly schemas?: (() => Schemas) | undefined
+  /** Facts that are known already. With a subset of the frames, JSON Lines would otherwise lack topic names. */
+  readonly factsOf?: (frame: number) => FrameFacts | undefined
   /** Colours parts of the text. */
   readonly paint?: LinePaint
 }
@@ -56,6 +60,7 @@ export class ConversationWriter {
   readonly #exchangeLines: ExchangeLines
   readonly #records: WriterRecords | undefined
   #hasMatches = false
+  #notes: ConversationNotes | undefined
   #parts: Uint8Array[] = []
   #text = ''
 
@@ -81,7 +86,7 @@ export class ConversationWriter {
   /** Takes frames in the order of the list. Without a filter, JSON Lines, pcapng and raw can be given any subset. */
   readonly take: FrameSink = (index, bytes, gaps) => {
     if (this.#packets && !['message', 'sasl-token'].includes(this.#list.kind(index)))
-      throw new NotTrafficError('this is a file of a broker, not traffic')
+      throw new NotTrafficError("this is a file from a broker's log directory, not traffic")
     const position = this.#lines?.locate(index, bytes)
     if (this.#tracker) {
       this.#records?.learn({ index, bytes, gaps })
@@ -160,7 +165,7 @@ export class ConversationWriter {
     if (filter && !matchesFilter(filter, withBytes)) return
     this.#hasMatches = true
     if (this.format === 'text') this.#text += `${this.#exchangeLines.format(exchange)}\n`
-    else for (const frame of frames!) this.#writeFrame(frame)
+    else for (const [side, frame] of frames!.entries()) this.#writeFrame(frame, exchange.facts()[side])
     if (this.format === 'text' && schemas) this.#text += this.#records!.format(frames!)
     if (this.#text.length > MAX_TEXT) this.#encodeText()
   }
@@ -170,12 +175,13 @@ export class ConversationWriter {
     this.#text = ''
   }
 
-  #writeFrame({ index, bytes, gaps, position }: Frame): void {
+  #writeFrame({ index, bytes, gaps, position }: Frame, known = this.#options.factsOf?.(index)): void {
     const list = this.#list
     this.#records?.learnSaved({ index, bytes, gaps })
     const secrets = this.#options.showSecrets === true ? [] : findFrameSecrets(list, index, bytes, gaps)
     if (this.#lines) {
-      this.#lines.write(index, bytes, gaps, secrets, position!)
+      const facts = known ?? (this.#notes ??= new ConversationNotes(list)).take(index, bytes, gaps)
+      this.#lines.write(index, bytes, gaps, secrets, position!, facts)
       return
     }
     const masked = maskBytes(bytes, secrets)

@@ -1,14 +1,13 @@
 /** An exchange in one line for people: when, who, what, how large, how long, about what, and which errors. */
 import { visibleText } from '../bytes/visible-text.ts'
-import { getApi } from '../catalog/apis.ts'
-import { type Exchange, latencyOf } from '../conversation/filter.ts'
+import { apiName } from '../conversation/api-keys.ts'
+import { clientIdOf } from '../conversation/filter-terms.ts'
 import { type FrameFacts, NO_FACTS } from '../conversation/frame-facts.ts'
 import type { Connection } from '../conversation/frame-list.ts'
+import { type Exchange, isTlsAlert, latencyOf, OUTCOME_LABELS, outcomeOf } from '../conversation/outcome.ts'
+import { formatNames, formatSize } from '../conversation/wording.ts'
 
 export type LinePaint = (ink: 'dim' | 'bold' | 'error', text: string) => string
-
-/** Names that are shown before the line says how many more there are. */
-const MOST_NAMES = 3
 
 /** Texts that are cached before all are dropped. */
 const MAX_CACHED = 1 << 12
@@ -23,6 +22,7 @@ function cache<Key>(texts: Map<Key, string>, key: Key, text: string): string {
 export class ExchangeLines {
   readonly #paint: LinePaint
   readonly #peers = new Map<number, string>()
+  readonly #clients = new Map<string, string>()
   readonly #names = new Map<number | string, string>()
 
   constructor(paint: LinePaint = (_, text) => text) {
@@ -43,9 +43,12 @@ export class ExchangeLines {
       kind === 'message'
         ? `${sizeText(exchange, request)} → ${sizeText(exchange, response)}`
         : sizeText(exchange, first)
-    const answer = answerText(exchange, facts[0]?.isOneWay === true)
+    const answer = latencyText(exchange)
+    const client = clientIdOf(exchange)
     let line = list.hasTimes ? `${paint('dim', toFixed(list.time(first), 1e6, 6).padStart(11))}  ` : ''
     line += this.#peers.get(connection) ?? cache(this.#peers, connection, peersText(list.connections[connection]!))
+    if (client !== '')
+      line += this.#clients.get(client) ?? cache(this.#clients, client, column(visibleText(client).padEnd(14)))
     line += this.#names.get(api) ?? cache(this.#names, api, column(paint('bold', nameOf(exchange).padEnd(24))))
     line += `${sizes.padEnd(17)}  ${answer.padStart(9)}${subject}`
     if (errors !== '') line += `  ${paint('error', errors)}`
@@ -88,13 +91,13 @@ function describe(first: FrameFacts, second: FrameFacts): Description {
   if (known) return known
   const records = first.records + second.records
   const parts = [
-    shortList([...new Set([...first.topics, ...first.groups, ...second.topics, ...second.groups])]),
+    formatNames([...new Set([...first.topics, ...first.groups, ...second.topics, ...second.groups])]),
     records === 0 ? '' : `${String(records)} record${records === 1 ? '' : 's'}`,
-    shortList([...first.contents, ...second.contents]),
+    formatNames([...first.contents, ...second.contents]),
   ]
   const description = {
     subject: parts.map((part) => (part === '' ? '' : `  ${visibleText(part)}`)).join(''),
-    errors: shortList([...new Set([...first.errors, ...second.errors].map(({ name }) => name))]),
+    errors: formatNames([...new Set([...first.errors, ...second.errors].map(({ name }) => name))]),
   }
   cached.set(second, description)
   return description
@@ -105,33 +108,23 @@ function nameOf({ list, request, response }: Exchange): string {
   const kind = list.kind(frame)
   if (kind !== 'message') return kind.replace('sasl', 'SASL').replace('-', ' ')
   const apiKey = list.apiKey(frame)
-  if (apiKey < 0) return 'answer without request'
-  return `${getApi(apiKey)?.name ?? `API ${String(apiKey)}`} v${String(list.version(frame))}`
+  if (apiKey < 0) return 'response without request'
+  return `${apiName(apiKey)} v${String(list.version(frame))}`
 }
 
 function sizeText({ list }: Exchange, frame: number): string {
-  if (frame < 0) return '–'
-  const size = list.size(frame)
-  const text =
-    size < 10_000 ? `${String(size)} B` : size < 1e7 ? `${(size / 1e3).toFixed(0)} kB` : `${(size / 1e6).toFixed(0)} MB`
-  return list.isComplete(frame) ? text : `${text}, cut`
+  if (frame < 0 || isTlsAlert(list, frame)) return '–'
+  const text = formatSize(list.size(frame))
+  return list.isComplete(frame) ? text : `${text}, truncated`
 }
 
-function answerText(exchange: Exchange, isOneWay: boolean): string {
-  const latency = latencyOf(exchange)
-  if (latency === undefined)
-    return exchange.request < 0 || exchange.list.kind(exchange.request) !== 'message'
-      ? ''
-      : isOneWay
-        ? 'acks=0'
-        : 'no answer'
+function latencyText(exchange: Exchange): string {
+  const outcome = outcomeOf(exchange)
+  if (outcome !== 'answered') return OUTCOME_LABELS[outcome]
+  const latency = latencyOf(exchange)!
   return !exchange.list.hasTimes
     ? ''
     : latency < 1e6
       ? `${toFixed(latency, 1e3, 1)} ms`
       : `${(latency / 1e6).toFixed(1)} s`
 }
-
-const shortList = (names: readonly string[]): string =>
-  names.slice(0, MOST_NAMES).join(', ') +
-  (names.length > MOST_NAMES ? ` and ${String(names.length - MOST_NAMES)} more` : '')

@@ -84,4 +84,4 @@ export function* markdownTable(layout: Layout, options: FieldLineOptions = {}): 
 }
 
 /** Characters that mean something in Markdown, or end a cell, are escaped. */
-const inTable = (text: string): string => visibleText(text).replace(/[\\`*_<>[\]|~&$]/g, '\\$&')
+export const inTable = (text: string): string => visibleText(text).replace(/[\\`*_<>[\]|~&$]/g, '\\$&')

@@ -3,6 +3,7 @@ import type { Range } from '../bytes/range.ts'
 import { quotedText, visibleJson } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
 import { MAX_PENDING } from '../conversation/exchanges.ts'
+import type { FrameFacts } from '../conversation/frame-facts.ts'
 import type { Connection, FrameKind, FrameList } from '../conversation/frame-list.ts'
 import { specOf } from '../conversation/frame-spec-of.ts'
 import { clientIdAt } from '../conversation/frame-start.ts'
@@ -46,6 +47,12 @@ const MAX_QUEUED = 1 << 25
 
 const toSeconds = (microseconds: number): number => Math.round(microseconds) / 1e6
 
+/** From the rounded times, so that the lines give the same when they are read again. */
+const latencyMsOf = (list: FrameList, frame: number): number | null =>
+  list.hasTimes && list.isResponse(frame) && list.partner(frame) >= list.first
+    ? (Math.round(list.time(frame)) - Math.round(list.time(list.partner(frame)))) / 1000
+    : null
+
 export class JsonLines {
   lateCloses = 0
   readonly #list: FrameList
@@ -82,6 +89,7 @@ export class JsonLines {
     gaps: readonly Gap[],
     secrets: readonly Range[],
     { n, request, clientId }: FramePosition,
+    { topics, records, errors }: FrameFacts,
   ): void {
     const list = this.#list
     const stream = list.connection(index)
@@ -109,6 +117,11 @@ export class JsonLines {
       // What does not decode behind missing bytes is no mistake.
       problems: complete ? listProblems(list, index, bytes, clientId) : listGaps(gaps, list.size(index) - bytes.length),
       ...(isTraffic && names[1] !== '' && { client: names[client], broker: names[otherPeer(client)] }),
+      clientId: clientId === '' ? null : clientId,
+      topics,
+      records,
+      errors,
+      latencyMs: latencyMsOf(list, index),
     })
     const previous = this.#lastLines.get(stream)
     if (previous) previous.isHeld = false
@@ -173,7 +186,7 @@ function listProblems(list: FrameList, index: number, bytes: Uint8Array, clientI
   const row = layout.row('header.clientId')
   if (clientId !== '' && row >= 0 && layout.value(row) === null)
     sentences.push(
-      `The client id is left out, as clients may do after their first request (KIP-1313): ${quotedText(clientId)}.`,
+      `The client id is omitted, as clients may do after their first request (KIP-1313): ${quotedText(clientId)}.`,
     )
   return sentences
 }

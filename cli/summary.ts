@@ -1,0 +1,64 @@
+/** `wirescope summary`: what went wrong in a capture, and who causes the load. */
+import {
+  formatSummary,
+  FrameList,
+  hasUnreadableInput,
+  Inspection,
+  loadCodecs,
+  summarise,
+  visibleJson,
+} from '../codec/index.ts'
+import { choiceOption } from './arguments.ts'
+import { COLOUR_CHOICES, painter } from './colours.ts'
+import type { Arguments, Command } from './command.ts'
+import { EXIT } from './command.ts'
+import { readInputs } from './frames/open-input.ts'
+import { columns } from './help.ts'
+import type { Io } from './io.ts'
+import { Progress } from './progress.ts'
+
+const HELP = `Usage: wirescope summary [OPTIONS] [FILE | FOLDER | -]...
+
+Prints the findings of a capture: what failed, for which client, and what to change. Then requests, bytes, errors,
+latency, batching and compression by client, API, topic and broker, and the assignments of each group.
+It reads everything that "wirescope frames" reads.
+
+Options:
+${columns([
+  ['-f, --format FORMAT', 'text (default), json or markdown'],
+  ['--fail-on SEVERITY', 'error or warning: exit with status 1 if a finding is at least this severe'],
+  ['--color WHEN', 'auto, always or never'],
+])}
+
+Exit status: 0 summarised; 1 a finding for --fail-on, or truncated or unreadable input; 2 wrong usage.
+
+Examples:
+  wirescope summary trace.pcap
+  wirescope summary trace.pcap --format json | jq '.clients[] | {id, p99Ms}'
+  wirescope summary captures/ --format markdown --fail-on warning > report.md
+`
+
+export const SUMMARY: Command = {
+  name: 'summary',
+  summary: 'the findings, clients and latency of a capture',
+  help: HELP,
+  options: { format: { type: 'string', short: 'f' }, 'fail-on': { type: 'string' }, color: { type: 'string' } },
+  run: printSummary,
+}
+
+async function printSummary(args: Arguments, io: Io): Promise<number> {
+  const format = choiceOption(args, 'format', ['text', 'json', 'markdown']) ?? 'text'
+  const failOn = choiceOption(args, 'fail-on', ['error', 'warning'])
+  const paint = painter(choiceOption(args, 'color', COLOUR_CHOICES) ?? 'auto', io)
+  const list = new FrameList()
+  const inspection = new Inspection(list)
+  await loadCodecs()
+  await readInputs(args.positionals, list, io, { sink: inspection.take, progress: new Progress(io) })
+  const summary = summarise(inspection)
+  await io.write(format === 'json' ? `${visibleJson(summary, 2)}\n` : formatSummary(summary, format, paint))
+  const hasFailed =
+    failOn !== undefined && summary.findings.some(({ severity }) => severity === 'error' || severity === failOn)
+  // A capture without Kafka traffic has a summary, but an empty file or a text without frames is a mistake.
+  const isWrongFile = list.connections.length === 0 && ('text-line' in list.skipped || 'empty-file' in list.skipped)
+  return hasFailed || isWrongFile || hasUnreadableInput(list.skipped) ? EXIT.broken : EXIT.decoded
+}

@@ -1,0 +1,51 @@
+/** Decodes single frames of a list, for the few whose facts are not enough. */
+import { decodePlain } from '../inside/decode.ts'
+import type { Layout } from '../layout/layout.ts'
+import { isBroken } from '../layout/problem.ts'
+import { structValue } from '../message/value.ts'
+import type { FrameList } from './frame-list.ts'
+import { specOf } from './frame-spec-of.ts'
+
+export interface ListedFrame {
+  readonly list: FrameList
+  readonly index: number
+  readonly bytes: Uint8Array
+}
+
+export const layoutOf = ({ list, index, bytes }: ListedFrame): Layout => decodePlain(bytes, specOf(list, index, bytes))
+
+/** The fields that this version has; none if the frame is truncated or malformed. */
+export function bodyOf<Body>(frame: ListedFrame): Partial<Body> {
+  const layout = layoutOf(frame)
+  const row = layout.row('body')
+  const isReadable = row >= 0 && !layout.tape.problems.some(({ severity }) => isBroken(severity))
+  return isReadable ? (structValue(layout.tape, row) as Partial<Body>) : {}
+}
+
+/** The first row whose name matches and whose value passes the test, or -1. */
+export function findField(
+  layout: Layout,
+  name: RegExp,
+  test: (value: unknown, row: number) => boolean = () => true,
+): number {
+  for (let row = 0; row < layout.rowCount; row++)
+    if (name.test(layout.shape(row).name) && test(layout.value(row), row)) return row
+  return -1
+}
+
+export const pathOf = (layout: Layout, row: number): string | undefined => (row < 0 ? undefined : layout.path(row))
+
+export interface TopicPartitions {
+  readonly topicId: string
+  readonly partitions: readonly number[]
+}
+
+/** Request and response of ConsumerGroupHeartbeat (KIP-848) and ShareGroupHeartbeat. Null means unchanged. */
+export interface GroupHeartbeat {
+  readonly memberId: string | null
+  /** In a request, 0 joins and a negative epoch leaves. */
+  readonly memberEpoch: number
+  readonly rebalanceTimeoutMs: number
+  readonly topicPartitions: readonly TopicPartitions[] | null
+  readonly assignment: { readonly topicPartitions: readonly TopicPartitions[] } | null
+}

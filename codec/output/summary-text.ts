@@ -1,0 +1,218 @@
+/** A summary for people: the labels and columns of its tables, which the site shares, and all of it as text or Markdown. */
+import { visibleText } from '../bytes/visible-text.ts'
+import { quoteFilterValue } from '../conversation/filter-fields.ts'
+import { formatAssignment } from '../conversation/summary/groups.ts'
+import type { Summary, SummaryFinding } from '../conversation/summary/summary.ts'
+import type { TrafficFigures, TrafficTables } from '../conversation/summary/traffic.ts'
+import { formatCount, formatDuration, formatSize } from '../conversation/wording.ts'
+import { formatSkipped } from '../net/skipped.ts'
+import { inTable } from './field-lines.ts'
+
+interface FigureColumn {
+  readonly key: keyof TrafficFigures
+  readonly title: string
+  readonly about: string
+  readonly format: (value: number) => string
+}
+
+const count = (value: number): string => value.toLocaleString('en', { maximumFractionDigits: 1 })
+const millis = (value: number): string => formatDuration(value * 1000)
+
+export const FIGURE_COLUMNS: readonly FigureColumn[] = [
+  { key: 'requests', title: 'Requests', about: 'Requests sent', format: count },
+  { key: 'bytes', title: 'Bytes', about: 'Requests and responses together', format: formatSize },
+  { key: 'errors', title: 'Errors', about: 'Failed requests, without routine error codes', format: count },
+  {
+    key: 'p50Ms',
+    title: 'p50',
+    about: 'Median latency, without long polls and time queued behind them',
+    format: millis,
+  },
+  { key: 'p99Ms', title: 'p99', about: '99th percentile of the same', format: millis },
+  { key: 'longPolls', title: 'Long polls', about: 'Requests that waited for records or group members', format: count },
+  {
+    key: 'queuedMs',
+    title: 'Queued',
+    about: 'Total time spent behind long polls on the same connection',
+    format: (value) => (value === 0 ? '–' : millis(value)),
+  },
+  { key: 'records', title: 'Records', about: 'Produced and fetched', format: count },
+  { key: 'recordsPerBatch', title: 'Records/batch', about: 'Mean number of records in a batch', format: count },
+  {
+    key: 'compressionRatio',
+    title: 'Compression',
+    about: 'Uncompressed size divided by size on the wire',
+    format: (value) => `${value.toFixed(1)}×`,
+  },
+]
+
+export const formatFigure = (figures: TrafficFigures, { key, format }: FigureColumn): string =>
+  figures[key] === null ? '–' : format(figures[key])
+
+export interface LabelledRow {
+  readonly name: string
+  readonly detail: string
+  /** Selects its exchanges. */
+  readonly filter: string
+  readonly figures: TrafficFigures
+}
+
+export interface LabelledTable {
+  /** In the singular. */
+  readonly title: string
+  readonly rows: readonly LabelledRow[]
+}
+
+export function labelTables({ clients, apis, topics, brokers }: TrafficTables): LabelledTable[] {
+  const row = (
+    figures: TrafficFigures,
+    name: string,
+    detail: string,
+    key: string,
+    values: readonly string[],
+  ): LabelledRow => ({
+    ...{ figures, name, detail },
+    filter: values.map((value) => `${key}=${quoteFilterValue(value)}`).join(' || '),
+  })
+  return [
+    {
+      title: 'Client',
+      rows: clients.map((one) =>
+        row(one, one.id || '(no client id)', [one.software, one.version].join(' ').trim(), 'client', [one.id]),
+      ),
+    },
+    {
+      title: 'API',
+      rows: apis.map((one) => row(one, one.name, '', 'api', [one.apiKey < 0 ? String(one.apiKey) : one.name])),
+    },
+    { title: 'Topic', rows: topics.map((one) => row(one, one.name, '', 'topic', [one.name])) },
+    {
+      title: 'Broker',
+      rows: brokers.map((one) => {
+        const addresses = one.addresses.join(', ')
+        return row(
+          one,
+          one.id === null ? addresses : `Broker ${String(one.id)}`,
+          one.id === null ? '' : addresses,
+          'broker',
+          one.addresses,
+        )
+      }),
+    },
+  ]
+}
+
+interface Grid {
+  readonly title: string
+  /** The first row has the column titles. */
+  readonly rows: readonly (readonly string[])[]
+  /** Columns from this one on are numbers. */
+  readonly firstNumber: number
+  readonly omitted: number
+}
+
+type Paint = (ink: 'dim' | 'bold' | 'error' | 'warning', text: string) => string
+
+/** JSON has all rows. */
+const MAX_ROWS = 50
+const TEXT_WIDTH = 110
+
+function gridsOf(summary: Summary): Grid[] {
+  const tables = labelTables(summary).map(({ title, rows }) => ({
+    title: `${title}s`,
+    rows: [
+      [title, ...FIGURE_COLUMNS.map((column) => column.title)],
+      ...rows
+        .slice(0, MAX_ROWS)
+        .map(({ name, detail, figures }) => [
+          detail === '' ? name : `${name} (${detail})`,
+          ...FIGURE_COLUMNS.map((column) => formatFigure(figures, column)),
+        ]),
+    ],
+    firstNumber: 1,
+    omitted: Math.max(0, rows.length - MAX_ROWS),
+  }))
+  const seconds = (time: number | null): string => (time === null ? 'end' : `${time.toFixed(3)} s`)
+  const groups = summary.groups.map(({ group, protocol, assignments, omitted }) => ({
+    title: `Group ${group} (${protocol} protocol)`,
+    rows: [
+      ['Client', 'Member', 'Partitions', 'From', 'To'],
+      ...assignments
+        .slice(-MAX_ROWS)
+        .map(({ client, member, topics, from, to }) => [
+          client,
+          member,
+          formatAssignment(topics),
+          seconds(from),
+          seconds(to),
+        ]),
+    ],
+    firstNumber: 3,
+    omitted: omitted + Math.max(0, assignments.length - MAX_ROWS),
+  }))
+  return [...tables, ...groups].filter(({ rows }) => rows.length > 1)
+}
+
+function textGrid({ title, rows, firstNumber }: Grid, paint: Paint): string {
+  const cells = rows.map((row) => row.map(visibleText))
+  const widths = cells[0]!.map((_, i) => Math.max(...cells.map((row) => row[i]!.length)))
+  const [head, ...lines] = cells.map(
+    (row) =>
+      `  ${row.map((cell, i) => (i < firstNumber ? cell.padEnd(widths[i]!) : cell.padStart(widths[i]!))).join('  ')}`,
+  )
+  return [paint('bold', visibleText(title)), paint('dim', head!), ...lines].join('\n')
+}
+
+function markdownGrid({ title, rows, firstNumber }: Grid): string {
+  const [head, ...body] = rows.map((row) => row.map(inTable))
+  const lines = [head!, head!.map((_, i) => (i < firstNumber ? '---' : '---:')), ...body].map(
+    (row) => `| ${row.join(' | ')} |`,
+  )
+  return [`## ${inTable(title)}`, '', ...lines].join('\n')
+}
+
+const timesOf = (finding: SummaryFinding): string =>
+  finding.count === 1 ? '' : ` (${formatCount(finding.count, 'time')})`
+
+function textFinding(finding: SummaryFinding, paint: Paint): string {
+  const { severity, code, message, filter, path } = finding
+  const lines = visibleText(message).match(new RegExp(`\\S.{0,${String(TEXT_WIDTH)}}(?= |$)|\\S+`, 'g'))!
+  const evidence =
+    filter === null ? [] : [paint('dim', `See ${path === null ? '' : `${path} in `}--filter '${filter}'`)]
+  return [
+    `${paint(severity === 'info' ? 'dim' : severity, severity)} ${paint('bold', code)}${timesOf(finding)}`,
+    ...lines,
+    ...evidence,
+  ].join('\n  ')
+}
+
+const markdownFinding = (finding: SummaryFinding): string =>
+  `- **${finding.severity}** \`${finding.code}\`${timesOf(finding)}: ${inTable(finding.message)}`
+
+export function formatSummary(summary: Summary, format: 'text' | 'markdown', paint: Paint = (_, text) => text): string {
+  const { clients, brokers, duration, findings, omittedFindings, skipped } = summary
+  const isText = format === 'text'
+  const totals = [
+    formatCount(
+      clients.reduce((sum, { requests }) => sum + requests, 0),
+      'request',
+    ),
+    formatCount(clients.length, 'client'),
+    formatCount(brokers.length, 'broker'),
+    ...(duration === null ? [] : [formatDuration(duration * 1e6)]),
+  ]
+  const blocks = [
+    totals.join(', '),
+    formatSkipped(skipped),
+    !isText && '## Findings',
+    findings.length === 0 && 'No findings.',
+    ...findings.map((finding) => (isText ? textFinding(finding, paint) : markdownFinding(finding))),
+    omittedFindings > 0 &&
+      `${formatCount(omittedFindings, 'event')} could not be considered: there are too many different findings.`,
+    ...gridsOf(summary).flatMap((grid) => [
+      isText ? textGrid(grid, paint) : markdownGrid(grid),
+      grid.omitted > 0 && `${formatCount(grid.omitted, 'more row')} not shown; see --format json.`,
+    ]),
+  ]
+  return `${blocks.filter(Boolean).join('\n\n')}\n`
+}
