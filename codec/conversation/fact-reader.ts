@@ -70,7 +70,7 @@ export class FactReader {
   readonly #topicIds = new Names(base64UrlEncode)
   readonly #nameOfId = new Map<number, number>()
   /** The same as text. */
-  readonly #topicNames = new Map<string, string>()
+  readonly topicNames = new Map<string, string>()
   readonly #clients: number[] = []
   readonly #table = new FactTable((id) => this.#texts.textOf(id))
   readonly #skimmer = new Skimmer<What>(wanted, (what, start, end) => this.#take(what, start, end))
@@ -100,7 +100,7 @@ export class FactReader {
   readonly topicOf = (id: number): string => (id < 0 ? '' : this.#texts.textOf(id))
 
   /** The name of a topic id if any frame so far has given it; otherwise the text itself. */
-  readonly topicName = (text: string): string => this.#topicNames.get(text) ?? text
+  readonly topicName = (text: string): string => this.topicNames.get(text) ?? text
 
   /** Reads a frame up to the first missing byte. */
   read(index: number, bytes: Uint8Array, gaps: readonly Gap[] = []): FrameFacts {
@@ -299,7 +299,7 @@ export class FactReader {
       if (this.#last !== 'topic') this.#topic = this.#nameOfId.get(id) ?? this.#nameUnknown(id)
       else if (this.#nameOfId.get(id) !== this.#topic) {
         this.#nameOfId.set(id, this.#topic)
-        this.#topicNames.set(this.#topicIds.textOf(id), this.topicOf(this.#topic))
+        this.topicNames.set(this.#topicIds.textOf(id), this.topicOf(this.#topic))
       }
     }
     if (what === 'topic' || what === 'topicId') this.#add('topic', this.#topic)

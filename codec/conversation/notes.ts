@@ -69,6 +69,11 @@ export class ConversationNotes {
     this.#retries = new Retries(list, this.details)
   }
 
+  /** By topic id. */
+  get topicNames(): ReadonlyMap<string, string> {
+    return this.#reader.topicNames
+  }
+
   leaderOf(topic: number, partition: number): Leader | undefined {
     return this.#leaders.get(partitionId(topic, partition))
   }

@@ -3,6 +3,7 @@ import type { Remote } from 'comlink'
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
+import type { FilterNames } from '../../../codec/index.ts'
 import { warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
 import type { TapAddress } from '../../workers/conversation/live-reading.ts'
@@ -11,12 +12,21 @@ import type {
   ConversationRow,
   ConversationState,
   FoundRow,
+  Overview,
   ReadExchange,
 } from '../../workers/conversation/types.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { Stopped, WorkerClient } from '../../workers/worker-client.ts'
 
+export const CAPTURE_TABS = ['overview', 'exchanges'] as const
+export type CaptureTab = (typeof CAPTURE_TABS)[number]
+
 export interface OpenConversation {
+  readonly tab: CaptureTab
+  /** Null until it has been computed. */
+  readonly overview: Overview | null
+  /** Where the selected exchange opens, if not at its error or body. */
+  readonly field: { readonly isResponse: boolean; readonly path: string | undefined } | null
   /** Empty for live traffic and for a paste. */
   readonly files: readonly File[]
   readonly isLive: boolean
@@ -41,11 +51,12 @@ export interface OpenConversation {
 
 const NOTHING: OpenConversation = {
   ...{ files: [], isLive: false, state: null, failure: '', filter: '', from: 0, rows: [], map: new Uint8Array(0) },
-  ...{ selected: null, exchange: null, wanted: null },
+  ...{ selected: null, exchange: null, wanted: null, tab: 'overview', overview: null, field: null },
 }
 
 /** What is shown of a conversation at first. */
 export interface FirstView {
+  readonly tab?: CaptureTab
   readonly filter: string
   readonly selected: number | null
 }
@@ -63,6 +74,8 @@ export class Conversation {
   readonly #seen = new Map<number, ReadExchange>()
   #client: Client | undefined
   #isOpen = false
+  /** Once anything was selected, the exchange of the URL no longer is. */
+  #hasSelected = false
   #steps = Promise.resolve()
 
   constructor(private readonly start: () => Worker = startWorker) {}
@@ -74,8 +87,8 @@ export class Conversation {
   }
 
   /** Reads files in place of what is open. */
-  open(files: readonly File[], { filter, selected }: FirstView): void {
-    this.#begin({ files, filter }, selected)
+  open(files: readonly File[], { filter, selected, tab = 'overview' }: FirstView): void {
+    this.#begin({ files, filter, tab }, selected)
     this.#send((reader) => reader.open(files, filter))
   }
 
@@ -91,8 +104,8 @@ export class Conversation {
   }
 
   /** Shows the frames of a tap in place of what is open. If they are open already, it reconnects and keeps them. */
-  openTap(tap: TapAddress, filter: string): void {
-    if (!this.store.getState().isLive) this.#begin({ isLive: true, filter }, null)
+  openTap(tap: TapAddress, filter: string, tab: CaptureTab = 'overview'): void {
+    if (!this.store.getState().isLive) this.#begin({ isLive: true, filter, tab }, null)
     this.#send((reader) => reader.connect(tap, filter))
   }
 
@@ -105,8 +118,9 @@ export class Conversation {
   }
 
   /** Shows an exchange; `wanted` brings its row into view. */
-  async select(selected: number, wanted?: FoundRow): Promise<void> {
+  async select(selected: number, wanted?: FoundRow, field: OpenConversation['field'] = null): Promise<void> {
     const { store } = this
+    this.#hasSelected = true
     store.setState({ selected, ...(wanted && { wanted }) })
     const now = await this.#call((reader) => reader.read(selected)).catch((error: unknown) => {
       if (store.getState().selected === selected) warn(`The bytes of this exchange cannot be read: ${messageOf(error)}`)
@@ -115,7 +129,43 @@ export class Conversation {
     const { request, response } = (now && this.#seen.get(now.frame)) ?? {}
     const exchange = now && { ...now, ...(request && { request }), ...(response && { response }) }
     if (exchange) this.#seen.set(exchange.frame, exchange)
-    if (store.getState().selected === selected) store.setState({ exchange })
+    if (store.getState().selected === selected) store.setState({ exchange, field })
+  }
+
+  /** Selects the exchange of a request or response, and opens it at a field of that frame. */
+  showField(frame: number, path?: string): void {
+    this.#send(async (reader) => {
+      const exchange = await reader.read(frame)
+      if (!exchange) return
+      await this.select(exchange.frame, undefined, { isResponse: exchange.frame !== frame || !exchange.request, path })
+      this.showSelected(true)
+    })
+  }
+
+  deselect(): void {
+    this.store.setState({ selected: null, exchange: null })
+  }
+
+  showTab(tab: CaptureTab): void {
+    this.store.setState({ tab })
+    this.showSelected(true)
+  }
+
+  /** Leaves the overview for the exchanges. With another filter, nothing is selected. */
+  showList(filter?: string): void {
+    if (this.store.getState().tab === 'overview') this.store.setState({ tab: 'exchanges' })
+    if (filter === undefined) return
+    this.deselect()
+    this.filter(filter)
+  }
+
+  watchOverview(isWatched: boolean): void {
+    this.#send((reader) => reader.watchOverview(isWatched))
+  }
+
+  /** The clients, topics, groups and brokers so far. */
+  names(): Promise<FilterNames> {
+    return this.#call((reader) => reader.names())
   }
 
   /** Moves the selection by so many exchanges; without a selection, the first step leads to the first one. */
@@ -169,7 +219,7 @@ export class Conversation {
 
   /** Forgets the frames of a tap, here and there. */
   clear(): void {
-    this.store.setState({ selected: null, exchange: null })
+    this.deselect()
     this.#seen.clear()
     this.#send((reader) => reader.clear())
   }
@@ -194,6 +244,7 @@ export class Conversation {
   #begin(what: Partial<OpenConversation>, first: number | null): void {
     if (this.#isOpen) this.close()
     this.#isOpen = true
+    this.#hasSelected = false
     this.store.setState({ ...NOTHING, ...what })
     this.prepare().onUpdate = (update) => {
       this.store.setState(update)
@@ -212,7 +263,7 @@ export class Conversation {
 
   /** Selects the exchange that the URL names, unless the user has chosen one meanwhile. */
   #selectIfListed(frame: number): void {
-    const isFree = (): boolean => this.store.getState().selected === null
+    const isFree = (): boolean => !this.#hasSelected
     if (!isFree()) return
     this.#send(async (reader) => {
       const exchange = await reader.read(frame)

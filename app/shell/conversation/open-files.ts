@@ -1,6 +1,7 @@
 /** Brings files to the page of conversations. */
+import { storedKind } from '../../../codec/index.ts'
 import { navigate } from '../router.ts'
-import { captureConversation, type FirstView } from './conversation-store.ts'
+import { CAPTURE_TABS, captureConversation, type CaptureTab, type FirstView } from './conversation-store.ts'
 import { captureHref } from './samples.ts'
 
 /** Files that the next visit shows. */
@@ -13,11 +14,15 @@ export function takeFiles(): readonly File[] | undefined {
   return files
 }
 
-/** The filter and the selected exchange in the address. */
-export function addressedView(): FirstView {
-  const search = new URLSearchParams(location.search)
+/** The tab of a URL that names none. One with a filter or an exchange has always shown the list, and so do log segments. */
+export const defaultTab = (search: URLSearchParams): CaptureTab =>
+  search.has('filter') || search.has('exchange') || storedKind(search.get('capture') ?? '') ? 'exchanges' : 'overview'
+
+/** The tab, filter and selected exchange in the URL. */
+export function addressedView(search = new URLSearchParams(location.search)): Required<FirstView> {
+  const tab = CAPTURE_TABS.find((name) => name === search.get('tab')) ?? defaultTab(search)
   const frame = Number.parseInt(search.get('exchange') ?? '', 10)
-  return { filter: search.get('filter') ?? '', selected: Number.isNaN(frame) ? null : frame }
+  return { tab, filter: search.get('filter') ?? '', selected: Number.isNaN(frame) ? null : frame }
 }
 
 /** Shows files on the page of conversations. */
@@ -26,7 +31,7 @@ export function openFiles(files: readonly File[]): void {
   // The address can wait for this very file, with a filter and a selected exchange.
   const isAwaited = new URLSearchParams(location.search).get('capture') === name
   // The worker reads while the page is being drawn.
-  captureConversation.open(files, isAwaited ? addressedView() : { filter: '', selected: null })
+  captureConversation.open(files, addressedView(isAwaited ? undefined : new URLSearchParams({ capture: name })))
   coming = files
   navigate(isAwaited ? `./${location.search}` : captureHref(name))
 }

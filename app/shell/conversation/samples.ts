@@ -15,7 +15,7 @@ export const SAMPLES: readonly Sample[] = [
   {
     name: 'rebalance',
     title: 'A rebalance',
-    why: 'A second consumer joins the group, and the partitions are divided again.',
+    why: 'A second consumer joins the group, and the partitions are reassigned.',
   },
   {
     name: 'missing-records',

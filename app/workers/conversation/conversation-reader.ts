@@ -2,12 +2,14 @@
  * A conversation in files or in live traffic, read for the page. Rows, filters and single exchanges can be asked for at any
  * time. The worker runs it; it needs nothing of a browser but files and streams.
  */
-import { formatSkipped, framesOf, StoredConversation } from '../../../codec/index.ts'
+import { type FilterNames, formatSkipped, framesOf, StoredConversation } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
 import { Contents, MOST_SEEN } from './contents.ts'
 import { exportFrames } from './export-frames.ts'
 import { FileReading } from './file-reading.ts'
 import { LiveReading, type TapAddress } from './live-reading.ts'
+import { OverviewRun } from './overview-run.ts'
+import { Participants } from './participants.ts'
 import { readExchange } from './read-exchange.ts'
 import type { Reading, ReadingParts } from './reading.ts'
 import { ShownList } from './shown-list.ts'
@@ -24,6 +26,8 @@ export class ConversationReader {
   readonly #stored = new StoredConversation()
   readonly #contents = new Contents(this.#stored)
   readonly #visible = new VisibleRows(this.#contents)
+  readonly #participants = new Participants(this.#contents.inspection)
+  readonly #overview: OverviewRun
   readonly #shown: ShownList
   readonly #parts: ReadingParts
   readonly #remarks: string[] = []
@@ -59,6 +63,8 @@ export class ConversationReader {
       },
       onFiltered: () => progress(true),
     })
+    const isFinal = (): boolean => ['done', 'stopped'].includes(this.#phase) && !this.#shown.isFiltering
+    this.#overview = new OverviewRun(this.#contents.inspection, this.#shown, (overview) => tell({ overview }), isFinal)
     this.#parts = { ...common, shown: this.#shown, remark: this.#remark, progress }
   }
 
@@ -113,7 +119,17 @@ export class ConversationReader {
   /** Shows only exchanges that match. */
   filter(text: string): void {
     this.#shown.setFilter(text)
+    this.#overview.update(true)
     this.#progress(true)
+  }
+
+  /** Sends the overview, now and when it changes; or no longer. */
+  watchOverview(isWatched: boolean): void {
+    this.#overview.watch(isWatched)
+  }
+
+  names(): FilterNames {
+    return this.#participants.names()
   }
 
   /** Sends rows, now and when they change. */
@@ -152,7 +168,7 @@ export class ConversationReader {
     const failures = rows.failures === 0 || frame !== undefined ? [] : list.connections
     return exportFrames(
       this.#stored,
-      { format, showSecrets },
+      { format, showSecrets, factsOf: (index) => this.#contents.factsOf(index) },
       exchanges.flatMap((first) => framesOf(list, first)),
       failures.filter(({ failure }) => failure !== undefined),
     )
@@ -174,7 +190,7 @@ export class ConversationReader {
   readonly #failed = (error: unknown): void =>
     this.#remark(
       `The file cannot be read any more (${error instanceof Error ? error.message : String(error)}). ` +
-        'Was it changed, moved or deleted after it was opened? Then open it again.',
+        'If it was changed or moved after it was opened, open it again.',
     )
 
   /** Says how far things are, if that was not said a moment ago. */
@@ -200,25 +216,31 @@ export class ConversationReader {
     this.#more = this.#newMore()
     this.#tell({ state: this.#state(), ...this.#sentRows() })
     void this.#readVisible()
+    this.#overview.update()
     if (atOnce || now > this.#nextMap) this.#sendMap()
   }
 
   #state(): ConversationState {
     const { rows, all, filter, exchanges, filtered, moved } = this.#shown
-    const { clients, servers } = this.#visible.lanesOf(rows)
+    const { list } = this.#stored
     const { counts, hasSecrets: isSecret, rebalances } = this.#contents
     return {
       ...this.#reading!.state,
-      ...{ exchanges: exchanges.length, connections: all.connections.size - all.failures },
+      ...{ exchanges: exchanges.length, connections: all.connections.size },
       ...{
-        clients,
-        servers,
+        ...this.#participants.count(all.connections),
+        duration: list.hasTimes ? list.endTime : undefined,
         remarks: this.#remarks.concat(formatSkipped(this.#parts.stored.list.skipped) ?? []),
         hasSecrets: isSecret,
       },
       // Several exchanges are one rebalance.
-      counts: { ...counts, rebalance: rebalances, unanswered: counts.unanswered + all.failures },
-      ...{ filter: filter.text, problem: filter.problem, filtered },
+      counts: {
+        ...counts,
+        rebalance: rebalances,
+        unanswered: counts.unanswered + all.failures,
+        'is:no-response': counts['is:no-response'] + all.failures,
+      },
+      ...{ filter: filter.text, problem: filter.problem, hint: filter.hint, filtered },
       // Live traffic never ends, so it is enough that the filter keeps up with it.
       isFiltering: this.#shown.isFiltering && (this.#phase !== 'live' || filtered < 1),
       ...{ matches: rows.exchanges, failures: rows.failures, rows: rows.length, moved },

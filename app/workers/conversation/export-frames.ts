@@ -1,5 +1,11 @@
 /** Reads frames of a conversation again, and writes them to a blob. */
-import { ConversationWriter, type Connection, type Gap, type StoredConversation } from '../../../codec/index.ts'
+import {
+  ConversationWriter,
+  type Connection,
+  type FrameFacts,
+  type Gap,
+  type StoredConversation,
+} from '../../../codec/index.ts'
 import type { ExportForm } from './types.ts'
 
 /** Frames that are read before their bytes go to the file. */
@@ -8,7 +14,11 @@ const BATCH_SIZE = 2000
 /** Frames are written in the order of the list. Attempts to connect are only in captures. */
 export async function exportFrames(
   stored: StoredConversation,
-  options: { readonly format: ExportForm; readonly showSecrets: boolean },
+  options: {
+    readonly format: ExportForm
+    readonly showSecrets: boolean
+    readonly factsOf: (frame: number) => FrameFacts | undefined
+  },
   frames: readonly number[],
   failures: readonly Connection[],
 ): Promise<Blob> {

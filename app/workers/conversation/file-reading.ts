@@ -1,6 +1,6 @@
 /** Brings files into a conversation: first all frames are listed, then their contents are searched. */
-import { orderInputs } from '../../../codec/index.ts'
-import type { Reading, ReadingParts, ReadingState } from './reading.ts'
+import { loadCodecs, orderInputs } from '../../../codec/index.ts'
+import { NO_CODECS, type Reading, type ReadingParts, type ReadingState } from './reading.ts'
 import { storedFile } from './turns.ts'
 import type { ConversationState } from './types.ts'
 
@@ -34,7 +34,9 @@ export class FileReading implements Reading {
   /** Resolves when all is known. */
   async run(): Promise<void> {
     const { stored, contents, shown, onFailure, progress } = this.#parts
-    await this.#list()
+    await Promise.all([this.#list(), loadCodecs().catch(() => this.#parts.remark(NO_CODECS))])
+    // A reset connection ends a little later.
+    contents.closes.sort((a, b) => a.closed!.time - b.closed!.time)
     shown.grow()
     this.#phase = 'searching'
     shown.rebuild()
@@ -45,10 +47,11 @@ export class FileReading implements Reading {
         if ((index & 255) === 0) progress()
       })
       .catch(onFailure)
+    contents.takeCompleted()
     this.#phase = this.#stop.signal.aborted ? 'stopped' : 'done'
     shown.rebuild()
-    // Whether a Produce request without an answer wanted one is known only now.
-    if (contents.hasOneWay && shown.filter.text.includes('unanswered')) shown.setFilter(shown.filter.text)
+    // Whether a Produce request without a response expected one, or was lost, is known only now.
+    if (contents.hasOneWay && /unanswered|is:failed/i.test(shown.filter.text)) shown.setFilter(shown.filter.text)
     progress(true)
   }
 
@@ -69,6 +72,7 @@ export class FileReading implements Reading {
       await stored.addAll([...captures, ...logs, ...others], {
         signal,
         onRemark: remark,
+        onClose: this.#parts.contents.takeClose,
         onProgress: (bytes) => {
           this.#bytesRead = bytes
           shown.grow()

@@ -1,7 +1,6 @@
 /** Finds the exchanges that match a filter, in turns of a few milliseconds, as far as their contents are known. */
-import { framesOf, matchesFilter, type Filter, type StoredConversation } from '../../../codec/index.ts'
+import { framesOf, matchesFilter, type Filter, type Ints, type StoredConversation } from '../../../codec/index.ts'
 import type { Contents } from './contents.ts'
-import type { Ints } from './ints.ts'
 import { pause, TURN } from './turns.ts'
 
 /** Exchanges whose bytes are read together. */

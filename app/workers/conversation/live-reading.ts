@@ -1,7 +1,7 @@
 /** Brings the frames of a running `wirescope tap` into a conversation, keeps the newest, and drops older ones. */
-import { isFirst, type StoredInput } from '../../../codec/index.ts'
+import { isFirst, loadCodecs, type StoredInput } from '../../../codec/index.ts'
 import { NewestBytes } from './newest-bytes.ts'
-import type { Reading, ReadingParts, ReadingState } from './reading.ts'
+import { NO_CODECS, type Reading, type ReadingParts, type ReadingState } from './reading.ts'
 import { inTurns } from './turns.ts'
 import type { TapInfo, TapState } from './types.ts'
 
@@ -36,7 +36,7 @@ export class LiveReading implements Reading {
   /** Frames that the last updates brought, and all before them. */
   #speeds: number[] = []
   #counted = 0
-  /** Whether the page does not know all remarks. */
+  /** Whether the page does not know all remarks and closes. */
   #isNews = false
 
   constructor(parts: ReadingParts) {
@@ -64,7 +64,7 @@ export class LiveReading implements Reading {
     this.#stop = new AbortController()
     this.#tap = tap
     this.#change('connecting')
-    const answer = await this.#ask('frames')
+    const [answer] = await Promise.all([this.#ask('frames'), loadCodecs().catch(() => this.#parts.remark(NO_CODECS))])
     if (this.#tap !== tap) return
     const info = answer?.headers.get('X-Wirescope-Tap')
     if (!answer?.ok || !answer.body || info === null || info === undefined) {
@@ -160,6 +160,10 @@ export class LiveReading implements Reading {
         remark(text)
         this.#isNews = true
       },
+      onClose: (connection) => {
+        contents.takeClose(connection)
+        this.#isNews = true
+      },
       sink: (index, frame, gaps) => {
         contents.search(index, frame, gaps)
         if (this.#isPaused && isFirst(list, index)) this.#waiting++
@@ -202,6 +206,7 @@ export class LiveReading implements Reading {
     if (!this.#isPaused) {
       this.#waiting = 0
       shown.grow()
+      shown.all.addCloses(Infinity)
     }
     const isQuiet = wasQuiet && this.#speeds.every((count) => count === 0) && completed.length === 0
     if (atOnce || this.#isNews || !isQuiet) progress(true)

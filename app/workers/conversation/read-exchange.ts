@@ -1,6 +1,7 @@
 /** Reads the bytes of one exchange, for the page to show. */
 import {
   decodeAs,
+  endpointsOf,
   framesOf,
   hasSecrets,
   isFirst,
@@ -31,9 +32,10 @@ export async function readExchange(
   )
   const { request, response } = sidesOf(list, first)
   const [asked, answered] = [found.get(request), found.get(response)]
+  const { client, broker } = endpointsOf(list.connections[list.connection(first)]!)
   return {
     ...{ frame: first, row: visible.exchangeRow(first) },
-    ...visible.participants.nameOf(list.connection(first)),
+    ...{ client, server: broker, topicNames: visible.contents.notes.topicNames },
     clock: list.start === 0 ? '' : new Date((list.start + list.time(first)) / 1000).toISOString(),
     ...(asked && { request: asked }),
     ...(answered && { response: answered }),

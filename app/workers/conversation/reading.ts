@@ -28,3 +28,6 @@ export interface ReadingParts {
   /** Tells the page how far things are, if that was not said a moment ago. */
   readonly progress: (atOnce?: boolean) => void
 }
+
+export const NO_CODECS =
+  'The code for compressed batches could not be loaded, so they are not examined. Reload the page to try again.'

@@ -1,17 +1,29 @@
-/** The rows of a list in order: exchanges, and between them silence, rebalances and connections that failed. */
-import type { ConversationNotes, FrameList } from '../../../codec/index.ts'
-import { silenceBefore } from './awaited.ts'
-import { Ints } from './ints.ts'
+/** The rows of a list in order: exchanges, and between them idle gaps, rebalances, closes and failed connections. */
+import { type FrameList, Ints, isFirst } from '../../../codec/index.ts'
+import type { Contents } from './contents.ts'
 import type { FoundRow } from './types.ts'
 
-const ROW_KINDS = ['exchange', 'idle', 'rebalance', 'failure'] as const
+const ROW_KINDS = ['exchange', 'idle', 'rebalance', 'failure', 'close'] as const
 export type RowKind = (typeof ROW_KINDS)[number]
 
 /** Ports below are those of other services, which a capture can have too. */
 const LEAST_PORT = 1024
 
+/** Shorter gaps have no row, in microseconds. Consumers send a heartbeat every three seconds. */
+const MIN_IDLE = 4e6
+
+/** The long gaps between an exchange and the one before it, in microseconds. */
+export function idleBefore(list: FrameList, frame: number): number {
+  let idle = 0
+  for (let at = frame; at > list.first && (at === frame || !isFirst(list, at)); at--) {
+    const gap = list.time(at) - list.time(at - 1)
+    if (gap >= MIN_IDLE) idle += gap
+  }
+  return idle
+}
+
 export class RowList {
-  /** The connections of its exchanges and failures. */
+  /** The connections of its exchanges. */
   connections = new Set<number>()
   /** Exchanges, without the rows between them. */
   exchanges = 0
@@ -19,21 +31,19 @@ export class RowList {
   /** The newest exchange; -1 without one. */
   lastFrame = -1
   readonly #list: FrameList
-  readonly #notes: ConversationNotes
+  readonly #contents: Contents
   readonly #between: readonly RowKind[]
-  /** What each row is about: a frame, a rebalance or a connection. Silence has the frame after it. */
+  /** What each row is about: a frame or a connection. A gap or rebalance has the frame after it. */
   readonly #subjects = new Ints()
   readonly #kinds = new Ints()
-  #rebalances = 0
+  #closes = 0
   #failures = 0
 
-  /** `between` has what is shown beside exchanges. */
-  constructor(list: FrameList, notes: ConversationNotes, between: readonly RowKind[]) {
-    this.#list = list
-    this.#notes = notes
+  /** `between` has what is shown beside exchanges. Without `close`, only the broker's closes of their connections are. */
+  constructor(contents: Contents, between: readonly RowKind[]) {
+    this.#list = contents.list
+    this.#contents = contents
     this.#between = between
-    const { all } = notes.rebalances
-    while (all[this.#rebalances] && all[this.#rebalances]!.first < list.first) this.#rebalances++
   }
 
   get length(): number {
@@ -61,19 +71,16 @@ export class RowList {
   /** Adds the next exchange by its first frame, and what comes before it. */
   add(frame: number): void {
     const list = this.#list
-    if (
-      // Batches of a file were not sent.
-      list.kind(frame) !== 'record-batch' &&
-      this.#between.includes('idle') &&
-      this.lastFrame >= 0 &&
-      silenceBefore(list, frame, this.lastFrame).length > 0
-    )
+    // Batches of a file were not sent.
+    if (list.kind(frame) !== 'record-batch' && this.#between.includes('idle') && idleBefore(list, frame) > 0) {
+      this.addCloses(list.time(frame) - MIN_IDLE / 2)
       this.#push('idle', frame)
+    }
     this.lastFrame = frame
+    this.addCloses(list.time(frame))
     this.#addFailures(list.time(frame))
-    const { all } = this.#notes.rebalances
-    if (this.#between.includes('rebalance'))
-      while (all[this.#rebalances] && all[this.#rebalances]!.first <= frame) this.#push('rebalance', this.#rebalances++)
+    if (this.#between.includes('rebalance') && this.#contents.notes.rebalances.startingAt(frame))
+      this.#push('rebalance', frame)
     this.#push('exchange', frame)
     this.exchanges++
     this.connections.add(list.connection(frame))
@@ -117,14 +124,24 @@ export class RowList {
       const [kind, subject] = [this.kindOf(row), this.subjectOf(row)]
       if (kind === 'exchange') this.exchanges++
       if (kind === 'failure') this.failures++
-      if (kind === 'exchange' || kind === 'failure')
-        this.connections.add(kind === 'exchange' ? this.#list.connection(subject) : subject)
+      if (kind === 'exchange') this.connections.add(this.#list.connection(subject))
     }
   }
 
   /** Adds what comes after the last exchange. */
   end(): void {
+    this.addCloses(Infinity)
     this.#addFailures(Infinity)
+  }
+
+  addCloses(until: number): void {
+    const { closes } = this.#contents
+    for (; this.#closes < closes.length; this.#closes++) {
+      const { index, closed } = closes[this.#closes]!
+      if (closed!.time >= until) return
+      if (this.#between.includes('close') || (closed!.by === 'broker' && this.connections.has(index)))
+        this.#push('close', index)
+    }
   }
 
   /** The row of an exchange, or of the next one in the list; -1 if none follows. */
@@ -180,7 +197,6 @@ export class RowList {
       if (isSame || Number(/\d+$/.exec(names[1])) < LEAST_PORT) continue
       this.#push('failure', this.#failures)
       this.failures++
-      this.connections.add(this.#failures)
     }
   }
 

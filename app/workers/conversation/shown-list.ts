@@ -1,13 +1,16 @@
 /** The list that the page shows: all exchanges or those that match a filter, and the part of it that is in view. */
-import { isFirst, parseFilter, type Filter, type StoredConversation } from '../../../codec/index.ts'
+import { Ints, isFirst, parseFilter, type Filter, type StoredConversation } from '../../../codec/index.ts'
 import type { Contents } from './contents.ts'
 import { FilterRun, type FilterParts } from './filter-run.ts'
-import { Ints } from './ints.ts'
 import { RowList, type RowKind } from './row-list.ts'
 
-const ALL: readonly RowKind[] = ['exchange', 'idle', 'rebalance', 'failure']
+const ALL: readonly RowKind[] = ['exchange', 'idle', 'rebalance', 'failure', 'close']
 /** What is shown beside the exchanges that match these filters. */
-const BETWEEN: Readonly<Record<string, readonly RowKind[]>> = { unanswered: ['failure'], rebalance: ['rebalance'] }
+const BETWEEN: Readonly<Record<string, readonly RowKind[]>> = {
+  unanswered: ['failure'],
+  'is:no-response': ['failure'],
+  rebalance: ['rebalance'],
+}
 
 /** What matches the filter, as far as it was looked for. */
 interface Matches {
@@ -134,11 +137,14 @@ export class ShownList {
   }
 
   #newRows(between: readonly RowKind[]): RowList {
-    return new RowList(this.#stored.list, this.#contents.notes, between)
+    return new RowList(this.#contents, between)
   }
 
   #findMatches(): Matches {
-    const rows = this.#newRows(BETWEEN[this.filter.text.trim().toLowerCase()] ?? [])
+    const text = this.filter.text.trim().toLowerCase()
+    const rows = this.#newRows(Object.hasOwn(BETWEEN, text) ? BETWEEN[text]! : [])
+    // A connection without frames still shows its close.
+    if (/^connection:\d+$/.test(text)) rows.connections.add(Number(text.split(':')[1]))
     const run = new FilterRun(this.filter, {
       ...this.#parts,
       exchanges: this.exchanges,

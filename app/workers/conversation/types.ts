@@ -1,17 +1,18 @@
 /** What the page and the worker of a conversation say to each other. */
-import type { COUNTED, FrameError, Region } from '../../../codec/index.ts'
+import type {
+  COUNTED,
+  Finding,
+  FrameError,
+  GroupHistory,
+  Outcome,
+  TimeScale,
+  TrafficFigures,
+  TrafficTables,
+} from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
 
 /** Filters that are counted for everybody, by the words of the filter. */
 export type Counted = (typeof COUNTED)[number]
-
-/** A client or a broker. */
-export interface Lane {
-  /** All that is known of it, for people who ask. */
-  readonly name: string
-  /** As short as it can be told from the others. */
-  readonly label: string
-}
 
 export interface ConversationState {
   /** First the frames are listed, then their contents are searched. */
@@ -26,9 +27,11 @@ export interface ConversationState {
   /** From 0 to 1. */
   readonly searched: number
   readonly counts: Readonly<Record<Counted, number>>
-  /** Those of the exchanges in the list. Empty for files that no connection carried. */
-  readonly clients: readonly Lane[]
-  readonly servers: readonly Lane[]
+  /** Both are 0 for files that no connection carried. */
+  readonly clients: number
+  readonly brokers: number
+  /** In microseconds; undefined without times. */
+  readonly duration: number | undefined
   /** Whether a password, a token or a key was found in the frames so far. */
   readonly hasSecrets: boolean
   /** What could not be read, a sentence each. */
@@ -36,6 +39,7 @@ export interface ConversationState {
   readonly filter: string
   /** Why the filter means nothing, as a sentence. */
   readonly problem: string | undefined
+  readonly hint: string | undefined
   /** Exchanges that match. */
   readonly matches: number
   /** Rows about connections that failed. */
@@ -77,25 +81,33 @@ export interface TapState extends TapInfo {
   readonly perSecond: number
 }
 
-export type StripPart = readonly [region: Region, size: number]
-
-interface Pictured {
-  /** Lanes of brokers on which an answer is awaited. */
-  readonly awaited: readonly number[]
-  /** Lanes of client and broker whose answer comes here after other exchanges began. */
-  readonly answers: readonly (readonly [client: number, server: number])[]
-  /** Whether it is within a rebalance. */
-  readonly isRebalance: boolean
+export interface TimelineData {
+  readonly scale: TimeScale
+  readonly intervals: readonly TrafficFigures[]
+  /** The exchanges in each interval, without the filter. */
+  readonly totals: readonly number[]
 }
 
-export interface ExchangeRow extends Pictured {
+/** Of the exchanges that match the filter. */
+export interface Overview {
+  readonly isFinal: boolean
+  readonly findings: readonly Finding[]
+  readonly omittedFindings: number
+  readonly tables: TrafficTables
+  readonly groups: readonly GroupHistory[]
+  /** Undefined without times. */
+  readonly timeline: TimelineData | undefined
+}
+
+export interface ExchangeRow {
   readonly kind: 'exchange'
   /** The request, or a response without one. */
   readonly frame: number
   /** Microseconds since the first packet; undefined where no clock was there. */
   readonly time: number | undefined
-  readonly client: number
-  readonly server: number
+  /** The client id, or else the host or file. */
+  readonly client: string
+  readonly broker: string
   readonly name: string
   readonly version: number
   /** What it is about, in a few words. */
@@ -107,28 +119,23 @@ export interface ExchangeRow extends Pictured {
   readonly marks: readonly string[]
   /** What else the frames say of themselves. */
   readonly told: readonly string[]
-  /** Whether the answer comes in a later row. */
-  readonly isLate: boolean
+  readonly isRebalance: boolean
   /** Whether all its errors are usual steps of the protocol. */
   readonly isUsual: boolean
-  readonly answer: 'answered' | 'awaited' | 'unanswered' | 'one-way' | 'alone'
+  readonly answer: Outcome
   /** Microseconds. */
   readonly latency: number | undefined
-  readonly wait: 'waits' | 'late' | 'slow' | undefined
+  readonly wait: 'waits' | 'queued' | 'late' | 'slow' | undefined
   readonly sizes: readonly [number, number]
-  /** Bytes by region; empty until they are read. */
-  readonly strips: readonly [readonly StripPart[], readonly StripPart[]]
 }
 
 /** Something between exchanges. */
-export interface BetweenRow extends Pictured {
-  readonly kind: 'idle' | 'rebalance' | 'failure'
-  readonly time: number | undefined
+export interface BetweenRow {
+  readonly kind: 'idle' | 'rebalance' | 'failure' | 'close'
+  readonly time?: number | undefined
   /** `3.00 s`, `Rebalance of shop, 3.00 s`. */
   readonly title: string
   readonly text: string
-  readonly client: number
-  readonly server: number
 }
 
 export type ConversationRow = ExchangeRow | BetweenRow
@@ -145,6 +152,8 @@ export interface ReadExchange {
   /** When it was sent, as `2026-12-23T15:49:22.351Z`; empty if nobody knows. */
   readonly clock: string
   readonly row: ExchangeRow
+  /** By topic id, as far as the conversation has them. */
+  readonly topicNames: ReadonlyMap<string, string>
 }
 
 export interface FoundRow {
@@ -161,6 +170,7 @@ export interface SentRows {
 export type ConversationReply =
   | (SentRows & { readonly state: ConversationState })
   | SentRows
+  | { readonly overview: Overview }
   /** For each line: 0, or what the gravest exchange there is (`MARKS`). */
   | { readonly map: Uint8Array }
 

@@ -1,24 +1,52 @@
-/** The page of a capture, of another file with many frames, or of live traffic: the list of exchanges, and the one that is selected. */
-import { useEffect, useRef, useState } from 'react'
+/** The page of a capture, of another file with many frames, or of live traffic: its tabs, and the selected exchange. */
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
-import { captureConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import {
+  CAPTURE_TABS,
+  captureConversation,
+  type CaptureTab,
+  useConversationState,
+} from '../../../shell/conversation/conversation-store.ts'
 import { keepFiles } from '../../../shell/conversation/kept-files.ts'
+import { defaultTab } from '../../../shell/conversation/open-files.ts'
 import { replaceAddress, type Visit } from '../../../shell/router.ts'
 import { isOverlayOpen } from '../../../ui/overlay.ts'
-import { ConversationList, FILTER_FIELD, ONE_PART } from './conversation-list.tsx'
+import { Splitter } from '../../../ui/splitter.tsx'
+import type { ConversationState } from '../../../workers/conversation/types.ts'
+import { Chips, ConversationList, type TabProps } from './conversation-list.tsx'
 import { focusList } from './conversation-rows.tsx'
 import { ExchangeView } from './exchange-view.tsx'
 import { openAddressed } from './open-addressed.ts'
 import { MissingFile } from './missing-file.tsx'
-import { FirstFrames } from '../live/first-frames.tsx'
+import { FileHead } from './file-head.tsx'
+import { FILTER_FIELD } from './filter-field.tsx'
+import { Overview } from './overview/overview.tsx'
+import { Tabs } from './tabs.tsx'
+import { LiveHead } from '../live/live-head.tsx'
 import { NoTap } from '../live/no-tap.tsx'
 import './capture-page.css'
+import './exchange-table.css'
 import '../live/live-page.css'
+
+/** Windows that show either the list or the exchange. */
+const ONE_PART = '(max-width: 1023px)'
+
+interface Tab {
+  readonly title: string
+  readonly count?: (state: ConversationState) => number | undefined
+  readonly Panel: (props: TabProps) => ReactNode
+}
+
+const TABS: Readonly<Record<CaptureTab, Tab>> = {
+  overview: { title: 'Overview', Panel: Overview },
+  exchanges: { title: 'Exchanges', count: ({ matches }) => matches, Panel: ConversationList },
+}
 
 export function CapturePage({ visit }: { readonly visit: Visit }) {
   const state = useConversationState((open) => open.state)
   const failure = useConversationState((open) => open.failure)
-  const exchange = useConversationState((open) => open.exchange)
+  const tab = useConversationState((open) => open.tab)
+  const exchange = useConversationState((open) => (open.tab === 'overview' ? null : open.exchange))
   const [isMissing, setMissing] = useState(false)
   /** On a phone the exchange covers the list. */
   const [isOpen, setOpen] = useState(false)
@@ -28,7 +56,17 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
     if (!isOpen && matchMedia(ONE_PART).matches) history.pushState(history.state, '')
     setOpen(true)
   }
-  const close = (): void => (matchMedia(ONE_PART).matches ? history.back() : setOpen(false))
+  const close = (): void => {
+    if (matchMedia(ONE_PART).matches) history.back()
+    else {
+      captureConversation.deselect()
+      focusList()
+    }
+  }
+  // What was clicked in the overview is gone.
+  useEffect(() => {
+    if (document.activeElement === document.body) focusList()
+  }, [tab])
   useEffect(() => {
     void openAddressed(visit).then((isThere) => setMissing(!isThere))
   }, [visit])
@@ -56,6 +94,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
   const tap = state?.tap
   const isEmpty = state?.exchanges === 0 && tap?.waiting === 0
   if (tap && isEmpty && (tap.status === 'refused' || tap.status === 'away')) return <NoTap status={tap.status} />
+  const { title, Panel } = TABS[tab]
   return (
     <div className="column is-fixed">
       <main
@@ -64,50 +103,57 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
         className="conversation"
         tabIndex={-1}
         data-page="conversation"
-        data-view={isOpen ? 'exchange' : 'list'}
+        data-view={isOpen && exchange ? 'exchange' : 'list'}
       >
         {failure !== '' && !state && <p className="bad-news">{failure}</p>}
-        {state && <ConversationList state={state} onOpen={open} />}
-        <section className="conversation-exchange" aria-label="Selected exchange">
-          {exchange ? (
-            <ExchangeView exchange={exchange} onBack={close} />
-          ) : tap && isEmpty ? (
-            tap.status === 'open' && <FirstFrames tap={tap} />
-          ) : (
-            state && <Hint isLive={tap !== undefined} />
-          )}
-        </section>
+        {state && (
+          <>
+            <div className="capture-top">
+              {state.tap ? <LiveHead state={state} tap={state.tap} /> : <FileHead state={state} />}
+              <div className="capture-bar">
+                <Tabs
+                  label="Views"
+                  panel="capture-panel"
+                  value={tab}
+                  onChange={(next) => captureConversation.showTab(next)}
+                  tabs={CAPTURE_TABS.map((id) => ({ id, title: TABS[id].title, count: TABS[id].count?.(state) }))}
+                />
+                <Chips state={state} />
+              </div>
+            </div>
+            <div className="capture-body">
+              <div id="capture-panel" className="capture-panel" role="tabpanel" aria-label={title}>
+                <Panel state={state} onOpen={open} />
+              </div>
+              {exchange && (
+                <>
+                  <Splitter name="list" label="Width of the list" orientation="vertical" />
+                  <section className="conversation-exchange" aria-label="Selected exchange">
+                    <ExchangeView exchange={exchange} onBack={close} />
+                  </section>
+                </>
+              )}
+            </div>
+          </>
+        )}
       </main>
     </div>
   )
 }
 
-function Hint({ isLive }: { readonly isLive: boolean }) {
-  return (
-    <div className="conversation-hint">
-      <p>Select an exchange to see its bytes and fields.</p>
-      <p>
-        <kbd>J</kbd> and <kbd>K</kbd> go to the next one and back, <kbd>F</kbd> filters
-        {isLive && (
-          <>
-            , <kbd>P</kbd> pauses
-          </>
-        )}
-        . {isLive ? 'The frames stay' : 'The file stays'} on this machine: nothing is uploaded.
-      </p>
-    </div>
-  )
-}
-
-/** Writes filter and selection into the address. */
+/** Writes tab, filter and selection into the URL. */
 function followAddress(visit: Visit): () => void {
-  return captureConversation.store.subscribe(({ files, isLive, filter, state, selected }, before) => {
-    if ((files.length > 0 || isLive) && (filter !== before.filter || selected !== before.selected)) {
+  return captureConversation.store.subscribe(({ files, isLive, filter, state, selected, tab }, before) => {
+    if (
+      (files.length > 0 || isLive) &&
+      (filter !== before.filter || selected !== before.selected || tab !== before.tab)
+    ) {
       const search = new URLSearchParams(location.search)
       const set = (name: string, value: string): void => (value === '' ? search.delete(name) : search.set(name, value))
       set('filter', filter)
       // The frames of live traffic have other numbers after a reload.
       set('exchange', selected === null || isLive ? '' : String(selected))
+      set('tab', tab === defaultTab(search) ? '' : tab)
       replaceAddress(visit, search.toString().replace(/\b(live|serve)=/, '$1'), location.hash)
     }
     if (state && before.state && state.filter !== before.state.filter) captureConversation.showSelected()
@@ -123,6 +169,7 @@ function listenForKeys(): () => void {
     if (target.matches('input, textarea, select, [contenteditable]')) return
     if (!event.altKey && target.closest('[role=tree], [role=grid]')) return
     const tap = captureConversation.store.getState().state?.tap
+    if (key === 'j' || key === 'k') captureConversation.showList()
     if (key === 'j') captureConversation.step(1)
     else if (key === 'k') captureConversation.step(-1)
     else if (key === 'f') document.getElementById(FILTER_FIELD)?.focus()

@@ -1,13 +1,11 @@
 /** The list of exchanges: only the rows in view are drawn, however many there are. One tab stop; arrows go from one to the next. */
 import { memo, useEffect, useEffectEvent, useLayoutEffect, useRef, type KeyboardEvent } from 'react'
-import { visibleText } from '../../../../codec/index.ts'
+import { formatDuration, formatSize, OUTCOME_LABELS, visibleText } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
-import type { ConversationRow, ExchangeRow, StripPart, TapState } from '../../../workers/conversation/types.ts'
+import type { ConversationRow, ExchangeRow, TapState } from '../../../workers/conversation/types.ts'
 import { NewRows } from '../live/new-rows.tsx'
 import { useFollowing } from '../live/use-following.ts'
-import type { LanePlaces } from './lane-places.ts'
-import { RowPicture } from './row-picture.tsx'
-import { latencyText, timeText } from './row-words.ts'
+import { timeText } from './row-words.ts'
 import { useRowScroller } from './use-row-scroller.ts'
 
 export const ROW_HEIGHT = 26
@@ -20,7 +18,6 @@ interface ConversationRowsProps {
   readonly count: number
   /** How many rows came before those in view. */
   readonly moved: number
-  readonly places: LanePlaces
   /** Where live traffic comes from. */
   readonly tap: TapState | undefined
   /** Where the list of rows is told when it scrolls. */
@@ -30,7 +27,7 @@ interface ConversationRowsProps {
 }
 
 /** The list. */
-export function ConversationRows({ filter, count, moved, places, tap, onScroll, onOpen }: ConversationRowsProps) {
+export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen }: ConversationRowsProps) {
   const conversation = useConversation()
   const from = useConversationState((state) => state.from)
   const rows = useConversationState((state) => state.rows)
@@ -99,7 +96,7 @@ export function ConversationRows({ filter, count, moved, places, tap, onScroll, 
           {rows.map((row, i) => (
             <Row
               key={from + i}
-              {...{ row, places, count }}
+              {...{ row, count }}
               index={from + i}
               top={(from + i) * ROW_HEIGHT + shift}
               isSelected={row.kind === 'exchange' && row.frame === selected}
@@ -118,34 +115,36 @@ export const focusList = (): void => document.querySelector<HTMLElement>('.excha
 
 const idOf = (frame: number): string => `exchange-${String(frame)}`
 
+/** These outcomes are shown as errors, the others in place of the latency. */
+const FAILURES: readonly ExchangeRow['answer'][] = ['broker-closed', 'tls-alert', 'unanswered']
+
 interface RowProps {
   readonly row: ConversationRow
   readonly index: number
   readonly count: number
   readonly top: number
-  readonly places: LanePlaces
   readonly isSelected: boolean
   readonly onOpen: () => void
 }
 
-const Row = memo(function Row({ row, index, count, top, places, isSelected, onOpen }: RowProps) {
+const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: RowProps) {
   const conversation = useConversation()
-  const classes = ['exchange-row', `is-${row.kind}`, row.isRebalance && 'in-rebalance'].filter(Boolean).join(' ')
+  const classes = ['exchange-row', `is-${row.kind}`, row.kind === 'exchange' && row.isRebalance && 'in-rebalance']
+    .filter(Boolean)
+    .join(' ')
   const common = { className: classes, style: { transform: `translateY(${String(top)}px)` } }
   const position = { 'aria-posinset': index + 1, 'aria-setsize': count }
   if (row.kind !== 'exchange')
     return (
       <div {...common} {...position} role="option" aria-disabled="true" aria-selected="false">
         <span className="exchange-time">{timeText(row.time)}</span>
-        <RowPicture row={row} places={places} />
         <span className="exchange-between" title={row.text}>
           <b>{visibleText(row.title)}</b> {visibleText(row.text)}
         </span>
       </div>
     )
-  const { frame, version, about, errors, notes, marks, sizes, strips } = row
-  const [error] = errors
-  const isWide = errors.length + marks.length > 0
+  const { frame, client, broker, version, about, errors, notes, marks, sizes, answer } = row
+  const error = FAILURES.includes(answer) ? OUTCOME_LABELS[answer] : errors.map(({ name }) => name).join(', ')
   return (
     <div
       {...common}
@@ -153,62 +152,51 @@ const Row = memo(function Row({ row, index, count, top, places, isSelected, onOp
       id={idOf(frame)}
       role="option"
       aria-selected={isSelected}
-      title={[whoOf(row, places), ...errors.map(({ name }) => name), ...notes].filter(Boolean).join('\n')}
+      title={[broker === '' ? client : `${client} to ${broker}`, about, error, ...notes]
+        .filter(Boolean)
+        .map(visibleText)
+        .join('\n')}
       onClick={() => {
         void conversation.select(frame)
         onOpen()
       }}
     >
       <span className="exchange-time">{timeText(row.time)}</span>
-      <RowPicture row={row} places={places} />
-      <span className={isWide ? 'exchange-name is-wide' : 'exchange-name'}>
-        <b>{row.name}</b>
-        {version >= 0 && <small>v{version}</small>}
-        {error && (
+      <span>{visibleText(client)}</span>
+      <span className="exchange-broker">{visibleText(broker)}</span>
+      <span className="exchange-api">
+        <b>{row.name}</b> {version >= 0 && <small>v{version}</small>}
+      </span>
+      <span className="exchange-subject">
+        {marks.length > 0 && <strong>{visibleText(marks.join(', '))} </strong>}
+        {visibleText(about)}
+      </span>
+      {sizes.map((size, side) => (
+        <span key={side} className="exchange-size">
+          {size > 0 && formatSize(size)}
+        </span>
+      ))}
+      <Latency {...row} />
+      <span className="exchange-error">
+        {error !== '' && (
           <em className={row.isUsual ? 'is-usual' : undefined}>
-            error {error.code} <small>{error.name}</small>
+            {error}
+            {row.isUsual && ' (routine)'}
           </em>
         )}
-        {marks.length > 0 && <strong>{marks.join(', ')}</strong>}
-        {!error && <span>{visibleText(about)}</span>}
       </span>
-      {!isWide && (
-        <span className="exchange-strips" aria-hidden="true">
-          {sizes.map((size, side) => (
-            <Strip key={side} size={size} parts={strips[side] ?? []} />
-          ))}
-        </span>
-      )}
-      <Latency {...row} />
     </div>
   )
 })
 
-const whoOf = ({ client, server }: ExchangeRow, { names }: LanePlaces): string => {
-  const [from, to] = [names.clients[client], names.servers[server]]
-  return from === undefined || to === undefined ? '' : visibleText(`${from} to ${to}`)
-}
-
-/** Its length grows with the logarithm of the bytes. */
-function Strip({ size, parts }: { readonly size: number; readonly parts: readonly StripPart[] }) {
-  if (size === 0) return <span />
-  return (
-    <span style={{ width: Math.min(60, 9 * Math.log2(size / 8 + 1)) }}>
-      {parts.length === 0 && <i />}
-      {parts.map(([region, bytes]) => (
-        <i key={region} data-region={region} style={{ flexGrow: bytes }} />
-      ))}
-    </span>
-  )
-}
-
 function Latency({ answer, latency, wait }: Pick<ExchangeRow, 'answer' | 'latency' | 'wait'>) {
-  if (answer === 'unanswered') return <span className="exchange-latency is-slow">no answer</span>
-  if (answer === 'one-way') return <span className="exchange-latency is-wait">no answer wanted</span>
-  if (answer === 'awaited') return <span className="exchange-latency is-wait">waits</span>
-  return (
-    <span className={`exchange-latency${wait === 'slow' ? ' is-slow' : wait === 'waits' ? ' is-wait' : ''}`}>
-      {latency === undefined ? '' : wait === 'waits' ? `waits ${latencyText(latency)}` : latencyText(latency)}
-    </span>
-  )
+  if (answer !== 'answered' || latency === undefined)
+    return <span className="exchange-latency is-wait">{!FAILURES.includes(answer) && OUTCOME_LABELS[answer]}</span>
+  if (wait === 'waits' || wait === 'queued')
+    return (
+      <span className="exchange-latency is-wait">
+        {wait === 'waits' ? 'waited' : 'queued'} {formatDuration(latency)}
+      </span>
+    )
+  return <span className={`exchange-latency${wait === 'slow' ? ' is-slow' : ''}`}>{formatDuration(latency)}</span>
 }

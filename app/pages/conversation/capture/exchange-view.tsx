@@ -1,10 +1,22 @@
 /** The selected exchange: who asked whom, and the frames with their bytes and fields. */
 import { numberText } from '../../../ui/number-text.ts'
 import { useLayoutEffect, useMemo, useState } from 'react'
-import { isBroken, specWords, visibleText } from '../../../../codec/index.ts'
+import {
+  API,
+  findField,
+  formatDuration,
+  isBroken,
+  OUTCOME_LABELS,
+  specWords,
+  visibleText,
+} from '../../../../codec/index.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../../document/shown-bytes.ts'
-import { useConversation } from '../../../shell/conversation/conversation-store.ts'
+import {
+  type OpenConversation,
+  useConversation,
+  useConversationState,
+} from '../../../shell/conversation/conversation-store.ts'
 import { isWhole, openExchange } from '../../../shell/open-exchange.ts'
 import { usePageCommands } from '../../../shell/page-commands.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
@@ -17,14 +29,27 @@ import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { documentOf } from '../frame-documents.ts'
 import { PastedFrame } from '../pasted-frame.tsx'
 import { ShareFrames } from '../share-frames.tsx'
-import { latencyText } from './row-words.ts'
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
 
 interface ExchangeViewProps {
   readonly exchange: ReadExchange
-  /** Goes back to the list, where this covers it. */
+  /** Closes it, or goes back to the list that it covers. */
   readonly onBack: () => void
+}
+
+/** An exchange opens at the field that was asked for, at its error, or at the body that says more. */
+function findStart({ request, response, row }: ReadExchange, field: OpenConversation['field']) {
+  const isResponse = field?.isResponse ?? (row.errors.length > 0 || request?.spec.apiKey !== API.Produce)
+  const frame = isResponse ? (response ?? request) : (request ?? response)
+  if (!frame) return undefined
+  const document = documentOf(frame)
+  const { layout } = document.store.getState()
+  const error = row.errors.length === 0 ? -1 : findField(layout, /errorcode$/i, (code) => code !== 0)
+  // The rows of records are made later.
+  const isThere = field?.path !== undefined && layout.row(field.path.replace(/\.records\[.*/, '')) >= 0
+  const path = isThere ? field.path : error >= 0 ? layout.path(error) : layout.row('body') >= 0 ? 'body' : undefined
+  return { side: frame === request ? 'request' : 'response', document: document.id, path } as const
 }
 
 /** The view. */
@@ -35,9 +60,15 @@ export function ExchangeView({ exchange, onBack }: ExchangeViewProps) {
     () => frames.map((frame): ShownBytes => ({ document: documentOf(frame), title: specWords(frame.spec) })),
     [frames],
   )
-  const [side, setSide] = useState<'request' | 'response'>('response')
+  const field = useConversationState((open) => open.field)
+  const start = useMemo(() => findStart(exchange, field), [exchange, field])
+  const [choice, setChoice] = useState<{ readonly start: typeof start; readonly side: string }>()
+  const side = (choice?.start === start ? choice?.side : start?.side) ?? 'response'
   const isSharing = useView((view) => view.dialog === 'share')
-  useLayoutEffect(() => selectionStore.getState().clear(), [exchange.frame])
+  useLayoutEffect(() => {
+    selectionStore.getState().clear()
+    if (start?.path !== undefined) selectionStore.getState().select(start.document, start.path, 'link')
+  }, [start])
   const [first] = shown
   usePageCommands(
     useMemo(
@@ -52,7 +83,12 @@ export function ExchangeView({ exchange, onBack }: ExchangeViewProps) {
       {shown.length === 2 && (
         <div className="exchange-sides" role="group" aria-label="Side">
           {(['request', 'response'] as const).map((name, i) => (
-            <button key={name} type="button" aria-pressed={side === name} onClick={() => setSide(name)}>
+            <button
+              key={name}
+              type="button"
+              aria-pressed={side === name}
+              onClick={() => setChoice({ start, side: name })}
+            >
               {name === 'request' ? 'Request' : 'Response'} <b>{numberText(frames[i]!.bytes.length)}</b>
             </button>
           ))}
@@ -92,20 +128,21 @@ function ExchangeHead({ exchange, shown, onBack }: ExchangeHeadProps) {
         {id !== undefined && `, correlation id ${String(id)}`}
         {row.latency !== undefined && (
           <>
-            , answered in <b>{latencyText(row.latency)}</b>
+            , latency <b>{formatDuration(row.latency)}</b>
           </>
         )}
-        {row.answer === 'unanswered' && <b>, no answer</b>}
+        {OUTCOME_LABELS[row.answer] !== '' && <b>, {OUTCOME_LABELS[row.answer]}</b>}
         {clock !== '' && <time dateTime={clock}>, {clock.replace('T', ' ').replace('Z', ' UTC')}</time>}
       </p>
       <span className="exchange-steps">
-        <IconButton icon="up" label="Exchange before (K)" onClick={() => conversation.step(-1)} />
+        <IconButton icon="up" label="Previous exchange (K)" onClick={() => conversation.step(-1)} />
         <IconButton icon="down" label="Next exchange (J)" onClick={() => conversation.step(1)} />
         {canOpen && (
           <Button look="line" onClick={open}>
-            Open and change
+            Open in editor
           </Button>
         )}
+        <IconButton className="exchange-close" icon="close" label="Close the exchange" onClick={onBack} />
       </span>
       <ExchangeNotes row={row} />
     </header>
@@ -118,7 +155,7 @@ export function ExchangeNotes({ row }: Pick<ReadExchange, 'row'>) {
   return (
     <ul className="exchange-notes">
       {row.errors.map(({ code, name }) => (
-        <li key={code} className="is-error">
+        <li key={code} className={row.isUsual ? undefined : 'is-error'}>
           Error {code}: {name}
         </li>
       ))}

@@ -15,8 +15,8 @@ const FORMS: readonly {
   readonly hint: string
 }[] = [
   { form: 'pcapng', end: 'pcapng', label: 'Capture', hint: 'pcapng, for Wireshark and for this page' },
-  { form: 'jsonl', end: 'jsonl', label: 'JSON Lines', hint: 'one frame in each line, with API and version' },
-  { form: 'raw', end: 'bin', label: 'Raw frames', hint: 'the bytes of complete frames, one after another' },
+  { form: 'jsonl', end: 'jsonl', label: 'JSON Lines', hint: 'one frame per line, with API and version' },
+  { form: 'raw', end: 'bin', label: 'Raw frames', hint: 'the bytes of complete frames, concatenated' },
 ]
 
 export function ExportMenu(words: MenuWords) {
@@ -40,7 +40,7 @@ export function ExportMenu(words: MenuWords) {
   }
   const count = state?.filter === '' ? state.exchanges : (state?.matches ?? 0)
   // Files of a broker were never sent.
-  const isTraffic = (state?.servers.length ?? 0) > 0
+  const isTraffic = (state?.brokers ?? 0) > 0
   const mayHaveSecrets = state?.hasSecrets === true || state?.phase === 'reading' || state?.phase === 'searching'
   const items = (frame?: number) =>
     FORMS.filter(({ form }) => form !== 'pcapng' || isTraffic).map(({ form, end, label, hint }) => ({
@@ -55,7 +55,7 @@ export function ExportMenu(words: MenuWords) {
         subject: { title: 'Secrets', value: secrets, options: SECRET_CHOICES, onChange: setSecrets },
       })}
       groups={[
-        { title: count === 1 ? 'One exchange' : `All ${numberText(count)} exchanges of the list`, items: items() },
+        { title: count === 1 ? 'One exchange' : `All ${numberText(count)} exchanges in the list`, items: items() },
         ...(selected === null ? [] : [{ title: 'Only the selected one', items: items(selected) }]),
       ]}
     />

@@ -1,17 +1,19 @@
 /** The head of the list of a file: what was read, how far it is, and what was left out. */
 import { useEffect, useRef } from 'react'
-import { visibleText } from '../../../../codec/index.ts'
+import { formatDuration, visibleText } from '../../../../codec/index.ts'
 import { useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { FRONT_HREF, navigate } from '../../../shell/router.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { focusList } from './conversation-rows.tsx'
+import { FilterField } from './filter-field.tsx'
 import { Remarks, SaveMenu } from './head-parts.tsx'
 import { plural } from './row-words.ts'
 
 export function FileHead({ state }: { readonly state: ConversationState }) {
   const conversation = useConversation()
-  const { phase, name, exchanges, connections, servers, remarks, size, bytesRead, hasSecrets } = state
+  const { phase, name, exchanges, connections, clients, brokers, duration, remarks, size, bytesRead, hasSecrets } =
+    state
   const isReading = phase === 'reading'
   const title = useRef<HTMLHeadingElement>(null)
   // The page was drawn before there was something to read.
@@ -27,13 +29,12 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
         <span className="list-counts">
           {isReading
             ? `${plural(exchanges, 'exchange')} so far`
-            : [
-                servers.length > 0 && plural(connections, 'connection'),
-                servers.length > 0 && plural(servers.length, 'broker'),
-              ]
-                .filter(Boolean)
-                .join(', ')}
+            : brokers > 0 &&
+              [plural(clients, 'client'), plural(brokers, 'broker'), plural(connections, 'connection')]
+                .concat(duration === undefined ? [] : formatDuration(duration))
+                .join(' · ')}
         </span>
+        <FilterField state={state} />
         {isReading ? (
           <Button
             icon="close"
@@ -63,8 +64,8 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
           <progress max={size} value={bytesRead} aria-label="Reading the file" />
           <span>
             {(bytesRead / 1e6).toFixed(0)} of {(size / 1e6).toFixed(0)} MB
-            {state.secondsLeft === undefined ? '' : `, ${String(state.secondsLeft)} s left`}. What is read can be used
-            already.
+            {state.secondsLeft === undefined ? '' : `, ${String(state.secondsLeft)} s left`}. You can already use what
+            has been read.
           </span>
         </div>
       )}
@@ -73,10 +74,10 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
           Stopped after {(bytesRead / 1e6).toFixed(1)} MB: the rest of the file is not in the list.
         </p>
       )}
+      {!isReading && <Remarks remarks={remarks} />}
       {hasSecrets && phase === 'done' && (
         <p className="list-note">Not added to recent documents: it holds a password or a token</p>
       )}
-      {!isReading && <Remarks remarks={remarks} />}
     </>
   )
 }

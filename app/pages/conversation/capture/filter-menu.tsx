@@ -5,20 +5,22 @@ import { MenuContent, type MenuWords } from '../../../ui/menu.tsx'
 import type { Counted } from '../../../workers/conversation/types.ts'
 
 const FILTERS: readonly { readonly filter: Counted; readonly label: string; readonly hint?: string }[] = [
-  { filter: 'retry', label: 'Retries', hint: 'sent again after an error or without an answer' },
-  { filter: 'slow', label: 'Slow answers', hint: 'over 100 ms, except waits for records' },
-  { filter: 'throttled', label: 'Throttled', hint: 'the broker asks the client to wait' },
-  { filter: 'transaction', label: 'Open transactions', hint: 'records that a consumer does not get yet' },
-  { filter: 'leader', label: 'New leaders' },
-  { filter: 'coordinator', label: 'New coordinators' },
+  { filter: 'retry', label: 'Retries', hint: 'after an error or no response' },
+  { filter: 'slow', label: 'Slow responses', hint: 'latency over 100 ms, except long polls' },
+  { filter: 'error', label: 'All error codes', hint: 'including routine ones' },
+  { filter: 'throttled', label: 'Throttled', hint: 'the client exceeds a quota' },
+  { filter: 'transaction', label: 'Open transactions', hint: 'records held back from read_committed consumers' },
+  { filter: 'leader', label: 'Leader changes' },
+  { filter: 'coordinator', label: 'Coordinator changes' },
   { filter: 'session', label: 'Fetch sessions' },
 ]
 
 const WORDS: readonly (readonly [string, string])[] = [
   ['Fetch v11', 'an API, a version'],
-  ['topic:orders', 'also group: client: error: connection: id:'],
-  ['>100ms', 'time of the answer; >1MB for a size'],
-  ['"kettle"', 'a text in the bytes; -"kettle" leaves it out'],
+  ['topic:orders', 'also group: client: broker: error: connection: id:'],
+  ['latency>100ms', 'also size>1MB and time>2s'],
+  ['Acks=0 || MaxWaitMs>500', 'any protocol field; either of two filters'],
+  ['"kettle"', 'a string in the bytes; -"kettle" excludes it'],
 ]
 
 export function FilterMenu(words: MenuWords) {
@@ -36,7 +38,7 @@ export function FilterMenu(words: MenuWords) {
           })),
         },
         {
-          title: 'You can also write',
+          title: 'Examples',
           items: WORDS.map(([label, hint]) => ({ label, hint, onSelect: () => conversation.filter(label) })),
         },
       ]}

@@ -12,9 +12,12 @@ export function Remarks({ remarks }: { readonly remarks: readonly string[] }) {
   if (remarks.length === 1) return <p className="list-note">{visibleText(remarks[0]!)}</p>
   return (
     <details className="list-note">
-      <summary>{plural(remarks.length, 'remark')}</summary>
+      {/* The last one counts all that was skipped. */}
+      <summary>
+        {visibleText(remarks.at(-1)!)} {plural(remarks.length - 1, 'more note')}
+      </summary>
       <ul>
-        {remarks.map((text) => (
+        {remarks.slice(0, -1).map((text) => (
           <li key={text}>{visibleText(text)}</li>
         ))}
       </ul>

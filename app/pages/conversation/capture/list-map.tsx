@@ -24,7 +24,10 @@ export function ListMap({ count, first, visible, onGo }: ListMapProps) {
       conversation.map(lines)
     })
     observer.observe(line.current)
-    return () => observer.disconnect()
+    return () => {
+      observer.disconnect()
+      conversation.map(0)
+    }
   }, [conversation])
   const go = (y: number): void => {
     const top = line.current?.getBoundingClientRect().top ?? 0

@@ -7,9 +7,9 @@ export function MissingFile() {
   const name = visibleText(new URLSearchParams(location.search).get('capture') ?? '')
   return (
     <main id="main" className="missing-file" tabIndex={-1} data-page="conversation">
-      <h1 tabIndex={-1}>Open {name === '' ? 'a capture' : name} to go on</h1>
+      <h1 tabIndex={-1}>Open {name === '' ? 'a capture' : name} to continue</h1>
       <p>
-        The address has the filter and the selected exchange, but not the file: files stay on the machine where they are
+        The URL has the filter and the selected exchange, but not the file: files stay on the machine where they are
         opened. Choose the file again, or drop it here.
       </p>
       <FileButton look="solid" label="The file of the conversation" onFiles={openFiles}>

@@ -11,9 +11,9 @@ import { connect, isLiveAddress } from '../live/connect.ts'
 /** Resolves to whether the file is there. */
 export async function openAddressed({ document }: Visit): Promise<boolean> {
   const name = new URLSearchParams(location.search).get('capture') ?? ''
-  const { filter, selected } = addressedView()
+  const { filter, selected, tab } = addressedView()
   if (isLiveAddress()) {
-    connect(filter)
+    connect(filter, tab)
     return true
   }
   const open = captureConversation.store.getState()
@@ -24,11 +24,11 @@ export async function openAddressed({ document }: Visit): Promise<boolean> {
     if (open.filter !== filter) captureConversation.filter(filter)
     if (selected !== null && open.selected !== null && open.selected !== selected)
       void captureConversation.select(selected)
-    captureConversation.showSelected(true)
+    captureConversation.showTab(tab)
     return true
   }
   rememberFiles(document, files)
-  captureConversation.open(files, { filter, selected })
+  captureConversation.open(files, { filter, selected, tab })
   return true
 }
 

@@ -17,10 +17,3 @@ export function timeText(micros: number | undefined): string {
   )
   return `${hours!}:${minutes!.padStart(2, '0')}:${rest!.padStart(2, '0')}`
 }
-
-/** `0.04 ms`, `47 ms`, `3.0 s`. */
-export function latencyText(micros: number): string {
-  const millis = micros / 1e3
-  if (millis < 10) return `${millis.toFixed(2)} ms`
-  return millis < 1000 ? `${millis.toFixed(0)} ms` : `${(millis / 1000).toFixed(1)} s`
-}

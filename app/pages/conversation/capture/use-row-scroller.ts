@@ -64,6 +64,8 @@ export function useRowScroller(
   useLayoutEffect(() => {
     const element = scroller.current
     if (!element) return
+    // A tab that has just appeared scrolls to its row before the observer reports.
+    seen.current.height = element.clientHeight
     let timer: ReturnType<typeof setTimeout> | undefined
     const scrolled = (): void => {
       onScroll(element.scrollTop)

@@ -1,5 +1,5 @@
 /** Connects the page to the tap that serves it. */
-import { captureConversation } from '../../../shell/conversation/conversation-store.ts'
+import { captureConversation, type CaptureTab } from '../../../shell/conversation/conversation-store.ts'
 import { tapSecret } from '../../../shell/conversation/tap-secret.ts'
 import { rootUrl } from '../../../shell/root-url.ts'
 
@@ -12,10 +12,10 @@ export const connectAgain = (): void =>
   captureConversation.openTap({ url, secret: tapSecret() }, captureConversation.store.getState().filter)
 
 /** Connects with the secret of the address. A connection that is there stays, if the address brings no new secret. */
-export function connect(filter: string): void {
+export function connect(filter: string, tab: CaptureTab): void {
   const { isLive, state } = captureConversation.store.getState()
   const isNew = location.hash !== ''
   const secret = tapSecret()
   const isOpen = isLive && (state === null || state.phase === 'live')
-  if (isNew || !isOpen) captureConversation.openTap({ url, secret }, filter)
+  if (isNew || !isOpen) captureConversation.openTap({ url, secret }, filter, tab)
 }

@@ -13,11 +13,11 @@ export function FirstFrames({ tap: { address, brokers } }: { readonly tap: TapSt
     <div className="first-frames">
       <h2>Waiting for the first frame</h2>
       <p>
-        Let a client connect to this address, in place of the broker’s. The tap sends everything on to{' '}
-        {visibleText(brokers.join(', '))}, and shows it here at once.
+        Set a client’s bootstrap.servers to this address. The tap forwards its traffic to{' '}
+        {visibleText(brokers.join(', '))} and shows it here.
       </p>
       <Copied what="The address" text={address} />
-      <p>Or try a command that asks for the topics:</p>
+      <p>Or try a command that lists the topics:</p>
       {examples.map(({ name, command }) => (
         <Copied key={name} what={`The command for ${name}`} text={command} />
       ))}

@@ -6,6 +6,7 @@ import { Button } from '../../../ui/button.tsx'
 import { numberText } from '../../../ui/number-text.ts'
 import type { ConversationState, TapState } from '../../../workers/conversation/types.ts'
 import { focusList } from '../capture/conversation-rows.tsx'
+import { FilterField } from '../capture/filter-field.tsx'
 import { Remarks, SaveMenu } from '../capture/head-parts.tsx'
 import { plural } from '../capture/row-words.ts'
 import { connectAgain } from './connect.ts'
@@ -17,10 +18,10 @@ interface LiveHeadProps {
 
 /** What is said of a tap that gives no more frames. */
 const ENDS: Readonly<Partial<Record<TapState['status'], string>>> = {
-  ended: 'The tap has ended. All that came stays here.',
-  away: 'The tap still does not answer. All that came stays here.',
+  ended: 'The tap has ended. The frames received so far stay here.',
+  away: 'The tap still does not respond. The frames received so far stay here.',
   refused:
-    'The tap was started again and has a new secret: open the address that it has printed. All that came stays here.',
+    'The tap was restarted with a new secret: open the URL that it printed. The frames received so far stay here.',
 }
 
 export function LiveHead({ state, tap }: LiveHeadProps) {
@@ -49,18 +50,19 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
         <span className="visually-hidden" role="status">
           {words}
         </span>
+        <FilterField state={state} />
         <span className="list-tools">
           {isOpen && (
             <Button
               aria-keyshortcuts="p"
-              title={isPaused ? 'Go on (P)' : 'Pause (P)'}
+              title={isPaused ? 'Resume (P)' : 'Pause (P)'}
               onClick={() => conversation.pause(!isPaused)}
             >
-              {isPaused ? 'Go on' : 'Pause'}
+              {isPaused ? 'Resume' : 'Pause'}
             </Button>
           )}
           <Button
-            title="Forget all frames, here and in the tap"
+            title="Discard all frames, here and in the tap"
             onClick={() => {
               conversation.clear()
               focusList()
@@ -81,7 +83,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
               focusList()
             }}
           >
-            Connect again
+            Reconnect
           </Button>
         </p>
       )}

@@ -10,16 +10,16 @@ export function NoTap({ status }: Pick<TapState, 'status'>) {
         <>
           <h1 tabIndex={-1}>The secret is missing or wrong</h1>
           <p>
-            <code>wirescope tap</code> prints an address with a secret, so that nobody else can see the frames. It can
-            have another secret each time that it starts. Open the address that it has printed last.
+            <code>wirescope tap</code> prints a URL with a secret, so that nobody else can see the frames. The secret
+            can change when the tap restarts: open the URL that it printed last.
           </p>
         </>
       ) : (
         <>
-          <h1 tabIndex={-1}>No tap answers here</h1>
+          <h1 tabIndex={-1}>No tap is running here</h1>
           <p>
-            Live traffic comes from the command <code>wirescope tap</code>, which also serves this page. If it has
-            ended, start it again and open the address that it prints.
+            Live traffic comes from <code>wirescope tap</code>, which also serves this page. If it has ended, start it
+            again and open the URL that it prints.
           </p>
         </>
       )}

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { Ints } from './ints.ts'
+import { Ints } from '../../../codec/index.ts'
 import { NewestBytes } from './newest-bytes.ts'
 
 const step = fc.record({

@@ -1,0 +1,61 @@
+/** The findings by severity, each with a way to the field that proves it. */
+import { type Finding, formatCount, visibleText } from '../../../../../codec/index.ts'
+import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
+import { Button } from '../../../../ui/button.tsx'
+import { numberText } from '../../../../ui/number-text.ts'
+import type { Overview } from '../../../../workers/conversation/types.ts'
+import { useFirstRows } from './tables.tsx'
+
+const SEVERITY_LABELS = { error: 'Error', warning: 'Warning', info: 'Info' } as const
+const FIRST_FINDINGS = 12
+/** `linger.ms`, `acks=all`. */
+const SETTING = /\b([a-z]+(?:[._][a-z]+)+(?:=\w+)?|[a-z]+=\w+)/
+
+interface FindingsProps {
+  readonly overview: Overview
+  readonly onShow: (frame: number, path?: string) => void
+}
+
+export function Findings({ overview: { findings, omittedFindings, isFinal }, onShow }: FindingsProps) {
+  const conversation = useConversation()
+  const [shown, more] = useFirstRows(findings, FIRST_FINDINGS)
+  const show = ({ occurrences, path }: Finding): void => {
+    const { frame, connection } = occurrences[0]!
+    if (frame >= 0) onShow(frame, path)
+    else conversation.showList(`connection:${String(connection)}`)
+  }
+  return (
+    <section className="findings" aria-labelledby="findings-title">
+      <h2 id="findings-title">
+        {findings.length === 0 ? 'No findings' : formatCount(findings.length, 'finding')}
+        {!isFinal && ' so far'}
+      </h2>
+      <ul>
+        {shown.map((finding, i) => (
+          <li key={i} className={`is-${finding.severity}`}>
+            <strong>{SEVERITY_LABELS[finding.severity]}</strong>
+            <div>
+              <p id={`finding-${String(i)}`}>{visibleText(finding.what)}</p>
+              <p>
+                {visibleText(finding.advice)
+                  .split(SETTING)
+                  .map((part, n) => (n % 2 === 1 ? <code key={n}>{part}</code> : part))}
+              </p>
+            </div>
+            <small>
+              {finding.count > 1 && <b>{numberText(finding.count)}× </b>}
+              {finding.code}
+            </small>
+            <Button look="line" aria-describedby={`finding-${String(i)}`} onClick={() => show(finding)}>
+              Show
+            </Button>
+          </li>
+        ))}
+      </ul>
+      {more}
+      {omittedFindings > 0 && (
+        <p>{formatCount(omittedFindings, 'event')} could not be considered: there are too many different findings.</p>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,72 @@
+/** The first tab of a capture: its timeline, findings and tables, for the exchanges that match the filter. */
+import { useEffect, useMemo, useState } from 'react'
+import { labelTables } from '../../../../../codec/index.ts'
+import { useConversation, useConversationState } from '../../../../shell/conversation/conversation-store.ts'
+import { sampleCalled } from '../../../../shell/conversation/samples.ts'
+import type { Overview as OverviewData } from '../../../../workers/conversation/types.ts'
+import { Nothing, type TabProps } from '../conversation-list.tsx'
+import { Tabs } from '../tabs.tsx'
+import { Findings } from './findings.tsx'
+import { GroupTable, TrafficTable } from './tables.tsx'
+import { Timeline } from './timeline.tsx'
+import './overview.css'
+
+export function Overview({ state, onOpen }: TabProps) {
+  const conversation = useConversation()
+  const overview = useConversationState((open) => open.overview)
+  const files = useConversationState((open) => open.files)
+  // Other files have another worker.
+  useEffect(() => {
+    conversation.watchOverview(true)
+    return () => conversation.watchOverview(false)
+  }, [conversation, files])
+  if (!overview) return null
+  const sample = sampleCalled(new URLSearchParams(location.search).get('capture') ?? '')
+  const showField = (frame: number, path?: string): void => {
+    conversation.showList()
+    conversation.showField(frame, path)
+    onOpen()
+  }
+  return (
+    <div className="overview" aria-busy={!overview.isFinal && !state.tap}>
+      {sample && (
+        <p className="overview-sample">
+          <b>{sample.title}</b> {sample.why}
+        </p>
+      )}
+      {overview.timeline && <Timeline {...overview.timeline} />}
+      {(state.matches > 0 || overview.findings.length > 0) && <Findings overview={overview} onShow={showField} />}
+      {state.matches === 0 ? <Nothing state={state} /> : <Breakdown overview={overview} onShow={showField} />}
+    </div>
+  )
+}
+
+function Breakdown({
+  overview,
+  onShow,
+}: {
+  readonly overview: OverviewData
+  readonly onShow: (frame: number, path?: string) => void
+}) {
+  const [chosen, choose] = useState('')
+  const tables = useMemo(() => labelTables(overview.tables), [overview.tables])
+  const tabs = [
+    ...tables.map(({ title, rows }) => ({ id: title, title: `${title}s`, count: rows.length })),
+    { id: 'Group', title: 'Groups', count: overview.groups.length },
+  ].filter(({ count }) => count > 0)
+  const tab = tabs.find(({ id }) => id === chosen) ?? tabs[0]
+  if (!tab) return null
+  const table = tables.find(({ title }) => title === tab.id)
+  return (
+    <section>
+      <Tabs label="Traffic by" panel="overview-table" tabs={tabs} value={tab.id} onChange={choose} />
+      <div id="overview-table" className="overview-table" role="tabpanel" aria-label={tab.title}>
+        {table ? (
+          <TrafficTable {...table} />
+        ) : (
+          <GroupTable groups={overview.groups} scale={overview.timeline?.scale} onShow={onShow} />
+        )}
+      </div>
+    </section>
+  )
+}

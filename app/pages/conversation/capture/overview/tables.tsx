@@ -1,0 +1,169 @@
+/** The tables of the overview: traffic, which can be sorted and filters the list, and the assignments of groups. */
+import { useState, type ReactNode } from 'react'
+import {
+  FIGURE_COLUMNS,
+  formatAssignment,
+  formatCount,
+  formatFigure,
+  narrowFilter,
+  quoteFilterValue,
+  visibleText,
+} from '../../../../../codec/index.ts'
+import type { GroupHistory, LabelledRow, LabelledTable, TimeScale, TrafficFigures } from '../../../../../codec/index.ts'
+import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
+import { Button } from '../../../../ui/button.tsx'
+import { numberText } from '../../../../ui/number-text.ts'
+import { timeText } from '../row-words.ts'
+
+const PAGE_SIZE = 100
+
+/** The first items, and a button for more. */
+export function useFirstRows<Item>(items: readonly Item[], first = PAGE_SIZE): readonly [readonly Item[], ReactNode] {
+  const [limit, setLimit] = useState(first)
+  const more = items.length > limit && (
+    <Button look="line" className="overview-more" onClick={() => setLimit(limit + PAGE_SIZE)}>
+      Show more ({numberText(items.length - limit)} left)
+    </Button>
+  )
+  return [items.slice(0, limit), more]
+}
+
+function useNarrowing(): (term: string) => void {
+  const conversation = useConversation()
+  return (term) => conversation.showList(narrowFilter(conversation.store.getState().filter, term))
+}
+
+interface Order {
+  readonly by: keyof TrafficFigures | 'name'
+  readonly isAscending: boolean
+}
+
+const collator = new Intl.Collator('en', { numeric: true })
+
+/** Rows without a value come last in both directions. */
+function compareRows(a: LabelledRow, b: LabelledRow, { by, isAscending }: Order): number {
+  const sign = isAscending ? 1 : -1
+  if (by === 'name') return sign * collator.compare(a.name, b.name)
+  const [x, y] = [a.figures[by], b.figures[by]]
+  return x === null || y === null ? Number(x === null) - Number(y === null) : sign * (x - y)
+}
+
+export function TrafficTable({ title, rows }: LabelledTable) {
+  const narrow = useNarrowing()
+  const [order, setOrder] = useState<Order>({ by: 'requests', isAscending: false })
+  const [shown, more] = useFirstRows(rows.toSorted((a, b) => compareRows(a, b, order)))
+  const head = (by: Order['by'], text: string, about?: string) => (
+    <th key={by} scope="col" aria-sort={order.by !== by ? undefined : order.isAscending ? 'ascending' : 'descending'}>
+      <button
+        type="button"
+        title={about}
+        onClick={() => setOrder({ by, isAscending: order.by === by ? !order.isAscending : by === 'name' })}
+      >
+        {text}
+      </button>
+    </th>
+  )
+  return (
+    <>
+      <table className="traffic-table">
+        <thead>
+          <tr>
+            {head('name', title)}
+            {FIGURE_COLUMNS.map((column) => head(column.key, column.title, column.about))}
+          </tr>
+        </thead>
+        <tbody>
+          {shown.map(({ name, detail, filter, figures }) => (
+            // The button's click bubbles up to here.
+            <tr key={filter + detail} onClick={() => narrow(filter)}>
+              <th scope="row" title={visibleText(`${name} ${detail}`)}>
+                <button type="button">{visibleText(name)}</button> <small>{visibleText(detail)}</small>
+              </th>
+              {FIGURE_COLUMNS.map((column) => (
+                <td
+                  key={column.key}
+                  className={
+                    (figures[column.key] ?? 0) === 0 ? 'is-zero' : column.key === 'errors' ? 'is-error' : undefined
+                  }
+                >
+                  {formatFigure(figures, column)}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {more}
+    </>
+  )
+}
+
+interface GroupTableProps {
+  readonly groups: readonly GroupHistory[]
+  readonly scale: TimeScale | undefined
+  readonly onShow: (frame: number, path?: string) => void
+}
+
+export function GroupTable({ groups, scale, onShow }: GroupTableProps) {
+  const narrow = useNarrowing()
+  const [shown, more] = useFirstRows(
+    groups.flatMap((history) => history.assignments.map((one, i) => ({ ...one, history, isFirst: i === 0 }))),
+  )
+  const percent = (time: number): number =>
+    scale ? Math.max(0, Math.min(100, (100 * (time - scale.start)) / (scale.step * scale.count))) : 0
+  return (
+    <>
+      <table className="group-table">
+        <thead>
+          <tr>
+            {['Group', 'Member', 'Partitions', 'From (s)', 'To (s)', 'Period'].map((title) => (
+              <th key={title} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {shown.map(
+            ({ history: { group, protocol, omitted }, isFirst, member, client, topics, frame, from, to }, i) => (
+              <tr key={i}>
+                <td>
+                  {isFirst && (
+                    <>
+                      <button type="button" onClick={() => narrow(`group=${quoteFilterValue(group)}`)}>
+                        {visibleText(group)}
+                      </button>{' '}
+                      <small>
+                        {protocol} protocol{omitted > 0 && `, without ${formatCount(omitted, 'older assignment')}`}
+                      </small>
+                    </>
+                  )}
+                </td>
+                <th scope="row" title={visibleText(member)}>
+                  {visibleText(client)} <small>…{visibleText(member.slice(-6))}</small>
+                </th>
+                <td>
+                  <button type="button" title="Show the assignment" onClick={() => onShow(frame, 'body.Assignment')}>
+                    {visibleText(formatAssignment(topics))}
+                  </button>
+                </td>
+                <td>{timeText(from)}</td>
+                <td>{to === null ? 'end' : timeText(to)}</td>
+                <td className="group-period">
+                  <i
+                    className={topics.length === 0 ? 'is-empty' : undefined}
+                    style={{
+                      marginLeft: `${String(percent(from))}%`,
+                      marginRight: `${String(100 - percent(to ?? Infinity))}%`,
+                    }}
+                  />
+                </td>
+              </tr>
+            ),
+          )}
+        </tbody>
+      </table>
+      {more}
+    </>
+  )
+}

@@ -1,0 +1,140 @@
+/** Requests, errors and latency over time. Dragging, or Shift with arrow keys, puts a time range into the filter. */
+import { useState, type KeyboardEvent, type PointerEvent } from 'react'
+import { formatCount, formatDuration, type TimeRange, timeRangeOf, withTimeRange } from '../../../../../codec/index.ts'
+import { useConversation, useConversationState } from '../../../../shell/conversation/conversation-store.ts'
+import { numberText } from '../../../../ui/number-text.ts'
+import type { TimelineData } from '../../../../workers/conversation/types.ts'
+import { timeText } from '../row-words.ts'
+
+const percent = (share: number): string => `${String(100 * Math.max(0, Math.min(1, share)))}%`
+const seconds = (micros: number): string => timeText(micros) + (micros < 1e9 ? ' s' : '')
+const rangeText = ([from, to]: TimeRange): string => `${seconds(from)} to ${seconds(to)}`
+
+export function Timeline({ scale: { start, step, count }, intervals, totals }: TimelineData) {
+  const conversation = useConversation()
+  const filter = useConversationState((open) => open.filter)
+  /** Intervals: the one under the pointer or keyboard, and the one where a selection began. */
+  const [cursor, setCursor] = useState<number | null>(null)
+  const [anchor, setAnchor] = useState<number | null>(null)
+  const clamp = (interval: number): number => Math.max(0, Math.min(count - 1, interval))
+  const at = clamp(cursor ?? 0)
+  const spanOf = (a: number, b: number): TimeRange => [
+    start + step * Math.min(a, b),
+    start + step * (Math.max(a, b) + 1),
+  ]
+  const range = anchor === null ? timeRangeOf(filter) : spanOf(anchor, at)
+  const apply = (next: TimeRange | undefined): void => {
+    conversation.filter(withTimeRange(filter, next))
+    setAnchor(null)
+  }
+  const intervalOf = ({ clientX, currentTarget }: PointerEvent): number => {
+    const { left, width } = currentTarget.getBoundingClientRect()
+    return clamp(Math.floor(((clientX - left) / width) * count))
+  }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const to = { ArrowLeft: at - 1, ArrowRight: at + 1, PageUp: at - 10, PageDown: at + 10, Home: 0, End: count }[
+      event.key
+    ]
+    if (to !== undefined && !event.altKey) {
+      setAnchor(event.shiftKey ? (anchor ?? at) : null)
+      setCursor(clamp(to))
+    } else if (event.key === 'Enter') apply(spanOf(anchor ?? at, at))
+    else if (event.key === 'Escape' && range) apply(undefined)
+    else return
+    event.preventDefault()
+  }
+  const place = ([from, to]: TimeRange) => ({
+    left: percent((from - start) / (step * count)),
+    right: percent(1 - (to - start) / (step * count)),
+  })
+  const { requests, errors, p99Ms } = intervals[at]!
+  const reading = `${rangeText(spanOf(at, at))}: ${formatCount(requests, 'request')}, ${formatCount(errors, 'error')}${p99Ms === null ? '' : `, p99 ${formatDuration(p99Ms * 1000)}`}`
+  const latencies = intervals.map((one) => 1000 * (one.p99Ms ?? 0))
+  return (
+    <section className="timeline" aria-label="Timeline">
+      <div
+        className="timeline-plot"
+        role="slider"
+        tabIndex={0}
+        aria-label="Time. Hold Shift to select a range"
+        aria-valuemin={0}
+        aria-valuemax={count - 1}
+        aria-valuenow={at}
+        aria-valuetext={reading}
+        onKeyDown={onKeyDown}
+        onKeyUp={({ key }) => key === 'Shift' && anchor !== null && apply(range)}
+        onPointerDown={(event) => {
+          if (event.button !== 0) return
+          event.currentTarget.setPointerCapture(event.pointerId)
+          setAnchor(intervalOf(event))
+          setCursor(intervalOf(event))
+        }}
+        onPointerMove={(event) => setCursor(intervalOf(event))}
+        onPointerUp={(event) => anchor !== null && apply(spanOf(anchor, intervalOf(event)))}
+        onPointerCancel={() => setAnchor(null)}
+        onPointerLeave={() => setCursor(null)}
+      >
+        {range && <span className="timeline-range" style={place(range)} />}
+        {cursor !== null && <span className="timeline-cursor" style={place(spanOf(at, at))} />}
+        <Band
+          name="requests"
+          title="Requests"
+          values={intervals.map((one) => one.requests)}
+          behind={totals}
+          format={(max) => `${numberText(max)} per ${formatDuration(step)}`}
+        />
+        <Band name="errors" title="Errors" values={intervals.map((one) => one.errors)} format={numberText} />
+        <Band name="latency" title="p99 latency" values={latencies} format={formatDuration} />
+      </div>
+      <p className="timeline-axis">
+        <span>{seconds(start)}</span>
+        <span>
+          {cursor !== null && anchor === null
+            ? reading
+            : range
+              ? rangeText(range)
+              : 'Drag, or use Shift and arrow keys, to select a time range'}
+          {range && (
+            <button type="button" onClick={() => apply(undefined)}>
+              Clear range
+            </button>
+          )}
+        </span>
+        <span>{seconds(start + step * count)}</span>
+      </p>
+    </section>
+  )
+}
+
+interface BandProps {
+  readonly name: string
+  readonly title: string
+  readonly values: readonly number[]
+  /** The same without the filter. */
+  readonly behind?: readonly number[]
+  readonly format: (max: number) => string
+}
+
+/** The smallest value is still visible. */
+const MIN_BAR = 0.05
+
+function Band({ name, title, values, behind = [], format }: BandProps) {
+  const max = Math.max(...values, ...behind)
+  const bars = (all: readonly number[]): string =>
+    all
+      .map((value, x) =>
+        value === 0 ? '' : `M${String(x + 0.1)} 1V${String(1 - Math.max(MIN_BAR, value / max))}h.8V1z`,
+      )
+      .join('')
+  return (
+    <div className={`timeline-band is-${name}`}>
+      <span>
+        <b>{title}</b> <small>{max === 0 ? 'none' : `max ${format(max)}`}</small>
+      </span>
+      <svg viewBox={`0 0 ${String(values.length)} 1`} preserveAspectRatio="none" aria-hidden="true">
+        <path className="is-behind" d={bars(behind)} />
+        <path d={bars(values)} />
+      </svg>
+    </div>
+  )
+}

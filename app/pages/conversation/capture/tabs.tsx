@@ -1,0 +1,41 @@
+/** A row of tabs: one tab stop, in which arrow keys choose. */
+import type { KeyboardEvent } from 'react'
+import { numberText } from '../../../ui/number-text.ts'
+
+interface TabsProps<Id extends string> {
+  readonly label: string
+  /** The id of the element with the role `tabpanel`. */
+  readonly panel: string
+  readonly tabs: readonly { readonly id: Id; readonly title: string; readonly count?: number | undefined }[]
+  readonly value: Id
+  readonly onChange: (id: Id) => void
+}
+
+export function Tabs<Id extends string>({ label, panel, tabs, value, onChange }: TabsProps<Id>) {
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const at = tabs.findIndex(({ id }) => id === value)
+    const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key]
+    if (to === undefined || event.altKey) return
+    event.preventDefault()
+    const next = (to + tabs.length) % tabs.length
+    event.currentTarget.querySelectorAll('button')[next]!.focus()
+    onChange(tabs[next]!.id)
+  }
+  return (
+    <div className="capture-tabs" role="tablist" aria-label={label} onKeyDown={onKeyDown}>
+      {tabs.map(({ id, title, count }) => (
+        <button
+          key={id}
+          type="button"
+          role="tab"
+          aria-selected={id === value}
+          aria-controls={panel}
+          tabIndex={id === value ? 0 : -1}
+          onClick={() => onChange(id)}
+        >
+          {title} {count !== undefined && <b>{numberText(count)}</b>}
+        </button>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,132 @@
+/** Computes the overview of the exchanges that match the filter, in time slices, and again when they change. */
+import {
+  type GroupHistory,
+  type Inspection,
+  intervalAt,
+  isFirst,
+  type Occurrence,
+  timeRangeOf,
+  type TimeScale,
+  Traffic,
+  withTimeRange,
+} from '../../../codec/index.ts'
+import type { ShownList } from './shown-list.ts'
+import { pause, TURN } from './turns.ts'
+import type { Overview } from './types.ts'
+
+const INTERVALS = 120
+/** In microseconds. Time ranges are whole milliseconds. */
+const MIN_STEP = 1000
+/** While input arrives, the worker rests this many times as long as a run took. */
+const REST_FACTOR = 4
+
+export class OverviewRun {
+  #isWatched = false
+  #isRunning = false
+  #isStale = false
+  #isUrgent = false
+  #rest: ReturnType<typeof setTimeout> | undefined
+
+  constructor(
+    private readonly inspection: Inspection,
+    private readonly shown: ShownList,
+    private readonly emit: (overview: Overview) => void,
+    /** Whether the exchanges will not change any more. */
+    private readonly isFinal: () => boolean,
+  ) {}
+
+  /** Nothing is computed unless the page shows it. */
+  watch(isWatched: boolean): void {
+    this.#isWatched = isWatched
+    this.update(true)
+  }
+
+  /** An urgent update abandons the current run, and does not wait. */
+  update(isUrgent = this.isFinal()): void {
+    this.#isStale = true
+    this.#isUrgent ||= isUrgent
+    if (this.#isWatched && !this.#isRunning && (this.#isUrgent || this.#rest === undefined)) void this.#run()
+  }
+
+  async #run(): Promise<void> {
+    clearTimeout(this.#rest)
+    this.#isRunning = true
+    await pause()
+    this.#isStale = this.#isUrgent = false
+    const started = performance.now()
+    const overview = await this.#compute()
+    if (overview) this.emit(overview)
+    this.#isRunning = false
+    const resume = (): void => {
+      this.#rest = undefined
+      if (this.#isStale) this.update()
+    }
+    this.#rest = setTimeout(resume, overview ? REST_FACTOR * (performance.now() - started) : 0)
+  }
+
+  async #compute(): Promise<Overview | undefined> {
+    const { inspection, shown } = this
+    const isFinal = this.isFinal()
+    const { scale, totals } = this.#countByTime()
+    const traffic = new Traffic(inspection, scale)
+    const frames = shown.rows.firstFrames()
+    const groups = new Set<string>()
+    for (let i = 0, end = performance.now() + TURN; i < frames.length; i++) {
+      if (frames[i]! >= inspection.list.first) traffic.add(frames[i]!)
+      for (const group of inspection.factsOf(frames[i]!)?.groups ?? []) groups.add(group)
+      if (i % 256 !== 255 || performance.now() < end) continue
+      await pause()
+      if (this.#isUrgent) return undefined
+      end = performance.now() + TURN
+    }
+    return {
+      isFinal,
+      findings: inspection.findings.report(shown.filter.terms.length === 0 ? undefined : this.#matches),
+      omittedFindings: inspection.findings.omitted,
+      tables: traffic.tables(),
+      groups: this.#histories(groups),
+      timeline: scale && { scale, totals, intervals: traffic.timeline() },
+    }
+  }
+
+  /** The timeline always covers the whole capture, so that a selected range can be changed. */
+  #countByTime(): { readonly scale?: TimeScale; readonly totals: number[] } {
+    const { list } = this.inspection
+    const { exchanges } = this.shown
+    if (!list.hasTimes || exchanges.length === 0 || list.kind(exchanges.at(0)) === 'record-batch') return { totals: [] }
+    const start = Math.floor(list.time(exchanges.at(0)) / MIN_STEP) * MIN_STEP
+    const step = Math.ceil((list.endTime + 1 - start) / INTERVALS / MIN_STEP) * MIN_STEP
+    const scale = { start, step, count: Math.ceil((list.endTime + 1 - start) / step) }
+    const totals = new Array<number>(scale.count).fill(0)
+    for (let i = 0; i < exchanges.length; i++) totals[intervalAt(scale, list.time(exchanges.at(i)))]!++
+    return { scale, totals }
+  }
+
+  get #isOnlyTime(): boolean {
+    return withTimeRange(this.shown.filter.text, undefined) === ''
+  }
+
+  #overlapsRange(start: number, end: number): boolean {
+    const [from, to] = timeRangeOf(this.shown.filter.text) ?? [-Infinity, Infinity]
+    return start <= to && end >= from
+  }
+
+  readonly #matches = ({ frame, connection }: Occurrence): boolean => {
+    const { list } = this.inspection
+    const { rows } = this.shown
+    const { time = 0 } = list.connections[connection]!
+    if (frame < 0) return rows.connections.has(connection) || (this.#isOnlyTime && this.#overlapsRange(time, time))
+    const first = isFirst(list, frame) ? frame : list.partner(frame)
+    return rows.find(first)?.frame === first
+  }
+
+  #histories(matching: ReadonlySet<string>): GroupHistory[] {
+    return this.inspection.groups
+      .report(this.inspection.notes.topicName)
+      .map((one) => ({
+        ...one,
+        assignments: one.assignments.filter(({ from, to }) => this.#overlapsRange(from, to ?? Infinity)),
+      }))
+      .filter(({ group, assignments }) => assignments.length > 0 && (this.#isOnlyTime || matching.has(group)))
+  }
+}
