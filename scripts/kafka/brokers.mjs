@@ -19,12 +19,18 @@ import { CACHE, javaArguments, kafkaProblem } from './installed.mjs'
 
 /**
  * Starts brokers on free ports and waits until each of them answers that all are there.
- * @param {{ brokers?: number, advertise?: (port: number, isController: boolean) => number | Promise<number>, cancelled?: Promise<unknown>, settings?: Record<string, string | number> }} [options]
+ * @param {{ brokers?: number, advertise?: (port: number, isController: boolean) => number | Promise<number>, cancelled?: Promise<unknown>, settings?: Record<string, string | number>, moreListeners?: string[] }} [options]
  *   `advertise` gives the port at which others reach a port of a broker, such as that of a proxy; `cancelled` ends a start;
- *   `settings` are more properties of each broker
+ *   `settings` are more properties of each broker; `moreListeners` are of the first, such as `SSL://127.0.0.1:9094`
  * @returns {Promise<Kafka>}
  */
-export async function startKafka({ brokers = 1, advertise = (port) => port, cancelled, settings: more = {} } = {}) {
+export async function startKafka({
+  brokers = 1,
+  advertise = (port) => port,
+  cancelled,
+  settings: more = {},
+  moreListeners = [],
+} = {}) {
   const problem = kafkaProblem()
   if (problem !== undefined) throw new Error(problem)
   const folder = mkdtempSync(join(CACHE, 'storage-'))
@@ -38,7 +44,10 @@ export async function startKafka({ brokers = 1, advertise = (port) => port, canc
     const file = join(folder, `${i + 1}.properties`)
     /** @param {number | undefined} own @param {number} ofController */
     const listeners = (own, ofController) =>
-      `PLAINTEXT://127.0.0.1:${own}${isController ? `,CONTROLLER://127.0.0.1:${ofController}` : ''}`
+      [
+        `PLAINTEXT://127.0.0.1:${own}`,
+        ...(isController ? [`CONTROLLER://127.0.0.1:${ofController}`, ...moreListeners] : []),
+      ].join()
     const settings = {
       'node.id': i + 1,
       'process.roles': isController ? 'broker,controller' : 'broker',
@@ -135,7 +144,7 @@ function commonSettings(brokers) {
 }
 
 /** Ports that nobody uses now. @param {number} count @returns {Promise<number[]>} */
-async function freePorts(count) {
+export async function freePorts(count) {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'))
   await Promise.all(servers.map((server) => once(server, 'listening')))
   const ports = servers.map((server) => /** @type {import('node:net').AddressInfo} */ (server.address()).port)

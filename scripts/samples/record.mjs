@@ -4,13 +4,12 @@
  * packets, and ports 9092 to 9094.
  */
 // @ts-check
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import { startKafka } from '../kafka/brokers.mjs'
+import { capture } from '../kafka/capture.mjs'
 import { createProxies } from '../kafka/proxy.mjs'
 import { start } from '../kafka/sessions.mjs'
 import { SESSIONS } from './sessions.mjs'
@@ -41,7 +40,7 @@ async function record(file, { brokers, settings, topics, before, run }) {
     for (const topic of [...topics, '__consumer_offsets', '__transaction_state'])
       while (!/ with [1-9]/.test(await describe(topic))) await sleep(100)
     await before?.()
-    const packets = await capture(run)
+    const packets = await capture('tcp portrange 9092-9094', run)
     const bytes = file.endsWith('.gz') ? gzipSync(packets, { level: 9 }) : packets
     writeFileSync(fileURLToPath(new URL(`../../${file}`, import.meta.url)), bytes)
     console.log(`${file}: ${bytes.length} bytes`)
@@ -49,26 +48,4 @@ async function record(file, { brokers, settings, topics, before, run }) {
     await kafka.stop()
     await proxies.close()
   }
-}
-
-/** The packets from and to the brokers while `run` runs. @param {() => Promise<unknown>} run */
-async function capture(run) {
-  const options = ['-i', 'lo', '-U', '--immediate-mode', '-w', '-', 'tcp portrange 9092-9094']
-  const tcpdump = spawn('tcpdump', options, { stdio: ['ignore', 'pipe', 'inherit'] })
-  const closed = once(tcpdump, 'close')
-  /** @type {Buffer[]} */
-  const chunks = []
-  tcpdump.stdout.on('data', (chunk) => chunks.push(chunk))
-  // The head of the file comes when the capture has begun.
-  await Promise.race([once(tcpdump.stdout, 'data'), closed])
-  if (chunks.length === 0) throw new Error('tcpdump cannot capture; it says why above.')
-  try {
-    await run()
-    // The last packets are still on their way.
-    await sleep(500)
-  } finally {
-    tcpdump.kill('SIGINT')
-    await closed
-  }
-  return Buffer.concat(chunks)
 }

@@ -1,0 +1,27 @@
+/** Captures loopback traffic with tcpdump. */
+// @ts-check
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+
+/** The packets that match the filter while `run` runs. @param {string} filter @param {() => Promise<unknown>} run */
+export async function capture(filter, run) {
+  const options = ['-i', 'lo', '-U', '-B', '131072', '--immediate-mode', '-w', '-', filter]
+  const tcpdump = spawn('tcpdump', options, { stdio: ['ignore', 'pipe', 'inherit'] })
+  const closed = once(tcpdump, 'close')
+  /** @type {Buffer[]} */
+  const chunks = []
+  tcpdump.stdout.on('data', (chunk) => chunks.push(chunk))
+  // The head of the file comes when the capture has begun.
+  await Promise.race([once(tcpdump.stdout, 'data'), closed])
+  if (chunks.length === 0) throw new Error('tcpdump cannot capture; it says why above.')
+  try {
+    await run()
+    // The last packets are still on their way.
+    await sleep(500)
+  } finally {
+    tcpdump.kill('SIGINT')
+    await closed
+  }
+  return Buffer.concat(chunks)
+}
