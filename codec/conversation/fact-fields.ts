@@ -71,7 +71,12 @@ export const wanted: Wanted<What> = ({ name, type, schema }, message, parent) =>
 function errorIn(parent: ResolvedField | undefined, name: string): What {
   const fields = parent?.schema.fields ?? []
   const topic = fields.findIndex(({ entityType }) => entityType === 'topicName')
-  return !parent ? 'error' : topic > fields.findIndex((field) => field.name === name) ? 'earlyError' : 'partError'
+  const hasTopics = fields.some((field) => field.fields?.some(({ entityType }) => entityType === 'topicName'))
+  return !parent || hasTopics
+    ? 'error'
+    : topic > fields.findIndex((field) => field.name === name)
+      ? 'earlyError'
+      : 'partError'
 }
 
 const LAST_CONSUMER_VERSION = 3

@@ -38,7 +38,7 @@ export const acks0ConnectionClosed: Rule = ({ list, notes, factsOf, markLost, re
         const topics = formatNames([...new Set(facts.flatMap((one) => one.topics).map(notes.topicName))])
         return {
           severity: 'error',
-          what: `${session.client} likely lost ${records} or more for ${topics}: the broker closed the connection after Produce with acks=0, its only way to report an error.`,
+          what: `${session.client} likely lost at least ${records} of topic ${topics}: the broker closed the connection after Produce with acks=0, its only way to report an error.`,
           advice:
             'Set acks=all to get the error. Common causes are max.message.bytes, a missing topic and a leader change.',
         }
@@ -48,42 +48,39 @@ export const acks0ConnectionClosed: Rule = ({ list, notes, factsOf, markLost, re
 })
 
 export const staleLeader: Rule = ({ list, notes, cluster, report }) => {
-  const check = (frame: SeenFrame, topic: number, partition: number): boolean => {
+  /** True if it is known by now that another broker leads the partition. */
+  const check = (frame: SeenFrame, { topic, partition }: { topic: number; partition: number }): boolean => {
     const { session, request, apiKey } = frame
-    const leader = notes.leaderOf(topic, partition)
-    const node = leader && cluster.nodeAt(session.listener)
-    if (!leader || node === undefined || node === leader.node || request < 0) return false
-    // A client cannot know of a change that only this response announces.
-    const wasKnown = leader.since < request
-    return report(frame, `${String(apiKey)} ${String(wasKnown)}`, () => {
-      const sent = `${session.client} sent ${apiName(apiKey)} for ${notes.topicOf(topic)}-${String(partition)} to broker ${String(node)}`
-      const path = list.isResponse(frame.index)
-        ? locateError(frame, ERROR.NOT_LEADER_OR_FOLLOWER).path
-        : 'body.TopicData'
-      return {
-        path,
-        judge: (frames) =>
-          // Then it is the metadata that was stale.
-          frames.every((one) => !list.isResponse(one) && list.partner(one) >= 0)
-            ? undefined
-            : {
-                severity: wasKnown ? 'warning' : 'info',
-                what: `${sent}, but ${wasKnown ? 'earlier metadata already names' : 'the response names'} broker ${String(leader.node)} as its leader.`,
-                advice:
-                  'If this persists, lower metadata.max.age.ms or upgrade the client, and check that each broker has its own advertised.listeners.',
-              },
-      }
-    })
+    const isResponse = frame.index !== request
+    const known = notes.leaderOf(topic, partition)
+    const node = cluster.nodeAt(session.listener)
+    const other = known?.node === node ? undefined : known
+    if (node === undefined || (!other && !isResponse)) return false
+    const wasKnown = other !== undefined && other.since < request
+    report(frame, [apiKey, isResponse, wasKnown, !other].join(), () => ({
+      path: isResponse ? locateError(frame, ERROR.NOT_LEADER_OR_FOLLOWER).path : 'body.TopicData',
+      judge(frames) {
+        const leader = (other ?? notes.leaderOf(topic, partition))?.node ?? node
+        // Where there is a response, it decides.
+        if (leader === node || (!isResponse && frames.every((one) => list.partner(one) >= 0))) return undefined
+        return {
+          // Every client learns of a new leader through one failed request.
+          severity: wasKnown ? 'warning' : 'info',
+          what: `${session.client} sent ${apiName(apiKey)} for ${notes.topicOf(topic)}-${String(partition)} to broker ${String(node)}, but ${wasKnown ? 'metadata had already named' : 'newer metadata names'} broker ${String(leader)} as its leader.`,
+          advice:
+            'If this persists, lower metadata.max.age.ms or upgrade the client, and check that each broker has its own advertised.listeners.',
+        }
+      },
+    }))
+    return other !== undefined
   }
   return {
     apis: [API.Produce],
-    request: (frame) =>
-      void (
-        frame.facts.isOneWay && notes.details.recordSets.some(({ topic, partition }) => check(frame, topic, partition))
-      ),
-    error: (frame, { code }) =>
-      code === ERROR.NOT_LEADER_OR_FOLLOWER &&
-      notes.details.failed.some((one) => one.code === code && check(frame, one.topic, one.partition)),
+    request: (frame) => void notes.details.recordSets.some((set) => check(frame, set)),
+    error(frame, { code }) {
+      const failed = notes.details.failed.find((one) => one.code === code)
+      return code === ERROR.NOT_LEADER_OR_FOLLOWER && failed !== undefined && check(frame, failed)
+    },
   }
 }
 
@@ -156,9 +153,10 @@ export const producerChurn: Rule = ({ list, report }) => {
       if (sums.producers++ === 0) remember(applications, name, sums)
       const judge: Draft['judge'] = (frames) => {
         const { producers, records } = sums
-        if (producers < MIN_PRODUCERS || records > MAX_RECORDS_PER_PRODUCER * producers) return undefined
+        const isMany = producers >= MANY_PRODUCERS
+        if (producers < MIN_PRODUCERS || records > (isMany ? MAX_RECORDS_PER_PRODUCER : 2) * producers) return undefined
         return {
-          severity: producers >= MANY_PRODUCERS && records > 0 ? 'warning' : 'info',
+          severity: isMany && records > 0 ? 'warning' : 'info',
           what: `${session.client} likely creates a producer for each send: ${formatCount(producers, 'producer id')} for ${formatCount(records, 'record')} in ${formatDuration(list.time(frames.at(-1)!) - list.time(frames[0]!))}.`,
           advice:
             'Reuse one producer. With enable.idempotence, the broker keeps each id in memory for producer.id.expiration.ms.',
@@ -173,12 +171,14 @@ interface SeenKey {
   readonly key: Uint8Array
   readonly topic: number
   readonly partition: number
-  readonly client: string
+  readonly session: Session
 }
 
 /** Later keys are compared with these, but not stored. */
 const MAX_KEYS = 50_000
 const MAX_KEY_BYTES = 256
+/** With fewer, some hash fits almost any partition by chance. */
+const MIN_TELLING_PARTITIONS = 10
 
 function formatKey(key: Uint8Array): string {
   const text = utf8Decode(key)
@@ -192,18 +192,25 @@ export const keyInTwoPartitions: Rule = ({ notes, report }) => {
   const draft = (frame: SeenFrame, { offset, set }: OpenedBatch, record: number, first: SeenKey): Draft => {
     const layout = layoutOf(frame)
     const topic = notes.topicOf(set.topic)
+    const isOneClient =
+      first.session.client === frame.session.client && first.session.software === frame.session.software
     const count = notes.partitionCount(set.topic)
-    const places = [first, { partition: set.partition, client: frame.session.client }].map(({ partition, client }) => {
-      const fitting = count === 0 ? [] : partitionKey(first.key, count).filter((one) => one.partition === partition)
-      const hashes = fitting.map((one) => `${one.client}'s ${one.algorithm}`).join(' or ')
-      return {
-        fits: hashes !== '',
-        text: `partition ${String(partition)} from ${client}${hashes && ` (likely by ${hashes})`}`,
-      }
-    })
+    const places = [first, { partition: set.partition, session: frame.session }].map(
+      ({ partition, session: { client } }) => {
+        const fitting =
+          count < (isOneClient ? MIN_TELLING_PARTITIONS : 1)
+            ? []
+            : partitionKey(first.key, count).filter((one) => one.partition === partition)
+        const hashes = fitting.map((one) => `${one.client}'s ${one.algorithm}`).join(' or ')
+        return {
+          fits: hashes !== '',
+          text: `partition ${String(partition)} from ${client}${hashes && ` (likely by ${hashes})`}`,
+        }
+      },
+    )
     return settled(
       // One client can choose partitions itself, on purpose.
-      first.client !== frame.session.client || places.every(({ fits }) => fits) ? 'warning' : 'info',
+      !isOneClient || places.every(({ fits }) => fits) ? 'warning' : 'info',
       `${isSecretTopic(topic) ? 'One key' : `Key ${formatKey(first.key)}`} of ${topic} went to ${places.map(({ text }) => text).join(' and to ')}, so its records have no order.`,
       "Use one partitioner everywhere: partitioner=murmur2_random in librdkafka matches Java's default partitioner.class. Adding partitions also moves keys.",
       `${layout.path(layout.parent(layout.at(offset)))}.records[${String(record)}].key`,
@@ -221,7 +228,7 @@ export const keyInTwoPartitions: Rule = ({ notes, report }) => {
         const hash = hashOf(records, start, end) ^ topic
         const first = keys.get(hash)
         if (!first && keys.size < MAX_KEYS)
-          keys.set(hash, { key: records.slice(start, end), topic, partition, client: frame.session.client })
+          keys.set(hash, { key: records.slice(start, end), topic, partition, session: frame.session })
         if (
           first?.topic === topic &&
           first.partition !== partition &&

@@ -4,6 +4,7 @@ import { formatProblem } from '../../layout/format-problem.ts'
 import { isBroken } from '../../layout/problem.ts'
 import { inRange } from '../../schema/versions.ts'
 import { API, apiName, ERROR } from '../api-keys.ts'
+import type { FrameError } from '../frame-facts.ts'
 import type { FrameList } from '../frame-list.ts'
 import { layoutOf } from '../message-body.ts'
 import { remember } from '../remember.ts'
@@ -20,6 +21,9 @@ export const titleOf = (list: FrameList, frame: number): string =>
 
 export const malformedFrame: Rule = ({ list, notes, cluster, report }) => {
   const lastMalformed = new WeakMap<Session, number>()
+  /** A side that cannot parse a frame normally closes the connection. */
+  const isTolerated = (frame: number): boolean =>
+    list.isResponse(frame) ? cluster.sessionOf(list.connection(frame)).lastRequest > frame : list.partner(frame) >= 0
   const check = (frame: SeenFrame): void => {
     if (!notes.details.isMalformed) return
     const { session, index } = frame
@@ -28,16 +32,15 @@ export const malformedFrame: Rule = ({ list, notes, cluster, report }) => {
     if (!isResponse) lastMalformed.set(session, index)
     report(frame, title, () => {
       const problem = layoutOf(frame).problems.find(({ severity }) => isBroken(severity))
-      const what = `${session.client} ${isResponse ? 'received' : 'sent'} a malformed ${title}.${problem ? ` ${formatProblem(problem)}` : ''}`
+      const what = `${session.client} ${isResponse ? 'received' : 'sent'} a malformed ${title}.${problem ? ` ${formatProblem(problem).replace(/\. .*/, '.')}` : ''}`
       return {
         path: problem?.path,
-        // Brokers and most clients ignore bytes after the last field.
         judge: (frames) =>
-          (isResponse ? problem?.code === 'trailing-bytes' : frames.every((one) => list.partner(one) >= 0))
+          frames.every(isTolerated) || (isResponse && problem?.code === 'trailing-bytes')
             ? {
                 severity: 'info',
                 what,
-                advice: isResponse ? 'Most clients ignore the extra bytes.' : 'The broker responded anyway.',
+                advice: isResponse ? 'The client likely tolerates it.' : 'The broker responded anyway.',
               }
             : {
                 severity: 'error',
@@ -101,9 +104,9 @@ export const unsupportedVersion: Rule = ({ list, cluster, report }) => {
   }
 }
 
-export const throttled: Rule = ({ factsOf, report }) => ({
+export const throttled: Rule = ({ notes, factsOf, report }) => ({
   response(frame) {
-    if (frame.facts.throttle === 0) return
+    if (frame.facts.throttle === 0 || notes.details.isMalformed) return
     const { apiKey, session } = frame
     const quota =
       apiKey === API.Produce
@@ -156,11 +159,18 @@ export const retries: Rule = ({ notes, report }) => ({
 /** An error that clients retry is persistent after this many attempts without success. */
 const PERSISTENT = 3
 
-function severityOf(apiKey: number, code: number, count: number, hasRecovered: boolean): FindingSeverity | undefined {
+function severityOf(
+  apiKey: number,
+  { code, name }: FrameError,
+  count: number,
+  hasRecovered: boolean,
+): FindingSeverity | undefined {
   const isPersistent = !hasRecovered && count >= PERSISTENT
   if (isTransientError(code)) return isPersistent ? 'warning' : undefined
   if (apiKey === API.Metadata && STALE_METADATA.includes(code))
     return hasRecovered ? undefined : isPersistent ? 'error' : 'info'
+  // To an admin client, "there is none" is an ordinary result.
+  if (/NOT_FOUND$|^UNKNOWN_TOPIC/.test(name) && /Describe|Delete|OffsetFetch/.test(apiName(apiKey))) return 'info'
   if (hasRecovered && STALE_METADATA.includes(code)) return 'info'
   return isRetriable(code) && (hasRecovered || (!isPersistent && apiKey !== API.Produce)) ? 'warning' : 'error'
 }
@@ -169,7 +179,7 @@ export const errorResponse: Rule = ({ list, notes, factsOf, report }) => {
   /** By API, then by client and topic or group: the latest successful response after an error. */
   const successes = new Map<number, Map<string, number>>()
   const subjectsOf = (response: number, topics = factsOf(response).topics): readonly string[] =>
-    topics.length > 0 ? topics : [factsOf(list.partner(response)).groups[0] ?? '']
+    topics.length > 0 ? topics : [factsOf(list.partner(response)).groups.join(' or ')]
   const failedIn = (response: number): readonly string[] => subjectsOf(response, factsOf(response).failedTopics ?? [])
   return {
     response({ apiKey, index, session, facts: { errors, failedTopics } }) {
@@ -197,7 +207,7 @@ export const errorResponse: Rule = ({ list, notes, factsOf, report }) => {
           path,
           judge(frames) {
             const open = frames.filter(isOpen).length
-            const severity = severityOf(apiKey, code, open, open === 0)
+            const severity = severityOf(apiKey, error, open, open === 0)
             if (!severity) return undefined
             const subjects = formatNames([...new Set(frames.flatMap(failedIn).map(notes.topicName))].filter(Boolean))
             const later = open === 0 && isRetriable(code) ? '; a later request succeeded' : ''

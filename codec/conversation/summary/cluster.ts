@@ -11,6 +11,8 @@ import { remember } from '../remember.ts'
 /** An address that clients connect to. */
 export interface Listener {
   readonly address: string
+  /** The same, normalised. */
+  readonly normal: string
   /** As far as successful traffic shows it. */
   security?: 'plaintext' | 'sasl' | 'tls'
   /** From its ApiVersions response. */
@@ -114,7 +116,7 @@ export class Cluster {
     const known = this.#sessions[index]
     if (known?.connection === connection) return known
     const address = endpointsOf(connection).broker
-    const listener = this.listeners.get(address) ?? { address }
+    const listener = this.listeners.get(address) ?? { address, normal: normaliseAddress(address) }
     this.listeners.set(address, listener)
     return (this.#sessions[index] = new Session(connection, listener))
   }
@@ -161,17 +163,20 @@ export class Cluster {
   }
 
   /** The node id at a listener, if the traffic shows it. */
-  nodeAt({ address, node }: Listener): number | undefined {
-    return this.#advertised.get(normaliseAddress(address))?.node ?? node
+  nodeAt({ normal, node }: Listener): number | undefined {
+    return this.#advertised.get(normal)?.node ?? node
   }
 
   /** A listener that never names itself belongs to the only known broker on its host. */
   brokerAt(listener: Listener): Broker {
     const own = this.#identify(listener)
     if (own) return own
-    const host = hostOf(normaliseAddress(listener.address))
-    const neighbours = [...this.listeners.values(), ...[...this.#advertised.keys()].map((address) => ({ address }))]
-      .filter(({ address }) => hostOf(normaliseAddress(address)) === host)
+    const host = hostOf(listener.normal)
+    const neighbours = [
+      ...this.listeners.values(),
+      ...[...this.#advertised.keys()].map((address) => ({ address, normal: address })),
+    ]
+      .filter(({ normal }) => hostOf(normal) === host)
       .flatMap((other) => this.#identify(other) ?? [])
     const [first] = neighbours
     return first && neighbours.every(({ key }) => key === first.key) ? first : { id: null, key: listener.address }
@@ -179,8 +184,7 @@ export class Cluster {
 
   #identify(listener: Listener): Broker | undefined {
     const id = this.nodeAt(listener)
-    const { clusterId = this.#firstClusterId } =
-      this.#advertised.get(normaliseAddress(listener.address))?.by ?? listener
+    const { clusterId = this.#firstClusterId } = this.#advertised.get(listener.normal)?.by ?? listener
     return id === undefined ? undefined : { id, key: `${clusterId ?? ''} ${String(id)}` }
   }
 
