@@ -30,8 +30,8 @@ export function ConversationList({ state, onOpen }: TabProps) {
         <span className="exchange-broker">Broker</span>
         <span>API</span>
         <span>Topic or group</span>
-        <span className="exchange-size">Request</span>
-        <span className="exchange-size">Response</span>
+        <span className="exchange-bytes">Request</span>
+        <span className="exchange-bytes">Response</span>
         <span className="exchange-latency">Latency</span>
         <span className="exchange-error">Error</span>
       </div>

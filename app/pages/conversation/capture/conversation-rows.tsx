@@ -172,7 +172,7 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
         {visibleText(about)}
       </span>
       {sizes.map((size, side) => (
-        <span key={side} className="exchange-size">
+        <span key={side} className="exchange-bytes">
           {size > 0 && formatSize(size)}
         </span>
       ))}

@@ -1,6 +1,6 @@
 /** The selected exchange: who asked whom, and the frames with their bytes and fields. */
 import { numberText } from '../../../ui/number-text.ts'
-import { useLayoutEffect, useMemo, useState } from 'react'
+import { Fragment, useLayoutEffect, useMemo, useState } from 'react'
 import {
   API,
   findField,
@@ -20,6 +20,7 @@ import {
 import { isWhole, openExchange } from '../../../shell/open-exchange.ts'
 import { usePageCommands } from '../../../shell/page-commands.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
+import { Splitter } from '../../../ui/splitter.tsx'
 import { useView, viewStore } from '../../../ui/view-store.ts'
 import { DiagnosisPanel } from '../../../viewer/diagnosis/diagnosis-panel.tsx'
 import { useDiagnosis } from '../../../viewer/diagnosis/use-diagnosis.ts'
@@ -96,7 +97,10 @@ export function ExchangeView({ exchange, onBack }: ExchangeViewProps) {
       )}
       <div className={`exchange-frames ${shown.length === 2 ? `has-both shows-${side}` : ''}`}>
         {shown.map((one, i) => (
-          <ListedFrame key={one.document.id} shown={one} frame={frames[i]!} partner={shown[1 - i]} />
+          <Fragment key={one.document.id}>
+            {i > 0 && <Splitter name="exchange-sides" label="Width of the request" orientation="vertical" />}
+            <ListedFrame shown={one} frame={frames[i]!} partner={shown[1 - i]} />
+          </Fragment>
         ))}
       </div>
       <ReadoutSlot shown={shown} />

@@ -35,7 +35,9 @@ export function Findings({ overview: { findings, omittedFindings, isFinal }, onS
           <li key={i} className={`is-${finding.severity}`}>
             <strong>{SEVERITY_LABELS[finding.severity]}</strong>
             <div>
-              <p id={`finding-${String(i)}`}>{visibleText(finding.what)}</p>
+              <p id={`finding-${String(i)}`}>
+                <What {...finding} />
+              </p>
               <p>
                 {visibleText(finding.advice)
                   .split(SETTING)
@@ -57,5 +59,18 @@ export function Findings({ overview: { findings, omittedFindings, isFinal }, onS
         <p>{formatCount(omittedFindings, 'event')} could not be considered: there are too many different findings.</p>
       )}
     </section>
+  )
+}
+
+/** With the client in bold, because an id such as "old" reads like a word of the sentence. */
+function What({ what, client }: Finding) {
+  const at = ` ${what}`.indexOf(` ${client} `)
+  if (at < 0) return visibleText(what)
+  return (
+    <>
+      {visibleText(what.slice(0, at))}
+      <b>{visibleText(client)}</b>
+      {visibleText(what.slice(at + client.length))}
+    </>
   )
 }
