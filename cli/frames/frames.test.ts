@@ -38,7 +38,7 @@ describe('wirescope frames', () => {
     expect(outcome).toMatchObject({ status: 0, notes: '' })
     expect(linesOf(outcome)).toHaveLength(47)
     expect(linesOf(outcome)[2]).toMatch(
-      /^ +0\.\d{6} {2}127\.0\.0\.1:52384 → 127\.0\.0\.1:9092 +Produce v7 +385 B → 88 B +\d+\.\d ms {2}events {2}\d+ records?$/,
+      /^ +0\.\d{6} {2}127\.0\.0\.1:52384 → 127\.0\.0\.1:9092 +kafkajs-lab +Produce v7 +385 B → 88 B +\d+\.\d ms {2}events {2}\d+ records?$/,
     )
   })
 
@@ -46,6 +46,7 @@ describe('wirescope frames', () => {
     const [request, response] = objectsOf(await frames(session, '--format', 'jsonl'))
     expect(request).toEqual({
       client: '127.0.0.1:52384',
+      ...{ clientId: 'kafkajs-lab', topics: [], records: 0, errors: [], latencyMs: null },
       broker: '127.0.0.1:9092',
       ...{ stream: 0, dir: 'request', n: 0, apiKey: 18, apiName: 'ApiVersions', version: 2, correlationId: 0 },
       ...{ t: 0.007374, hex: '000000150012000200000000000b6b61666b616a732d6c6162' },

@@ -23,8 +23,8 @@ import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from './writer-o
 
 const HELP = `Usage: wirescope frames [OPTIONS] [FILE | FOLDER | -]...
 
-Prints one line for each exchange: time, client and broker, API and version, sizes, latency, topics or group, errors.
-It reads pcap and pcapng, also compressed with gzip or zstd, files of Kafka's log, and everything that
+Prints one line for each exchange: time, endpoints, client id, API and version, sizes, latency, topics or group, errors.
+It reads pcap and pcapng, also compressed with gzip or zstd, log segments and indexes, and everything that
 "wirescope decode" reads.
 
 Options:
@@ -74,7 +74,7 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   progress.clear()
   if (skipped !== undefined) io.note(skipped)
   for (const note of writer.listNotes(supply.advice)) io.note(note)
-  if (list.length === 0) io.note('There is no frame to show.')
+  if (list.length === 0) io.note('The input has no Kafka frame.')
   return hasUnreadableInput(list.skipped) || list.connections.length === 0 ? EXIT.broken : supply.status
 }
 

@@ -75,10 +75,10 @@ export async function* listInputs(names: readonly string[], io: Io): AsyncGenera
     folder === undefined || CAPTURE_NAME.test(name)
   const wanted = [...captures, ...stored, ...others.filter(isWanted)]
   const empty = folders.find((name) => !wanted.some(({ folder }) => folder === name))
-  if (empty !== undefined) throw new UsageError(`${empty} has neither files of a partition nor captures`)
+  if (empty !== undefined) throw new UsageError(`${empty} has neither log segments nor captures`)
   const skipped = others.filter((file) => !isWanted(file)).map(({ name }) => visibleText(name))
   if (skipped.length > MAX_NAMED) skipped.push(`and ${String(skipped.splice(MAX_NAMED).length)} more`)
-  if (skipped.length > 0) io.note(`Skipped, neither a capture nor a file of a partition: ${skipped.join(', ')}.`)
+  if (skipped.length > 0) io.note(`Skipped, neither a capture nor a log segment or index: ${skipped.join(', ')}.`)
   for (const { name } of wanted) yield name
 }
 

@@ -90,7 +90,7 @@ describe('wirescope serve', () => {
   it.each([
     ['missing.pcap cannot be read: there is no such file', [join(folder, 'missing.pcap')]],
     ['empty.pcap is empty', [file('empty.pcap', '')]],
-    ['has neither files of a partition nor captures', [disk.site]],
+    ['has neither log segments nor captures', [disk.site]],
     ['--port', ['--port', '70000']],
   ])('does not start: %s', async (message, args) => {
     const { status, notes } = await runWith(['serve', ...args], '', disk)
@@ -102,6 +102,6 @@ describe('wirescope serve', () => {
     const { url } = await serve([])
     const { status, notes } = await runWith(['serve', '--port', url.port], '', disk)
     expect(status).toBe(2)
-    expect(notes).toContain(`port ${url.port} cannot be used for the page: another program has this port`)
+    expect(notes).toContain(`port ${url.port} cannot be used for the page: the port is already in use`)
   })
 })

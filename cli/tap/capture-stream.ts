@@ -31,5 +31,5 @@ export async function* captureStream(kept: KeptFrames, skipsCleared = false): As
 
 export const lostText = (count: number): string =>
   count === 1
-    ? '1 frame is missing here: it came faster than it could be read.'
-    : `${String(count)} frames are missing here: they came faster than they could be read.`
+    ? '1 frame is missing here: the output could not keep up with the traffic.'
+    : `${String(count)} frames are missing here: the output could not keep up with the traffic.`

@@ -30,12 +30,12 @@ function checkFiles(tls: NonNullable<TapOptions['tls']>): void {
       if (name === 'key') createPrivateKey(tls[name])
       else new X509Certificate(tls[name])
     } catch {
-      const content = name === 'key' ? 'private key without a password' : 'certificate'
+      const content = name === 'key' ? 'unencrypted private key' : 'certificate'
       throw new UsageError(`the file of --${name} has no ${content} in PEM format`)
     }
   const { cert, key } = tls
   if (cert !== undefined && key !== undefined && !new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
-    throw new UsageError('the key of --key does not belong to the certificate of --cert')
+    throw new UsageError('the key of --key does not match the certificate of --cert')
 }
 
 /** `example` takes the place of brokers. */
@@ -58,10 +58,11 @@ export async function forwardOptions(
     if (file !== undefined) tls[name] = Buffer.from(await io.read(file)).toString('utf8')
   }
   if (servername !== undefined) tls.servername = servername
-  if ((tls.cert === undefined) !== (tls.key === undefined)) throw new UsageError('--cert and --key belong together')
+  if ((tls.cert === undefined) !== (tls.key === undefined))
+    throw new UsageError('--cert and --key must be given together')
   if (tls.cert !== undefined && !isLoopback(listen) && !flagOption(args, 'allow-remote'))
     throw new UsageError(
-      `everybody who reaches ${listen} could use the certificate of --cert without having it. If you want that, add --allow-remote`,
+      `anyone who can reach ${listen} could authenticate with the certificate of --cert. To allow that, add --allow-remote`,
     )
   checkFiles(tls)
   const isEncrypted = flagOption(args, 'tls') || Object.keys(tls).length > 0
@@ -81,7 +82,7 @@ export function brokerNamed(text: string): TapOptions['brokers'][number] {
   const [, ipv6, name, digits] = /^(?:\[([\da-f:.]+)\]|([^\s:[\]]+)):(\d{1,5})$/i.exec(text.trim()) ?? []
   const port = Number(digits)
   if (digits === undefined || port < 1 || port > 65535)
-    throw new UsageError(`a broker has a host and a port, as kafka-1:9092 has them, not "${text}"`)
+    throw new UsageError(`a broker needs a host and a port, such as kafka-1:9092, not "${text}"`)
   return { host: ipv6 ?? name!, port }
 }
 

@@ -72,7 +72,9 @@ describe('wirescope tap', () => {
     const { status, out } = await tap.stop()
     expect(status).toBe(0)
     expect(out).toMatch(
-      new RegExp(`^ +\\d+\\.\\d{6} {2}127\\.0\\.0\\.1:\\d+ → ${broker} +Metadata v\\d+ .* B → \\d+ B +\\d+\\.\\d ms`),
+      new RegExp(
+        `^ +\\d+\\.\\d{6} {2}127\\.0\\.0\\.1:\\d+ → ${broker} +test +Metadata v\\d+ .* B → \\d+ B +\\d+\\.\\d ms`,
+      ),
     )
     expect(out.split('\n')).toHaveLength(2)
   })
@@ -136,7 +138,7 @@ describe('wirescope tap', () => {
     expect((await tap.stop()).status).toBe(0)
     expect(opened).toHaveLength(1)
     expect(opened[0]).not.toContain(secret)
-    expect(tap.notes[2]).toContain('open this address yourself')
+    expect(tap.notes[2]).toContain('open the URL yourself')
   })
 
   it('ends when nobody reads its output any more', async () => {
@@ -154,11 +156,11 @@ describe('wirescope tap', () => {
 
   it.each([
     [[], 'which broker'],
-    [['kafka-1'], 'has a host and a port'],
-    [['kafka-1:0'], 'has a host and a port'],
-    [['::1:9092'], 'has a host and a port'],
+    [['kafka-1'], 'needs a host and a port'],
+    [['kafka-1:0'], 'needs a host and a port'],
+    [['::1:9092'], 'needs a host and a port'],
     [['kafka-1:9092', '--keep', '5'], 'at least 1MiB'],
-    [['kafka-1:9092', '--cert', 'a'], 'belong together'],
+    [['kafka-1:9092', '--cert', 'a'], 'must be given together'],
     [['kafka-1:9092', '--cert', 'a', '--key', 'b', '--listen', '0.0.0.0'], '--allow-remote'],
     [['kafka-1:9092', '--cert', 'a', '--key', 'b'], 'the file of --cert has no certificate'],
     [['kafka-1:9092', '--ca', 'a'], 'the file of --ca has no certificate'],
@@ -172,7 +174,7 @@ describe('wirescope tap', () => {
   })
 })
 
-it('refuses a key that does not belong to the certificate', async () => {
+it('refuses a key that does not match the certificate', async () => {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const files: Record<string, string> = {
     cert: TEST_CERTIFICATE,
@@ -181,7 +183,7 @@ it('refuses a key that does not belong to the certificate', async () => {
   const read = (name?: string) => Promise.resolve(Buffer.from(files[name!]!))
   const { status, notes } = await runWith(['tap', 'kafka-1:9092', '--cert', 'cert', '--key', 'key'], '', { read })
   expect(status).toBe(2)
-  expect(notes).toContain('does not belong to the certificate')
+  expect(notes).toContain('does not match the certificate')
 })
 
 it('refuses options of TLS for the example, which does not use it', async () => {

@@ -23,26 +23,26 @@ import { TappedConversation } from './tapped-conversation.ts'
 
 const HELP = `Usage: wirescope tap [OPTIONS] HOST:PORT[,HOST:PORT...]
 
-Listens on this machine, forwards to the brokers, and shows every request and response as it passes: here, and in a page.
-Point your client at the address that it prints. The answers of the brokers then lead the client to the tap again.
+A local proxy for the brokers that shows every request and response as it passes, in the terminal and in the browser.
+Set bootstrap.servers to the address that it prints. It rewrites advertised addresses, so that clients stay on the tap.
 
 Options:
 ${columns([
-  ['--example', 'try it without a cluster: clients and a broker send again what real ones have sent'],
-  ['-p, --port N', 'the first port for clients; without it a free one. Each broker gets one more'],
-  ['--listen ADDRESS', 'where clients connect; 127.0.0.1 without it'],
+  ['--example', 'try it without a cluster: replays recorded traffic'],
+  ['-p, --port N', 'the bootstrap port (default: a free one). Each broker gets a further port'],
+  ['--listen ADDRESS', 'the address that clients connect to (default: 127.0.0.1)'],
   ['--tls', 'use TLS to the brokers. Clients connect without it'],
   [
     '--ca, --cert, --key FILE',
-    'for TLS, in PEM format: the CA certificate of the brokers; certificate and key of the client',
+    'for TLS, in PEM format: the CA certificate; the client certificate and its private key',
   ],
-  ['--servername NAME', 'for which the certificates of the brokers are valid'],
+  ['--servername NAME', 'the host name for SNI and certificate verification'],
   ['--allow-remote', 'let other machines use the certificate of --cert'],
-  ['--transparent', 'forward everything untouched; clients then leave the tap'],
+  ['--transparent', 'do not rewrite advertised addresses; clients bypass the tap after bootstrap'],
   ['--open', 'open the page in the browser'],
   ['--page-port N', 'the port of the page; only this machine can use it'],
-  ['--write FILE', 'write all frames as a capture (pcapng), whatever the filter is'],
-  ['--keep SIZE', 'how much of the newest frames pages get; 256MiB without it'],
+  ['--write FILE', 'write all frames as a capture (pcapng), regardless of the filter'],
+  ['--keep SIZE', 'the buffer of recent frames for the page (default: 256MiB)'],
   ...WRITER_HELP,
 ])}
 
@@ -60,7 +60,7 @@ const LEAST_KEEP = 2 ** 20
 
 export const TAP: Command = {
   name: 'tap',
-  summary: 'forward between clients and brokers, and show every frame as it passes',
+  summary: 'a proxy between clients and brokers that shows every frame',
   help: HELP,
   options: {
     ...{ ...WRITER_OPTIONS, ...FORWARD_OPTIONS, ...PAGE_OPTIONS },
@@ -74,7 +74,7 @@ async function tap(args: Arguments, io: Io): Promise<number> {
   const example = flagOption(args, 'example') ? await openExample(io) : undefined
   const options = await forwardOptions(args, io, example?.broker)
   const keep = sizeOption(args, 'keep') ?? KEEP
-  if (keep < LEAST_KEEP) throw new UsageError('--keep has to be at least 1MiB')
+  if (keep < LEAST_KEEP) throw new UsageError('--keep must be at least 1MiB')
   const conversation = new TappedConversation({
     keep,
     showSecrets: flagOption(args, 'show-secrets'),
@@ -97,7 +97,7 @@ async function tap(args: Arguments, io: Io): Promise<number> {
     // Last, because it empties the file: a tap that cannot start leaves it as it was.
     if (name !== undefined) recorded = record(kept, await io.create(name), io)
     void example?.play(forwarding.address, ending.signal).then(
-      () => io.note('The example has ended. The page keeps what it has; Ctrl+C ends the tap.'),
+      () => io.note('The example has ended. The page keeps its frames; Ctrl+C stops the tap.'),
       () => undefined,
     )
     await Promise.race([io.stopped(), printed])
@@ -106,7 +106,7 @@ async function tap(args: Arguments, io: Io): Promise<number> {
     example?.close()
     await forwarding.close()
     kept.end()
-    const late = setTimeout(() => io.note('Writing the rest. Ctrl+C again ends at once.'), 1000)
+    const late = setTimeout(() => io.note('Flushing the output. Press Ctrl+C again to quit now.'), 1000)
     await Promise.allSettled([printed, recorded])
     clearTimeout(late)
     await page?.close()
@@ -142,6 +142,6 @@ async function record(kept: KeptFrames, file: OutputFile, io: Io): Promise<void>
       await file.close()
     }
   } catch (error) {
-    io.note(`The capture cannot be written to its end: ${(error as Error).message}`)
+    io.note(`The capture is truncated, because writing failed: ${(error as Error).message}`)
   }
 }

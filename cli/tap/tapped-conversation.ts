@@ -73,7 +73,7 @@ export class TappedConversation implements TapWatcher {
     if (this.#isFull || this.kept.first === 0) return
     this.#isFull = true
     note(
-      `From now on, pages get only the newest ${(keep / 2 ** 20).toFixed(0)} MiB of frames (--keep); older ones are dropped.`,
+      `The buffer is full: the page gets only the newest ${(keep / 2 ** 20).toFixed(0)} MiB of frames (--keep); older ones are dropped.`,
     )
   }
 }
@@ -81,4 +81,4 @@ export class TappedConversation implements TapWatcher {
 const notKafka = (client: string, protocol: 'tls' | 'other'): string =>
   protocol === 'tls'
     ? `${client} sends TLS, so its frames cannot be read. Clients connect to the tap without TLS (security.protocol=PLAINTEXT or SASL_PLAINTEXT); with --tls, the tap uses it to the brokers.`
-    : `${client} does not speak the protocol of Kafka; its bytes are only forwarded.`
+    : `${client} does not speak the Kafka protocol; its bytes are only forwarded.`

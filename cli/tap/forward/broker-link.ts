@@ -36,7 +36,7 @@ export function connectTo(
     // tls.connect ignores `noDelay`, and Nagle's algorithm would hold back the rest of a split request for 40 ms.
     socket.setNoDelay(true)
     onOpen(socket)
-    const late = (): unknown => socket.destroy(new Error(`no answer for ${String(MOST_WAIT / 1000)} seconds`))
+    const late = (): unknown => socket.destroy(new Error(`timed out after ${String(MOST_WAIT / 1000)} seconds`))
     socket.setTimeout(MOST_WAIT, late)
     socket.once('error', reject).once('close', () => reject(new Error('the connection was closed')))
     socket.once(tls ? 'secureConnect' : 'connect', () => {

@@ -47,7 +47,7 @@ export function forward(connection: Forwarded): void {
   relay(client, broker, { requests: watched(false, requests), responses: watched(true, responses) }, (error) =>
     connection.remarks.say(
       'forwarding',
-      `A connection to ${connection.name} was closed by a fault of the tap: ${reasonOf(error)}.`,
+      `A connection to ${connection.name} was closed after an internal error of the tap: ${reasonOf(error)}.`,
     ),
   )
 }
@@ -94,7 +94,7 @@ function rewriting({ client, broker, name, options, remarks, portOf }: Forwarded
   const onUnread = (api: string, version: number): void =>
     remarks.say(
       `${name} ${api}`,
-      `An answer to ${api} v${String(version)} from ${name} could not be read, and is forwarded unchanged. Clients may leave the tap for the brokers that it names.`,
+      `A response to ${api} v${String(version)} from ${name} could not be decoded and is forwarded unchanged. Clients may bypass the tap for the brokers that it advertises.`,
     )
   const { requests, responses } = forwardedStreams({ addressOf, onUnread })
   let isFirst = true
@@ -106,7 +106,7 @@ function rewriting({ client, broker, name, options, remarks, portOf }: Forwarded
         isFirst = false
         if (!isRefusal) return responses.push(data)
         // Read as a size, the alert would be 352 MB, and some clients reserve memory for that.
-        remarks.say(`${name} TLS`, `${name} wants TLS: start the tap with --tls.`)
+        remarks.say(`${name} TLS`, `${name} requires TLS: start the tap with --tls.`)
         broker.destroy()
         return []
       },

@@ -10,6 +10,6 @@ it.each([
   'ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED',
 ])('%s speaks of the certificate of --cert only if there is one', (code) => {
   const error = Object.assign(new Error('alert'), { code })
-  expect(reasonOf(error, {})).toBe('it wants a certificate of the client, see --cert and --key')
+  expect(reasonOf(error, {})).toBe('it requires a client certificate; see --cert and --key')
   expect(reasonOf(error, { cert: 'a' })).toBe('it does not accept the certificate of --cert')
 })

@@ -2,17 +2,17 @@
 import type { PeerCertificate } from 'node:tls'
 import type { TlsOptions } from './broker-link.ts'
 
-const UNTRUSTED = 'the tap does not trust its certificate. Name the file with the certificate of its CA with --ca'
+const UNTRUSTED = 'the tap does not trust its certificate. Pass its CA certificate with --ca'
 const WITHOUT_TLS = 'it does not seem to use TLS. If so, start the tap without --tls'
 
 /** Errors of connections in words; others have a message of their own. */
 const REASONS: Readonly<Record<string, string>> = {
-  ECONNREFUSED: 'nothing listens there',
-  ENOTFOUND: 'this machine does not know the name',
-  EAI_AGAIN: 'this machine cannot look up names now',
-  EADDRINUSE: 'another program has this port',
+  ECONNREFUSED: 'connection refused',
+  ENOTFOUND: 'the host name does not resolve',
+  EAI_AGAIN: 'the DNS lookup failed',
+  EADDRINUSE: 'the port is already in use',
   EADDRNOTAVAIL: 'this machine does not have this address',
-  EACCES: 'only administrators can use this port',
+  EACCES: 'permission denied for this port',
 }
 
 /** The same for connections with TLS, with the option that helps. */
@@ -37,7 +37,7 @@ export function reasonOf(error: unknown, tls?: TlsOptions): string {
   const { code = '', cert } = error as NodeJS.ErrnoException & { cert?: PeerCertificate }
   if (tls && REFUSAL.test(code))
     return tls.cert === undefined
-      ? 'it wants a certificate of the client, see --cert and --key'
+      ? 'it requires a client certificate; see --cert and --key'
       : 'it does not accept the certificate of --cert'
   const names = cert?.subjectaltname === undefined ? '' : ` (${cert.subjectaltname})`
   const reason = (tls && TLS_REASONS[code]) ?? REASONS[code] ?? (error.message || code)

@@ -118,7 +118,7 @@ describe('a connection through the tap', () => {
     const broker = await used(startBroker('Metadata', () => metadata([])))
     const { tap, remarks } = await tapTo([gone, broker.address])
     for (let i = 0; i < 2; i++) expect(brokersOf(await ask(tap.address, 'Metadata', { topics: [] }))).toEqual([])
-    expect(remarks).toEqual([`Cannot connect to 127.0.0.1:${String(gone.port)}: nothing listens there.`])
+    expect(remarks).toEqual([`Cannot connect to 127.0.0.1:${String(gone.port)}: connection refused.`])
   })
 
   it('does not wait for a broker that is silent if another one answers, and tries that one first from then on', async () => {
@@ -180,11 +180,11 @@ describe('a connection through the tap', () => {
     expect(remarks).toEqual(['Frames are forwarded but not shown: no room.'])
   })
 
-  it('ends if the broker wants TLS and the tap does not use it', async () => {
+  it('ends if the broker requires TLS and the tap does not use it', async () => {
     const broker = await used(startServer((socket) => socket.write(Buffer.from('15030300020250', 'hex'))))
     const { tap, remarks } = await tapTo([broker.address])
     expect(await readAll(connectTo(tap.address))).toHaveLength(0)
-    expect(remarks).toEqual([`127.0.0.1:${String(broker.address.port)} wants TLS: start the tap with --tls.`])
+    expect(remarks).toEqual([`127.0.0.1:${String(broker.address.port)} requires TLS: start the tap with --tls.`])
   })
 })
 
@@ -213,7 +213,7 @@ describe('a broker with TLS', () => {
     const broker = await used(startServer((socket) => void socket.resume(), strict))
     const { tap, remarks } = await tapTo([broker.address], { tls: { ca: TEST_CERTIFICATE, servername: 'broker.test' } })
     connectTo(tap.address)
-    await expect.poll(() => remarks.join()).toContain('it wants a certificate of the client, see --cert and --key')
+    await expect.poll(() => remarks.join()).toContain('it requires a client certificate; see --cert and --key')
   })
 
   it.each([
@@ -334,7 +334,7 @@ it('says why it cannot listen', async () => {
   const watcher = { connected: () => ({ bytes: () => undefined, closed: () => undefined }), remark: () => undefined }
   const start = (listen: string) => startTap({ brokers: [], listen, port, transparent: false }, watcher)
   await expect(start('127.0.0.1')).rejects.toThrow(
-    `cannot listen at 127.0.0.1:${String(port)}: another program has this port`,
+    `cannot listen on 127.0.0.1:${String(port)}: the port is already in use`,
   )
   await expect(start('192.0.2.1')).rejects.toThrow('this machine does not have this address')
 })

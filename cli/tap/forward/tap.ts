@@ -158,7 +158,7 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
   }
 
   const first = await open(port, () => bootstrap).catch((error: unknown) => {
-    throw new Error(`cannot listen at ${addressText({ host: listen, port })}: ${reasonOf(error)}`, { cause: error })
+    throw new Error(`cannot listen on ${addressText({ host: listen, port })}: ${reasonOf(error)}`, { cause: error })
   })
   const firstPort = numberOf(first)
   await Promise.allSettled(memory?.nodes.map((node) => openNode(node, [node.at]).port) ?? [])

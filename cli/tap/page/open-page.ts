@@ -20,6 +20,6 @@ export async function openPage(io: Io, { port, defaultPort, opensBrowser, ...opt
   })
   io.note(`Page:    ${page.address}`)
   if (opensBrowser && !(await io.openAddress(page.ticket())))
-    io.note('The browser could not be opened: open this address yourself.')
+    io.note('The browser could not be opened: open the URL yourself.')
   return page
 }

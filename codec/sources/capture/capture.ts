@@ -95,16 +95,17 @@ export class CaptureReader implements PacketSink {
     this.#list.skip('fragment', this.#parser.fragments.unused)
     const { onRemark } = this.#options
     for (const link of this.#unknownLinks)
-      onRemark?.(`Packets of link type ${String(link)} were left out: their headers are not known here.`)
+      onRemark?.(`Packets of link type ${String(link)} were skipped: this link type is not supported.`)
     const connections = this.#list.connections.slice(this.#before)
     for (const text of failedConnections(connections)) onRemark?.(text)
     const names = connections
-      .filter(({ protocol }) => protocol === 'tls')
+      // A ClientHello without a response has not started TLS.
+      .filter(({ protocol, isSilent, closed }) => protocol === 'tls' && !(isSilent === true && closed?.by === 'broker'))
       .map(({ names: [from, to] }) => `${from} and ${to}`)
     if (names.length > 0)
       onRemark?.(
         `${String(names.length)} connection${names.length === 1 ? ' is' : 's are'} encrypted with TLS, so no frame can be read: ` +
-          `${names.slice(0, 3).join('; ')}${names.length > 3 ? '; …' : ''}. Capture at a listener without TLS, or between a proxy and the broker.`,
+          `${names.slice(0, 3).join('; ')}${names.length > 3 ? '; …' : ''}. Capture at a plaintext listener, or use "wirescope tap --tls".`,
       )
   }
 }
@@ -134,7 +135,7 @@ const MOST_TARGETS = 5
 function failedConnections(connections: readonly Connection[]): string[] {
   const attempts = new Map<string, number>()
   for (const { failure, names } of connections.filter((one) => one.failure !== undefined)) {
-    const text = `${names[1]} ${failure === 'refused' ? 'refused the connection' : 'did not answer'}`
+    const text = `${names[1]} ${failure === 'refused' ? 'refused the connection' : 'did not respond'}`
     attempts.set(text, (attempts.get(text) ?? 0) + 1)
   }
   const lines = [...attempts]

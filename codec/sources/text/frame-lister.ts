@@ -36,7 +36,7 @@ export class FrameLister {
     if (frame.foreign || kind === undefined || !isListed) {
       this.#indexes.push(-1)
       list.skip('unframed-bytes', bytes.length)
-      onRemark?.(`${String(bytes.length)} bytes are not a frame of their own. "wirescope decode" shows them.`)
+      onRemark?.(`${String(bytes.length)} bytes are not a complete frame. "wirescope decode" shows them.`)
       return
     }
     const { apiKey = -1, version = -1 } = spec
