@@ -39,8 +39,8 @@ const WORDS: Readonly<Record<Form, string>> = {
   int16: 'an int16',
   int32: 'an int32',
   int64: 'an int64',
-  int16le: 'an int16 with its lowest byte first',
-  int32le: 'an int32 with its lowest byte first',
+  int16le: 'a little-endian int16',
+  int32le: 'a little-endian int32',
   uvarint: 'an unsigned varint',
-  varint: 'a signed varint, in zigzag',
+  varint: 'a zigzag varint',
 }

@@ -10,12 +10,13 @@ import { mayFit } from './may-fit.ts'
 import type { Meter } from './meter.ts'
 import { CUT, evidence, plausibility } from './plausibility.ts'
 import type { Chosen } from './possible-specs.ts'
-import { allowed, BARE, mayBeNewer, openSpecs, recordSpecs, requestAt, requestSpecs, SIZED } from './possible-specs.ts'
+import { allowed, BARE, hasSwappedSize, mayBeNewer, openSpecs, recordSpecs, requestAt, requestSpecs, SIZED } from './possible-specs.ts'
+import { findRepairable, scoreRepaired } from './repaired-specs.ts'
 import { LARGEST_FRAME } from '../layout/problem.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import { decodePlain } from '../inside/decode.ts'
 import { formatNamed } from '../inside/nested-formats.ts'
-import { hasHeader, hasSize, headerStart, isFrame } from '../inside/frame-spec.ts'
+import { hasHeader, hasSize, headerStart, isFrame, sameSpec } from '../inside/frame-spec.ts'
 
 /** One way to read the bytes. */
 export interface Candidate {
@@ -36,7 +37,7 @@ const WHOLE = 32
 const MOST_CANDIDATES = 400
 
 /** The most common APIs, with points as in `plausibility`. */
-export const OFTEN: Readonly<Record<number, number>> = {
+const OFTEN: Readonly<Record<number, number>> = {
   18: 6,
   3: 5,
   1: 5,
@@ -66,6 +67,7 @@ function extentOf(bytes: Uint8Array): Extent {
   const rest = bytes.length - 4
   const size = rest < 0 ? -1 : int32At(bytes, 0)
   if (size === rest) return 'whole'
+  if (hasSwappedSize(bytes)) return 'near'
   if (size < 4 || rest < 4) return 'none'
   if (Math.abs(size - rest) <= OFF) return 'near'
   const named = requestAt(bytes, 4)
@@ -86,9 +88,13 @@ function formatPrior({ format }: FrameSpec, { extent }: Context): number {
   const beside = sized ? -20 : 0
   if (format === 'header+body') return beside
   if (format === 'body') return beside - 8
+  if (OFTEN_PASTED.test(format)) return beside + 6
   const group = formatNamed(format.slice(format.indexOf(':') + 1))?.group
   return beside - (group === undefined || OF_KAFKA.has(group) ? 2 : 16)
 }
+
+/** Clients log these when a rebalance fails. */
+const OFTEN_PASTED = /:ConsumerProtocol(?:Subscription|Assignment)$/
 
 /** Groups of nested formats that belong to Kafka; some of the others accept nearly any bytes. */
 const OF_KAFKA = new Set(['topics', 'groups', 'control'])
@@ -120,20 +126,44 @@ export function candidatesFor(
   }
   if (known || !candidates.some(({ clean, spec, score }) => hasSize(spec) && (clean || score > FRAMED)))
     candidates.push(...fitting(context, openSpecs(chosen, BARE), known))
-  // Where API and version are known, a candidate that reads to the last byte is the right part of a frame.
-  candidates.sort(known ? byCleanness : byWorth)
+  const ranked = withRepaired(context, candidates.sort(byWorth), chosen).sort(byWorth)
   // Beside a request with a client id, a response that has less to show is chance.
-  return candidates[0]?.named ? candidates.filter((one) => one.named) : candidates.slice(0, MOST_CANDIDATES)
+  return ranked[0]?.named ? ranked.filter((one) => one.named) : ranked.slice(0, MOST_CANDIDATES)
 }
+
+/** An exact fit with this score needs no comparison with repaired responses. */
+const CONVINCING = 30
+/** Longer responses are not repaired as every API. */
+const MAX_GUESSED_BYTES = 4096
+const MAX_REPAIRED = 6
+
+/** Lets broken candidates compete by what they are after their best fix. The candidates are sorted. */
+function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen): Candidate[] {
+  const { bytes, meter, extent } = context
+  const [best] = candidates
+  if (best?.named) return candidates
+  const prior = (spec: FrameSpec): number => priorOf(context, spec)
+  const repaired = (spec: FrameSpec): number => scoreRepaired(bytes, spec, meter) + prior(spec) + CLEAN - BROKEN
+  const broken = candidates.filter(({ clean, nearly }) => !clean && !nearly).slice(0, MAX_REPAIRED)
+  const scored = candidates.map((one) => (broken.includes(one) ? { ...one, score: Math.max(one.score, repaired(one.spec)) } : one))
+  const isKnown = chosen.apiKey !== undefined && chosen.version !== undefined
+  const isSettled = isKnown || (best?.clean === true && best.score >= CONVINCING)
+  if (isSettled || bytes.length > MAX_GUESSED_BYTES || !(extent === 'whole' || extent === 'near')) return scored
+  const others = [...openSpecs(chosen, SIZED)].filter((spec) => !candidates.some((one) => sameSpec(one.spec, spec)))
+  const guesses = findRepairable(bytes, others, prior, meter).map((spec) => ({ spec, clean: false, score: repaired(spec) - GUESSED }))
+  return [...scored, ...guesses.filter(({ score }) => score > 0)]
+}
+
+/** Points against any mistake, and against one of hundreds of responses, of which some always fits after a fix. */
+const BROKEN = 2
+const GUESSED = 6
 
 /** From this score on, bytes that are not a whole frame are not compared with parts of frames. */
 const FRAMED = 24
 
 /** Points for reading to the last byte. They are limited, because some formats accept nearly any bytes. */
 const CLEAN = 14
-const worth = ({ clean, score }: Candidate): number => score + (clean ? CLEAN : 0)
-const isClean = ({ clean, nearly }: Candidate): number => Number(clean || nearly === true)
-const byCleanness = (a: Candidate, b: Candidate): number => isClean(b) - isClean(a) || byWorth(a, b)
+export const worth = ({ clean, score }: Candidate): number => score + (clean ? CLEAN : 0)
 const byWorth = (a: Candidate, b: Candidate): number => worth(b) - worth(a)
 
 /** Score that a record or value needs where the first bytes are also a correct frame size. */
@@ -153,6 +183,9 @@ export const isSure = ([best, next]: readonly Candidate[]): boolean =>
 export const mayBeCut = ([best, ...others]: readonly Candidate[]): boolean =>
   best?.clean === true && others.some((other) => other.nearly === true && worth(best) - worth(other) <= AHEAD)
 
+/** Without a size, longer lengths are taken as misread rather than as truncated. */
+const MAX_UNSIZED = 65_536
+
 /** The specs that read the bytes to their end; or all of them, if `any`. */
 function fitting(context: Context, specs: Iterable<FrameSpec>, any: boolean): Candidate[] {
   const { bytes, meter, extent } = context
@@ -171,9 +204,11 @@ function fitting(context: Context, specs: Iterable<FrameSpec>, any: boolean): Ca
     }
     const layout = meter.count(decodePlain(shown, spec))
     const fits = decodesCleanly(layout)
-    const cut = isSized && !fits && isCut(layout, int32At(bytes, 0))
+    const cut = !fits && (isSized ? isCut(layout, int32At(bytes, 0)) : any && !hasSize(spec) && isCut(layout, MAX_UNSIZED))
     if (!fits && !cut && !any) continue
-    const one = judged(context, spec, layout, cut)
+    const judgement = judged(context, spec, layout, cut)
+    // For a known API, a body that reads to its last byte outweighs a wrong size.
+    const one = any && isSized && fits ? { ...judgement, score: judgement.score + CLEAN } : judgement
     found.push(isSized ? { ...one, clean: false, ...((fits || cut) && { nearly: true }) } : one)
   }
   return found
@@ -237,7 +272,12 @@ function fromHeader(context: Context, spec: FrameSpec): Candidate[] {
   const signed = requestAt(bytes, headerStart(spec))?.signed === true
   if (decodesCleanly(layout)) return [{ ...judged(context, spec, layout), ...(signed && { named: true }) }]
   const cut = hasSize(spec) && extent !== 'whole' && isCut(layout, int32At(bytes, 0))
-  if (!signed) return [{ ...judged(context, spec, layout, cut), clean: false }]
+  if (!signed) {
+    const { score } = judged(context, spec, layout, cut)
+    // In a frame of the right size, a valid header outweighs one invalid field, also without a client id.
+    const isValid = hasSize(spec) && extent === 'whole' && (requestAt(bytes, 4)?.apiKey ?? 0) > 0
+    return [{ spec, clean: false, score: isValid ? Math.max(score, Math.max(0, evidence(layout)) + priorOf(context, spec) - BROKEN) : score }]
+  }
   const known = getApi(spec.apiKey ?? -1)?.versions
   const isKnown = known !== undefined && spec.version! <= known.hi
   const nearest = isKnown ? layout : ofKnownVersion(context, spec)

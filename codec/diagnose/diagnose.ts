@@ -12,24 +12,12 @@ import type { Diagnosis, Foreign, Explanation } from './diagnosis.ts'
 import { withDoubts } from './doubts.ts'
 import { decodesCleanly, graveOf, isStructural } from './grave.ts'
 import { wrongFrameVersion } from './hypotheses/frame-version.ts'
-import { otherHeaderVersion } from './hypotheses/header.ts'
-import { everyLengthWrong } from './hypotheses/every-length.ts'
-import { oneWrongLength } from './hypotheses/lengths.ts'
-import { littleEndianHeader } from './hypotheses/little-endian-header.ts'
-import {
-  batchCountsItself,
-  wrongBatchLength,
-  wrongChecksum,
-  wrongRecordCount,
-  wrongRecordsLength,
-} from './hypotheses/records.ts'
-import { recordNumbers } from './hypotheses/record-numbers.ts'
-import { nullMarker } from './hypotheses/null-marker.ts'
-import { noSize, oddSize, oddSizeOf, wrongSize } from './hypotheses/size.ts'
-import { oneTagBuffer } from './hypotheses/tags.ts'
+import { otherHeaderVersion, wrongCorrelationId } from './hypotheses/header.ts'
+import { wrongEncoding } from './hypotheses/encoding.ts'
+import { batchCountsItself, littleEndianBatches, wrongChecksum } from './hypotheses/records.ts'
+import { noSize, oddSize, oddSizeOf, surplusBytes, wrongSize } from './hypotheses/size.ts'
 import { valueVersion } from './hypotheses/value-version.ts'
 import { onlyErrorCode, otherSide, otherVersion } from './hypotheses/versions.ts'
-import { everywhereInBody } from './hypotheses/whole-body.ts'
 
 import { identify, partsOf } from './identify.ts'
 import { Meter } from './meter.ts'
@@ -42,10 +30,10 @@ import type { Remark } from './remarks.ts'
 import { remarksOn } from './remarks.ts'
 import type { Recognised } from './recognise.ts'
 import { isComplete, recognise } from './recognise.ts'
-import { rootCauseOf } from './root-cause.ts'
+import { consequencesOf, rootCauseOf } from './root-cause.ts'
 import { withSecrets } from './secrets-in-fix.ts'
 import { strictBreaks } from './strict-break.ts'
-import { ranked, tryHypotheses } from './try-attempts.ts'
+import { IN_BATCHES, ranked, tryHypotheses } from './try-attempts.ts'
 
 /** How often the bytes of one frame may be read to explain a mistake. */
 export const MOST_TRIED = 1200
@@ -58,18 +46,11 @@ const WRONG_BYTES: readonly Hypothesis[] = [
   onlyErrorCode,
   wrongFrameVersion,
   valueVersion,
-  nullMarker,
-  wrongRecordsLength,
-  wrongBatchLength,
-  wrongRecordCount,
-  recordNumbers,
+  ...IN_BATCHES,
+  wrongEncoding,
   otherVersion,
-  everywhereInBody,
-  littleEndianHeader,
   otherSide,
-  oneTagBuffer,
-  oneWrongLength,
-  everyLengthWrong,
+  surplusBytes,
 ]
 
 /**
@@ -80,7 +61,7 @@ const WRONG_BYTES: readonly Hypothesis[] = [
 export function diagnose(
   given: Uint8Array,
   chosen: Chosen = {},
-  known?: Recognised & { readonly layout: Layout; readonly reads?: number },
+  known?: Recognised & { readonly layout: Layout; readonly reads?: number; readonly expectedCorrelationId?: number },
 ): Diagnosis {
   const bytes = plainBytes(given)
   const meter = new Meter().part(known?.reads ?? MOST_TRIED)
@@ -88,12 +69,13 @@ export function diagnose(
   const { sure, candidates, foreign } = found
   const first = meter.count(known && sameSpec(found.spec, known.spec) ? known.layout : decodePlain(bytes, found.spec))
   const { spec, layout: plain } = behindOddSize(found.spec, first, meter)
+  const expectedId = known?.expectedCorrelationId
   const probe = new Probe(bytes, spec, plain, meter)
-  const explanations = foreign ? [] : withDoubts(probe, explanationsOf(probe, candidates.slice(1), chosen))
+  const explanations = foreign ? [] : withDoubts(probe, explanationsOf(probe, candidates.slice(1), chosen, expectedId))
   const causes = explanations.filter(({ doubt }) => doubt !== 'cut')
   const rootCause = rootCauseOf(plain, causes, foreign)
   const { opened: layout } = probe
-  const remarks = foreign ? [] : remarksOn(layout)
+  const remarks = foreign ? [] : remarksOn(layout, expectedId)
   return {
     layout,
     spec: { ...spec, ...namedBy(plain, spec) },
@@ -101,7 +83,7 @@ export function diagnose(
     severity: severityOf(layout, causes, remarks, foreign),
     problems: layout.problems,
     ...strictBreaks(plain, foreign),
-    ...(rootCause ? { rootCause } : {}),
+    ...(rootCause ? { rootCause, consequences: consequencesOf(layout.problems, rootCause, causes[0]) } : {}),
     explanations: hasSecrets(layout) ? explanations.map((one) => withSecrets(bytes, one)) : explanations,
     remarks,
     ...(foreign ? { foreign } : {}),
@@ -141,9 +123,9 @@ function recognised(bytes: Uint8Array, chosen: Chosen, meter: Meter): Recognised
 /** The only mistakes to look for in a frame of which much is missing. */
 const WRONG_START: readonly Hypothesis[] = [oddSize, wrongSize, otherHeaderVersion]
 
-function explanationsOf(probe: Probe, others: readonly Candidate[], chosen: Chosen): Explanation[] {
+function explanationsOf(probe: Probe, others: readonly Candidate[], chosen: Chosen, expectedId?: number): Explanation[] {
   const grave = graveOf(probe.layout)
-  if (grave.length === 0) return tryHypotheses(probe, [noSize, valueVersion, batchCountsItself])
+  if (grave.length === 0) return tryHypotheses(probe, [noSize, valueVersion, batchCountsItself, littleEndianBatches, wrongCorrelationId(expectedId)])
   if (!grave.some(isStructural)) return tryHypotheses(probe, [wrongChecksum])
   if (probe.spec.sizeWidth !== undefined) return tryHypotheses(probe, [oddSize])
   if (probe.missing > OFF) return tryHypotheses(probe, WRONG_START)
@@ -193,6 +175,6 @@ function severityOf(
 ): Diagnosis['severity'] {
   if (foreign) return 'error'
   const worst = worstOf([...layout.problems, ...remarks.filter(({ severity }) => severity !== 'info')])
-  if (explanations.some(({ code }) => code === 'batch-length')) return 'error'
+  if (explanations.some(({ code }) => code === 'batch-length' || code === 'little-endian-everywhere')) return 'error'
   return worst === 'incomplete' && explanations.some(({ fix }) => fix !== undefined) ? 'error' : worst
 }

@@ -11,6 +11,11 @@ import type { Remark } from './remarks.ts'
 export type ExplanationCode =
   | 'header-tags-surplus' // the header has a tag buffer that its version lacks
   | 'header-tags-missing' // and the reverse
+  | 'header-tags-in-body' // a body that still has the tag buffer of its header in front
+  | 'correlation-id' // a response with another correlation id than its request
+  | 'field-missing' // a fixed-width field that was not written
+  | 'integer-width' // an integer of another width than its field has
+  | 'surplus-bytes' // a few bytes after the last field
   | 'client-id-missing' // a request header without a client id
   | 'other-version' // the bytes are of another version of the same API
   | 'other-api' // or of another API
@@ -71,6 +76,13 @@ export interface Place {
   readonly path: string
 }
 
+/** One mistake, and where it first shows. */
+export interface Cause {
+  readonly code: ExplanationCode
+  readonly at: Place
+  readonly facts: Facts
+}
+
 /** One explanation of the bytes. */
 export interface Explanation extends FrameSpec {
   readonly code: ExplanationCode
@@ -82,6 +94,8 @@ export interface Explanation extends FrameSpec {
   readonly asIs: boolean
   /** Where the bytes differ from what was asked for. */
   readonly at: Place
+  /** Further, independent mistakes that the fix corrects too. */
+  readonly also?: readonly Cause[]
   /** What is still wrong with this explanation, after the fix if there is one. */
   readonly problems: readonly Problem[]
   /** The changes after which the bytes decode cleanly with the usual header version of API and version. */
@@ -135,6 +149,8 @@ export interface Diagnosis {
   /** The same in a records field of a message that is correct otherwise, such as a last batch that is cut off. */
   readonly breaksInRecords?: Break
   readonly rootCause?: RootCause
+  /** The indexes of the `problems` that only follow from the root cause. */
+  readonly consequences?: readonly number[]
   /** Best first. */
   readonly explanations: readonly Explanation[]
   /** What is allowed, but worth knowing. */

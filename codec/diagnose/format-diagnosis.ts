@@ -7,47 +7,52 @@ import type { Facts, Foreign, ForeignProtocol, Explanation, ExplanationCode, Roo
 
 /** A few words for a list or a button. */
 const TITLES: Record<ExplanationCode, string> = {
-  'header-tags-surplus': 'Tag buffer in the header that does not belong there',
+  'header-tags-surplus': 'Unexpected tag buffer in the header',
+'header-tags-in-body': 'Tag buffer of the header before the body',
+'correlation-id': 'Wrong correlation id',
+'field-missing': 'Field missing',
+'integer-width': 'Integer of the wrong width',
+'surplus-bytes': 'Trailing bytes',
   'header-tags-missing': 'Tag buffer missing in the header',
   'client-id-missing': 'Client id missing in the header',
   'other-version': 'Other version',
   'other-api': 'Other API',
   'other-side': 'Other side',
-  'other-format': 'Something else',
+  'other-format': 'Other format',
   'tags-missing': 'Tag buffer missing',
-  'tag-count-missing': 'Number of tagged fields missing',
-  'tags-surplus': 'Zero byte too many',
-  'tags-missing-everywhere': 'All tag buffers missing',
-  'no-plus-one': 'Compact length without the plus one',
-  'no-plus-one-everywhere': 'All compact lengths without the plus one',
+  'tag-count-missing': 'Tagged field count missing',
+  'tags-surplus': 'Extra zero byte',
+  'tags-missing-everywhere': 'Tag buffers missing',
+  'no-plus-one': 'Compact length without +1',
+  'no-plus-one-everywhere': 'Compact lengths without +1',
   'classic-length': 'Classic length in a flexible version',
-  'compact-length': 'Compact length in place of an int16 or int32',
-  'classic-body': 'Classic body in a flexible version',
-  'flexible-body': 'Flexible body in a version that is not flexible',
+  'compact-length': 'Compact length instead of an int16 or int32',
+  'classic-body': 'Classic encoding in a flexible version',
+  'flexible-body': 'Flexible encoding in a non-flexible version',
   'length-form': 'Length of the wrong width',
   'null-marker': 'Null struct not marked as null',
   'zigzag-length': 'Zigzag in a compact length',
-  'zigzag-forgotten': 'Zigzag forgotten',
-  'record-number': 'Number of a record of the wrong width',
-  'record-length-off': 'Wrong length of a record',
+  'zigzag-forgotten': 'Record varints without zigzag',
+  'record-number': 'Record field is not a zigzag varint',
+  'record-length-off': 'Wrong record length',
   'header-count-missing': 'Header count missing',
   'size-counts-itself': 'Size counts itself',
-  'size-off': 'Size is off',
+  'size-off': 'Wrong size',
   'size-missing': 'Size missing',
   'size-twice': 'Size written twice',
   'size-form': 'Size of the wrong width',
-  'size-little-endian': 'Size in little-endian order',
-  'header-little-endian': 'Header in little-endian order',
-  'little-endian-length': 'Length in little-endian order',
-  'little-endian-everywhere': 'All lengths in little-endian order',
-  'error-35-v0': 'Unsupported version, answered with version 0',
+  'size-little-endian': 'Little-endian size',
+  'header-little-endian': 'Little-endian header',
+  'little-endian-length': 'Little-endian length',
+  'little-endian-everywhere': 'Little-endian integers',
+  'error-35-v0': 'Unsupported version, v0 response',
   'error-35-cut': 'Body stops after the error code',
-  'records-length': 'Wrong length of the records',
-  'batch-length': 'Wrong length of a batch',
-  'record-count': 'Wrong number of records',
+  'records-length': 'Wrong length of Records',
+  'batch-length': 'Wrong batch length',
+  'record-count': 'Wrong record count',
   crc: 'Wrong checksum',
   'frame-version': 'Wrong frame version',
-  'value-version': 'Version does not fit its content',
+  'value-version': 'Version does not match the content',
 }
 
 interface Told {
@@ -70,99 +75,66 @@ const SENTENCES: Record<ExplanationCode, (told: Told) => string> = {
   'header-tags-surplus': ({ facts, at, api, side, apiKey }) =>
     apiKey === 18 && side === 'response'
       ? `An ApiVersions response always has header v0, with only the correlation id, even in flexible versions (KIP-511). These bytes have header v${facts.other}, with a tag buffer. Remove the byte 00 at ${at}`
-      : `A ${side} of ${api} has header v${facts.usual}, but these bytes have header v${facts.other}, which ends in a tag buffer. Remove the byte 00 at ${at}`,
-  'header-tags-missing': ({ facts, at, api, side }) =>
-    `A ${side} of ${api} has header v${facts.usual}, which ends in a tag buffer, but these bytes have header v${facts.other}, without one. Insert a byte 00 at ${at}`,
-  'client-id-missing': ({ facts, at }) =>
-    `These bytes have header v${facts.other}, which has no client id. Insert a client id, or null as ff ff, at ${at}`,
-  'other-version': ({ facts, api, side }) =>
-    `The bytes fit the ${side} of ${api} v${facts.version} and not that of v${facts.asked}. Check which version was asked for, and read or write them as v${facts.version}`,
-  'other-api': ({ api, side }) =>
-    `The bytes fit the ${side} of ${api}. Check which request this belongs to, and read them as this API if it is right`,
-  'other-side': ({ side, api }) => `The bytes fit the ${side} of ${api}. Choose ${side} as their side`,
-  'other-format': ({ api, side }) =>
-    api === 'this API'
-      ? 'The bytes fit another format. Choose it if you know that it is right'
-      : `The bytes fit the ${side} of ${api} when they are read from another part of the frame. Choose that format if it is right`,
-  'tags-missing': ({ where }) =>
-    `1 byte is missing: in a flexible version every struct ends with a tag buffer, and there is none for ${where}. Insert a byte 00, which says that there are no tagged fields`,
-  'tag-count-missing': ({ facts, where, at }) =>
-    `${plural(facts.count, 'tagged field')} ${facts.count === 1 ? 'follows' : 'follow'} at ${where}, but their number before them is missing. Insert ${facts.hex} at ${at}`,
-  'tags-surplus': ({ where, at }) =>
-    `There is a byte 00 too many at ${where}, like a tag buffer where there is none. Remove the byte at ${at}`,
-  'tags-missing-everywhere': () =>
-    'No struct ends with a tag buffer, which this flexible version needs. Write a byte 00 after the last field of every struct, also in elements of arrays',
+      : `The ${api} ${side} has header v${facts.usual}, but these bytes have header v${facts.other}, which ends in a tag buffer. Remove the byte 00 at ${at}`,
+  'header-tags-missing': ({ facts, at, api, side }) => `The ${api} ${side} has header v${facts.usual}, which ends in a tag buffer, but these bytes have header v${facts.other}, without one. Insert a byte 00 at ${at}`,
+  'header-tags-in-body': ({ at }) => `The first byte is the tag buffer of the header, and the body begins after it. Remove the byte 00 at ${at}`,
+  'correlation-id': ({ facts, at }) => `The response has correlation id ${facts.found}, but the request before it has ${facts.right}. Write ${facts.right} at ${at}`,
+  'client-id-missing': ({ facts, at }) => `These bytes have header v${facts.other}, which has no client id. Insert a client id, or ff ff for null, at ${at}`,
+  'field-missing': ({ facts, where }) => `${where} is missing. Insert it; its default is ${facts.hex}`,
+  'integer-width': ({ facts, where }) => `${where} was written as ${facts.written}, but it is ${facts.own}. Write ${facts.hex}`,
+  'surplus-bytes': ({ facts, at }) => `The last field ends at ${at}, with ${plural(facts.count, 'byte')} left over. Check the version, or remove the trailing bytes`,
+  'other-version': ({ facts, api, side }) => `The bytes fit the ${side} of ${api} v${facts.version}, not v${facts.asked}. Check the version of the request, or decode them as v${facts.version}`,
+  'other-api': ({ api, side }) => `The bytes fit the ${side} of ${api}. Check which request they belong to`,
+  'other-side': ({ side, api }) => `The bytes fit the ${side} of ${api}. Decode them as a ${side}`,
+  'other-format': ({ api, side }) => api === 'this API' ? 'The bytes fit another format' : `The bytes fit the ${side} of ${api} if they start at another part of the frame: the size, the header or the body`,
+  'tags-missing': ({ where }) => `1 byte is missing: in a flexible version every struct ends with a tag buffer, and there is none for ${where}. Insert a byte 00, which means no tagged fields`,
+  'tag-count-missing': ({ facts, where, at }) => `${where} has ${plural(facts.count, 'tagged field')}, but the count is missing. Insert ${facts.hex} at ${at}`,
+  'tags-surplus': ({ facts, where, at }) => `${where} has an extra byte 00, like a tag buffer where none belongs. Remove the byte at ${at}${elsewhere(facts)}`,
+  'tags-missing-everywhere': ({ facts, where }) => `${facts.count} tag buffers are missing, starting with ${where}. In a flexible version every struct ends with one, including array elements. Write a byte 00 after the last field of each`,
   'no-plus-one': ({ facts, where, at }) =>
     facts.found === 0
-      ? `${where} begins with 00, which means null, but it cannot be null: its ${elements(facts)} are missing. Write its length plus one and then its ${elements(facts)}; 01 is empty`
-      : `The length of ${where} holds ${varintHex(facts.found)}. A compact length is written as the length plus one, so this means ${plural(Math.max(0, Number(facts.found) - 1), elements(facts).slice(0, -1))}; for ${facts.found} it must be ${varintHex(facts.right)}. Change ${at} to ${varintHex(facts.right)}`,
-  'no-plus-one-everywhere': ({ facts, where }) =>
-    `From ${where} on, ${facts.count} compact lengths were written without the plus one. Write each of them one higher: 0 means null, 1 means empty`,
-  'classic-length': ({ facts, where, at }) =>
-    `The length of ${where} was written as ${facts.of === 'string' ? 'int16' : 'int32'}, as before flexible versions, and its first byte 00 reads as null. This version needs a compact length: write ${varintHex(facts.right)} instead at ${at}`,
-  'compact-length': ({ facts, where, at }) =>
-    `The length of ${where} was written as a compact length, ${varintHex(facts.found)}, ${where.startsWith('header.') ? 'but the client id has an int16 length in every version, so that any broker can read it' : 'but this version is not flexible there'}. Write ${facts.right} as ${facts.of === 'string' ? 'int16' : 'int32'} at ${at}`,
-  'classic-body': ({ facts }) =>
-    `The body was written with int16 and int32 lengths and ${facts.tags} tag buffers, but v${facts.version} is flexible. Write lengths as compact ones and end every struct with a tag buffer, or use a version before the flexible ones`,
-  'flexible-body': ({ facts }) =>
-    `The body was written with compact lengths and ${facts.tags} tag buffers, but v${facts.version} is not flexible. Write lengths as int16 and int32 and remove the tag buffers`,
-  'length-form': ({ facts, where, at }) =>
-    `The length of ${where}, ${facts.length}, was written as ${facts.written}${facts.plus === 1 ? ' with the length plus one' : ''}, but this field has ${facts.own} there. Write ${facts.hex} at ${at}`,
-  'null-marker': ({ facts, where, at }) =>
-    `${where} begins with ${facts.found}, which says that it is there, but no such struct follows. Null is written as ff: change ${at} to ff`,
-  'zigzag-length': ({ facts, where, at }) =>
-    `The length of ${where} was written as a signed varint, in zigzag. Compact lengths are unsigned, and one more than the length: change ${at} to ${varintHex(facts.right)}`,
-  'zigzag-forgotten': ({ facts, where }) =>
-    `From ${where} on, the varints of the records were written as unsigned ones. In records they are signed, in zigzag: ${facts.found} is written as ${varintHex(facts.right)}. Write them so, and the length and checksum of the batch after them`,
-  'record-number': ({ facts, where, at }) =>
-    `${where} is ${facts.number}, written as ${facts.written}${facts.plus === 1 ? ' with one more' : ''}, but numbers in records are signed varints, in zigzag. Write ${facts.hex} at ${at}${String(facts.all).includes(',') ? `; the same mistake is in all of ${facts.all}` : ''}. Then correct the lengths of record and batch, and the checksum`,
-  'record-length-off': ({ facts, where, at }) =>
-    `${where} says ${facts.found}, but ${plural(facts.right, 'byte')} of the record follow it. The length does not count itself. Write ${facts.right} as ${facts.hex} at ${at}, then correct the checksum`,
-  'header-count-missing': ({ facts, where }) =>
-    `The record ends before ${where}. Every record has a header count, also one without headers: insert ${facts.hex}, then correct the lengths of record and batch, and the checksum`,
-  'size-counts-itself': ({ facts }) =>
-    `The size says ${facts.size}, but ${facts.rest} bytes follow it: it counts its own 4 bytes, so 4 bytes seem to be missing. The body is complete. Write ${facts.rest}`,
-  'size-off': ({ facts }) =>
-    `The size says ${facts.size}, but ${facts.rest} bytes follow it, and the frame is complete. Write ${facts.rest}`,
-  'size-missing': ({ facts }) =>
-    `The size is missing: the bytes begin with the header. On the wire, 4 bytes with the size ${facts.rest} come before it. Insert them to send this as a frame`,
-  'size-twice': ({ facts }) =>
-    `The size was written twice: ${facts.size}, then ${facts.rest}. Without the first 4 bytes the frame is right: remove them`,
-  'size-form': ({ facts }) =>
-    `The size was written as ${facts.written}. Kafka writes it as an int32, in 4 bytes: write ${facts.hex}`,
-  'size-little-endian': ({ facts }) =>
-    `The size was written with its lowest byte first, so it reads as ${facts.size}. Kafka writes the highest byte first: write ${facts.rest} in this order`,
-  'header-little-endian': ({ facts, at, api }) =>
-    `The integers of the header were written with their lowest byte first, so the API key at ${at} reads as ${facts.found} instead of ${facts.apiKey}, ${api}. Kafka writes the highest byte first`,
-  'little-endian-length': ({ facts, where }) =>
-    `The length of ${where} was written with its lowest byte first and reads as ${facts.found}. Kafka writes the highest byte first: write ${facts.right} in this order`,
-  'little-endian-everywhere': ({ facts, where }) =>
-    `From ${where} on, ${facts.count} lengths were written with their lowest byte first. Kafka writes the highest byte first, in every integer`,
-  'error-35-v0': ({ api, facts }) =>
-    `The error code is 35, UNSUPPORTED_VERSION: the broker does not know v${facts.asked} of ${api} and answers with a body of v0. Read it as v0, and send the request again with a version from its list`,
-  'error-35-cut': ({ where, facts, api }) =>
-    `The body stops after ErrorCode, 35, UNSUPPORTED_VERSION; ${where} is missing. A broker answers an unsupported version of ${api} with a whole body of v${facts.version}: write the other fields too`,
-  'records-length': ({ facts, where, at }) =>
-    `The length of ${where} says ${facts.stated}, but the batches after it have ${facts.right} bytes. Write ${facts.right} at ${at}`,
-  'batch-length': ({ facts, where, at }) =>
-    `${where} says ${facts.stated}, but ${facts.right} bytes of the batch follow it. The length counts neither itself nor the offset before it. Write ${facts.right} at ${at}`,
-  'record-count': ({ facts, where }) =>
-    `${where} says ${plural(facts.stated, 'record')} and lastOffsetDelta is ${facts.lastDelta}, but ${plural(facts.present, 'record')} ${Number(facts.present) === 1 ? 'is' : 'are'} there and can be read. Write ${facts.present}, then correct the checksum`,
-  crc: ({ facts, where }) =>
-    `${where} stores ${facts.stored}, but the bytes that it covers give ${facts.computed}. The records can still be read. Write ${facts.computed} if they are correct`,
-  'value-version': ({ facts, at }) =>
-    `The version before this ${facts.schema} is ${facts.found}, but its content fits version ${facts.right}${facts.since === '' ? '' : `: version ${facts.found} has ${facts.since} too`}. Change the version at ${at} to ${facts.right}${facts.known === 0 ? '' : `, or write the content as version ${facts.found}`}`,
-  'frame-version': ({ facts, at }) =>
-    `The frame version at ${at} is the unsigned varint ${facts.found}${Number(facts.signed) < 0 ? ` (${facts.signed} as a signed int32)` : ''}, and only 1 is known.${facts.low === 1 ? ' Its lowest 16 bits are 1, so a reader that drops the others reads version 1.' : ''} Write 01`,
+      ? `${where} has the compact length 00, which means null, but the field is not nullable. Write the length plus one, followed by the missing ${elements(facts)}; 01 means empty`
+      : `${where} has the compact length ${varintHex(facts.found)}. That is stored as the length plus one, so it means ${plural(Math.max(0, Number(facts.found) - 1), elements(facts).slice(0, -1))}, not ${facts.length}. Change ${at} to ${facts.hex}`,
+  'no-plus-one-everywhere': ({ facts, where }) => `${facts.count} compact lengths lack the +1, starting with ${where}. Write each as the length plus one: 0 means null, 1 means empty`,
+  'classic-length': ({ facts, where, at }) => `The length of ${where} was written as ${facts.written}, as in non-flexible versions${facts.found === 0 ? ', and its first byte 00 reads as null' : ''}. This version needs a compact length: write ${facts.hex} at ${at}`,
+  'compact-length': ({ facts, where, at }) => `The length of ${where} was written as a compact length, ${facts.was}, but ${where.startsWith('header.') ? 'the client id has an int16 length in every version, so that any broker can parse it' : 'this version is not flexible'}. Write ${facts.right} as ${facts.own} at ${at}`,
+  'classic-body': ({ facts, where }) => `Starting with ${where}, the frame has int16 or int32 lengths${facts.tags === 'with' ? '' : ' and no tag buffers'}, but v${facts.version} is flexible. Write compact lengths and end every struct with a tag buffer, or use a non-flexible version`,
+  'flexible-body': ({ facts, where }) => `Starting with ${where}, the frame has compact lengths${facts.tags === 'with' ? ' and tag buffers' : ''}, but v${facts.version} is not flexible. Write int16 and int32 lengths and no tag buffers`,
+  'length-form': ({ facts, where, at }) => `The length of ${where} (${facts.length === -1 ? 'null' : facts.length}) was written as ${facts.written}, ${facts.was}, but it must be ${facts.own}. Write ${facts.hex} at ${at}${elsewhere(facts)}`,
+  'null-marker': ({ facts, where, at }) => `${where} has the marker ${facts.found}, which means present, but no struct follows. A null struct is ff: change ${at} to ff`,
+  'zigzag-length': ({ facts, where, at }) => `The length of ${where} was written as a zigzag varint. A compact length is an unsigned varint of N+1: change ${at} to ${facts.hex}${elsewhere(facts)}`,
+  'zigzag-forgotten': ({ facts, where }) => `Starting with ${where}, the records have unsigned varints. Records use zigzag varints, in which ${facts.found} is ${varintHex(facts.right)}. Re-encode them, then update the batch length and the CRC`,
+  'record-number': ({ facts, where, at }) => `${where} is ${facts.number}, written as ${facts.written}${facts.plus === 1 ? ' of N+1' : ''}, but records use zigzag varints. Write ${facts.hex} at ${at}${String(facts.all).includes(',') ? `; the mistake affects ${facts.all}` : ''}. Then update the record length, the batch length and the CRC`,
+  'record-length-off': ({ facts, where, at }) => `${where} is ${facts.found}, but the rest of the record has ${plural(facts.right, 'byte')}. The length does not count itself. Write ${facts.right} as ${facts.hex} at ${at}, then update the CRC`,
+  'header-count-missing': ({ facts, where }) => `The record ends before ${where}. Every record has a header count, even without headers. Insert ${facts.hex}, then update the record length, the batch length and the CRC`,
+  'size-counts-itself': ({ facts }) => `The size is ${facts.size}, but ${facts.rest} bytes follow it: it counts its own 4 bytes, so 4 bytes seem to be missing. The body is complete. Write ${facts.rest}`,
+  'size-off': ({ facts, at }) => `The size at ${at} is ${facts.size}, but ${facts.rest} bytes follow it. It must be the length of header and body: write ${facts.rest}`,
+  'size-missing': ({ facts }) => `The size is missing: the bytes begin with the header. To send them as a frame, prefix them with ${facts.rest} as an int32 (4 bytes)`,
+  'size-twice': ({ facts }) => `The size was written twice: ${facts.size}, then ${facts.rest}. Remove the first 4 bytes`,
+  'size-form': ({ facts }) => `The size was written as ${facts.written}, but it must be an int32. Write ${facts.hex}`,
+  'size-little-endian': ({ facts }) => `The size is little-endian, so it reads as ${facts.size}. Write ${facts.rest} in big-endian byte order`,
+  'header-little-endian': ({ facts, where }) => `The header is little-endian: ${where} reads as ${facts.found} instead of ${facts.right}. Write all integers in big-endian byte order`,
+  'little-endian-length': ({ facts, where }) => `The length of ${where} is little-endian, so it reads as ${facts.found}. Write ${facts.right} in big-endian byte order`,
+  'little-endian-everywhere': ({ where }) => `Integers are little-endian, starting with ${where}. Write all of them in big-endian byte order`,
+  'error-35-v0': ({ api, facts }) => `The error code is 35, UNSUPPORTED_VERSION: the broker does not support ${api} v${facts.asked} and responds with a v0 body. Decode it as v0, and retry with a version that the broker lists`,
+  'error-35-cut': ({ where, facts, api }) => `The body stops after ErrorCode 35, UNSUPPORTED_VERSION; ${where} is missing. A broker responds to an unsupported version of ${api} with a complete v${facts.version} body. Write the other fields too`,
+  'records-length': ({ facts, where, at }) => `The length of ${where} is ${facts.stated}, but its batches have ${facts.right} bytes. It counts bytes, not batches or records: write ${facts.hex} at ${at}`,
+  'batch-length': ({ facts, where, at }) => `${where} is ${facts.stated}, but the rest of the batch has ${facts.right} bytes. The length counts neither itself nor baseOffset. Write ${facts.right} at ${at}`,
+  'record-count': ({ facts, where }) => `${where} declares ${plural(facts.stated, 'record')} and lastOffsetDelta is ${facts.lastDelta}, but the batch has ${plural(facts.present, 'record')}. Write ${facts.present}, then update the CRC`,
+  crc: ({ facts, where }) => `${where} stores ${facts.stored}, but the computed checksum is ${facts.computed}. The records can still be decoded. If they are correct, write ${facts.computed}`,
+  'value-version': ({ facts, at }) => `This ${facts.schema} declares version ${facts.found}, but its content fits version ${facts.right}${facts.since === '' ? '' : `: version ${facts.found} also has ${facts.since}`}. Change the version at ${at} to ${facts.right}${facts.known === 0 ? '' : `, or encode the content as version ${facts.found}`}`,
+  'frame-version': ({ facts, at }) => `The frame version at ${at} is the unsigned varint ${facts.found}${Number(facts.signed) < 0 ? ` (${facts.signed} as a signed int32)` : ''}, but only 1 is valid.${facts.low === 1 ? ' Its lowest 16 bits are 1, so a parser that casts it to int16 reads version 1.' : ''} Write 01`,
 }
+
+const elsewhere = ({ places = 1 }: Facts): string => (places === 1 ? '' : `, and likewise in ${plural(Number(places) - 1, 'more place')}`)
 
 const NAMES: Record<ForeignProtocol, (facts: Facts) => string> = {
   'http-request': (f) => `an HTTP request (${f.line})`,
   'http-response': (f) => `an HTTP response (${f.line})`,
   http2: () => 'the start of an HTTP/2 connection',
   tls: (f) => `a TLS ${f.record} record${f.message === '' ? '' : `, ${f.message}`}, of version ${f.version}`,
-  proxy: () => 'the header of the PROXY protocol, with which a load balancer names its client',
-  ssh: (f) => `the greeting of an SSH peer (${f.line})`,
+  proxy: () => 'the header of the PROXY protocol, in which a load balancer passes on the client address',
+  ssh: (f) => `an SSH banner (${f.line})`,
   postgres: (f) => `a PostgreSQL ${f.message}`,
   amqp: (f) => `the header of AMQP ${f.version}`,
   'line-breaks': (f) =>
@@ -174,8 +146,8 @@ const ADVICE: Record<ForeignProtocol, string> = {
   'http-request': 'A browser, a health check or a metrics scraper is connected to a Kafka port: change its address',
   'http-response': 'The client is connected to a web server or a proxy: check the port of bootstrap.servers',
   http2: 'An HTTP/2 client is connected to a Kafka port: change its address',
-  tls: 'One side uses TLS and the other does not: make security.protocol agree with the listener, or use its other port',
-  proxy: 'Kafka does not read it: turn the PROXY protocol off in the load balancer',
+  tls: 'One side uses TLS and the other does not: make security.protocol match the listener, or use its other port',
+  proxy: 'Kafka does not support it: turn the PROXY protocol off in the load balancer',
   ssh: 'Check the port: this one belongs to SSH',
   postgres: 'A PostgreSQL client is connected to a Kafka port: check its address',
   amqp: 'An AMQP client is connected to a Kafka port: check its address',
@@ -195,23 +167,24 @@ export const formatForeign = ({ protocol, facts }: Foreign): string =>
   visibleText(`This is not Kafka: it is ${NAMES[protocol](facts)}.${sizeWords(facts, protocol)} ${ADVICE[protocol]}.`)
 
 /** A few words that name an explanation. */
-export const explanationTitle = ({ code, version }: Pick<Explanation, 'code' | 'version'>): string =>
-  code === 'other-version' ? `${TITLES[code]}: v${version}` : TITLES[code]
+export const explanationTitle = ({ code, version, also = [] }: Pick<Explanation, 'code' | 'version' | 'also'>): string =>
+  [code === 'other-version' ? `${TITLES[code]}: v${version}` : TITLES[code], ...also.map((cause) => TITLES[cause.code].replace(/^./, (first) => first.toLowerCase()))].join('; ')
 
 /** Explanations whose sentences name a version besides the API. */
 const ITS_OWN_VERSION = new Set<ExplanationCode>(['other-version', 'error-35-cut', 'error-35-v0'])
 
 const DOUBTS: Record<NonNullable<Explanation['doubt']>, string> = {
-  cut: 'This could be the mistake if the input was not cut off. ',
-  others: 'This could be the mistake, but another explanation is about as likely. ',
+  cut: 'Possible cause, unless the input is truncated: ',
+  others: 'One of several possible causes: ',
 }
 
 /** One sentence or more: what fits, why, and what to do. */
 export function formatExplanation(explanation: Explanation): string {
-  const { code, at, facts, apiKey, apiName, version, side = 'frame', doubt } = explanation
+  const { code, also = [], apiKey, apiName, version, side = 'frame', doubt } = explanation
   const api = apiName === undefined ? 'this API' : `${apiName} v${version}`
   const named = ITS_OWN_VERSION.has(code) ? (apiName ?? api) : api
-  return `${doubt ? DOUBTS[doubt] : ''}${SENTENCES[code](toldOf(at, facts, named, side, apiKey))}.${sizeAfter(explanation)}`
+  const sentences = [explanation, ...also].map((cause) => SENTENCES[cause.code](toldOf(cause.at, cause.facts, named, side, apiKey)))
+  return `${doubt ? DOUBTS[doubt] : ''}${sentences.join('. Another mistake: ')}.${sizeAfter(explanation)}`
 }
 
 /** The new size, where a fix in another place changes it. */
@@ -254,12 +227,12 @@ function pointer({ code, offset, path, problem, actual, expected, facts }: RootC
     return `The checksum must cover the bytes from offset ${start} (0x${hexDigits(start)}) on${wrong}. `
   }
   if (facts.frames !== undefined)
-    return `These bytes are ${facts.frames} frames, each with a size of its own: read them one by one. `
+    return `These bytes are ${facts.frames} frames, each with its own size: decode them one by one. `
   if (code === 'varint-too-long')
-    return `From ${at} on, each byte says that the varint continues, but one of 32 bits has at most 5 bytes. `
+    return `From ${at} on, every byte has the continuation bit, but a 32-bit varint has at most 5 bytes. `
   if (code === 'record-count')
-    return `Look at ${path} (recordCount) at ${at} and at lastOffsetDelta: they say that there are ${expected} records. `
+    return `Check ${path} (recordCount) at ${at} and lastOffsetDelta: they declare ${expected} records. `
   if (code === 'negative-length' && /clientId$/.test(path))
-    return `The client id has the length ${actual}, and only -1 means null. Probably these bytes do not begin at the start of a frame. `
-  return problem && problem.start === offset ? '' : `Look at ${path} at ${at}. `
+    return `The client id has the length ${actual}, and only -1 means null. These bytes probably do not begin at the start of a frame. `
+  return problem && problem.start === offset ? '' : `Check ${path} at ${at}. `
 }

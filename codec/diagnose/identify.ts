@@ -2,9 +2,9 @@
 import { int32At } from '../bytes/numbers.ts'
 import { plainBytes } from '../bytes/plain-bytes.ts'
 import { PendingByConnection, type PendingRequests } from '../frame/pairing.ts'
-import type { Candidate } from './candidates.ts'
+import { type Candidate, candidatesFor, worth } from './candidates.ts'
 import type { Chosen } from './possible-specs.ts'
-import { requestAt } from './possible-specs.ts'
+import { allowed, requestAt } from './possible-specs.ts'
 import type { Foreign } from './diagnosis.ts'
 import { decodesCleanly } from './grave.ts'
 import { Meter } from './meter.ts'
@@ -36,6 +36,8 @@ export interface IdentifiedFrame extends FrameSpec {
   readonly correlationId?: number
   /** For a response, the index of its request among all frames. */
   readonly partner?: number
+  /** For a response that does not repeat the correlation id of its request: that id. */
+  readonly expectedCorrelationId?: number
   /** Whether the bytes or their request show it; otherwise it is the best of `candidates`. */
   readonly sure: boolean
   /** All candidates, best first, to choose from. */
@@ -70,10 +72,12 @@ export function identifyFrames(given: readonly Chunk[], chosen: Chosen = {}): Id
 /** Splits chunks by the sizes in them, without reading the bytes between. */
 export function partsOf(chunks: readonly Chunk[], chosen: Chosen): Part[] {
   const { format = 'size+header+body' } = chosen
+  let previous: Uint8Array | undefined
   return chunks.flatMap(({ bytes: given, direction, connection }, chunk) => {
     const bytes = plainBytes(given)
     const whole = bytes.length > 0 && (format !== 'size+header+body' || startsSoundRecords(bytes))
-    const pieces = whole ? [{ start: 0, end: bytes.length, sized: false }] : splitFrames(bytes, chosen)
+    const pieces = whole ? [{ start: 0, end: bytes.length, sized: false }] : splitFrames(bytes, chosen, previous)
+    previous = bytes.subarray(pieces.at(-1)?.start)
     const alone = pieces.length === 1
     return pieces.map((piece) => ({
       ...piece,
@@ -118,7 +122,9 @@ export function* identify(parts: readonly Part[], chosen: Chosen = {}, state = n
     }
   const { connections, logins } = state
   const alike = new Alike()
-  for (const part of parts) {
+  const lastWithId = new Map(parts.map(({ bytes }, i) => [int32At(bytes, 4), i]))
+  let previous: Asked | undefined
+  for (const [position, part] of parts.entries()) {
     const index = state.count++
     const pending = connections.of(part.connection)
     const sender = senderOf(part)
@@ -130,16 +136,23 @@ export function* identify(parts: readonly Part[], chosen: Chosen = {}, state = n
     const meter = alike.meter.part()
     for (const one of [request, paired]) if (one) meter.count(one.layout)
     const token = !read && logins.has(sender) && chosen.format === undefined ? tokenIn(part) : undefined
-    const found: Recognised = read
-      ? { spec: read.spec, sure: read.clean, candidates: [candidateOf(read)] }
+    const alone: Recognised = read
+      ? { spec: read.spec, sure: read.clean || !requestAt(part.bytes, 4)?.signed, candidates: [candidateOf(read)] }
       : (token ?? alike.recognise(part, side === undefined ? chosen : { ...chosen, side }, meter))
+    // A request whose correlation id occurs in no later frame can only be answered by the next one.
+    const asked = previous?.connection === part.connection && (lastWithId.get(previous?.id ?? NaN) ?? 0) <= position ? previous : undefined
+    const response = asked && !read && !token && side !== 'request' ? asResponseTo(asked, part.bytes, { ...chosen, side }, alone, meter) : undefined
+    const found = response ?? alone
     const { spec, sure, candidates, foreign } = found
     const isHandshake = spec.apiKey === HANDSHAKE.apiKey && spec.version === HANDSHAKE.version
     if (isHandshake || spec.format === `reading:${SASL_FRAME.name}`) logins.add(sender)
     else if (!token) logins.delete(sender)
     const correlationId = foreign ? undefined : correlationOf(part, spec)
     let partner: number | undefined
-    if (correlationId !== undefined) {
+    const isRequest = spec.side === 'request' && sure && correlationId !== undefined
+    previous = isRequest ? { spec, id: correlationId, connection: part.connection } : undefined
+    if (asked && response) partner = pending.take(asked.id)?.index
+    else if (correlationId !== undefined) {
       if (spec.side === 'request') pending.add(correlationId, { index, spec })
       else if (hasSize(spec) || pending.peek(correlationId)?.spec.apiKey === spec.apiKey)
         partner = pending.take(correlationId)?.index
@@ -151,6 +164,7 @@ export function* identify(parts: readonly Part[], chosen: Chosen = {}, state = n
       ...(!foreign && namedIn(part, spec)),
       correlationId,
       ...(partner !== undefined && { partner }),
+      ...(asked && response && asked.id !== correlationId && { expectedCorrelationId: asked.id }),
       sure,
       candidates,
       ...(foreign && { foreign }),
@@ -162,6 +176,32 @@ export function* identify(parts: readonly Part[], chosen: Chosen = {}, state = n
 interface Request {
   readonly index: number
   readonly spec: FrameSpec
+}
+
+interface Asked {
+  readonly spec: FrameSpec
+  readonly id: number
+  readonly connection: number | undefined
+}
+
+/** Points for following a request directly, and for the same where the text says that these bytes are a response. */
+const FOLLOWS = 12
+const FOLLOWS_AS_RESPONSE = 30
+
+/** The bytes as the faulty response to the request before them, unless they are more plausible as what they are `alone`. */
+function asResponseTo(asked: Asked, bytes: Uint8Array, chosen: Chosen, alone: Recognised, meter: Meter): Recognised | undefined {
+  const [rival] = alone.candidates
+  const lacksSize = bytes.length >= 4 && int32At(bytes, 0) === asked.id && asked.id !== bytes.length - 4
+  const { apiKey, version } = asked.spec
+  const spec: FrameSpec = { format: lacksSize ? 'header+body' : 'size+header+body', side: 'response', apiKey, version }
+  if (!allowed(spec, chosen) || (alone.sure && !rival) || rival?.named) return undefined
+  const [own] = candidatesFor(bytes, spec, meter)
+  if (!own) return undefined
+  const isStated = chosen.side === 'response'
+  // Too few bytes for a header show nothing against it.
+  const isLikely = lacksSize || bytes.length <= 8 || (rival ? worth(own) + (isStated ? FOLLOWS_AS_RESPONSE : FOLLOWS) >= worth(rival) : isStated || own.score > 0)
+  const others = alone.candidates.filter((other) => !sameSpec(other.spec, spec))
+  return isLikely ? { spec, sure: lacksSize || isStated, candidates: [own, ...(isStated ? [] : others)] } : undefined
 }
 
 /** Names one direction of one connection. */
@@ -234,8 +274,8 @@ function requestOf({ bytes, sized }: Part, chosen: Chosen): Read | undefined {
 }
 
 /** The frame as the response to the request that has its correlation id. */
-function answerOf({ bytes, sized }: Part, pending: PendingRequests<Request>): Read | undefined {
-  if (!sized || bytes.length < 8) return undefined
+function answerOf({ bytes }: Part, pending: PendingRequests<Request>): Read | undefined {
+  if (bytes.length < 8 || startsSoundRecords(bytes)) return undefined
   const request = pending.peek(int32At(bytes, 4))?.spec
   if (!request) return undefined
   const { apiKey, version } = request

@@ -14,6 +14,11 @@ const LEAST = 8
 /** The cost of a read besides its bytes. */
 const BESIDES = 64
 
+/** A search for repairs counts as one read for this many of its steps. */
+const STEPS_PER_READ = 1000
+const MAX_SEARCH_STEPS = 60_000
+const MAX_SEARCH_BYTES = 1 << 17
+
 export class Meter {
   steps = 0
   tried = 0
@@ -33,6 +38,17 @@ export class Meter {
 
   get mayTry(): boolean {
     return this.#used < LEAST || (this.#used < this.most.reads && this.#bytes < this.most.bytes)
+  }
+
+  /** The steps that a search for repairs may take in a frame of this length. */
+  searchSteps(length: number): number {
+    const share = ((this.most.reads - this.#used) * STEPS_PER_READ) / 8
+    return Math.max(STEPS_PER_READ, Math.min(MAX_SEARCH_STEPS, share)) + 8 * Math.min(length, MAX_SEARCH_BYTES)
+  }
+
+  countSearch(steps: number): void {
+    this.#used += Math.floor(Math.min(steps, MAX_SEARCH_STEPS) / STEPS_PER_READ)
+    this.spend(0)
   }
 
   /** Counts one read without a layout. */

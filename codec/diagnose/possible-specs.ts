@@ -4,7 +4,8 @@ import type { ApiInfo } from '../catalog/apis.ts'
 import { getApi, listApis } from '../catalog/apis.ts'
 import type { Side } from '../frame/header.ts'
 import { MAGIC_OFFSET } from '../records/value.ts'
-import { FORMS, writtenAt } from '../bytes/written-length.ts'
+import { inRange } from '../schema/versions.ts'
+import { type Form, FORMS, writtenAt } from '../bytes/written-length.ts'
 import type { Format, FrameSpec } from '../inside/frame-spec.ts'
 import { hasHeader, headerStart } from '../inside/frame-spec.ts'
 import { allFormats } from '../inside/nested-formats.ts'
@@ -22,10 +23,27 @@ export const allowed = (spec: FrameSpec, chosen: Chosen): boolean =>
 export function* requestSpecs(bytes: Uint8Array): Iterable<FrameSpec> {
   for (const format of ['size+header+body', 'header+body'] as const) {
     const spec = { format, side: 'request' as const }
-    const named = requestAt(bytes, headerStart(spec))
+    const named = swappedRequestAt(bytes, headerStart(spec)) ?? requestAt(bytes, headerStart(spec)) ?? apiAt(bytes, headerStart(spec))
     if (named) yield { ...spec, apiKey: named.apiKey, version: named.version }
   }
 }
+
+type ApiVersion = Pick<Named, 'apiKey' | 'version'>
+
+/** A known API key and version. */
+function apiAt(bytes: Uint8Array, at: number, keyForm: Form = 'int16', versionForm = keyForm): ApiVersion | undefined {
+  const apiKey = writtenAt(bytes, at, keyForm)?.value ?? -1
+  const version = writtenAt(bytes, at + 2, versionForm)?.value ?? -1
+  return bytes.length >= at + 8 && inRange(getApi(apiKey)?.versions ?? null, version) ? { apiKey, version } : undefined
+}
+
+/** The API and version of a request header that is valid only in little-endian order. */
+export const swappedRequestAt = (bytes: Uint8Array, at: number): ApiVersion | undefined =>
+  apiAt(bytes, at) ? undefined : (apiAt(bytes, at, 'int16le') ?? apiAt(bytes, at, 'int16le', 'int16'))
+
+/** Whether the size fits in little-endian order, with or without its own 4 bytes. */
+export const hasSwappedSize = (bytes: Uint8Array): boolean =>
+  bytes.length >= 8 && int32At(bytes, 0) !== bytes.length - 4 && [0, 4].includes(bytes.length - writtenAt(bytes, 0, 'int32le')!.value)
 
 /** What a request header says. */
 export interface Named {
@@ -70,9 +88,7 @@ export function mayBeBrokenRequest(bytes: Uint8Array, spec: FrameSpec): boolean 
   if (bytes.length < 8) return false
   const size = int32At(bytes, 0)
   const at = size === bytes.length - 4 ? 4 : size >> 16 === bytes.length - 2 ? 2 : headerStart(spec)
-  const [apiKey, version] = [int32At(bytes, at) >> 16, (int32At(bytes, at) << 16) >> 16]
-  const versions = apiKey > 0 ? getApi(apiKey)?.versions : undefined
-  return versions !== undefined && version >= versions.lo && version <= versions.hi
+  return (apiAt(bytes, at)?.apiKey ?? 0) > 0
 }
 
 /** Keys and versions of APIs that are not known are believed up to these. */

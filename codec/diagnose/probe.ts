@@ -1,8 +1,9 @@
 /** The bytes of a diagnosis with their layout, and a way to read them by another spec. */
 import type { Splice } from '../bytes/byte-arrays.ts'
 import type { Layout } from '../layout/layout.ts'
-import type { Facts, Place, ExplanationCode } from './diagnosis.ts'
+import type { Cause, Facts, Place, ExplanationCode } from './diagnosis.ts'
 import { lacksOnlyItsEnd } from './grave.ts'
+import { hasSwappedSize } from './possible-specs.ts'
 import type { Meter } from './meter.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import { decodePlain } from '../inside/decode.ts'
@@ -22,6 +23,9 @@ export interface Attempt {
   /** A path takes time to find, so it is computed only for attempts that succeed. */
   readonly at: { readonly offset: number; readonly end: number; readonly path: string | (() => string) }
   readonly facts?: Facts
+  readonly also?: readonly Cause[]
+  /** How unlikely its mistakes are, if `code` alone does not say it. */
+  readonly cost?: number
 }
 
 /** Yields what could explain the bytes; may also read them in other ways. */
@@ -60,12 +64,17 @@ export class Probe {
   /** How many bytes the frame lacks by its size. */
   get missing(): number {
     const { bytes, spec } = this
-    return hasSize(spec) && bytes.length >= 4 ? Math.max(0, this.int32(0) + 4 - bytes.length) : 0
+    return hasSize(spec) && bytes.length >= 4 && !hasSwappedSize(bytes) ? Math.max(0, this.int32(0) + 4 - bytes.length) : 0
   }
 
   /** Whether all that is there fits, and the size says that more follows. */
   get isCutOff(): boolean {
     return this.missing > 0 && lacksOnlyItsEnd(this.layout)
+  }
+
+  /** Whether truncation explains all problems, and a size that counts itself does not. */
+  get mayBeTruncated(): boolean {
+    return this.missing !== 4 && (this.missing > 0 || !hasSize(this.spec)) && lacksOnlyItsEnd(this.layout)
   }
 
   get headerStart(): number {

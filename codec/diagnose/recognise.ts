@@ -10,7 +10,6 @@ import { candidatesFor, isSure, mayBeCut } from './candidates.ts'
 import type { Foreign } from './diagnosis.ts'
 import { foreignProtocol } from './foreign.ts'
 import { isOfNewerApi, mayBeBrokenRequest, requestAt } from './possible-specs.ts'
-import { guessResponse, isUnnamed } from './guess-response.ts'
 import { oddSizeOf, withRightSize } from './hypotheses/size.ts'
 import type { Meter } from './meter.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
@@ -63,13 +62,11 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, { fra
   const isLikely = best && (known || best.score > leastScore(best.spec, sizeIsRight(bytes)))
   const believed = (isLikely ? best : candidates.find(({ named }) => named))?.spec
   const spec = { ...chosen, ...(believed ?? nearest(bytes, chosen)) }
-  const response = believed ? undefined : asResponse(bytes, spec, chosen)
-  const guessed = response && guessResponse(bytes, response, meter)
   const doubtful = odd !== undefined || (believed && chosen.side === undefined && mayBeBrokenRequest(bytes, believed))
   const sure =
     (known && chosen.side !== undefined && !mayBeCut(candidates)) ||
     (believed !== undefined && !doubtful && isSure(candidates))
-  return { spec: guessed ?? spec, sure, candidates }
+  return { spec, sure, candidates }
 }
 
 /** Bytes that the user chose to read as something other than a frame are not checked for other protocols. */
@@ -101,13 +98,6 @@ export function startsSoundRecords(bytes: Uint8Array): boolean {
   return magic === 2
     ? crc32c(bytes, CRC_START, end) === int32At(bytes, MAGIC_OFFSET + 1) >>> 0
     : crc32(bytes, MAGIC_OFFSET, end) === int32At(bytes, LOG_OVERHEAD) >>> 0
-}
-
-/** The bytes as a response to an unknown request, where possible: correlation ids below 65536 look like API 0. */
-function asResponse(bytes: Uint8Array, spec: FrameSpec, chosen: Chosen): FrameSpec | undefined {
-  if (isUnnamed(spec)) return spec
-  const zero = chosen.side === undefined && hasSize(spec) && requestAt(bytes, 4)?.apiKey === 0
-  return zero ? { format: spec.format, side: 'response' } : undefined
 }
 
 const sizeIsRight = (bytes: Uint8Array): boolean => bytes.length >= 8 && int32At(bytes, 0) === bytes.length - 4

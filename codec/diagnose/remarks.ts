@@ -8,6 +8,7 @@ import { UNSUPPORTED } from './hypotheses/versions.ts'
 
 export type RemarkCode =
   | 'secret' // a password or token in clear text
+  | 'correlation-id' // a response with another correlation id than the request before it
   | 'null-records' // a Fetch response whose records are null
   | 'refused' // an ApiVersions response that refuses the version asked for
   | 'refused-as-asked' // the same with a body of the version that was refused
@@ -23,6 +24,8 @@ export type RemarkCode =
 export interface Remark extends Place {
   readonly code: RemarkCode
   readonly severity: Severity
+  /** The value that the field should have. */
+  readonly expected?: number
 }
 
 /** Rows to look at. After them, only rows that are large enough for one of the limits matter. */
@@ -42,16 +45,18 @@ const SOFTWARE = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/
 
 const isRefused = (software: unknown): boolean => typeof software === 'string' && !SOFTWARE.test(software)
 
-/** In order of offset, the first of each kind. */
-export function remarksOn(layout: Layout): Remark[] {
+/** In order of offset, the first of each kind. `expectedId` is the correlation id of a response's request. */
+export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
   const found = new Map<RemarkCode, Remark>()
-  const add = (code: RemarkCode, severity: Severity, row: number): void => {
+  const add = (code: RemarkCode, severity: Severity, row: number, expected?: number): void => {
     if (found.has(code)) return
-    found.set(code, { code, severity, offset: layout.start(row), end: layout.end(row), path: layout.path(row) })
+    found.set(code, { code, severity, offset: layout.start(row), end: layout.end(row), path: layout.path(row), ...(expected !== undefined && { expected }) })
   }
   const { schema, version } = layout.subject
   const after = (row: number): number =>
     row < MOST_ROWS || layout.end(row) - layout.start(row) >= LARGE ? row + 1 : layout.subtreeEnd(row)
+  const id = expectedId === undefined ? -1 : layout.row('header.correlationId')
+  if (id >= 0 && layout.value(id) !== expectedId) add('correlation-id', 'warning', id, expectedId)
   let lastDelta = -1
   for (let row = 0; row < layout.rowCount; row = after(row)) {
     const { secret, name, role, words, region } = layout.shape(row)
@@ -82,34 +87,27 @@ export function remarksOn(layout: Layout): Remark[] {
   }
   for (const { code, path, start } of layout.problems) {
     if (code === 'tags-out-of-order') add('tag-order', 'warning', Math.max(0, layout.at(start)))
-    if (code === 'partial-batch' && /\[0\]$/.test(path)) add('nothing-whole', 'warning', Math.max(0, layout.row(path)))
+    if (code === 'partial-batch' && !layout.problems.some(({ severity }) => severity === 'error') && /\[0\]$/.test(path)) add('nothing-whole', 'warning', Math.max(0, layout.row(path)))
   }
   return [...found.values()].sort((a, b) => a.offset - b.offset)
 }
 
 const SENTENCES: Record<RemarkCode, string> = {
-  secret: 'there is a password or token in clear text here. Take it out before you share these bytes',
-  'null-records':
-    'the records are null. The schema allows that, but librdkafka refuses it as MessageSetSize -1: send an empty record set, of length 0, in its place',
-  refused:
-    'the broker does not know the version that was asked for, and answers with a v0 body. Brokers before 2.4 leave the list of APIs empty; later ones name the versions of ApiVersions to ask with',
-  'refused-as-asked':
-    'error 35 refuses the version that was asked for, so the body must be of v0, and this one is not. Clients cannot read it: write the body as v0',
+  secret: 'this is a password or token in clear text. Remove it before you share these bytes',
+  'correlation-id': 'a response must repeat the correlation id of its request',
+  'null-records': 'the records are null. The schema allows that, but librdkafka rejects it as MessageSetSize -1. Send an empty record set (length 0) instead',
+  refused: 'the broker does not support the requested version and responds with a v0 body. Brokers before 2.4 leave ApiKeys empty; later ones list the ApiVersions versions to retry with',
+  'refused-as-asked': 'a response with error 35 (UNSUPPORTED_VERSION) must have a v0 body, or clients cannot parse it. Write the body as v0',
   'no-answer': 'with acks 0 the broker sends no response to this request',
-  'offset-range':
-    'brokers refuse this batch with INVALID_RECORD: in a Produce request, the last offset delta must be the number of records less one',
-  'nothing-whole':
-    'the set has no complete batch: the only one is partial. A consumer that sees this over and over has a limit on bytes below the size of one batch',
-  'tag-order':
-    'tagged fields must be written in ascending order of their tags (KIP-482). Readers accept these too; sort them where they are written',
-  'many-elements': 'the array has more than 1,000,000 elements. Since version 4.4, Kafka refuses such a message',
-  'many-tags': 'there are more than 10,000 tagged fields. Since version 4.4, Kafka refuses such a message',
-  'old-for-zstd':
-    'brokers refuse zstd in this version with UNSUPPORTED_COMPRESSION_TYPE: it exists since version 7 of Produce (KIP-110)',
-  'software-name':
-    'brokers refuse this request with INVALID_REQUEST: names and versions of software consist of letters, digits, dots and hyphens, and begin and end with a letter or digit',
+  'offset-range': 'brokers reject this batch with INVALID_RECORD: in a Produce request, lastOffsetDelta must be the record count minus 1',
+  'nothing-whole': 'the record set has no complete batch, only a partial one. If a consumer keeps getting this, its fetch size limit is below the size of one batch',
+  'tag-order': 'tagged fields must be in ascending order of their tags (KIP-482). Kafka accepts these, but the encoder should sort them',
+  'many-elements': 'the array has more than 1,000,000 elements, which Kafka rejects since version 4.4',
+  'many-tags': 'there are more than 10,000 tagged fields, which Kafka rejects since version 4.4',
+  'old-for-zstd': 'brokers reject this with UNSUPPORTED_COMPRESSION_TYPE: zstd requires Produce v7 or later (KIP-110)',
+  'software-name': 'brokers reject this request with INVALID_REQUEST: the software name and version may contain only letters, digits, dots and hyphens, and must begin and end with a letter or digit',
 }
 
 /** One sentence or two with the offset and the path. */
-export const formatRemark = ({ code, offset, path }: Remark): string =>
-  `At 0x${hexDigits(offset)}, ${path === '' ? '' : `${path}: `}${SENTENCES[code]}.`
+export const formatRemark = ({ code, offset, path, expected }: Remark): string =>
+  `At 0x${hexDigits(offset)}, ${path === '' ? '' : `${path}: `}${SENTENCES[code]}${expected === undefined ? '' : `. It should be ${expected}`}.`

@@ -1,8 +1,12 @@
 /** Where the mistake really is: the place that the best explanation corrects, or the place that caused the first problem. */
+import { int32At } from '../bytes/numbers.ts'
+import { areFrames } from '../input/whole-frames.ts'
 import type { Layout } from '../layout/layout.ts'
-import { LARGEST_FRAME, type Problem } from '../layout/problem.ts'
+import { isBroken, LARGEST_FRAME, type Problem } from '../layout/problem.ts'
 import type { Foreign, Explanation, RootCause } from './diagnosis.ts'
 import { graveOf } from './grave.ts'
+import { sizeCause } from './hypotheses/size.ts'
+import { CUT } from './plausibility.ts'
 import { splitFrames } from './split-frames.ts'
 import { batchLengthOf, brokenPath, entriesBefore, statesEntry } from './strict-break.ts'
 
@@ -20,6 +24,10 @@ export function rootCauseOf(
   const grave = graveOf(layout)
   const [best] = explanations
   if (best && (grave.length > 0 || READABLE.has(best.code)) && convincing(best)) return fromExplanation(best, grave)
+  if (isSizeTooSmall(layout, grave)) {
+    const { code, at, facts } = sizeCause(layout.bytes)
+    return { code, ...at, expected: facts.rest!, actual: facts.size!, facts }
+  }
   const problem =
     noFrame(grave) ??
     grave[0] ??
@@ -27,8 +35,27 @@ export function rootCauseOf(
   return problem && fromProblem(layout, problem)
 }
 
+/** Whether the fields need more bytes than the size allows, while bytes that are no frame follow it. */
+function isSizeTooSmall({ bytes, subject }: Layout, grave: readonly Problem[]): boolean {
+  if (subject.kind !== 'frame' || subject.hasSize !== true || !grave.some(({ code }) => CUT.has(code))) return false
+  const end = 4 + int32At(bytes, 0)
+  return grave.some(({ code, start }) => code === 'trailing-bytes' && start === end) && !areFrames(bytes)
+}
+
+/** The indexes of the problems that would go away with the cause. `best` is the first explanation. */
+export function consequencesOf(problems: readonly Problem[], { problem: own, code }: RootCause, best?: Explanation): number[] {
+  const isSame = (a: Problem, b: Problem): boolean => a.code === b.code && a.path === b.path
+  const follows = (problem: Problem): boolean => {
+    if (own) return own.severity === 'incomplete' && problem.severity === 'incomplete' && !isSame(problem, own)
+    if (!problems.some(({ severity }) => isBroken(severity))) return false
+    const remains = best?.code === code && best.problems.some((left) => isSame(left, problem))
+    return !remains && (isBroken(problem.severity) || (problem.severity === 'info' && problem.start >= (best?.at.offset ?? 0)))
+  }
+  return problems.flatMap((problem, i) => (follows(problem) ? [i] : []))
+}
+
 /** Mistakes in bytes that can be read all the same: in a value inside them, or in a last batch that seems to be cut off. */
-const READABLE = new Set<Explanation['code']>(['value-version', 'batch-length'])
+const READABLE = new Set<Explanation['code']>(['value-version', 'batch-length', 'little-endian-everywhere', 'correlation-id'])
 
 /** With a size that no broker accepts, an unknown API shows that no frame begins here. */
 const noFrame = ([size, api]: readonly Problem[]): Problem | undefined =>

@@ -2,11 +2,13 @@
 import { int32At } from '../bytes/numbers.ts'
 import { LARGEST_FRAME } from '../layout/problem.ts'
 import { decodePlain } from '../inside/decode.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
+import { type FrameSpec, hasSize } from '../inside/frame-spec.ts'
 import { SASL_FRAME } from '../payloads/sasl-frame.ts'
+import { candidatesFor, OFF } from './candidates.ts'
 import { decodesCleanly } from './grave.ts'
 import { hasSizeTwice } from './hypotheses/size.ts'
-import { requestAt } from './possible-specs.ts'
+import { Meter } from './meter.ts'
+import { type Chosen, requestAt } from './possible-specs.ts'
 
 /** A range of bytes that is one frame, or that no size divides. */
 export interface Piece {
@@ -19,34 +21,70 @@ export interface Piece {
 /** The shortest header is that of a response. */
 const LEAST = 4
 
-/** Covers all bytes; one piece if there are no frames in them. */
-export function splitFrames(bytes: Uint8Array, chosen: Partial<FrameSpec> = {}): Piece[] {
-  if (hasSizeTwice(bytes)) return [{ start: 0, end: bytes.length, sized: true }]
+/** Covers all bytes; one piece if there are no frames in them. `asked` is a request that came before these bytes. */
+export function splitFrames(bytes: Uint8Array, chosen: Chosen = {}, asked?: Uint8Array): Piece[] {
+  if (bytes.length === 0) return []
+  const whole = (sized: boolean): Piece[] => [{ start: 0, end: bytes.length, sized }]
+  if (hasSizeTwice(bytes)) return whole(true)
+  const pieces = followSizes(bytes)
+  const last = pieces.at(-1)
+  // The first bytes of a request without a size are not a size, although zeros after them may look like API 0.
+  if (!last) return whole(!requestAt(bytes, 0)?.apiKey && startsFrame(bytes, 0) && requestAt(bytes, 4) !== undefined)
+  if (pieces[0]!.end < bytes.length && lacksSize(bytes, pieces, chosen, asked)) return whole(false)
+  const at = last.end
+  if (at === bytes.length) return pieces
+  // Bytes behind a frame that needs more than its size belong to it, unless they begin a request or its response.
+  const before = pieces.length > 1 ? bytes.subarray(pieces.at(-2)!.start) : asked
+  const startsNext = requestAt(bytes, at + 4)?.signed === true || (bytes.length - at > OFF && int32At(bytes, at + 4) === int32At(bytes, last.start + 8) && requestAt(bytes, last.start + 4)?.signed === true)
+  if (!startsNext && needsMore(bytes.subarray(last.start, at), chosen, before))
+    return [...pieces.slice(0, -1), { ...last, end: bytes.length }]
+  // The bytes after the last complete frame must be the start of another one; otherwise the sizes were not sizes.
+  const sized = bytes.length - at < 4 || startsFrame(bytes, at)
+  return sized || pieces.length > 1 || requestAt(bytes, 4) ? [...pieces, { start: at, end: bytes.length, sized }] : whole(false)
+}
+
+/** The complete frames, as far as each size leads to the next. */
+function followSizes(bytes: Uint8Array): Piece[] {
   const pieces: Piece[] = []
   // The tokens after SaslHandshake v0 can have any length, also none.
   let mayBeShort: boolean | undefined
   let at = 0
   while (at + 4 <= bytes.length) {
-    const size = int32At(bytes, at)
+    const size = sizeAt(bytes, at)
     if (size < 0 || size > bytes.length - at - 4) break
     if (size < LEAST && !(mayBeShort ??= isLogin(bytes, pieces, at))) break
     pieces.push({ start: at, end: at + 4 + size, sized: true })
     at += 4 + size
   }
-  if (at === bytes.length && at > 0) return pieces
-  if (bytes.length === 0) return []
-  const whole = [{ start: 0, end: bytes.length, sized: false }]
-  // The first bytes of a request without a size are not a size, although zeros after them may look like API 0.
-  const bare = requestAt(bytes, 0)?.apiKey ?? 0
-  if (at === 0)
-    return bare === 0 && startsFrame(bytes, 0) && requestAt(bytes, 4) ? [{ ...whole[0]!, sized: true }] : whole
-  // A few bytes behind a single frame that does not fit its size belong to it.
-  if (pieces.length === 1 && bytes.length - at <= FEW && isBroken(bytes.subarray(0, at), chosen))
-    return [{ ...whole[0]!, sized: true }]
-  // The bytes after the last complete frame must be the start of another one; otherwise the sizes were not sizes.
-  const rest = { start: at, end: bytes.length, sized: true }
-  if (bytes.length - at < 4 || startsFrame(bytes, at)) return [...pieces, rest]
-  return pieces.length > 1 || requestAt(bytes, 4) ? [...pieces, { ...rest, sized: false }] : whole
+  return pieces
+}
+
+/** The size at an offset. A request with a wrong size ends where its response begins, if that is the last frame. */
+function sizeAt(bytes: Uint8Array, at: number): number {
+  const size = int32At(bytes, at)
+  const isResponseAt = (start: number): boolean =>
+    start + 8 < bytes.length && int32At(bytes, start) === bytes.length - start - 4 && int32At(bytes, start + 4) === int32At(bytes, at + 8)
+  if (at + 4 + size === bytes.length || isResponseAt(at + 4 + size)) return size
+  for (let other = Math.max(LEAST, size - OFF); other <= size + OFF; other++)
+    if (isResponseAt(at + 4 + other) && requestAt(bytes, at + 4)?.signed) return other
+  return size
+}
+
+/** In longer input, sizes do not lead to each other by chance. */
+const MAX_COMPARED = 16_384
+/** The score from which bytes are one message without a size. */
+const MIN_UNSIZED_SCORE = 0
+
+/** Whether the first number is a small correlation id or field rather than a size: all bytes read better as one message. */
+function lacksSize(bytes: Uint8Array, pieces: readonly Piece[], chosen: Chosen, asked?: Uint8Array): boolean {
+  if (chosen.format !== undefined || pieces.some(({ start }) => requestAt(bytes, start + 4)?.signed)) return false
+  const first = bytes.subarray(0, pieces[0]!.end)
+  const spec = knownSpec(first, chosen, asked)
+  const isChain = pieces.at(-1)!.end === bytes.length
+  if (spec ? decodesCleanly(decodePlain(first, spec)) : isChain || bytes.length > MAX_COMPARED) return false
+  const [best] = candidatesFor(bytes, chosen, new Meter())
+  if (!best || hasSize(best.spec)) return false
+  return spec ? best.clean || !isChain : best.clean && best.score > MIN_UNSIZED_SCORE
 }
 
 /** Whether a login is going on: behind a handshake, or behind a token if more follows than its empty answer. */
@@ -72,13 +110,18 @@ export const answersHandshake = (frame: Uint8Array): boolean =>
 /** Size, correlation id, error code, the number of mechanisms, and the length of the first one. */
 const LEAST_ANSWER = 16
 
-/** Bytes that a writer forgets to count. */
-const FEW = 8
+/** What a frame is by its own header, by the user's choice, or by the request before it. */
+function knownSpec(frame: Uint8Array, chosen: Chosen, asked?: Uint8Array): FrameSpec | undefined {
+  const format = 'size+header+body'
+  if (chosen.side !== 'response' && requestAt(frame, 4)?.signed) return { format, side: 'request' }
+  const { apiKey, version } = (asked && int32At(asked, 8) === int32At(frame, 4) ? requestAt(asked, 4) : undefined) ?? chosen
+  return apiKey === undefined || version === undefined ? undefined : { format, side: chosen.side ?? 'response', apiKey, version }
+}
 
-/** Whether a frame does not read to its end: a request, or the response to a request that was named. */
-function isBroken(frame: Uint8Array, { side = 'request', apiKey, version }: Partial<FrameSpec>): boolean {
-  const isKnown = side === 'request' ? requestAt(frame, 4)?.signed === true : version !== undefined
-  return isKnown && !decodesCleanly(decodePlain(frame, { format: 'size+header+body', side, apiKey, version }))
+/** Whether the fields of a known frame do not end within its size. */
+function needsMore(frame: Uint8Array, chosen: Chosen, asked?: Uint8Array): boolean {
+  const spec = knownSpec(frame, chosen, asked)
+  return spec !== undefined && !decodesCleanly(decodePlain(frame, spec))
 }
 
 function startsFrame(bytes: Uint8Array, at: number): boolean {

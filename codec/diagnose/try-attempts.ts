@@ -3,73 +3,40 @@ import { spliced } from '../bytes/byte-arrays.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
-import { fixOf, withSize } from './change-bytes.ts'
-import type { Fix, Explanation, ExplanationCode } from './diagnosis.ts'
+import { composeChanges, fixOf, withSize } from './change-bytes.ts'
+import type { Cause, Fix, Explanation, ExplanationCode } from './diagnosis.ts'
 import { decodesCleanly, graveOf, lacksOnlyItsEnd } from './grave.ts'
+import { recordNumbers } from './hypotheses/record-numbers.ts'
+import { batchCountsItself, littleEndianBatches, wrongBatchLength, wrongChecksum, wrongRecordCount } from './hypotheses/records.ts'
+import { sizeCause } from './hypotheses/size.ts'
 import { plausibility } from './plausibility.ts'
-import type { Attempt, Hypothesis, Probe } from './probe.ts'
-import { placeOf } from './probe.ts'
+import type { Attempt, Hypothesis } from './probe.ts'
+import { placeOf, Probe } from './probe.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import { hasHeader, hasSize, usualHeaderVersion } from '../inside/frame-spec.ts'
 
-/** How unlikely each mistake is, with points as in `plausibility`. */
-const COSTS: Record<ExplanationCode, number> = {
-  crc: 0,
+/** How unlikely each mistake is, in the points of `plausibility`. Those of `repair/` bring their own cost. */
+const COSTS: Partial<Record<ExplanationCode, number>> = {
+  crc: 2,
   'error-35-v0': 0,
   'error-35-cut': 2,
   'header-tags-surplus': 4,
   'header-tags-missing': 4,
-  'size-counts-itself': 3,
-  'size-off': 4,
+  'size-counts-itself': 5,
+  'size-off': 6,
   'size-missing': 4,
-  'size-twice': 0,
-  'size-form': 0,
-  'size-little-endian': 3,
-  'header-little-endian': 6,
-  'records-length': 6,
-  'batch-length': 6,
-  'record-count': 6,
-  'frame-version': 6,
-  'value-version': 6,
-  'null-marker': 7,
-  'tags-missing': 8,
-  'tag-count-missing': 9,
-  'tags-surplus': 8,
-  'tags-missing-everywhere': 8,
-  'no-plus-one': 8,
-  'no-plus-one-everywhere': 9,
-  'zigzag-forgotten': 8,
-  'record-number': 8,
-  'record-length-off': 8,
-  'header-count-missing': 8,
-  'classic-body': 9,
-  'flexible-body': 9,
-  'other-version': 9,
-  'classic-length': 10,
-  'compact-length': 10,
-  'length-form': 11,
-  'little-endian-everywhere': 12,
-  'little-endian-length': 13,
-  'other-side': 14,
-  'client-id-missing': 16,
-  'zigzag-length': 16,
-  'other-format': 20,
-  'other-api': 22,
+  'size-twice': 2,
+  'size-form': 2,
+  'size-little-endian': 7,
+  'other-version': 12,
+  'other-side': 16,
+  'client-id-missing': 17,
 }
-/** Mistakes that a writer makes everywhere: the number of bytes that they change shows nothing. */
-const PERVASIVE = new Set<ExplanationCode>([
-  'tags-missing-everywhere',
-  'no-plus-one-everywhere',
-  'classic-body',
-  'flexible-body',
-  'little-endian-everywhere',
-  'zigzag-forgotten',
-  'record-number',
-  'record-length-off',
-  'header-count-missing',
-  'error-35-cut',
-  'size-missing',
-])
+const costOf = (code: ExplanationCode): number => COSTS[code] ?? 8
+
+/** Mistakes inside record batches. They are independent of those in the frame around them. */
+export const IN_BATCHES: readonly Hypothesis[] = [wrongChecksum, batchCountsItself, littleEndianBatches, wrongBatchLength, wrongRecordCount, recordNumbers]
+
 /** Points where the size is already right after the fix: then only the fixed place was wrong. */
 const SIZE_AGREES = 6
 /** The largest number of explanations with the same code. */
@@ -77,24 +44,18 @@ const MOST_OF_A_CODE = 4
 const MOST_EXPLANATIONS = 16
 
 /** The explanations that fit, best first. */
-export function tryHypotheses(probe: Probe, hypotheses: readonly Hypothesis[]): Explanation[] {
+export function tryHypotheses(probe: Probe, hypotheses: readonly Hypothesis[], isFollowUp = false): Explanation[] {
   const found = new Map<string, Tried>()
   for (const hypothesis of hypotheses)
     for (const attempt of hypothesis(probe)) {
       if (!probe.meter.mayTry) break
-      const explanation = tryAttempt(probe, attempt)
+      const explanation = tryAttempt(probe, attempt, isFollowUp)
       if (!explanation) continue
       const key = keyOf(explanation)
       const known = found.get(key)
-      if (!known || better(explanation, known)) found.set(key, explanation)
+      if (!known || explanation.score > known.score) found.set(key, explanation)
     }
   return ranked(Array.from(found.values(), ({ fixed: _, ...explanation }) => explanation))
-}
-
-/** Of two explanations with the same change, the one with a single mistake is better. */
-function better(explanation: Explanation, known: Explanation): boolean {
-  const [one, other] = [PERVASIVE.has(explanation.code), PERVASIVE.has(known.code)]
-  return one === other ? explanation.score > known.score : other
 }
 
 /** Best first, with a limit for each code. */
@@ -119,7 +80,7 @@ function keyOf({ fixed, side, apiKey, version, headerVersion, format }: Tried): 
 /** An explanation with the corrected bytes, which distinguish it from others. */
 type Tried = Explanation & { readonly fixed?: Uint8Array }
 
-function tryAttempt(probe: Probe, attempt: Attempt): Tried | undefined {
+function tryAttempt(probe: Probe, attempt: Attempt, isFollowUp: boolean): Tried | undefined {
   const { bytes } = probe
   const { code, spec } = attempt
   const usual = usualHeaderVersion(spec)
@@ -127,10 +88,9 @@ function tryAttempt(probe: Probe, attempt: Attempt): Tried | undefined {
   // Only a header of another version can be both: correct with that version, and corrected for the usual one.
   if (attempt.asIs === true && !asIs && !attempt.changes) return undefined
   const fixedSpec = attempt.fixedSpec ?? { ...spec, headerVersion: undefined }
-  const mended = attempt.changes && mend(probe, attempt.changes, fixedSpec)
+  const mended = attempt.changes && repair(probe, attempt, fixedSpec, isFollowUp)
   if (!asIs && !mended) return undefined
   const shown = mended?.layout ?? asIs!
-  const changed = mended && !PERVASIVE.has(code) ? Math.min(8, mended.changed / 2) : 0
   const api = spec.apiKey === undefined ? undefined : getApi(spec.apiKey)
   const headerVersion = hasHeader(spec) ? (asIs ? (spec.headerVersion ?? usual) : usual) : undefined
   return {
@@ -142,10 +102,11 @@ function tryAttempt(probe: Probe, attempt: Attempt): Tried | undefined {
     ...(api ? { apiName: api.name } : {}),
     asIs: asIs !== undefined,
     at: placeOf(attempt),
+    ...(mended && mended.also.length > 0 && { also: mended.also }),
     problems: graveOf(shown),
     ...(mended ? { fix: mended.fix, fixedSpec, fixed: mended.fixed } : {}),
     facts: attempt.facts ?? {},
-    score: plausibility(shown, !decodesCleanly(shown)) - COSTS[code] - changed + (mended?.sizeAgrees ? SIZE_AGREES : 0),
+    score: plausibility(shown, !decodesCleanly(shown)) - (attempt.cost ?? costOf(code)) - (mended?.cost ?? 0),
   }
 }
 
@@ -163,33 +124,48 @@ function cutOff(probe: Probe, spec: FrameSpec): Layout | undefined {
   return lacksOnlyItsEnd(layout) ? layout : undefined
 }
 
-interface Mended {
+interface Repaired {
   readonly fixed: Uint8Array
   readonly layout: Layout
   readonly fix: Fix
-  readonly changed: number
-  readonly sizeAgrees: boolean
+  readonly also: readonly Cause[]
+  /** Besides the cost of the attempt. */
+  readonly cost: number
 }
 
-function mend(probe: Probe, changes: NonNullable<Attempt['changes']>, spec: FrameSpec): Mended | undefined {
-  const { bytes } = probe
-  const all = withSize(bytes, changes, spec)
-  // Where bytes seem to be missing, a change must explain the size too, unless that counts itself: otherwise the frame is
-  // only cut off.
-  const countsItself = probe.missing === 4 && !probe.isCutOff
-  if (probe.missing > 0 && !countsItself && all.length > changes.length) return undefined
-  const fixed = spliced(bytes, all)
-  const layout = cleanly(probe, fixed, spec)
-  if (!layout) return undefined
-  const fix = fixOf(bytes, fixed, all)
-  if (all.length === 0) return undefined
-  const changed = changes.reduce((sum, { start, end, bytes: put }) => sum + Math.max(end - start, put.length), 0)
-  const touchesSize = changes.some(({ start }) => start < 4)
-  return {
-    fixed,
-    layout,
-    fix,
-    changed,
-    sizeAgrees: hasSize(spec) && !touchesSize && all.length === changes.length && fixed.length !== bytes.length,
+/** Applies the changes of an attempt, then corrects the size and the batches. */
+function repair(probe: Probe, attempt: Attempt, spec: FrameSpec, isFollowUp: boolean): Repaired | undefined {
+  const { bytes, meter } = probe
+  const size = judgeSize(probe, attempt, spec)
+  let changes = withSize(bytes, attempt.changes!, spec)
+  if (!size || changes.length === 0 || !meter.mayTry) return undefined
+  let fixed = spliced(bytes, changes)
+  let layout = probe.read(fixed, spec)
+  const causes = [...(attempt.also ?? []), ...size.causes]
+  let { cost } = size
+  const isFrameSound = layout.problems.length > 0 && graveOf(layout).every(({ path }) => /records/i.test(path))
+  const [next] = isFrameSound && !isFollowUp && !attempt.also?.length ? tryHypotheses(new Probe(fixed, spec, layout, meter), IN_BATCHES, true) : []
+  if (next?.fix) {
+    const shift = changes.reduce((sum, { start, end, bytes: put }) => (start + sum < next.at.offset ? sum + put.length - (end - start) : sum), 0)
+    const at = { ...next.at, offset: next.at.offset - shift, end: next.at.end - shift }
+    if (next.code !== attempt.code) causes.push({ code: next.code, at, facts: next.facts })
+    cost += costOf(next.code)
+    fixed = spliced(fixed, next.fix.changes)
+    changes = composeChanges(changes, next.fix.changes, fixed)
+    layout = probe.read(fixed, spec)
   }
+  return decodesCleanly(layout) ? { fixed, layout, fix: fixOf(bytes, fixed, changes), also: causes, cost } : undefined
+}
+
+/** What the frame's size says about an attempt: it confirms it, is one more mistake, or rules it out. */
+function judgeSize(probe: Probe, { code, changes = [], also = [] }: Attempt, spec: FrameSpec): { causes: Cause[]; cost: number } | undefined {
+  const { bytes } = probe
+  if (!hasSize(spec) || changes.some(({ start }) => start < 4) || probe.int32(0) === bytes.length - 4) return { causes: [], cost: 0 }
+  if (withSize(bytes, changes, spec).length === changes.length) return { causes: [], cost: -SIZE_AGREES }
+  const cause = sizeCause(bytes)
+  const isLittleEndian = [{ code }, ...also].some((one) => one.code.includes('little-endian'))
+  if (cause.code === 'size-little-endian' && isLittleEndian) return { causes: [], cost: 0 }
+  // A size that is too large for no known reason means that the frame is truncated.
+  if (also.length > 0 || (cause.code === 'size-off' && probe.missing > 0)) return undefined
+  return { causes: [cause], cost: costOf(cause.code) }
 }

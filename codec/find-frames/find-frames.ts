@@ -78,7 +78,7 @@ export function diagnoseFound(frame: FoundFrame, chosen: Partial<FrameSpec> = {}
   const diagnosis = diagnose(frame.bytes, { ...frame.spec, ...chosen }, frame)
   if (!frame.spec.holes) return diagnosis
   // Bytes that are missing in the text are no mistake in the frame.
-  const { rootCause: _, ...rest } = diagnosis
+  const { rootCause: _, consequences: __, ...rest } = diagnosis
   return { ...rest, explanations: [] }
 }
 
@@ -132,7 +132,7 @@ const BINARY: readonly Foreign['protocol'][] = ['tls', 'proxy', 'postgres', 'amq
 
 function frameOf({ frame, layout: known }: Identified, input: InputChunk): FoundFrame {
   const { bytes: all, direction, holes } = input
-  const { chunk, start, end, sure, candidates, foreign, correlationId, partner } = frame
+  const { chunk, start, end, sure, candidates, foreign, correlationId, expectedCorrelationId, partner } = frame
   const bytes = all.subarray(start, end)
   const isText = foreign && !BINARY.includes(foreign.protocol)
   const spec: FrameSpec = { ...bareSpec(frame), ...(isText && { format: 'reading:text' as const }) }
@@ -146,6 +146,7 @@ function frameOf({ frame, layout: known }: Identified, input: InputChunk): Found
     ...(direction !== undefined && { direction }),
     ...(foreign && { foreign }),
     ...(correlationId !== undefined && { correlationId }),
+    ...(expectedCorrelationId !== undefined && { expectedCorrelationId }),
     ...(partner !== undefined && { partner }),
     ...contextOf(
       { ...input, time: input.times?.find((packet) => packet.end >= end)?.time ?? input.time },

@@ -30,6 +30,8 @@ export interface FoundFrame extends InputContext {
   readonly correlationId?: number
   /** For a response, the index of its request among the found frames. */
   readonly partner?: number
+  /** For a response that does not repeat the correlation id of its request: that id. */
+  readonly expectedCorrelationId?: number
   /** The protocol of the bytes, if it is not Kafka's. */
   readonly foreign?: Foreign
   /** The highest severity when it is read by `spec`. */

@@ -1,5 +1,6 @@
 /** Hypothesis: the header has another version than the API's version needs, with one tag buffer too many or too few. */
-import type { Attempt, Probe } from '../probe.ts'
+import { int32Bytes } from '../change-bytes.ts'
+import type { Attempt, Hypothesis, Probe } from '../probe.ts'
 import { hasHeader, usualHeaderVersion } from '../../inside/frame-spec.ts'
 import type { Side } from '../../frame/header.ts'
 import { planHeader } from '../../frame/header.ts'
@@ -42,6 +43,15 @@ export function* otherHeaderVersion(probe: Probe): Iterable<Attempt> {
   }
 }
 
+/** A response does not repeat the correlation id of its request, which is `right`. */
+export const wrongCorrelationId = (right: number | undefined): Hypothesis => (probe) => {
+  const { spec, headerStart: start } = probe
+  if (right === undefined || spec.side !== 'response' || !hasHeader(spec) || probe.int32(start) === right) return []
+  const at = { offset: start, end: start + 4, path: 'header.correlationId' }
+  const changes = [{ start, end: at.end, bytes: int32Bytes(right) }]
+  return [{ code: 'correlation-id', spec, changes, at, facts: { found: probe.int32(start), right } }]
+}
+
 /** The spec with API and version from the bytes, for a request. */
 export function identified({ spec, layout }: Probe): Probe['spec'] {
   const { apiKey = spec.apiKey, version = spec.version } = layout.subject
@@ -49,7 +59,7 @@ export function identified({ spec, layout }: Probe): Probe['spec'] {
 }
 
 /** The offset after the client id of a request header; -1 where it does not fit. */
-export function clientIdEnd(probe: Probe): number {
+function clientIdEnd(probe: Probe): number {
   const at = probe.headerStart + 8
   if (at + 2 > probe.bytes.length) return -1
   const length = probe.int16(at)

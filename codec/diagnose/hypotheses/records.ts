@@ -6,32 +6,19 @@ import type { Splice } from '../../bytes/byte-arrays.ts'
 import { crc32c } from '../../bytes/crc32c.ts'
 import type { Layout } from '../../layout/layout.ts'
 import type { Problem } from '../../layout/problem.ts'
+import { writtenAt } from '../../bytes/written-length.ts'
+import { BATCH_FIELDS } from '../../records/shapes.ts'
 import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
 import { int32Bytes } from '../change-bytes.ts'
 import { graveOf, isStructural } from '../grave.ts'
 import type { Attempt, Probe } from '../probe.ts'
 import type { Site } from '../sites.ts'
-import { sitesOf } from '../sites.ts'
 import { statesEntry } from '../strict-break.ts'
 import { identified } from './header.ts'
 
 /** Where a batch has its last offset delta and its record count. */
 export const LAST_DELTA = 23
 export const COUNT = BATCH_HEADER - 4
-
-/** The length before a record set differs from the length of its batches. */
-export function* wrongRecordsLength(probe: Probe): Iterable<Attempt> {
-  const { bytes } = probe
-  const spec = identified(probe)
-  for (const site of sitesOf(probe.layout)) {
-    if (site.of !== 'records') continue
-    const right = batchesFrom(bytes, site.end) - site.end
-    const stated = statedLength(bytes, site)
-    if (right <= 0 || right === stated) continue
-    const at = { offset: site.offset, end: site.end, path: site.path }
-    yield { code: 'records-length', spec, changes: [withLength(site, right)], at, facts: { stated, right } }
-  }
-}
 
 /** The length before a record set. */
 export const statedLength = (bytes: Uint8Array, { kind, offset }: Site): number =>
@@ -44,15 +31,22 @@ export const withLength = ({ kind, offset, end }: Site, length: number): Splice 
   bytes: kind === 'int32' ? int32Bytes(length) : uvarintBytes(length + 1),
 })
 
-/** Where the last complete batch or message ends, from `start` on. */
-function batchesFrom(bytes: Uint8Array, start: number): number {
-  let at = start
-  while (at + MAGIC_OFFSET < bytes.length && bytes[at + MAGIC_OFFSET]! <= 2) {
-    const length = int32At(bytes, at + 8)
-    if (length < 14 || length > bytes.length - at - LOG_OVERHEAD) break
-    at += LOG_OVERHEAD + length
-  }
-  return at
+/** The headers of the batches are little-endian. Records have only varints, which have no byte order. */
+export function* littleEndianBatches(probe: Probe): Iterable<Attempt> {
+  const { bytes, layout } = probe
+  const changes: Splice[] = []
+  for (const first of new Set(layout.problems.map((problem) => batchOfProblem(probe, problem))))
+    for (let start = first; start >= 0 && bytes[start + MAGIC_OFFSET] === 2; ) {
+      const end = start + LOG_OVERHEAD + writtenAt(bytes, start + 8, 'int32le')!.value
+      if (end < start + BATCH_HEADER || end > bytes.length || start < (changes.at(-1)?.end ?? 0)) break
+      const batch = bytes.slice(start, end)
+      for (const field of BATCH_FIELDS) batch.subarray(field.start, field.end).reverse()
+      changes.push({ start, end: start + BATCH_HEADER, bytes: withCrc(batch).subarray(0, BATCH_HEADER) })
+      start = end
+    }
+  if (!changes[0]) return
+  const { start: offset, end } = changes[0]
+  yield { code: 'little-endian-everywhere', spec: identified(probe), changes, cost: 6, at: { offset, end, path: () => pathAt(probe, offset) } }
 }
 
 /** A batch goes to the end of its set, whatever its length says. */

@@ -4,8 +4,10 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { int32Bytes } from '../change-bytes.ts'
 import type { Attempt, Probe } from '../probe.ts'
-import { hasSize } from '../../inside/frame-spec.ts'
-import { requestAt } from '../possible-specs.ts'
+import { hasSize, isFrame } from '../../inside/frame-spec.ts'
+import type { Cause } from '../diagnosis.ts'
+import { graveOf } from '../grave.ts'
+import { hasSwappedSize, requestAt } from '../possible-specs.ts'
 import { FORMS, formWords, writtenAt } from '../../bytes/written-length.ts'
 import { identified } from './header.ts'
 
@@ -15,21 +17,30 @@ export function* wrongSize(probe: Probe): Iterable<Attempt> {
   const { bytes } = probe
   if (!hasSize(probe.spec)) return
   const spec = identified(probe)
-  if (bytes.length >= 4) {
-    const rest = bytes.length - 4
-    const size = probe.int32(0)
-    const reverse = (bytes[3]! << 24) | (bytes[2]! << 16) | (bytes[1]! << 8) | bytes[0]!
-    if (size !== rest)
-      yield {
-        code: reverse === rest ? 'size-little-endian' : size === rest + 4 ? 'size-counts-itself' : 'size-off',
-        spec,
-        changes: [{ start: 0, end: 4, bytes: int32Bytes(rest) }],
-        at: SIZE,
-        facts: { size, rest },
-      }
-  }
+  if (bytes.length >= 4 && probe.int32(0) !== bytes.length - 4)
+    yield { ...sizeCause(bytes), spec, changes: [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 4) }] }
   // What the size says agrees with the rest.
   if (!probe.isCutOff) yield sizeMissing(probe)
+}
+
+/** The mistake in a size that differs from the number of bytes after it. */
+export function sizeCause(bytes: Uint8Array): Cause {
+  const [size, rest] = [int32At(bytes, 0), bytes.length - 4]
+  const code = hasSwappedSize(bytes) ? 'size-little-endian' : size === rest + 4 ? 'size-counts-itself' : 'size-off'
+  return { code, at: SIZE, facts: { size, rest } }
+}
+
+const MAX_SURPLUS = 8
+
+/** The frame is right except for a few bytes after its last field. */
+export function* surplusBytes(probe: Probe): Iterable<Attempt> {
+  const [first, second] = graveOf(probe.layout)
+  if (first?.code !== 'trailing-bytes' || second || !isFrame(probe.spec) || first.end - first.start > MAX_SURPLUS) return
+  const { start, end, path } = first
+  // Bytes other than zeros are more likely fields that were shifted.
+  const cost = 14 + 4 * probe.bytes.subarray(start, end).filter((byte) => byte !== 0).length
+  const changes = [{ start, end, bytes: NOTHING }]
+  yield { code: 'surplus-bytes', spec: identified(probe), changes, cost, at: { offset: start, end, path }, facts: { count: end - start } }
 }
 
 const sizeMissing = ({ spec, bytes }: Probe): Attempt => ({

@@ -1,0 +1,106 @@
+/** Hypothesis: the encoder wrote lengths, tag buffers or integers in the wrong way. `repair/` finds where; this describes it. */
+import type { Splice } from '../../bytes/byte-arrays.ts'
+import { hexEncode } from '../../bytes/hex.ts'
+import { uvarintBytes } from '../../bytes/varint.ts'
+import { writtenAt } from '../../bytes/written-length.ts'
+import { type FrameSpec, hasHeader, hasSize, isFrame, usualHeaderVersion } from '../../inside/frame-spec.ts'
+import type { Cause } from '../diagnosis.ts'
+import { swappedRequestAt } from '../possible-specs.ts'
+import type { Attempt, Probe } from '../probe.ts'
+import type { Encoding } from '../repair/grammar.ts'
+import { correctionsOf, searchRepairs } from '../repair/search.ts'
+import type { Correction } from '../repair/walk.ts'
+import { identified } from './header.ts'
+
+/** The best repairs, which the decoder then verifies and scores. */
+const MAX_VERIFIED = 24
+/** In fewer bytes nearly any mistake fits. */
+const MIN_BYTES = 8
+/** Missing fields and other integer widths cost more. Without a right size, they cannot be told from truncation. */
+const MAX_UNSIZED_COST = 17
+
+export function* wrongEncoding(probe: Probe): Iterable<Attempt> {
+  const { bytes, meter } = probe
+  if (!isFrame(probe.spec) || bytes.length < MIN_BYTES) return
+  const isWhole = hasSize(probe.spec) && probe.int32(0) === bytes.length - 4
+  const spec = specOf(probe)
+    const { walks, steps } = searchRepairs(bytes, spec, {
+      maxSteps: meter.searchSteps(bytes.length),
+      maxMistakes: probe.mayBeTruncated ? 1 : 2,
+      maxCost: isWhole ? Infinity : MAX_UNSIZED_COST,
+      maxPenalty: Infinity,
+    })
+    meter.countSearch(steps)
+    for (const walk of walks.slice(0, MAX_VERIFIED)) {
+      const corrections = correctionsOf(walk)
+      const [first, ...also] = corrections
+        .filter(({ mistake }) => mistake && !walk.systematic.includes(mistake))
+        .map((one) => [one])
+        .concat(walk.systematic.map((mistake) => corrections.filter((one) => one.mistake === mistake)))
+        .map((group) => describe(bytes, spec, group))
+        .sort((a, b) => a.at.offset - b.at.offset)
+      yield { ...first!, also, spec, cost: walk.cost, changes: corrections.map((one) => toSplice(bytes, one)) }
+    }
+}
+
+/** A request header can name its API in either byte order. */
+function specOf(probe: Probe): FrameSpec {
+  const spec = { ...identified(probe), headerVersion: undefined }
+  const swapped = spec.side !== 'response' && hasHeader(spec) && swappedRequestAt(probe.bytes, probe.headerStart)
+  return swapped ? { ...spec, ...swapped } : spec
+}
+
+function toSplice(bytes: Uint8Array, { slot, start, end, value, written, mistake }: Correction): Splice {
+  const { width, plus } = slot.encoding
+  if (!mistake || typeof width !== 'number') return { start, end, bytes: uvarintBytes(value + plus) }
+  // `value` is not exact beyond 53 bits.
+  if (width === 8 && written.width === 8) return { start, end, bytes: bytes.slice(start, end).reverse() }
+  const int64 = new Uint8Array(8)
+  new DataView(int64.buffer).setBigInt64(0, BigInt(value))
+  return { start, end, bytes: int64.slice(8 - width) }
+}
+
+/** One mistake, by the first of its corrections. */
+function describe(bytes: Uint8Array, spec: FrameSpec, group: readonly Correction[]): Cause {
+  const first = group[0]!
+  const { slot, start, end, value, written } = first
+  const { code } = first.mistake!
+  const { width, plus } = slot.encoding
+  const was = hexEncode(bytes.subarray(start, end), ' ')
+  const literal = writtenAt(bytes, start, width === 2 ? 'int16' : width === 4 ? 'int32' : 'uvarint')?.value ?? 0
+  const usual = usualHeaderVersion(spec)
+  const facts = {
+    of: slot.kind,
+    was,
+    hex: hexEncode(toSplice(bytes, first).bytes, ' '),
+    length: value,
+    written: nameOf(written),
+    plus: written.plus,
+    own: nameOf(slot.encoding),
+    places: group.length,
+    count: code === 'tag-count-missing' ? value : group.length,
+    version: spec.version!,
+    tags: group.some((one) => one.slot.kind === 'tags') === (code === 'flexible-body') ? 'with' : 'without',
+    ...(slot.inHeader && { apiKey: spec.apiKey!, usual, other: usual + (code === 'header-tags-missing' ? -1 : 1) }),
+    ...(slot.kind === 'records' && { stated: literal - plus }),
+    ...(slot.kind === 'marker' ? { found: was } : slot.field && {
+      found: code === 'compact-length' ? value + 1 : literal,
+      right: code === 'records-length' ? value : value + plus,
+    }),
+  }
+  return { code, at: { offset: start, end, path: pathOf(first) }, facts }
+}
+
+function pathOf({ slot, loop }: Correction): string {
+  const indexes: number[] = []
+  for (let open = loop; open; open = open.outer) indexes.push(open.index)
+  return slot.path.replaceAll('[]', () => `[${indexes.pop()}]`)
+}
+
+function nameOf({ width, plus, littleEndian }: Encoding): string {
+  const name =
+    typeof width === 'number'
+      ? `${littleEndian ? 'a little-endian' : 'an'} int${8 * width}`
+      : { uvarint: 'an unsigned varint', varint: 'a zigzag varint' }[width]
+  return plus === 1 ? `${name} of N+1` : name
+}

@@ -1,0 +1,126 @@
+/** A frame's schema as a graph of slots. A slot holds one number: a value, a length, a count or a marker. */
+import { getApi } from '../../catalog/apis.ts'
+import { messageOf, resolveHeader } from '../../frame/header.ts'
+import { type FrameSpec, hasHeader, usualHeaderVersion } from '../../inside/frame-spec.ts'
+import { resolveMessage } from '../../schema/resolve.ts'
+import type { ResolvedField, ResolvedStruct, ResolvedType } from '../../schema/types.ts'
+
+/** How a number is written. */
+export interface Encoding {
+  /** In bytes; 0 if the number is not written at all. */
+  readonly width: number | 'uvarint' | 'varint'
+  /** What is added to the number: 1 in compact lengths. */
+  readonly plus: number
+  readonly littleEndian: boolean
+}
+
+export type SlotKind =
+  | 'integer'
+  | 'bool'
+  | 'float64'
+  | 'uuid'
+  | 'string'
+  | 'bytes'
+  | 'records'
+  | 'array'
+  | 'marker' // whether a struct is null
+  | 'tags' // the end of a struct, which has a tag buffer in flexible versions
+  | 'gap' // no bytes, but a place where encoders put a tag buffer by mistake
+  | 'next-element'
+  | 'next-tag'
+  | 'tag-end'
+
+export interface Slot {
+  readonly kind: SlotKind
+  /** With `[]` for each index. */
+  readonly path: string
+  readonly name: string
+  readonly inHeader: boolean
+  readonly encoding: Encoding
+  readonly field: ResolvedField | undefined
+  readonly nullable: boolean
+  /** Undefined at the end of the frame. */
+  readonly next: Slot | undefined
+  /** The first slot of an element or of a nullable struct, at index 0, or of each tagged field, by tag. */
+  readonly inner: (Slot | undefined)[]
+}
+
+const WIDTHS = { bool: 1, int8: 1, int16: 2, uint16: 2, int32: 4, uint32: 4, int64: 8, float64: 8, uuid: 16 }
+
+export const classicWidth = (kind: SlotKind): number => (kind === 'string' ? 2 : 4)
+
+export const isLength = ({ kind }: Pick<Slot, 'kind'>): boolean =>
+  kind === 'string' || kind === 'array' || kind === 'bytes' || kind === 'records'
+
+const grammars = new Map<string, Slot | undefined>()
+
+/** The first slot after the size. Undefined for an unknown API or version. */
+export function grammarOf(spec: FrameSpec): Slot | undefined {
+  const { side = 'request', apiKey = -1, version = -1 } = spec
+  const api = getApi(apiKey)
+  if (!api || version < api.versions.lo || version > api.versions.hi) return undefined
+  const key = [side, apiKey, version, hasHeader(spec)].join()
+  if (!grammars.has(key)) {
+    const message = resolveMessage(messageOf(api, side), version)
+    const body = compileStruct(message, 'body', undefined)
+    if (hasHeader(spec)) grammars.set(key, compileStruct(resolveHeader(side, usualHeaderVersion(spec)), 'header', body))
+    else grammars.set(key, message.flexible ? createSlot('gap', 'header', 0, body) : body)
+  }
+  return grammars.get(key)
+}
+
+function createSlot(kind: SlotKind, path: string, width: Encoding['width'], next: Slot | undefined, field?: ResolvedField): Slot {
+  return {
+    kind,
+    path,
+    name: path.slice(path.lastIndexOf('.') + 1),
+    inHeader: path.startsWith('header'),
+    encoding: { width, plus: Number(width === 'uvarint' && isLength({ kind })), littleEndian: false },
+    field,
+    nullable: field?.nullable === true && !path.endsWith(']'),
+    next,
+    inner: [],
+  }
+}
+
+function compileStruct(struct: ResolvedStruct, path: string, next: Slot | undefined): Slot {
+  const nameOf = ({ name, key }: ResolvedField): string => (path === 'header' ? key.replace('requestApi', 'api') : name)
+  return struct.fields.reduceRight(
+    (after, field) => compileValue(field.type, field, `${path}.${nameOf(field)}`, after),
+    struct.flexible ? compileTags(struct, `${path}._tags`, next) : createSlot('tags', path, 0, next),
+  )
+}
+
+function compileTags({ tagged }: ResolvedStruct, path: string, next: Slot | undefined): Slot {
+  const loop = createSlot('next-tag', path, 0, next)
+  const end = createSlot('tag-end', path, 0, loop)
+  for (const field of tagged) loop.inner[field.tag] = compileValue(field.type, field, `${path}[].${field.name}`, end)
+  return createSlot('gap', path, 0, createSlot('tags', path, 'uvarint', loop))
+}
+
+function compileValue(type: ResolvedType, field: ResolvedField, path: string, next: Slot): Slot {
+  switch (type.kind) {
+    case 'struct': {
+      const first = compileStruct(type.struct, path, next)
+      if (!field.nullable || type !== field.type) return first
+      const marker = createSlot('marker', path, 1, next, field)
+      marker.inner.push(first)
+      return marker
+    }
+    case 'array': {
+      const loop = createSlot('next-element', path, 0, field.compact ? createSlot('gap', path, 0, next) : next)
+      loop.inner.push(compileValue(type.element, field, `${path}[]`, loop))
+      return createSlot('array', path, field.compact ? 'uvarint' : 4, loop, field)
+    }
+    case 'string':
+    case 'bytes':
+    case 'records':
+      return createSlot(type.kind, path, field.compact ? 'uvarint' : classicWidth(type.kind), next, field)
+    case 'bool':
+    case 'float64':
+    case 'uuid':
+      return createSlot(type.kind, path, WIDTHS[type.kind], next, field)
+    default:
+      return createSlot('integer', path, WIDTHS[type.kind], next, field)
+  }
+}

@@ -1,0 +1,116 @@
+/** Searches for one mistake, or two, with which bytes fit their schema. */
+import { type FrameSpec, headerStart } from '../../inside/frame-spec.ts'
+import { grammarOf, type Slot } from './grammar.ts'
+import { type Mistake, mistakesIn, SYSTEMATIC } from './mistakes.ts'
+import { type Correction, type Subject, Walk } from './walk.ts'
+
+export interface SearchLimits {
+  readonly maxSteps: number
+  readonly maxMistakes: 1 | 2
+  /** Local mistakes that cost more are not tried. */
+  readonly maxCost: number
+  readonly maxPenalty: number
+}
+
+/** Rare mistakes would explain nearly any bytes if two of them were allowed. */
+const MAX_PAIRED_COST = 13
+/** A second mistake is looked for in this many slots before the one that does not fit. */
+const LOOK_BACK = 40
+/** Points against a pair, besides the cost of each mistake. */
+const PAIR_COST = 3
+
+export const worthOf = ({ score, cost }: Walk): number => score - cost
+
+/** The corrections of a walk, in the order of the bytes. */
+export function correctionsOf({ corrections }: Walk): Correction[] {
+  const all: Correction[] = []
+  for (let one = corrections; one; one = one.previous) all.push(one)
+  return all.reverse().sort((a, b) => a.start - b.start)
+}
+
+/** The walks that reach the last byte, best first, and the steps that the search took. */
+export function searchRepairs(bytes: Uint8Array, spec: FrameSpec, limits: SearchLimits): { walks: Walk[]; steps: number } {
+  const first = grammarOf(spec)
+  if (!first) return { walks: [], steps: 0 }
+  const search = new Search({ bytes, spec, maxPenalty: limits.maxPenalty, steps: 0 }, first, limits)
+  search.trySingles()
+  if (limits.maxMistakes > 1) search.tryPairs()
+  return { walks: search.complete.sort((a, b) => worthOf(b) - worthOf(a)), steps: search.subject.steps }
+}
+
+/** A walk with one mistake, before and after it ran. */
+interface Lead {
+  readonly start: Walk
+  readonly end: Walk
+}
+
+/** How far a walk got with plausible values. */
+const progressOf = ({ end }: Lead): number => end.score + end.penalty / 2 - end.cost
+
+class Search {
+  readonly complete: Walk[] = []
+  readonly #leads: Lead[] = []
+
+  constructor(
+    readonly subject: Subject,
+    readonly first: Slot,
+    readonly limits: SearchLimits,
+  ) {}
+
+  trySingles(): void {
+    const tryLead = (start: Walk): void => {
+      const end = this.#run(start.fork())
+      if (start.cost <= MAX_PAIRED_COST) this.#leads.push({ start, end })
+    }
+    for (const mistake of SYSTEMATIC) if (this.subject.steps < this.limits.maxSteps / 2) tryLead(this.#begin([mistake]))
+    this.#branch(this.#begin([]), Infinity, this.limits.maxCost, tryLead)
+  }
+
+  tryPairs(): void {
+    const tryPair = (walk: Walk): void => {
+      walk.cost += PAIR_COST
+      if (this.#hasSteps) this.#run(walk)
+    }
+    for (const { start, end } of this.#leads.sort((a, b) => progressOf(b) - progressOf(a))) {
+      const [mistake] = start.systematic
+      if (mistake && end.corrections)
+        for (const other of SYSTEMATIC) if (other.code !== mistake.code) tryPair(this.#begin([mistake, other]))
+      this.#branch(start, LOOK_BACK, MAX_PAIRED_COST, tryPair)
+    }
+  }
+
+  get #hasSteps(): boolean {
+    return this.subject.steps < this.limits.maxSteps
+  }
+
+  #begin(systematic: readonly Mistake[]): Walk {
+    const cost = systematic.reduce((sum, mistake) => sum + mistake.cost, 0)
+    return new Walk(this.subject, systematic, this.first, headerStart(this.subject.spec), cost)
+  }
+
+  #run(walk: Walk): Walk {
+    if (walk.finish() && walk.systematic.every((mistake) => isShownBy(walk, mistake))) this.complete.push(walk)
+    return walk
+  }
+
+  /** Visits the walk with each local mistake in each of its last slots, from the last one back. */
+  #branch(walk: Walk, slots: number, maxCost: number, visit: (branch: Walk) => void): void {
+    const trail: Walk[] = []
+    if (this.#hasSteps) walk.finish(trail)
+    for (const point of trail.slice(-slots).reverse())
+      for (const mistake of mistakesIn(point.slot!)) {
+        if (!this.#hasSteps) return
+        if (mistake.cost > maxCost) continue
+        const branch = point.fork()
+        if (branch.step(mistake)) visit(branch)
+      }
+  }
+}
+
+/** A mistake in a single slot is a local one, except for the byte order of a value, which no local mistake covers. */
+function isShownBy(walk: Walk, mistake: Mistake): boolean {
+  let count = 0
+  for (let one = walk.corrections; one && count < 2; one = one.previous)
+    if (one.mistake === mistake) count += one.slot.kind === 'integer' ? 2 : 1
+  return count >= 2
+}

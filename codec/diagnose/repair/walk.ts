@@ -1,0 +1,221 @@
+/** Reads bytes by a grammar as if their encoder had made certain mistakes. A walk can be resumed from any slot it has passed. */
+import { unzigzag32, uvarintAt, uvarintSize, varintEnd } from '../../bytes/varint.ts'
+import type { FrameSpec } from '../../inside/frame-spec.ts'
+import { scoreBool, scoreInteger, scoreText, scoreUuid, UNKNOWN_TAG } from '../value-scores.ts'
+import type { Encoding, Slot } from './grammar.ts'
+import { lengthOfBatches, type Mistake } from './mistakes.ts'
+
+/** An open array or tag buffer. */
+export interface Loop {
+  readonly index: number
+  readonly count: number
+  readonly outer: Loop | undefined
+  /** The open tagged field: where its size and its value start, and `growth` at that point. */
+  readonly tagged?: { readonly sizeAt: number; readonly start: number; readonly growth: number }
+}
+
+/** A number that has to be rewritten. */
+export interface Correction {
+  readonly slot: Slot
+  readonly loop: Loop | undefined
+  readonly start: number
+  readonly end: number
+  readonly value: number
+  readonly written: Encoding
+  /** None for the size of a tagged field, which only follows from other corrections. */
+  readonly mistake: Mistake | undefined
+  readonly previous: Correction | undefined
+}
+
+/** What all walks over the same bytes share. */
+export interface Subject {
+  readonly bytes: Uint8Array
+  readonly spec: FrameSpec
+  /** A walk ends when implausible values have cost more than this. */
+  readonly maxPenalty: number
+  steps: number
+}
+
+/** Points for records that are exactly some batches. */
+const BATCHES = 40
+/** A null array means "all" in several APIs, and an empty one "none". */
+const CHANGED_MEANING = 6
+
+export class Walk {
+  loop: Loop | undefined
+  corrections: Correction | undefined
+  /** The bytes that the corrections add. */
+  growth = 0
+  /** The plausibility of the values so far, and its negative part. */
+  score = 0
+  penalty = 0
+
+  constructor(
+    readonly subject: Subject,
+    readonly systematic: readonly Mistake[],
+    public slot: Slot | undefined,
+    public offset: number,
+    /** The cost of the mistakes. */
+    public cost: number,
+  ) {}
+
+  fork(): Walk {
+    const copy = new Walk(this.subject, this.systematic, this.slot, this.offset, this.cost)
+    copy.loop = this.loop
+    copy.corrections = this.corrections
+    copy.growth = this.growth
+    copy.score = this.score
+    copy.penalty = this.penalty
+    return copy
+  }
+
+  /** Whether grammar and bytes end together. `trail` receives a fork before each slot. */
+  finish(trail?: Walk[]): boolean {
+    while (this.slot) {
+      trail?.push(this.fork())
+      if (!this.step()) return false
+    }
+    return this.offset === this.subject.bytes.length
+  }
+
+  /** Reads one slot, with a local mistake if one is given. False if the bytes do not fit. */
+  step(local?: Mistake): boolean {
+    const slot = this.slot!
+    this.subject.steps++
+    this.slot = slot.next
+    if (slot.kind === 'next-element' || slot.kind === 'next-tag') return this.#iterate(slot)
+    if (slot.kind === 'tag-end') return this.#endTag(slot)
+    const value = local || this.systematic.length > 0 ? this.#readMistaken(slot, local) : this.#read(slot.encoding)
+    return !Number.isNaN(value) && this.#accept(slot, value) && this.penalty <= this.subject.maxPenalty
+  }
+
+  /** NaN if the number is truncated. */
+  #read({ width, plus, littleEndian }: Encoding): number {
+    const { bytes } = this.subject
+    const start = this.offset
+    if (typeof width !== 'number') {
+      const raw = this.#readUvarint()
+      return (width === 'varint' && raw >= 0 ? unzigzag32(raw) : raw === 0xffffffff ? -1 : raw) - plus
+    }
+    if (start + width > bytes.length) return NaN
+    let value = 0
+    for (let i = 0; i < width; i++) {
+      const byte = bytes[littleEndian ? start + width - 1 - i : start + i]!
+      value = i === 0 ? (byte << 24) >> 24 : value * 256 + byte
+    }
+    this.offset += width
+    return value - plus
+  }
+
+  #readUvarint(): number {
+    const { bytes } = this.subject
+    const start = this.offset
+    const end = varintEnd(bytes, start, bytes.length, 5)
+    if (end < 0) return NaN
+    this.offset = end
+    return uvarintAt(bytes, start)
+  }
+
+  #readMistaken(slot: Slot, local: Mistake | undefined): number {
+    const { offset: start, subject } = this
+    let written = slot.encoding
+    let mistake: Mistake | undefined
+    for (const one of local ? [...this.systematic, local] : this.systematic) {
+      const change = one.encode(slot)
+      if (!change) continue
+      const { width = written.width, plus = written.plus, littleEndian = written.littleEndian } = change
+      written = { width, plus, littleEndian }
+      if (!mistake || one === local || change.littleEndian !== true) mistake = one
+    }
+    const literal = this.#read(slot.encoding)
+    if (!mistake) return literal
+    const literalEnd = this.offset
+    this.offset = start
+    let value = this.#read(written)
+    if (local?.intended && !Number.isNaN(value)) value = local.intended(value, slot, subject.bytes, this.offset)
+    const isSameWidth = this.offset === literalEnd
+    const fillsNull = slot.nullable && slot.kind !== 'records' && literal === -1 && value === 0
+    if (isSameWidth && (value === literal || fillsNull)) return local ? NaN : literal
+    const { width, plus } = slot.encoding
+    if (Number.isNaN(value) || (written.width !== width && !fitsWidth(value, width))) return NaN
+    if (local) this.cost += local.cost + (fillsNull && slot.kind === 'array' ? CHANGED_MEANING : 0)
+    this.growth += (typeof width === 'number' ? width : uvarintSize(value + plus)) - (this.offset - start)
+    this.corrections = { slot, loop: this.loop, start, end: this.offset, value, written, mistake, previous: this.corrections }
+    return value
+  }
+
+  #accept(slot: Slot, value: number): boolean {
+    const { bytes, spec } = this.subject
+    switch (slot.kind) {
+      case 'integer':
+        if (slot.inHeader && slot.name !== 'correlationId') return value === (slot.name === 'apiKey' ? spec.apiKey : spec.version)
+        return this.#rate(scoreInteger(slot.name, Number(slot.encoding.width), value))
+      case 'bool':
+        return this.#rate(scoreBool(value))
+      case 'uuid':
+        return this.#rate(scoreUuid(bytes, this.offset - 16))
+      case 'marker':
+        if (value >= 0) this.slot = slot.inner[0]
+        return this.#rate(Math.abs(value) === 1 ? 0 : -8)
+      case 'float64':
+      case 'gap':
+        return true
+      default:
+        return slot.encoding.width === 0 || this.#acceptLength(slot, value)
+    }
+  }
+
+  #acceptLength({ kind, nullable }: Slot, length: number): boolean {
+    const { offset, subject: { bytes } } = this
+    if (length < (nullable ? -1 : 0) || length > bytes.length - offset) return false
+    if (kind === 'array' || kind === 'tags') {
+      this.loop = { index: -1, count: length, outer: this.loop }
+      return true
+    }
+    if (length <= 0) return true
+    this.offset += length
+    if (kind === 'records') return this.#rate(lengthOfBatches(bytes, offset) === length ? BATCHES : -6)
+    const points = scoreText(bytes, offset, this.offset)
+    return this.#rate(kind === 'string' ? points : Math.max(0, points))
+  }
+
+  #iterate(slot: Slot): boolean {
+    const { index, count, outer } = this.loop!
+    this.loop = outer
+    if (index + 1 >= count) return true
+    this.loop = { index: index + 1, count, outer }
+    if (slot.kind === 'next-element') {
+      this.slot = slot.inner[0]
+      return true
+    }
+    const known = slot.inner[this.#readUvarint()]
+    const sizeAt = this.offset
+    const size = this.#readUvarint()
+    if (Number.isNaN(size)) return false
+    this.slot = known ?? slot
+    if (known) this.loop = { index: index + 1, count, outer, tagged: { sizeAt, start: this.offset, growth: this.growth } }
+    else this.offset += size
+    return this.offset <= this.subject.bytes.length && this.#rate(known ? 0 : UNKNOWN_TAG)
+  }
+
+  /** The size of a tagged field must be that of its value, as it was written or as it is corrected. */
+  #endTag(slot: Slot): boolean {
+    const { loop } = this
+    const { sizeAt, start, growth } = loop!.tagged!
+    const size = uvarintAt(this.subject.bytes, sizeAt)
+    const value = this.offset - start + this.growth - growth
+    if (size === value) return true
+    this.growth += uvarintSize(value) - (start - sizeAt)
+    this.corrections = { slot, loop, start: sizeAt, end: start, value, written: slot.encoding, mistake: undefined, previous: this.corrections }
+    return size === this.offset - start
+  }
+
+  #rate(points: number): true {
+    this.score += points
+    if (points < 0) this.penalty -= points
+    return true
+  }
+}
+
+const fitsWidth = (value: number, width: Encoding['width']): boolean =>
+  typeof width === 'number' ? Math.abs(value + 0.5) <= 2 ** (8 * width - 1) && (width > 0 || value === 0) : value >= -1

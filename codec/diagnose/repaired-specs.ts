@@ -1,0 +1,35 @@
+/** Scores a way to read broken bytes by what they are after their best fix. */
+import { decodePlain } from '../inside/decode.ts'
+import type { FrameSpec } from '../inside/frame-spec.ts'
+import { wrongEncoding } from './hypotheses/encoding.ts'
+import { wrongSize } from './hypotheses/size.ts'
+import { valueVersion } from './hypotheses/value-version.ts'
+import { onlyErrorCode } from './hypotheses/versions.ts'
+import type { Meter } from './meter.ts'
+import { Probe } from './probe.ts'
+import { type SearchLimits, searchRepairs, worthOf } from './repair/search.ts'
+import { tryHypotheses } from './try-attempts.ts'
+
+/** The plausibility after the best fix, minus the cost of its mistakes; -Infinity without a fix. */
+export function scoreRepaired(bytes: Uint8Array, spec: FrameSpec, meter: Meter): number {
+  if (!meter.mayTry) return -Infinity
+  const probe = new Probe(bytes, spec, meter.count(decodePlain(bytes, spec)), meter)
+  const explanations = tryHypotheses(probe, [wrongSize, onlyErrorCode, valueVersion, wrongEncoding])
+  return explanations.find(({ format }) => format === spec.format)?.score ?? -Infinity
+}
+
+/** Hundreds of specs are searched, so each gets one common mistake and few implausible values. */
+const QUICK: SearchLimits = { maxSteps: 12_000, maxMistakes: 1, maxCost: 12, maxPenalty: 14 }
+const MAX_REPAIRABLE = 3
+
+/** The specs that the bytes fit best with one mistake. */
+export function findRepairable(bytes: Uint8Array, specs: Iterable<FrameSpec>, priorOf: (spec: FrameSpec) => number, meter: Meter): FrameSpec[] {
+  const found: { spec: FrameSpec; worth: number }[] = []
+  for (const spec of specs) {
+    if (!meter.mayTry) break
+    const { walks, steps } = searchRepairs(bytes, spec, QUICK)
+    meter.countSearch(steps)
+    if (walks[0]) found.push({ spec, worth: worthOf(walks[0]) + priorOf(spec) })
+  }
+  return found.sort((a, b) => b.worth - a.worth).slice(0, MAX_REPAIRABLE).map(({ spec }) => spec)
+}
