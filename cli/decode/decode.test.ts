@@ -69,7 +69,7 @@ describe('decode --format json', () => {
     expect(status).toBe(1)
     expect(frame!.problems[0]).toEqual({
       ...{ code: 'size-mismatch', severity: 'incomplete', start: 0, end: 4, path: 'size', expected: 15, actual: 19 },
-      message: expect.stringContaining('size states 19 bytes') as string,
+      message: expect.stringContaining('size declares 19 bytes') as string,
     })
     expect(frame!.rootCause).toMatchObject({ start: 0, end: 4, path: 'size', message: expect.any(String) as string })
     expect(Object.keys(frame!.readings[0]!)).toEqual([
@@ -235,15 +235,15 @@ describe('what is to be read', () => {
   it('has other readings if the bytes do not show what they are', async () => {
     const { out } = await runWith(['decode'], '0000000a 00000001 00000000 0000')
     expect(out).toMatch(/^Could be \w+ response v\d+, correlation id 1, 14 bytes\n/)
-    expect(out).toMatch(/What would fit:\n {2}1\. .*--api \w+ --version \d+ --side response/)
+    expect(out).toMatch(/Fixes and alternatives:\n {2}1\. .*--api \w+ --version \d+ --side response/)
   })
 
   it('lists each API that fits once, with its versions, and says how many more there are', async () => {
     const heartbeat = '0000000c000000070000000000000000'
     const { out } = await runWith(['decode'], heartbeat)
-    const list = out.slice(out.indexOf('What would fit:')).trimEnd().split('\n')
+    const list = out.slice(out.indexOf('Fixes and alternatives:')).trimEnd().split('\n')
     expect(list[1]).toBe(
-      '  1. Produce response v1 to v8: The bytes fit. To read them this way: --api Produce --version 8 --side response',
+      '  1. Produce response v1 to v8: The bytes fit. To decode them this way: --api Produce --version 8 --side response',
     )
     expect(list[4]).toContain('Heartbeat response v4: ')
     const { readings } = (await decode(heartbeat)).json.frames[0]!
@@ -308,8 +308,8 @@ describe('text around the bytes', () => {
     expect(skipped.map((skip) => skip.text)).toEqual(['The proxy shows “', '” and then nothing.'])
     for (const format of ['tree', 'hex']) {
       const shown = await runWith(['decode', '--format', format], text)
-      expect(shown.out).toContain('line 1, column 1: "The proxy shows “" (words around the bytes)\n')
-      expect(shown.out).toContain('line 1, column 59: "” and then nothing." (words around the bytes)\n')
+      expect(shown.out).toContain('line 1, column 1: "The proxy shows “" (text around the bytes)\n')
+      expect(shown.out).toContain('line 1, column 59: "” and then nothing." (text around the bytes)\n')
     }
   })
 })

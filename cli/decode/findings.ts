@@ -39,7 +39,7 @@ export function heading(frame: DecodedFrame, paint: Paint): string {
 
 /** Problems, their root cause, and what would fit. */
 export function findings({ diagnosis, spaces, found }: DecodedFrame, paint: Paint, showSecrets: boolean): string[] {
-  const { problems, remarks, rootCause, explanations, foreign, layout } = diagnosis
+  const { problems, remarks, rootCause, consequences = [], explanations, foreign, layout } = diagnosis
   const line = (severity: Severity, text: string): string => `${paint(INKS[severity], severity)}: ${text}`
   if (foreign) return [line('error', formatForeign(foreign))]
   const secrets = showSecrets ? [] : findSecrets(layout, spaces)
@@ -50,7 +50,7 @@ export function findings({ diagnosis, spaces, found }: DecodedFrame, paint: Pain
   const mistake = isMistake ? withoutEnd(formatRootCause(rootCause, explanations[0]), said) : ''
   // Then its sentence says so.
   const isPossible = rootCause?.problem === undefined && explanations[0]?.doubt !== undefined
-  const label = found.sure ? 'The mistake' : 'The mistake would be'
+  const label = found.sure ? 'Cause' : 'Likely cause'
   const unlessSaid = (text: string): string => (text === mistake ? '' : `: ${text}`)
   const offered = [
     ...explanations.map((explanation) => [
@@ -59,14 +59,29 @@ export function findings({ diagnosis, spaces, found }: DecodedFrame, paint: Pain
     ]),
     ...others.slice(0, MOST_OTHERS).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
   ]
+  const lines = [...problems, ...inside].map(({ severity }, i) => line(severity, said[i]!))
+  const independent = lines.filter((_, i) => !consequences.includes(i))
+  const folded = foldConsequences(
+    consequences.map((i) => lines[i]!),
+    paint,
+  )
   return [
-    ...[...problems, ...inside].map(({ severity }, i) => line(severity, said[i]!)),
-    ...remarks.map((remark) => line(remark.severity, formatRemark(remark))),
     ...(mistake === '' ? [] : [isPossible ? mistake : `${paint('bold', label)}: ${mistake}`]),
-    ...(offered.length === 0 ? [] : ['What would fit:']),
+    ...(mistake === '' ? [...independent, ...folded] : [...folded, ...independent]),
+    ...remarks.map((remark) => line(remark.severity, formatRemark(remark))),
+    ...(offered.length === 0 ? [] : ['Fixes and alternatives:']),
     ...offered.flatMap((texts, i) => texts.map((text, j) => (j === 0 ? `  ${i + 1}. ${text}` : `     ${text}`))),
     ...moreText(others.slice(MOST_OTHERS)),
   ]
+}
+
+const MAX_CONSEQUENCES = 2
+
+/** The problems that only follow from the cause, indented below it. */
+function foldConsequences(lines: readonly string[], paint: Paint): string[] {
+  const more = lines.length - MAX_CONSEQUENCES
+  const shown = lines.slice(0, MAX_CONSEQUENCES).map((text) => `  ${paint('dim', 'resulting')} ${text}`)
+  return more > 0 ? [...shown, `  and ${more} more (--format json lists all)`] : shown
 }
 
 /** A text without a sentence at its end that was already said. */

@@ -7,7 +7,7 @@ it('does not list the header of a logged message as skipped, because it was read
   const { out } = await runWith(['decode'], `DEBUG Sending HEARTBEAT request with header ${header} to node 1: ${body}`)
   expect(out).toMatch(/^Heartbeat request v4, correlation id 3/)
   expect(out.slice(out.indexOf('Skipped text:'))).toBe(
-    'Skipped text:\n  line 1, column 1: "DEBUG Sending HEARTBEAT request with header" (words around the bytes)\n',
+    'Skipped text:\n  line 1, column 1: "DEBUG Sending HEARTBEAT request with header" (text around the bytes)\n',
   )
 })
 

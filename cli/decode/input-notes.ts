@@ -53,7 +53,9 @@ export function skippedIn({ skipped }: Pick<ParsedInput, 'skipped'>, hide: boole
 
 /** The parts of the text that are not bytes, a line for each; none for parts without a letter or digit. */
 export function skippedText(parts: ParsedInput['skipped'], paint: Paint, unlisted = 0): string[] {
-  const skipped = parts.filter(({ text }) => text === MASK || /[\p{L}\p{N}]/u.test(text))
+  const skipped = parts.filter(
+    ({ text, why }) => why !== 'system-call' && (text === MASK || /[\p{L}\p{N}]/u.test(text)),
+  )
   if (skipped.length === 0) return []
   const more = Math.max(0, skipped.length - MOST_SKIPS) + unlisted
   return [

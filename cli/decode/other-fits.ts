@@ -17,7 +17,7 @@ const topicFits = ({ found, spaces }: Pick<DecodedFrame, 'found' | 'spaces'>): O
       ? []
       : {
           what: `records of ${topic}`,
-          why: `Their keys or values fit this topic, but too little in them shows it. To open them: --topic ${topic}`,
+          why: `Their keys or values fit this topic, but not conclusively. To decode them: --topic ${topic}`,
           spec: found.spec,
         },
   )
@@ -38,7 +38,7 @@ function otherReadings({ found, diagnosis }: Pick<DecodedFrame, 'found' | 'diagn
     .filter(({ all }) => all.some(({ spec }) => !offered.some((one) => isSame(spec, one))))
     .map(({ best: { spec }, versions }) => ({
       what: nameOf(spec, versions),
-      why: `The bytes fit. To read them this way: ${optionsFor(spec)}`,
+      why: `The bytes fit. To decode them this way: ${optionsFor(spec)}`,
       spec,
     }))
 }

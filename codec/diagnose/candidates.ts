@@ -10,7 +10,17 @@ import { mayFit } from './may-fit.ts'
 import type { Meter } from './meter.ts'
 import { CUT, evidence, plausibility } from './plausibility.ts'
 import type { Chosen } from './possible-specs.ts'
-import { allowed, BARE, hasSwappedSize, mayBeNewer, openSpecs, recordSpecs, requestAt, requestSpecs, SIZED } from './possible-specs.ts'
+import {
+  allowed,
+  BARE,
+  hasSwappedSize,
+  mayBeNewer,
+  openSpecs,
+  recordSpecs,
+  requestAt,
+  requestSpecs,
+  SIZED,
+} from './possible-specs.ts'
 import { findRepairable, scoreRepaired } from './repaired-specs.ts'
 import { LARGEST_FRAME } from '../layout/problem.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
@@ -88,7 +98,7 @@ function formatPrior({ format }: FrameSpec, { extent }: Context): number {
   const beside = sized ? -20 : 0
   if (format === 'header+body') return beside
   if (format === 'body') return beside - 8
-  if (OFTEN_PASTED.test(format)) return beside + 6
+  if (OFTEN_PASTED.test(format)) return beside + 10
   const group = formatNamed(format.slice(format.indexOf(':') + 1))?.group
   return beside - (group === undefined || OF_KAFKA.has(group) ? 2 : 16)
 }
@@ -141,16 +151,29 @@ const MAX_REPAIRED = 6
 function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen): Candidate[] {
   const { bytes, meter, extent } = context
   const [best] = candidates
-  if (best?.named) return candidates
-  const prior = (spec: FrameSpec): number => priorOf(context, spec)
-  const repaired = (spec: FrameSpec): number => scoreRepaired(bytes, spec, meter) + prior(spec) + CLEAN - BROKEN
-  const broken = candidates.filter(({ clean, nearly }) => !clean && !nearly).slice(0, MAX_REPAIRED)
-  const scored = candidates.map((one) => (broken.includes(one) ? { ...one, score: Math.max(one.score, repaired(one.spec)) } : one))
+  if (best?.named || (best?.clean && hasSize(best.spec) && best.score >= CONVINCING)) return candidates
   const isKnown = chosen.apiKey !== undefined && chosen.version !== undefined
+  // Bytes that fit as they are outweigh a fix that needs another size too.
+  const isSizeDoubtful =
+    isKnown &&
+    extent !== 'whole' &&
+    !hasSwappedSize(bytes) &&
+    candidates.some(({ clean, score }) => clean && score >= 0)
+  const prior = (spec: FrameSpec): number => priorOf(context, spec)
+  const repaired = (spec: FrameSpec): number =>
+    scoreRepaired(bytes, spec, meter) + prior(spec) + (hasSize(spec) && isSizeDoubtful ? 0 : CLEAN) - BROKEN
+  const broken = candidates.filter(({ clean, nearly }) => !clean && (isKnown || !nearly)).slice(0, MAX_REPAIRED)
+  const scored = candidates.map((one) =>
+    broken.includes(one) ? { ...one, score: Math.max(one.score, repaired(one.spec)) } : one,
+  )
   const isSettled = isKnown || (best?.clean === true && best.score >= CONVINCING)
   if (isSettled || bytes.length > MAX_GUESSED_BYTES || !(extent === 'whole' || extent === 'near')) return scored
   const others = [...openSpecs(chosen, SIZED)].filter((spec) => !candidates.some((one) => sameSpec(one.spec, spec)))
-  const guesses = findRepairable(bytes, others, prior, meter).map((spec) => ({ spec, clean: false, score: repaired(spec) - GUESSED }))
+  const guesses = findRepairable(bytes, others, prior, meter).map((spec) => ({
+    spec,
+    clean: false,
+    score: repaired(spec) - GUESSED,
+  }))
   return [...scored, ...guesses.filter(({ score }) => score > 0)]
 }
 
@@ -193,18 +216,23 @@ function fitting(context: Context, specs: Iterable<FrameSpec>, any: boolean): Ca
   const worthy = bytes.length > START ? bestOfStart(context, specs) : specs
   const size =
     extent === 'near' || (any && extent === 'none') ? [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 4) }] : []
+  const mayBeTruncated = !hasSwappedSize(bytes)
   const mended = spliced(bytes, size)
   for (const spec of worthy) {
     if (!meter.mayTry) break
     const isSized = hasSize(spec) && extent !== 'whole'
     const shown = isSized ? mended : bytes
-    if (!any && !mayFit(shown, spec, isSized ? int32At(bytes, 0) : undefined)) {
+    if (!any && !mayFit(shown, spec, isSized && mayBeTruncated ? int32At(bytes, 0) : undefined)) {
       meter.spend(0)
       continue
     }
     const layout = meter.count(decodePlain(shown, spec))
     const fits = decodesCleanly(layout)
-    const cut = !fits && (isSized ? isCut(layout, int32At(bytes, 0)) : any && !hasSize(spec) && isCut(layout, MAX_UNSIZED))
+    const cut =
+      !fits &&
+      (isSized
+        ? mayBeTruncated && isCut(layout, int32At(bytes, 0))
+        : any && !hasSize(spec) && isCut(layout, MAX_UNSIZED))
     if (!fits && !cut && !any) continue
     const judgement = judged(context, spec, layout, cut)
     // For a known API, a body that reads to its last byte outweighs a wrong size.
@@ -276,7 +304,13 @@ function fromHeader(context: Context, spec: FrameSpec): Candidate[] {
     const { score } = judged(context, spec, layout, cut)
     // In a frame of the right size, a valid header outweighs one invalid field, also without a client id.
     const isValid = hasSize(spec) && extent === 'whole' && (requestAt(bytes, 4)?.apiKey ?? 0) > 0
-    return [{ spec, clean: false, score: isValid ? Math.max(score, Math.max(0, evidence(layout)) + priorOf(context, spec) - BROKEN) : score }]
+    return [
+      {
+        spec,
+        clean: false,
+        score: isValid ? Math.max(score, Math.max(0, evidence(layout)) + priorOf(context, spec) - BROKEN) : score,
+      },
+    ]
   }
   const known = getApi(spec.apiKey ?? -1)?.versions
   const isKnown = known !== undefined && spec.version! <= known.hi

@@ -52,7 +52,7 @@ export function composeChanges(first: readonly Splice[], second: readonly Splice
     .sort(byOffset)
   const changes: Splice[] = []
   let [before, after] = [0, 0]
-  for (let i = 0; i < ranges.length; ) {
+  for (let i = 0; i < ranges.length;) {
     const [start, from] = [ranges[i]!.start - before, ranges[i]!.start + after]
     let end = 0
     do {

@@ -123,14 +123,35 @@ function recognised(bytes: Uint8Array, chosen: Chosen, meter: Meter): Recognised
 /** The only mistakes to look for in a frame of which much is missing. */
 const WRONG_START: readonly Hypothesis[] = [oddSize, wrongSize, otherHeaderVersion]
 
-function explanationsOf(probe: Probe, others: readonly Candidate[], chosen: Chosen, expectedId?: number): Explanation[] {
+function explanationsOf(
+  probe: Probe,
+  others: readonly Candidate[],
+  chosen: Chosen,
+  expectedId?: number,
+): Explanation[] {
   const grave = graveOf(probe.layout)
-  if (grave.length === 0) return tryHypotheses(probe, [noSize, valueVersion, batchCountsItself, littleEndianBatches, wrongCorrelationId(expectedId)])
+  if (grave.length === 0)
+    return tryHypotheses(probe, [
+      noSize,
+      valueVersion,
+      batchCountsItself,
+      littleEndianBatches,
+      wrongCorrelationId(expectedId),
+    ])
   if (!grave.some(isStructural)) return tryHypotheses(probe, [wrongChecksum])
   if (probe.spec.sizeWidth !== undefined) return tryHypotheses(probe, [oddSize])
   if (probe.missing > OFF) return tryHypotheses(probe, WRONG_START)
   const found = tryHypotheses(probe, WRONG_BYTES)
-  return ranked([...found, ...otherExplanations(probe, others, chosen)])
+  return ranked([...preferStatedVersion(found), ...otherExplanations(probe, others, chosen)])
+}
+
+/** A body in the wrong encoding often is a valid body of another version. The fix that keeps the stated version comes first. */
+function preferStatedVersion(found: readonly Explanation[]): Explanation[] {
+  const limit =
+    found.find(({ code, also }) => !also && (code === 'classic-body' || code === 'flexible-body'))?.score ?? Infinity
+  return found.map((one) =>
+    one.code === 'other-version' && limit > 0 && one.score >= limit ? { ...one, score: limit - 1 } : one,
+  )
 }
 
 /** What else the bytes could be, where they do not fit what was asked for. */

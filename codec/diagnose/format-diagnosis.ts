@@ -8,11 +8,11 @@ import type { Facts, Foreign, ForeignProtocol, Explanation, ExplanationCode, Roo
 /** A few words for a list or a button. */
 const TITLES: Record<ExplanationCode, string> = {
   'header-tags-surplus': 'Unexpected tag buffer in the header',
-'header-tags-in-body': 'Tag buffer of the header before the body',
-'correlation-id': 'Wrong correlation id',
-'field-missing': 'Field missing',
-'integer-width': 'Integer of the wrong width',
-'surplus-bytes': 'Trailing bytes',
+  'header-tags-in-body': 'Tag buffer of the header before the body',
+  'correlation-id': 'Wrong correlation id',
+  'field-missing': 'Field missing',
+  'integer-width': 'Integer of the wrong width',
+  'surplus-bytes': 'Trailing bytes',
   'header-tags-missing': 'Tag buffer missing in the header',
   'client-id-missing': 'Client id missing in the header',
   'other-version': 'Other version',
@@ -76,57 +76,100 @@ const SENTENCES: Record<ExplanationCode, (told: Told) => string> = {
     apiKey === 18 && side === 'response'
       ? `An ApiVersions response always has header v0, with only the correlation id, even in flexible versions (KIP-511). These bytes have header v${facts.other}, with a tag buffer. Remove the byte 00 at ${at}`
       : `The ${api} ${side} has header v${facts.usual}, but these bytes have header v${facts.other}, which ends in a tag buffer. Remove the byte 00 at ${at}`,
-  'header-tags-missing': ({ facts, at, api, side }) => `The ${api} ${side} has header v${facts.usual}, which ends in a tag buffer, but these bytes have header v${facts.other}, without one. Insert a byte 00 at ${at}`,
-  'header-tags-in-body': ({ at }) => `The first byte is the tag buffer of the header, and the body begins after it. Remove the byte 00 at ${at}`,
-  'correlation-id': ({ facts, at }) => `The response has correlation id ${facts.found}, but the request before it has ${facts.right}. Write ${facts.right} at ${at}`,
-  'client-id-missing': ({ facts, at }) => `These bytes have header v${facts.other}, which has no client id. Insert a client id, or ff ff for null, at ${at}`,
+  'header-tags-missing': ({ facts, at, api, side }) =>
+    `The ${api} ${side} has header v${facts.usual}, which ends in a tag buffer, but these bytes have header v${facts.other}, without one. Insert a byte 00 at ${at}`,
+  'header-tags-in-body': ({ at }) =>
+    `The first byte is the tag buffer of the header, and the body begins after it. Remove the byte 00 at ${at}`,
+  'correlation-id': ({ facts, at }) =>
+    `The response has correlation id ${facts.found}, but the request before it has ${facts.right}. Write ${facts.right} at ${at}`,
+  'client-id-missing': ({ facts, at }) =>
+    `These bytes have header v${facts.other}, which has no client id. Insert a client id, or ff ff for null, at ${at}`,
   'field-missing': ({ facts, where }) => `${where} is missing. Insert it; its default is ${facts.hex}`,
-  'integer-width': ({ facts, where }) => `${where} was written as ${facts.written}, but it is ${facts.own}. Write ${facts.hex}`,
-  'surplus-bytes': ({ facts, at }) => `The last field ends at ${at}, with ${plural(facts.count, 'byte')} left over. Check the version, or remove the trailing bytes`,
-  'other-version': ({ facts, api, side }) => `The bytes fit the ${side} of ${api} v${facts.version}, not v${facts.asked}. Check the version of the request, or decode them as v${facts.version}`,
+  'integer-width': ({ facts, where }) =>
+    `${where} was written as ${facts.written}, but it is ${facts.own}. Write ${facts.hex}`,
+  'surplus-bytes': ({ facts, at }) =>
+    `The last field ends at ${at}, with ${plural(facts.count, 'byte')} left over. Check the version, or remove the trailing bytes`,
+  'other-version': ({ facts, api, side }) =>
+    `The bytes fit the ${side} of ${api} v${facts.version}, not v${facts.asked}. Check the version of the request, or decode them as v${facts.version}`,
   'other-api': ({ api, side }) => `The bytes fit the ${side} of ${api}. Check which request they belong to`,
   'other-side': ({ side, api }) => `The bytes fit the ${side} of ${api}. Decode them as a ${side}`,
-  'other-format': ({ api, side }) => api === 'this API' ? 'The bytes fit another format' : `The bytes fit the ${side} of ${api} if they start at another part of the frame: the size, the header or the body`,
-  'tags-missing': ({ where }) => `1 byte is missing: in a flexible version every struct ends with a tag buffer, and there is none for ${where}. Insert a byte 00, which means no tagged fields`,
-  'tag-count-missing': ({ facts, where, at }) => `${where} has ${plural(facts.count, 'tagged field')}, but the count is missing. Insert ${facts.hex} at ${at}`,
-  'tags-surplus': ({ facts, where, at }) => `${where} has an extra byte 00, like a tag buffer where none belongs. Remove the byte at ${at}${elsewhere(facts)}`,
-  'tags-missing-everywhere': ({ facts, where }) => `${facts.count} tag buffers are missing, starting with ${where}. In a flexible version every struct ends with one, including array elements. Write a byte 00 after the last field of each`,
+  'other-format': ({ api, side }) =>
+    api === 'this API'
+      ? 'The bytes fit another format'
+      : `The bytes fit the ${side} of ${api} if they start at another part of the frame: the size, the header or the body`,
+  'tags-missing': ({ where }) =>
+    `1 byte is missing: in a flexible version every struct ends with a tag buffer, and there is none for ${where}. Insert a byte 00, which means no tagged fields`,
+  'tag-count-missing': ({ facts, where, at }) =>
+    `${where} has ${plural(facts.count, 'tagged field')}, but the count is missing. Insert ${facts.hex} at ${at}`,
+  'tags-surplus': ({ facts, where, at }) =>
+    `${where} has an extra byte 00, like a tag buffer where none belongs. Remove the byte at ${at}${elsewhere(facts)}`,
+  'tags-missing-everywhere': ({ facts, where }) =>
+    `${facts.count} tag buffers are missing, starting with ${where}. In a flexible version every struct ends with one, including array elements. Write a byte 00 after the last field of each`,
   'no-plus-one': ({ facts, where, at }) =>
     facts.found === 0
       ? `${where} has the compact length 00, which means null, but the field is not nullable. Write the length plus one, followed by the missing ${elements(facts)}; 01 means empty`
       : `${where} has the compact length ${varintHex(facts.found)}. That is stored as the length plus one, so it means ${plural(Math.max(0, Number(facts.found) - 1), elements(facts).slice(0, -1))}, not ${facts.length}. Change ${at} to ${facts.hex}`,
-  'no-plus-one-everywhere': ({ facts, where }) => `${facts.count} compact lengths lack the +1, starting with ${where}. Write each as the length plus one: 0 means null, 1 means empty`,
-  'classic-length': ({ facts, where, at }) => `The length of ${where} was written as ${facts.written}, as in non-flexible versions${facts.found === 0 ? ', and its first byte 00 reads as null' : ''}. This version needs a compact length: write ${facts.hex} at ${at}`,
-  'compact-length': ({ facts, where, at }) => `The length of ${where} was written as a compact length, ${facts.was}, but ${where.startsWith('header.') ? 'the client id has an int16 length in every version, so that any broker can parse it' : 'this version is not flexible'}. Write ${facts.right} as ${facts.own} at ${at}`,
-  'classic-body': ({ facts, where }) => `Starting with ${where}, the frame has int16 or int32 lengths${facts.tags === 'with' ? '' : ' and no tag buffers'}, but v${facts.version} is flexible. Write compact lengths and end every struct with a tag buffer, or use a non-flexible version`,
-  'flexible-body': ({ facts, where }) => `Starting with ${where}, the frame has compact lengths${facts.tags === 'with' ? ' and tag buffers' : ''}, but v${facts.version} is not flexible. Write int16 and int32 lengths and no tag buffers`,
-  'length-form': ({ facts, where, at }) => `The length of ${where} (${facts.length === -1 ? 'null' : facts.length}) was written as ${facts.written}, ${facts.was}, but it must be ${facts.own}. Write ${facts.hex} at ${at}${elsewhere(facts)}`,
-  'null-marker': ({ facts, where, at }) => `${where} has the marker ${facts.found}, which means present, but no struct follows. A null struct is ff: change ${at} to ff`,
-  'zigzag-length': ({ facts, where, at }) => `The length of ${where} was written as a zigzag varint. A compact length is an unsigned varint of N+1: change ${at} to ${facts.hex}${elsewhere(facts)}`,
-  'zigzag-forgotten': ({ facts, where }) => `Starting with ${where}, the records have unsigned varints. Records use zigzag varints, in which ${facts.found} is ${varintHex(facts.right)}. Re-encode them, then update the batch length and the CRC`,
-  'record-number': ({ facts, where, at }) => `${where} is ${facts.number}, written as ${facts.written}${facts.plus === 1 ? ' of N+1' : ''}, but records use zigzag varints. Write ${facts.hex} at ${at}${String(facts.all).includes(',') ? `; the mistake affects ${facts.all}` : ''}. Then update the record length, the batch length and the CRC`,
-  'record-length-off': ({ facts, where, at }) => `${where} is ${facts.found}, but the rest of the record has ${plural(facts.right, 'byte')}. The length does not count itself. Write ${facts.right} as ${facts.hex} at ${at}, then update the CRC`,
-  'header-count-missing': ({ facts, where }) => `The record ends before ${where}. Every record has a header count, even without headers. Insert ${facts.hex}, then update the record length, the batch length and the CRC`,
-  'size-counts-itself': ({ facts }) => `The size is ${facts.size}, but ${facts.rest} bytes follow it: it counts its own 4 bytes, so 4 bytes seem to be missing. The body is complete. Write ${facts.rest}`,
-  'size-off': ({ facts, at }) => `The size at ${at} is ${facts.size}, but ${facts.rest} bytes follow it. It must be the length of header and body: write ${facts.rest}`,
-  'size-missing': ({ facts }) => `The size is missing: the bytes begin with the header. To send them as a frame, prefix them with ${facts.rest} as an int32 (4 bytes)`,
-  'size-twice': ({ facts }) => `The size was written twice: ${facts.size}, then ${facts.rest}. Remove the first 4 bytes`,
+  'no-plus-one-everywhere': ({ facts, where }) =>
+    `${facts.count} compact lengths lack the +1, starting with ${where}. Write each as the length plus one: 0 means null, 1 means empty`,
+  'classic-length': ({ facts, where, at }) =>
+    `The length of ${where} was written as ${facts.written}, as in non-flexible versions${facts.found === 0 ? ', and its first byte 00 reads as null' : ''}. This version needs a compact length: write ${facts.hex} at ${at}`,
+  'compact-length': ({ facts, where, at }) =>
+    `The length of ${where} was written as a compact length, ${facts.was}, but ${where.startsWith('header.') ? 'the client id has an int16 length in every version, so that any broker can parse it' : 'this version is not flexible'}. Write ${facts.right} as ${facts.own} at ${at}`,
+  'classic-body': ({ facts, where }) =>
+    `Starting with ${where}, the frame has int16 or int32 lengths${facts.tags === 'with' ? '' : ' and no tag buffers'}, but v${facts.version} is flexible. Write compact lengths and end every struct with a tag buffer, or use a non-flexible version`,
+  'flexible-body': ({ facts, where }) =>
+    `Starting with ${where}, the frame has compact lengths${facts.tags === 'with' ? ' and tag buffers' : ''}, but v${facts.version} is not flexible. Write int16 and int32 lengths and no tag buffers`,
+  'length-form': ({ facts, where, at }) =>
+    `The length of ${where} (${facts.length === -1 ? 'null' : facts.length}) was written as ${facts.written}, ${facts.was}, but it must be ${facts.own}. Write ${facts.hex} at ${at}${elsewhere(facts)}`,
+  'null-marker': ({ facts, where, at }) =>
+    `${where} has the marker ${facts.found}, which means present, but no struct follows. A null struct is ff: change ${at} to ff`,
+  'zigzag-length': ({ facts, where, at }) =>
+    `The length of ${where} was written as a zigzag varint. A compact length is an unsigned varint of N+1: change ${at} to ${facts.hex}${elsewhere(facts)}`,
+  'zigzag-forgotten': ({ facts, where }) =>
+    `Starting with ${where}, the records have unsigned varints. Records use zigzag varints, in which ${facts.found} is ${varintHex(facts.right)}. Re-encode them, then update the batch length and the CRC`,
+  'record-number': ({ facts, where, at }) =>
+    `${where} is ${facts.number}, written as ${facts.written}${facts.plus === 1 ? ' of N+1' : ''}, but records use zigzag varints. Write ${facts.hex} at ${at}${String(facts.all).includes(',') ? `; the mistake affects ${facts.all}` : ''}. Then update the record length, the batch length and the CRC`,
+  'record-length-off': ({ facts, where, at }) =>
+    `${where} is ${facts.found}, but the rest of the record has ${plural(facts.right, 'byte')}. The length does not count itself. Write ${facts.right} as ${facts.hex} at ${at}, then update the CRC`,
+  'header-count-missing': ({ facts, where }) =>
+    `The record ends before ${where}. Every record has a header count, even without headers. Insert ${facts.hex}, then update the record length, the batch length and the CRC`,
+  'size-counts-itself': ({ facts }) =>
+    `The size is ${facts.size}, but ${facts.rest} bytes follow it: it counts its own 4 bytes, so 4 bytes seem to be missing. The body is complete. Write ${facts.rest}`,
+  'size-off': ({ facts, at }) =>
+    `The size at ${at} is ${facts.size}, but ${facts.rest} bytes follow it. It must be the length of header and body: write ${facts.rest}`,
+  'size-missing': ({ facts }) =>
+    `The size is missing: the bytes begin with the header. To send them as a frame, prefix them with ${facts.rest} as an int32 (4 bytes)`,
+  'size-twice': ({ facts }) =>
+    `The size was written twice: ${facts.size}, then ${facts.rest}. Remove the first 4 bytes`,
   'size-form': ({ facts }) => `The size was written as ${facts.written}, but it must be an int32. Write ${facts.hex}`,
-  'size-little-endian': ({ facts }) => `The size is little-endian, so it reads as ${facts.size}. Write ${facts.rest} in big-endian byte order`,
-  'header-little-endian': ({ facts, where }) => `The header is little-endian: ${where} reads as ${facts.found} instead of ${facts.right}. Write all integers in big-endian byte order`,
-  'little-endian-length': ({ facts, where }) => `The length of ${where} is little-endian, so it reads as ${facts.found}. Write ${facts.right} in big-endian byte order`,
-  'little-endian-everywhere': ({ where }) => `Integers are little-endian, starting with ${where}. Write all of them in big-endian byte order`,
-  'error-35-v0': ({ api, facts }) => `The error code is 35, UNSUPPORTED_VERSION: the broker does not support ${api} v${facts.asked} and responds with a v0 body. Decode it as v0, and retry with a version that the broker lists`,
-  'error-35-cut': ({ where, facts, api }) => `The body stops after ErrorCode 35, UNSUPPORTED_VERSION; ${where} is missing. A broker responds to an unsupported version of ${api} with a complete v${facts.version} body. Write the other fields too`,
-  'records-length': ({ facts, where, at }) => `The length of ${where} is ${facts.stated}, but its batches have ${facts.right} bytes. It counts bytes, not batches or records: write ${facts.hex} at ${at}`,
-  'batch-length': ({ facts, where, at }) => `${where} is ${facts.stated}, but the rest of the batch has ${facts.right} bytes. The length counts neither itself nor baseOffset. Write ${facts.right} at ${at}`,
-  'record-count': ({ facts, where }) => `${where} declares ${plural(facts.stated, 'record')} and lastOffsetDelta is ${facts.lastDelta}, but the batch has ${plural(facts.present, 'record')}. Write ${facts.present}, then update the CRC`,
-  crc: ({ facts, where }) => `${where} stores ${facts.stored}, but the computed checksum is ${facts.computed}. The records can still be decoded. If they are correct, write ${facts.computed}`,
-  'value-version': ({ facts, at }) => `This ${facts.schema} declares version ${facts.found}, but its content fits version ${facts.right}${facts.since === '' ? '' : `: version ${facts.found} also has ${facts.since}`}. Change the version at ${at} to ${facts.right}${facts.known === 0 ? '' : `, or encode the content as version ${facts.found}`}`,
-  'frame-version': ({ facts, at }) => `The frame version at ${at} is the unsigned varint ${facts.found}${Number(facts.signed) < 0 ? ` (${facts.signed} as a signed int32)` : ''}, but only 1 is valid.${facts.low === 1 ? ' Its lowest 16 bits are 1, so a parser that casts it to int16 reads version 1.' : ''} Write 01`,
+  'size-little-endian': ({ facts }) =>
+    `The size is little-endian, so it reads as ${facts.size}. Write ${facts.rest} in big-endian byte order`,
+  'header-little-endian': ({ facts, where }) =>
+    `The header is little-endian: ${where} reads as ${facts.found} instead of ${facts.right}. Write all integers in big-endian byte order`,
+  'little-endian-length': ({ facts, where }) =>
+    `The length of ${where} is little-endian, so it reads as ${facts.found}. Write ${facts.right} in big-endian byte order`,
+  'little-endian-everywhere': ({ where }) =>
+    `Integers are little-endian, starting with ${where}. Write all of them in big-endian byte order`,
+  'error-35-v0': ({ api, facts }) =>
+    `The error code is 35, UNSUPPORTED_VERSION: the broker does not support ${api} v${facts.asked} and responds with a v0 body. Decode it as v0, and retry with a version that the broker lists`,
+  'error-35-cut': ({ where, facts, api }) =>
+    `The body stops after ErrorCode 35, UNSUPPORTED_VERSION; ${where} is missing. A broker responds to an unsupported version of ${api} with a complete v${facts.version} body. Write the other fields too`,
+  'records-length': ({ facts, where, at }) =>
+    `The length of ${where} is ${facts.stated}, but its batches have ${facts.right} bytes. It counts bytes, not batches or records: write ${facts.hex} at ${at}`,
+  'batch-length': ({ facts, where, at }) =>
+    `${where} is ${facts.stated}, but the rest of the batch has ${facts.right} bytes. The length counts neither itself nor baseOffset. Write ${facts.right} at ${at}`,
+  'record-count': ({ facts, where }) =>
+    `${where} declares ${plural(facts.stated, 'record')} and lastOffsetDelta is ${facts.lastDelta}, but the batch has ${plural(facts.present, 'record')}. Write ${facts.present}, then update the CRC`,
+  crc: ({ facts, where }) =>
+    `${where} stores ${facts.stored}, but the computed checksum is ${facts.computed}. The records can still be decoded. If they are correct, write ${facts.computed}`,
+  'value-version': ({ facts, at }) =>
+    `This ${facts.schema} declares version ${facts.found}, but its content fits version ${facts.right}${facts.since === '' ? '' : `: version ${facts.found} also has ${facts.since}`}. Change the version at ${at} to ${facts.right}${facts.known === 0 ? '' : `, or encode the content as version ${facts.found}`}`,
+  'frame-version': ({ facts, at }) =>
+    `The frame version at ${at} is the unsigned varint ${facts.found}${Number(facts.signed) < 0 ? ` (${facts.signed} as a signed int32)` : ''}, but only 1 is valid.${facts.low === 1 ? ' Its lowest 16 bits are 1, so a parser that casts it to int16 reads version 1.' : ''} Write 01`,
 }
 
-const elsewhere = ({ places = 1 }: Facts): string => (places === 1 ? '' : `, and likewise in ${plural(Number(places) - 1, 'more place')}`)
+const elsewhere = ({ places = 1 }: Facts): string =>
+  places === 1 ? '' : `, and likewise in ${plural(Number(places) - 1, 'more place')}`
 
 const NAMES: Record<ForeignProtocol, (facts: Facts) => string> = {
   'http-request': (f) => `an HTTP request (${f.line})`,
@@ -167,8 +210,15 @@ export const formatForeign = ({ protocol, facts }: Foreign): string =>
   visibleText(`This is not Kafka: it is ${NAMES[protocol](facts)}.${sizeWords(facts, protocol)} ${ADVICE[protocol]}.`)
 
 /** A few words that name an explanation. */
-export const explanationTitle = ({ code, version, also = [] }: Pick<Explanation, 'code' | 'version' | 'also'>): string =>
-  [code === 'other-version' ? `${TITLES[code]}: v${version}` : TITLES[code], ...also.map((cause) => TITLES[cause.code].replace(/^./, (first) => first.toLowerCase()))].join('; ')
+export const explanationTitle = ({
+  code,
+  version,
+  also = [],
+}: Pick<Explanation, 'code' | 'version' | 'also'>): string =>
+  [
+    code === 'other-version' ? `${TITLES[code]}: v${version}` : TITLES[code],
+    ...also.map((cause) => TITLES[cause.code].replace(/^./, (first) => first.toLowerCase())),
+  ].join('; ')
 
 /** Explanations whose sentences name a version besides the API. */
 const ITS_OWN_VERSION = new Set<ExplanationCode>(['other-version', 'error-35-cut', 'error-35-v0'])
@@ -183,7 +233,9 @@ export function formatExplanation(explanation: Explanation): string {
   const { code, also = [], apiKey, apiName, version, side = 'frame', doubt } = explanation
   const api = apiName === undefined ? 'this API' : `${apiName} v${version}`
   const named = ITS_OWN_VERSION.has(code) ? (apiName ?? api) : api
-  const sentences = [explanation, ...also].map((cause) => SENTENCES[cause.code](toldOf(cause.at, cause.facts, named, side, apiKey)))
+  const sentences = [explanation, ...also].map((cause) =>
+    SENTENCES[cause.code](toldOf(cause.at, cause.facts, named, side, apiKey)),
+  )
   return `${doubt ? DOUBTS[doubt] : ''}${sentences.join('. Another mistake: ')}.${sizeAfter(explanation)}`
 }
 

@@ -140,8 +140,14 @@ export function* identify(parts: readonly Part[], chosen: Chosen = {}, state = n
       ? { spec: read.spec, sure: read.clean || !requestAt(part.bytes, 4)?.signed, candidates: [candidateOf(read)] }
       : (token ?? alike.recognise(part, side === undefined ? chosen : { ...chosen, side }, meter))
     // A request whose correlation id occurs in no later frame can only be answered by the next one.
-    const asked = previous?.connection === part.connection && (lastWithId.get(previous?.id ?? NaN) ?? 0) <= position ? previous : undefined
-    const response = asked && !read && !token && side !== 'request' ? asResponseTo(asked, part.bytes, { ...chosen, side }, alone, meter) : undefined
+    const asked =
+      previous?.connection === part.connection && (lastWithId.get(previous?.id ?? NaN) ?? 0) <= position
+        ? previous
+        : undefined
+    const response =
+      asked && !read && !token && side !== 'request'
+        ? asResponseTo(asked, part.bytes, { ...chosen, side }, alone, meter)
+        : undefined
     const found = response ?? alone
     const { spec, sure, candidates, foreign } = found
     const isHandshake = spec.apiKey === HANDSHAKE.apiKey && spec.version === HANDSHAKE.version
@@ -189,7 +195,13 @@ const FOLLOWS = 12
 const FOLLOWS_AS_RESPONSE = 30
 
 /** The bytes as the faulty response to the request before them, unless they are more plausible as what they are `alone`. */
-function asResponseTo(asked: Asked, bytes: Uint8Array, chosen: Chosen, alone: Recognised, meter: Meter): Recognised | undefined {
+function asResponseTo(
+  asked: Asked,
+  bytes: Uint8Array,
+  chosen: Chosen,
+  alone: Recognised,
+  meter: Meter,
+): Recognised | undefined {
   const [rival] = alone.candidates
   const lacksSize = bytes.length >= 4 && int32At(bytes, 0) === asked.id && asked.id !== bytes.length - 4
   const { apiKey, version } = asked.spec
@@ -199,7 +211,10 @@ function asResponseTo(asked: Asked, bytes: Uint8Array, chosen: Chosen, alone: Re
   if (!own) return undefined
   const isStated = chosen.side === 'response'
   // Too few bytes for a header show nothing against it.
-  const isLikely = lacksSize || bytes.length <= 8 || (rival ? worth(own) + (isStated ? FOLLOWS_AS_RESPONSE : FOLLOWS) >= worth(rival) : isStated || own.score > 0)
+  const isLikely =
+    lacksSize ||
+    bytes.length <= 8 ||
+    (rival ? worth(own) + (isStated ? FOLLOWS_AS_RESPONSE : FOLLOWS) >= worth(rival) : isStated || own.score > 0)
   const others = alone.candidates.filter((other) => !sameSpec(other.spec, spec))
   return isLikely ? { spec, sure: lacksSize || isStated, candidates: [own, ...(isStated ? [] : others)] } : undefined
 }

@@ -37,7 +37,7 @@ export function plausibility(layout: Layout, cut = false): number {
   for (const { code, severity } of layout.problems)
     if (!cut || !CUT.has(code)) score -= ODD[code] ?? (severity === 'error' ? 30 : severity === 'incomplete' ? 20 : 0)
   // Not for a last batch that is cut off: nothing in it is verified.
-  if (!cut && layout.problems.some(({ code }) => code === 'partial-batch')) score -= batchScores(layout)[0]
+  if (!cut) score -= layout.problems.filter(({ code }) => code === 'partial-batch').length * batchScores(layout)[0]
   return score
 }
 

@@ -23,7 +23,10 @@ export const allowed = (spec: FrameSpec, chosen: Chosen): boolean =>
 export function* requestSpecs(bytes: Uint8Array): Iterable<FrameSpec> {
   for (const format of ['size+header+body', 'header+body'] as const) {
     const spec = { format, side: 'request' as const }
-    const named = swappedRequestAt(bytes, headerStart(spec)) ?? requestAt(bytes, headerStart(spec)) ?? apiAt(bytes, headerStart(spec))
+    const named =
+      swappedRequestAt(bytes, headerStart(spec)) ??
+      requestAt(bytes, headerStart(spec)) ??
+      apiAt(bytes, headerStart(spec))
     if (named) yield { ...spec, apiKey: named.apiKey, version: named.version }
   }
 }
@@ -43,7 +46,9 @@ export const swappedRequestAt = (bytes: Uint8Array, at: number): ApiVersion | un
 
 /** Whether the size fits in little-endian order, with or without its own 4 bytes. */
 export const hasSwappedSize = (bytes: Uint8Array): boolean =>
-  bytes.length >= 8 && int32At(bytes, 0) !== bytes.length - 4 && [0, 4].includes(bytes.length - writtenAt(bytes, 0, 'int32le')!.value)
+  bytes.length >= 8 &&
+  int32At(bytes, 0) !== bytes.length - 4 &&
+  [0, 4].includes(bytes.length - writtenAt(bytes, 0, 'int32le')!.value)
 
 /** What a request header says. */
 export interface Named {

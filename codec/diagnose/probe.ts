@@ -64,7 +64,9 @@ export class Probe {
   /** How many bytes the frame lacks by its size. */
   get missing(): number {
     const { bytes, spec } = this
-    return hasSize(spec) && bytes.length >= 4 && !hasSwappedSize(bytes) ? Math.max(0, this.int32(0) + 4 - bytes.length) : 0
+    return hasSize(spec) && bytes.length >= 4 && !hasSwappedSize(bytes)
+      ? Math.max(0, this.int32(0) + 4 - bytes.length)
+      : 0
   }
 
   /** Whether all that is there fits, and the size says that more follows. */

@@ -116,7 +116,7 @@ describe('a request without its last bytes', () => {
         expect({ severity, code: rootCause?.code }).toEqual({ severity: 'incomplete', code: 'size-mismatch' })
         // Other explanations do not contradict that.
         for (const explanation of explanations)
-          expect(formatExplanation(explanation)).toMatch(/^This could be the mistake if the input was not cut off\. /)
+          expect(formatExplanation(explanation)).toMatch(/^Possible cause, unless the input is truncated: /)
       }),
       { numRuns: runs(100) },
     )

@@ -50,7 +50,14 @@ export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
   const found = new Map<RemarkCode, Remark>()
   const add = (code: RemarkCode, severity: Severity, row: number, expected?: number): void => {
     if (found.has(code)) return
-    found.set(code, { code, severity, offset: layout.start(row), end: layout.end(row), path: layout.path(row), ...(expected !== undefined && { expected }) })
+    found.set(code, {
+      code,
+      severity,
+      offset: layout.start(row),
+      end: layout.end(row),
+      path: layout.path(row),
+      ...(expected !== undefined && { expected }),
+    })
   }
   const { schema, version } = layout.subject
   const after = (row: number): number =>
@@ -87,7 +94,12 @@ export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
   }
   for (const { code, path, start } of layout.problems) {
     if (code === 'tags-out-of-order') add('tag-order', 'warning', Math.max(0, layout.at(start)))
-    if (code === 'partial-batch' && !layout.problems.some(({ severity }) => severity === 'error') && /\[0\]$/.test(path)) add('nothing-whole', 'warning', Math.max(0, layout.row(path)))
+    if (
+      code === 'partial-batch' &&
+      !layout.problems.some(({ severity }) => severity === 'error') &&
+      /\[0\]$/.test(path)
+    )
+      add('nothing-whole', 'warning', Math.max(0, layout.row(path)))
   }
   return [...found.values()].sort((a, b) => a.offset - b.offset)
 }
@@ -95,17 +107,24 @@ export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
 const SENTENCES: Record<RemarkCode, string> = {
   secret: 'this is a password or token in clear text. Remove it before you share these bytes',
   'correlation-id': 'a response must repeat the correlation id of its request',
-  'null-records': 'the records are null. The schema allows that, but librdkafka rejects it as MessageSetSize -1. Send an empty record set (length 0) instead',
-  refused: 'the broker does not support the requested version and responds with a v0 body. Brokers before 2.4 leave ApiKeys empty; later ones list the ApiVersions versions to retry with',
-  'refused-as-asked': 'a response with error 35 (UNSUPPORTED_VERSION) must have a v0 body, or clients cannot parse it. Write the body as v0',
+  'null-records':
+    'the records are null. The schema allows that, but librdkafka rejects it as MessageSetSize -1. Send an empty record set (length 0) instead',
+  refused:
+    'the broker does not support the requested version and responds with a v0 body. Brokers before 2.4 leave ApiKeys empty; later ones list the ApiVersions versions to retry with',
+  'refused-as-asked':
+    'a response with error 35 (UNSUPPORTED_VERSION) must have a v0 body, or clients cannot parse it. Write the body as v0',
   'no-answer': 'with acks 0 the broker sends no response to this request',
-  'offset-range': 'brokers reject this batch with INVALID_RECORD: in a Produce request, lastOffsetDelta must be the record count minus 1',
-  'nothing-whole': 'the record set has no complete batch, only a partial one. If a consumer keeps getting this, its fetch size limit is below the size of one batch',
-  'tag-order': 'tagged fields must be in ascending order of their tags (KIP-482). Kafka accepts these, but the encoder should sort them',
+  'offset-range':
+    'brokers reject this batch with INVALID_RECORD: in a Produce request, lastOffsetDelta must be the record count minus 1',
+  'nothing-whole':
+    'the record set has no complete batch, only a partial one. If a consumer keeps getting this, its fetch size limit is below the size of one batch',
+  'tag-order':
+    'tagged fields must be in ascending order of their tags (KIP-482). Kafka accepts these, but the encoder should sort them',
   'many-elements': 'the array has more than 1,000,000 elements, which Kafka rejects since version 4.4',
   'many-tags': 'there are more than 10,000 tagged fields, which Kafka rejects since version 4.4',
   'old-for-zstd': 'brokers reject this with UNSUPPORTED_COMPRESSION_TYPE: zstd requires Produce v7 or later (KIP-110)',
-  'software-name': 'brokers reject this request with INVALID_REQUEST: the software name and version may contain only letters, digits, dots and hyphens, and must begin and end with a letter or digit',
+  'software-name':
+    'brokers reject this request with INVALID_REQUEST: the software name and version may contain only letters, digits, dots and hyphens, and must begin and end with a letter or digit',
 }
 
 /** One sentence or two with the offset and the path. */

@@ -23,7 +23,12 @@ const QUICK: SearchLimits = { maxSteps: 12_000, maxMistakes: 1, maxCost: 12, max
 const MAX_REPAIRABLE = 3
 
 /** The specs that the bytes fit best with one mistake. */
-export function findRepairable(bytes: Uint8Array, specs: Iterable<FrameSpec>, priorOf: (spec: FrameSpec) => number, meter: Meter): FrameSpec[] {
+export function findRepairable(
+  bytes: Uint8Array,
+  specs: Iterable<FrameSpec>,
+  priorOf: (spec: FrameSpec) => number,
+  meter: Meter,
+): FrameSpec[] {
   const found: { spec: FrameSpec; worth: number }[] = []
   for (const spec of specs) {
     if (!meter.mayTry) break
@@ -31,5 +36,8 @@ export function findRepairable(bytes: Uint8Array, specs: Iterable<FrameSpec>, pr
     meter.countSearch(steps)
     if (walks[0]) found.push({ spec, worth: worthOf(walks[0]) + priorOf(spec) })
   }
-  return found.sort((a, b) => b.worth - a.worth).slice(0, MAX_REPAIRABLE).map(({ spec }) => spec)
+  return found
+    .sort((a, b) => b.worth - a.worth)
+    .slice(0, MAX_REPAIRABLE)
+    .map(({ spec }) => spec)
 }

@@ -43,19 +43,31 @@ function isSizeTooSmall({ bytes, subject }: Layout, grave: readonly Problem[]): 
 }
 
 /** The indexes of the problems that would go away with the cause. `best` is the first explanation. */
-export function consequencesOf(problems: readonly Problem[], { problem: own, code }: RootCause, best?: Explanation): number[] {
+export function consequencesOf(
+  problems: readonly Problem[],
+  { problem: own, code }: RootCause,
+  best?: Explanation,
+): number[] {
   const isSame = (a: Problem, b: Problem): boolean => a.code === b.code && a.path === b.path
   const follows = (problem: Problem): boolean => {
     if (own) return own.severity === 'incomplete' && problem.severity === 'incomplete' && !isSame(problem, own)
     if (!problems.some(({ severity }) => isBroken(severity))) return false
     const remains = best?.code === code && best.problems.some((left) => isSame(left, problem))
-    return !remains && (isBroken(problem.severity) || (problem.severity === 'info' && problem.start >= (best?.at.offset ?? 0)))
+    return (
+      !remains &&
+      (isBroken(problem.severity) || (problem.severity === 'info' && problem.start >= (best?.at.offset ?? 0)))
+    )
   }
   return problems.flatMap((problem, i) => (follows(problem) ? [i] : []))
 }
 
 /** Mistakes in bytes that can be read all the same: in a value inside them, or in a last batch that seems to be cut off. */
-const READABLE = new Set<Explanation['code']>(['value-version', 'batch-length', 'little-endian-everywhere', 'correlation-id'])
+const READABLE = new Set<Explanation['code']>([
+  'value-version',
+  'batch-length',
+  'little-endian-everywhere',
+  'correlation-id',
+])
 
 /** With a size that no broker accepts, an unknown API shows that no frame begins here. */
 const noFrame = ([size, api]: readonly Problem[]): Problem | undefined =>

@@ -35,12 +35,18 @@ export function splitFrames(bytes: Uint8Array, chosen: Chosen = {}, asked?: Uint
   if (at === bytes.length) return pieces
   // Bytes behind a frame that needs more than its size belong to it, unless they begin a request or its response.
   const before = pieces.length > 1 ? bytes.subarray(pieces.at(-2)!.start) : asked
-  const startsNext = requestAt(bytes, at + 4)?.signed === true || (bytes.length - at > OFF && int32At(bytes, at + 4) === int32At(bytes, last.start + 8) && requestAt(bytes, last.start + 4)?.signed === true)
+  const startsNext =
+    requestAt(bytes, at + 4)?.signed === true ||
+    (bytes.length - at > OFF &&
+      int32At(bytes, at + 4) === int32At(bytes, last.start + 8) &&
+      requestAt(bytes, last.start + 4)?.signed === true)
   if (!startsNext && needsMore(bytes.subarray(last.start, at), chosen, before))
     return [...pieces.slice(0, -1), { ...last, end: bytes.length }]
   // The bytes after the last complete frame must be the start of another one; otherwise the sizes were not sizes.
   const sized = bytes.length - at < 4 || startsFrame(bytes, at)
-  return sized || pieces.length > 1 || requestAt(bytes, 4) ? [...pieces, { start: at, end: bytes.length, sized }] : whole(false)
+  return sized || pieces.length > 1 || requestAt(bytes, 4)
+    ? [...pieces, { start: at, end: bytes.length, sized }]
+    : whole(false)
 }
 
 /** The complete frames, as far as each size leads to the next. */
@@ -63,7 +69,9 @@ function followSizes(bytes: Uint8Array): Piece[] {
 function sizeAt(bytes: Uint8Array, at: number): number {
   const size = int32At(bytes, at)
   const isResponseAt = (start: number): boolean =>
-    start + 8 < bytes.length && int32At(bytes, start) === bytes.length - start - 4 && int32At(bytes, start + 4) === int32At(bytes, at + 8)
+    start + 8 < bytes.length &&
+    int32At(bytes, start) === bytes.length - start - 4 &&
+    int32At(bytes, start + 4) === int32At(bytes, at + 8)
   if (at + 4 + size === bytes.length || isResponseAt(at + 4 + size)) return size
   for (let other = Math.max(LEAST, size - OFF); other <= size + OFF; other++)
     if (isResponseAt(at + 4 + other) && requestAt(bytes, at + 4)?.signed) return other
@@ -79,6 +87,8 @@ const MIN_UNSIZED_SCORE = 0
 function lacksSize(bytes: Uint8Array, pieces: readonly Piece[], chosen: Chosen, asked?: Uint8Array): boolean {
   if (chosen.format !== undefined || pieces.some(({ start }) => requestAt(bytes, start + 4)?.signed)) return false
   const first = bytes.subarray(0, pieces[0]!.end)
+  const id = asked && requestAt(asked, 4) ? int32At(asked, 8) : undefined
+  if (id === int32At(bytes, 0) && id !== int32At(bytes, 4)) return true
   const spec = knownSpec(first, chosen, asked)
   const isChain = pieces.at(-1)!.end === bytes.length
   if (spec ? decodesCleanly(decodePlain(first, spec)) : isChain || bytes.length > MAX_COMPARED) return false
@@ -114,8 +124,11 @@ const LEAST_ANSWER = 16
 function knownSpec(frame: Uint8Array, chosen: Chosen, asked?: Uint8Array): FrameSpec | undefined {
   const format = 'size+header+body'
   if (chosen.side !== 'response' && requestAt(frame, 4)?.signed) return { format, side: 'request' }
-  const { apiKey, version } = (asked && int32At(asked, 8) === int32At(frame, 4) ? requestAt(asked, 4) : undefined) ?? chosen
-  return apiKey === undefined || version === undefined ? undefined : { format, side: chosen.side ?? 'response', apiKey, version }
+  const { apiKey, version } =
+    (asked && int32At(asked, 8) === int32At(frame, 4) ? requestAt(asked, 4) : undefined) ?? chosen
+  return apiKey === undefined || version === undefined
+    ? undefined
+    : { format, side: chosen.side ?? 'response', apiKey, version }
 }
 
 /** Whether the fields of a known frame do not end within its size. */

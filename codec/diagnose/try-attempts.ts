@@ -7,7 +7,13 @@ import { composeChanges, fixOf, withSize } from './change-bytes.ts'
 import type { Cause, Fix, Explanation, ExplanationCode } from './diagnosis.ts'
 import { decodesCleanly, graveOf, lacksOnlyItsEnd } from './grave.ts'
 import { recordNumbers } from './hypotheses/record-numbers.ts'
-import { batchCountsItself, littleEndianBatches, wrongBatchLength, wrongChecksum, wrongRecordCount } from './hypotheses/records.ts'
+import {
+  batchCountsItself,
+  littleEndianBatches,
+  wrongBatchLength,
+  wrongChecksum,
+  wrongRecordCount,
+} from './hypotheses/records.ts'
 import { sizeCause } from './hypotheses/size.ts'
 import { plausibility } from './plausibility.ts'
 import type { Attempt, Hypothesis } from './probe.ts'
@@ -35,13 +41,23 @@ const COSTS: Partial<Record<ExplanationCode, number>> = {
 const costOf = (code: ExplanationCode): number => COSTS[code] ?? 8
 
 /** Mistakes inside record batches. They are independent of those in the frame around them. */
-export const IN_BATCHES: readonly Hypothesis[] = [wrongChecksum, batchCountsItself, littleEndianBatches, wrongBatchLength, wrongRecordCount, recordNumbers]
+export const IN_BATCHES: readonly Hypothesis[] = [
+  wrongChecksum,
+  batchCountsItself,
+  littleEndianBatches,
+  recordNumbers,
+  wrongBatchLength,
+  wrongRecordCount,
+]
 
 /** Points where the size is already right after the fix: then only the fixed place was wrong. */
 const SIZE_AGREES = 6
 /** The largest number of explanations with the same code. */
 const MOST_OF_A_CODE = 4
 const MOST_EXPLANATIONS = 16
+/** Explanations that are further behind the best one are not worth reading. The first three get more room. */
+const MAX_BEHIND = 15
+const MAX_PAIR_BEHIND = 7
 
 /** The explanations that fit, best first. */
 export function tryHypotheses(probe: Probe, hypotheses: readonly Hypothesis[], isFollowUp = false): Explanation[] {
@@ -61,8 +77,12 @@ export function tryHypotheses(probe: Probe, hypotheses: readonly Hypothesis[], i
 /** Best first, with a limit for each code. */
 export function ranked(explanations: readonly Explanation[]): Explanation[] {
   const counts = new Map<ExplanationCode, number>()
+  const best = Math.max(...explanations.map(({ score }) => score))
   return explanations
     .toSorted((a, b) => b.score - a.score)
+    .filter(({ score, also, asIs }, i) =>
+      also ? score > best - MAX_PAIR_BEHIND : asIs || score > best - MAX_BEHIND * (i < 3 ? 3 : 1),
+    )
     .filter(({ code }) => {
       const count = (counts.get(code) ?? 0) + 1
       counts.set(code, count)
@@ -141,12 +161,20 @@ function repair(probe: Probe, attempt: Attempt, spec: FrameSpec, isFollowUp: boo
   if (!size || changes.length === 0 || !meter.mayTry) return undefined
   let fixed = spliced(bytes, changes)
   let layout = probe.read(fixed, spec)
+  // A shorter batch length must not turn the rest of the batch into another, partial one.
+  if (attempt.code === 'batch-length' && countLeftovers(layout) > countLeftovers(probe.layout)) return undefined
   const causes = [...(attempt.also ?? []), ...size.causes]
   let { cost } = size
   const isFrameSound = layout.problems.length > 0 && graveOf(layout).every(({ path }) => /records/i.test(path))
-  const [next] = isFrameSound && !isFollowUp && !attempt.also?.length ? tryHypotheses(new Probe(fixed, spec, layout, meter), IN_BATCHES, true) : []
+  const [next] =
+    isFrameSound && !isFollowUp && !attempt.also?.length
+      ? tryHypotheses(new Probe(fixed, spec, layout, meter), IN_BATCHES, true)
+      : []
   if (next?.fix) {
-    const shift = changes.reduce((sum, { start, end, bytes: put }) => (start + sum < next.at.offset ? sum + put.length - (end - start) : sum), 0)
+    const shift = changes.reduce(
+      (sum, { start, end, bytes: put }) => (start + sum < next.at.offset ? sum + put.length - (end - start) : sum),
+      0,
+    )
     const at = { ...next.at, offset: next.at.offset - shift, end: next.at.end - shift }
     if (next.code !== attempt.code) causes.push({ code: next.code, at, facts: next.facts })
     cost += costOf(next.code)
@@ -157,10 +185,18 @@ function repair(probe: Probe, attempt: Attempt, spec: FrameSpec, isFollowUp: boo
   return decodesCleanly(layout) ? { fixed, layout, fix: fixOf(bytes, fixed, changes), also: causes, cost } : undefined
 }
 
+const countLeftovers = ({ problems }: Layout): number =>
+  problems.filter(({ code }) => code === 'partial-batch' || code === 'zero-padding').length
+
 /** What the frame's size says about an attempt: it confirms it, is one more mistake, or rules it out. */
-function judgeSize(probe: Probe, { code, changes = [], also = [] }: Attempt, spec: FrameSpec): { causes: Cause[]; cost: number } | undefined {
+function judgeSize(
+  probe: Probe,
+  { code, changes = [], also = [] }: Attempt,
+  spec: FrameSpec,
+): { causes: Cause[]; cost: number } | undefined {
   const { bytes } = probe
-  if (!hasSize(spec) || changes.some(({ start }) => start < 4) || probe.int32(0) === bytes.length - 4) return { causes: [], cost: 0 }
+  if (!hasSize(spec) || changes.some(({ start }) => start < 4) || probe.int32(0) === bytes.length - 4)
+    return { causes: [], cost: 0 }
   if (withSize(bytes, changes, spec).length === changes.length) return { causes: [], cost: -SIZE_AGREES }
   const cause = sizeCause(bytes)
   const isLittleEndian = [{ code }, ...also].some((one) => one.code.includes('little-endian'))

@@ -25,7 +25,8 @@ const isShifted = (value: number): boolean => value % 256 === 0 && value % 1000 
 
 function scoreInt16(name: string, value: number): number {
   // A misread count of 1 is far more common than OFFSET_OUT_OF_RANGE.
-  if (name.endsWith('ErrorCode')) return value === 0 || value === 1 ? 1 - value : value >= -1 && value <= MAX_ERROR_CODE ? 4 : -30
+  if (name.endsWith('ErrorCode'))
+    return value === 0 || value === 1 ? 1 - value : value >= -1 && value <= MAX_ERROR_CODE ? 4 : -30
   if (name === 'ApiKey') return value === 0 ? 0 : getApi(value) ? 6 : -20
   if (name === 'Acks') return Math.abs(value) <= 1 ? 0 : -12
   return (value >= -1 && value < 256) || name === 'Port' ? 0 : isShifted(value) ? -6 : -3

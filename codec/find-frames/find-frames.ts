@@ -39,7 +39,7 @@ export async function findFrames(input: string | Uint8Array, options: FindOption
   const finder = new FrameFinder(options)
   // The caller can show the progress before the text is read, because that cannot be interrupted.
   await finder.turns.next()
-  return finder.find(recogniseInput(input, options.form))
+  return finder.find(recogniseInput(input, options.form, options.spans))
 }
 
 /** Finds the frames in consecutive sections of one input. Indexes and pairing continue from section to section. */
@@ -85,12 +85,16 @@ export function diagnoseFound(frame: FoundFrame, chosen: Partial<FrameSpec> = {}
 async function* none(): AsyncGenerator<never> {}
 
 /** The bytes in a text, or binary data itself. */
-export function recogniseInput(input: string | Uint8Array, form: InputForm | undefined): ParsedInput | InputProblem {
+export function recogniseInput(
+  input: string | Uint8Array,
+  form: InputForm | undefined,
+  spans = false,
+): ParsedInput | InputProblem {
   const bytes = (): Uint8Array => (typeof input === 'string' ? utf8Encode(input) : input)
   if (form === 'binary') return itself(bytes())
   const text = typeof input === 'string' ? input : textInBytes(input, form !== undefined)
   if (text === undefined) return itself(bytes())
-  const found = parseInput(text, form === undefined ? {} : { form })
+  const found = parseInput(text, { form, spans })
   if (form !== undefined || !isInputProblem(found) || found.problem !== 'no-bytes') return found
   // The response of a web server is text without a dump, but it can still be recognised.
   const foreign = foreignProtocol(bytes())
@@ -167,7 +171,7 @@ function lookInside(plain: Layout): Pick<FoundFrame, 'worst' | 'hasSecrets'> {
   return { worst: worstOf(layout.problems), hasSecrets: hasSecrets(layout) }
 }
 
-interface LoggedEntryFrame extends LoggedFrame, Partial<Omit<InputChunk, 'bytes'>> {
+interface LoggedEntryFrame extends LoggedFrame, Partial<Omit<InputChunk, 'bytes' | 'holes'>> {
   readonly entry: number
   readonly format?: Format
   readonly size?: number

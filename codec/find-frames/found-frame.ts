@@ -86,6 +86,8 @@ export interface StopSignal {
 export interface FindOptions {
   /** The form of the input; recognised if it is not given. */
   readonly form?: InputForm
+  /** Whether the chunks of a text say where each of their bytes is in it. */
+  readonly spans?: boolean
   /** What is known of every frame. */
   readonly spec?: Partial<FrameSpec>
   /** Stops the work: the pending promise rejects with the signal's reason. */

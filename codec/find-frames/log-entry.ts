@@ -1,10 +1,11 @@
 /** Turns the entries of a broker's request log into the frames that they describe. */
 import { EncodeError } from '../bytes/encode-error.ts'
 import { getApi } from '../catalog/apis.ts'
-import { encodeFrame } from '../frame/encode-frame.ts'
+import { encodeWithHoles } from '../frame/encode-frame.ts'
 import { messageOf } from '../frame/header.ts'
 import type { Side } from '../frame/header.ts'
-import type { RequestLogEntry } from '../input/parsed-input.ts'
+import { atVersion } from '../input/logs/at-version.ts'
+import type { InputHole, RequestLogEntry } from '../input/parsed-input.ts'
 import { fromKafkaJson } from '../message/kafka-json.ts'
 import { encodeRecords } from '../records/record-set.ts'
 import { resolveMessage } from '../schema/resolve.ts'
@@ -18,6 +19,8 @@ export interface LoggedFrame {
   readonly bytes: Uint8Array
   /** Paths of records that the log leaves out (it has at most their size). The frame has an empty batch there. */
   readonly leftOut: readonly string[]
+  /** Only for a body that the log withholds. The bytes then are the header alone. */
+  readonly holes?: readonly InputHole[]
 }
 
 /** The request, and the response where the entry has one. Rejects with EncodeError for an entry without an API and version, or one that does not fit its schema. */
@@ -37,14 +40,19 @@ export async function encodeLogEntry(entry: RequestLogEntry): Promise<LoggedFram
   const frameOf = (side: Side, json: unknown): LoggedFrame => {
     const message = resolveMessage(messageOf(api, side), requestApiVersion)
     const leftOut: string[] = []
-    const body = withRecords(message, fromKafkaJson(message.schema, requestApiVersion, json), json, 'body', (path) => {
-      leftOut.push(path)
-      return emptyBatch
-    })
+    const none = {}
+    const body =
+      entry.side && json === null
+        ? atVersion(message, none, new Set([none]))
+        : withRecords(message, fromKafkaJson(message.schema, requestApiVersion, json), json, 'body', (path) => {
+            leftOut.push(path)
+            return emptyBatch
+          })
     const header = (side === 'request' ? { correlationId, clientId } : { correlationId }) as Value
-    const bytes = encodeFrame({ side, apiKey, version: requestApiVersion, header, body })
-    return { side, apiKey, version: requestApiVersion, bytes, leftOut }
+    const { bytes, holes } = encodeWithHoles({ side, apiKey, version: requestApiVersion, header, body })
+    return { side, apiKey, version: requestApiVersion, bytes, leftOut, ...(holes.length > 0 && { holes }) }
   }
+  if (entry.side) return [frameOf(entry.side, entry[entry.side])]
   const request = frameOf('request', entry.request)
   return entry.response === undefined || entry.response === null
     ? [request]
@@ -84,9 +92,9 @@ function inType(
   return value.map((one: Value, i) => inType(element, one, json[i], `${path}[${String(i)}]`, fill))
 }
 
-/** Brokers write the size of records in place of the records. */
+/** Brokers write the size of records in place of the records, and Kroxylicious an empty string. */
 const isLeftOut = ({ type, key, tag }: ResolvedField, json: Readonly<Record<string, unknown>>): boolean =>
-  type.kind === 'records' && tag < 0 && json[key] === undefined && json[`${key}SizeInBytes`] !== 0
+  type.kind === 'records' && tag < 0 && (json[key] === undefined || json[key] === '') && json[`${key}SizeInBytes`] !== 0
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -123,7 +123,7 @@ class FrameReader {
     const shapes = frameShapes(side, name, version, headerVersion, message)
     const base = tape.use(shapes)
     const whole =
-      (!hasSize || this.#size(base)) &&
+      (!hasSize || this.#size(base, shapes[SIZE]!)) &&
       (!hasHeader || this.#header(base, side, headerVersion)) &&
       this.#identify(apiKey, version, message) &&
       message
@@ -171,12 +171,13 @@ class FrameReader {
   }
 
   /** False if the size itself is cut off. */
-  #size(base: number): boolean {
+  #size(base: number, shape: NodeShape): boolean {
     const { bytes } = this.tape
     const start = this.#start
     const rest = this.#last - start - 4
     if (rest < 0) {
-      this.#note('truncated', 'incomplete', start, this.#last, 4, this.#last - start)
+      const place = { start, end: this.#last, row: this.root, child: shape }
+      this.tape.note({ code: 'truncated', severity: 'incomplete', ...place, expected: 4, actual: this.#last - start })
       return false
     }
     const group = this.tape.open(base + FRAME, start)

@@ -1,6 +1,7 @@
 /** A text that was changed before it is read; places in it are given as those of the pasted text. */
+import type { Range } from '../bytes/range.ts'
 import { lastNotAfter } from './last-not-after.ts'
-import type { InputProblem, InputSkip, SkipReason } from './parsed-input.ts'
+import type { InputProblem, InputSkip, ParsedInput, SkipReason } from './parsed-input.ts'
 import { Skips } from './recovery.ts'
 import { Source } from './source.ts'
 
@@ -61,7 +62,20 @@ export function problemIn(source: Source, { original }: ChangedText, problem: In
   return { ...problem, offset, ...source.place(offset) }
 }
 
-type Answer = { readonly skipped: readonly InputSkip[] } | InputProblem
+type Found = Pick<ParsedInput, 'skipped' | 'chunks' | 'documents'>
+type Answer = Found | InputProblem
+
+/** The spans and ranges of a result, in the original text. */
+function spansIn({ original }: ChangedText, { chunks, documents }: Found): Omit<Found, 'skipped'> {
+  const move = <T extends { readonly spans?: readonly number[]; readonly range?: Range }>(item: T): T => ({
+    ...item,
+    ...(item.range && { range: { start: original(item.range.start), end: original(item.range.end) } }),
+    ...(item.spans && {
+      spans: item.spans.map((at, i, all) => (i % 2 === 1 && at > all[i - 1]! ? original(at - 1) + 1 : original(at))),
+    }),
+  })
+  return { chunks: chunks.map(move), ...(documents && { documents: documents.map(move) }) }
+}
 
 /** Reads a text after its changes, if it has any, and gives all places as those before them. */
 export function readChanged<T extends Answer | undefined>(
@@ -70,12 +84,13 @@ export function readChanged<T extends Answer | undefined>(
   read: (source: Source) => T,
 ): T {
   if (!text) return read(source)
-  const answer = read(new Source(text.text))
+  const answer = read(new Source(text.text, source.tracksSpans))
   if (!answer) return answer
   if ('problem' in answer) return problemIn(source, text, answer) as T
   const skipped = answer.skipped.map((skip) => skipIn(source, text, skip))
-  if (!text.removed) return { ...answer, skipped }
+  const moved = { ...answer, ...(source.tracksSpans && spansIn(text, answer)) }
+  if (!text.removed) return { ...moved, skipped }
   const removed = new Skips(source)
   for (const { start, end, why } of text.removed) removed.addWords(start, end, why ?? 'prose')
-  return { ...answer, skipped: [...removed.list(), ...skipped].sort((a, b) => a.start - b.start) }
+  return { ...moved, skipped: [...removed.list(), ...skipped].sort((a, b) => a.start - b.start) }
 }

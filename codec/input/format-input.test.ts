@@ -10,13 +10,13 @@ const sentencesOn = (text: string): string => {
 
 describe('the sentence on a text that cannot be read', () => {
   it.each([
-    ['', /^There is nothing here\./],
-    ['00 00 00 1O 00 12 00 03 00 00 00 00', /^Line 1, column 11: "O" .* a hex digit /],
-    ['[]byte{0, 0, 0, 15, 1z, 18}', /^Line 1, column 21: "1z" .* a number in base 10 /],
+    ['', /^The input is empty\./],
+    ['00 00 00 1O 00 12 00 03 00 00 00 00', /^Line 1, column 11: "O" .* a hex digit\./],
+    ['[]byte{0, 0, 0, 15, 1z, 18}', /^Line 1, column 21: "1z" .* a number in base 10\./],
     ['[0, 1, 2, 256]', /256 .* up to 255/],
     ['[0, 1, 2, -129]', /-129 .* down to -128/],
     ['<<1::3>>', /^Line 1, column 7: 3 bits are left over/],
-    ['AAAAFQASAAMAAAAHA', /^Line 1, column 17: the last character of the base64 is alone/],
+    ['AAAAFQASAAMAAAAHA', /^Line 1, column 17: the base64 ends with a single character/],
   ])('%j says what is wrong and where', (text, sentence) => {
     expect(sentencesOn(text)).toMatch(sentence)
   })

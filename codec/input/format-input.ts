@@ -1,33 +1,37 @@
 /** The sentences about pasted text: what could not be read and what to do, what was skipped, what a text without bytes says. */
 import { quotedText, visibleText } from '../bytes/visible-text.ts'
+import { getApi } from '../catalog/apis.ts'
 import type { InputFact, InputProblem, InputProblemCode, SizeMeaning, SkipReason, Understood } from './parsed-input.ts'
 
 const quoted = (token: string): string => quotedText(token, 40)
 
+const GET_BYTES = 'To get the bytes, run the client through "wirescope tap", or capture its traffic with tcpdump'
+
 /** Sentences by code. The place is written before them. */
 const PROBLEMS: Record<InputProblemCode, (problem: InputProblem) => string> = {
-  empty: () => 'There is nothing here. Paste bytes in any form: hexadecimal, a dump, base64, a literal',
-  'no-bytes': ({ actual }) =>
-    `nothing here looks like bytes, beginning with ${quoted(String(actual))}. Paste hexadecimal, a dump, base64 or a literal, or choose the form`,
+  empty: () => 'The input is empty. Paste hex, a dump, base64 or a byte literal',
+  'no-bytes': ({ actual, mentions }) =>
+    mentions
+      ? `this text names ${mentions.join(', ')}, but holds no bytes, so no frame can be shown. ${GET_BYTES}`
+      : `nothing here looks like bytes, beginning with ${quoted(String(actual))}. Paste hex, a dump, base64 or a byte literal, or choose the input format`,
   'odd-digits': ({ actual, offset, token }) =>
-    `odd number of hex digits (${actual}): the last digit, ${quoted(token)} at character ${offset}, has no partner. Check whether a digit was lost or added`,
+    `odd number of hex digits (${actual}): the last digit, ${quoted(token)} at character ${offset}, is half a byte. Check whether a digit was lost or added`,
   'bad-character': ({ actual, expected }) =>
-    `${quoted(String(actual))} is where ${expected === 'hex digit' ? 'a hex digit' : `a number in ${expected}`} was expected. Take it out, or choose another form`,
+    `${quoted(String(actual))} is not ${expected === 'hex digit' ? 'a hex digit' : `a number in ${expected}`}. Remove it, or choose another input format`,
   'value-over-255': ({ actual, expected }) =>
     `${actual} is not a byte: bytes go ${Number(expected) < 0 ? 'down to -128' : 'up to 255'}. Check whether the numbers are bytes, and their base`,
   'base64-character': ({ actual }) =>
-    `${quoted(String(actual))} is not allowed here in base64. Check whether other text was pasted with it, or choose another form`,
+    `${quoted(String(actual))} is not allowed here in base64. Check whether other text was pasted with it, or choose another input format`,
   'base64-length': () =>
-    'the last character of the base64 is alone, but a byte needs two. The end of the text is probably missing',
-  'bad-escape': ({ actual }) => `${actual} is not an escape in any known language. Check what was pasted`,
-  unclosed: ({ token }) =>
-    `the string that begins with ${token} has no closing quote. The end of the text is probably missing`,
+    'the base64 ends with a single character, which is less than a byte. The text is probably truncated',
+  'bad-escape': ({ actual }) => `${actual} is not a valid escape sequence. Correct or remove it`,
+  unclosed: ({ token }) => `the string that begins with ${token} has no closing quote. The text is probably truncated`,
   'bits-left-over': ({ actual }) =>
-    `${actual} bits are left over at the end of the bit string. Check the sizes of its parts`,
+    `${actual} bits are left over at the end of the bit string. Check the sizes of its segments`,
   'not-this-form': ({ form }) =>
-    `the text is not of the form "${form ?? ''}". Choose another form, or let it be recognised`,
+    `the text is not in the format "${form ?? ''}". Choose another input format, or automatic detection`,
   'log-line': () =>
-    'this is a log line of a Kafka client, but the message in it could not be read. Paste the whole line, with the header of the request, as the client printed it',
+    'this is a log line of a Kafka client, but the message in it could not be parsed. Paste the whole line, including the request header, as the client printed it',
   'json-frame': ({ actual }) =>
     `${actual} is not a frame. Each needs "apiKey", "version", and either "dir" and "hex", or "side", "header" and a "body" that fits its schema. "wirescope encode" names the mistake`,
   'tls-key-log': () =>
@@ -44,18 +48,20 @@ export function formatInputProblem(problem: InputProblem): string {
 }
 
 const REASONS: Record<SkipReason, string> = {
-  prose: 'words around the bytes',
+  prose: 'text around the bytes',
   comment: 'a comment',
-  code: 'program text around the bytes',
+  code: 'code around the bytes',
   'line-number': 'line numbers',
   'column-header': 'the heading of a dump',
   'packet-headers': 'network headers (Ethernet, IP, TCP)',
-  'no-payload': 'a packet that carries no data',
-  'sent-again': 'a packet that was sent again',
-  'derived-section': 'bytes that were made from those before',
+  'no-payload': 'a packet without payload',
+  'sent-again': 'a retransmission',
+  'derived-section': 'a derived view of the bytes above',
   'words-around-a-dump': 'lines around the dump',
-  'stream-header': 'the names of the stream and its sides',
-  'comma-between-names': 'a comma between names without quotation marks; it may also be part of a name',
+  'stream-header': 'the header of the stream',
+  'system-call': 'system calls around the bytes',
+  'other-descriptor': 'a descriptor without Kafka traffic',
+  'comma-between-names': 'a comma between unquoted names; it may also be part of a name',
   'beyond-limit': 'text beyond the limit',
 }
 
@@ -65,6 +71,8 @@ export const formatSkipReason = (why: SkipReason): string => REASONS[why]
 /** What a text without bytes says: the most important first. */
 export function formatUnderstood({ kind, facts }: Understood): string[] {
   if (kind === 'size-in-message') return facts.flatMap(sizeSentences)
+  if (kind === 'unsupported-version')
+    return [...facts.map(describeRejection), `The log line holds no bytes. ${GET_BYTES}.`]
   const entries = facts.filter(({ name }) => name === 'baseOffset' || name === 'offset').length
   return [
     `This is kafka-dump-log output, not bytes: it describes ${entries === 1 ? 'one batch or record' : `${entries} batches and records`}.`,
@@ -72,9 +80,22 @@ export function formatUnderstood({ kind, facts }: Understood): string[] {
   ]
 }
 
+function describeRejection({ name, value }: InputFact): string {
+  const api = getApi(name)
+  const rejected = `The broker does not support ${name}${api ? ` (API key ${api.apiKey})` : ''} v${value} and closed the connection.`
+  if (!api) return `${rejected} This API is not in the catalog.`
+  if (!api.brokerVersions) return `${rejected} This API was removed from Kafka.`
+  const { lo, hi } = api.brokerVersions
+  const remedy =
+    Number(value) < lo
+      ? 'Kafka 4.0 removed older versions (KIP-896): upgrade the client, or raise its configured protocol version'
+      : 'The client is newer than this broker: upgrade the broker, or let the client negotiate versions with ApiVersions'
+  return `${rejected} Current brokers support v${lo} to v${hi}. ${remedy}.`
+}
+
 function sizeSentences({ value, meaning }: InputFact): string[] {
   if (!meaning) return []
-  return [`The size ${value} is no size: its four bytes, ${spaced(meaning.hex)}, are ${whatItIs(meaning)}.`]
+  return [`The size ${value} is not a size: its four bytes, ${spaced(meaning.hex)}, are ${whatItIs(meaning)}.`]
 }
 
 const spaced = (hex: string): string => hex.replace(/..(?=.)/g, '$& ')
@@ -82,7 +103,7 @@ const spaced = (hex: string): string => hex.replace(/..(?=.)/g, '$& ')
 function whatItIs({ protocol, text, version }: SizeMeaning): string {
   switch (protocol) {
     case 'http':
-      return `the text ${quoted(text)}, the start of an HTTP response. The port belongs to a web server, or a proxy answered`
+      return `the text ${quoted(text)}, the start of an HTTP response. The port belongs to a web server, or a proxy responded`
     case 'http-request':
       return `the text ${quoted(text)}, the start of an HTTP request. An HTTP client or a health check is connected to the Kafka port`
     case 'http2':
@@ -96,6 +117,6 @@ function whatItIs({ protocol, text, version }: SizeMeaning): string {
     case 'line-breaks':
       return 'two line breaks, CR LF CR LF. A program sends lines of text, such as telnet or a health check'
     default:
-      return `the text ${quoted(text)}. A program that does not use the Kafka protocol is at this port`
+      return `the text ${quoted(text)}. A program that does not use the Kafka protocol is using this port`
   }
 }

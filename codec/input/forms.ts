@@ -16,7 +16,9 @@ import { type FormReader, problemAt } from './recovery.ts'
 import { behindSize } from './size-apart.ts'
 import { readFollowStream } from './streams/follow-stream.ts'
 import { readFollowYaml } from './streams/follow-yaml.ts'
+import { readStrace } from './streams/strace.ts'
 import { readBareEscapes, readOneString, readStringLiterals } from './strings/string-literals.ts'
+import { readUnsupportedVersion } from './words/api-mentions.ts'
 import { readDumpLog, readLoneSize, readSizeInMessage } from './words/understand.ts'
 
 /** The name of a form in a list to choose from. */
@@ -27,7 +29,7 @@ export interface InputFormInfo {
 }
 
 const LABELS: Record<InputForm, readonly [InputFormInfo['group'], string]> = {
-  binary: ['Plain', 'Bytes as they are'],
+  binary: ['Plain', 'Raw bytes'],
   hex: ['Plain', 'Hexadecimal'],
   'hex-in-text': ['Plain', 'Hexadecimal inside text'],
   base64: ['Plain', 'Base64'],
@@ -44,14 +46,15 @@ const LABELS: Record<InputForm, readonly [InputFormInfo['group'], string]> = {
   'od-octal-words': ['Dumps', 'od (octal words)'],
   'od-decimal': ['Dumps', 'od -t u1 (decimal)'],
   'od-characters': ['Dumps', 'od -c (characters)'],
-  'hex-dump': ['Dumps', 'Hex dump with addresses'],
+  'hex-dump': ['Dumps', 'Hex dump with offsets'],
   fields: ['Dumps', 'Bytes with their fields'],
   tcpdump: ['Captures', 'tcpdump -X'],
   wireshark: ['Captures', 'Wireshark hex dump'],
-  'follow-hex': ['Captures', 'Followed stream, hex dump'],
-  'follow-raw': ['Captures', 'Followed stream, raw'],
-  'follow-c-arrays': ['Captures', 'Followed stream, C arrays'],
-  'follow-yaml': ['Captures', 'Followed stream, YAML'],
+  strace: ['Captures', 'strace'],
+  'follow-hex': ['Captures', 'Follow TCP Stream, hex dump'],
+  'follow-raw': ['Captures', 'Follow TCP Stream, raw'],
+  'follow-c-arrays': ['Captures', 'Follow TCP Stream, C arrays'],
+  'follow-yaml': ['Captures', 'Follow TCP Stream, YAML'],
   '0x-list': ['Literals', 'List of 0x or 0b numbers'],
   'hex-list': ['Literals', 'List of hexadecimal numbers'],
   'decimal-list': ['Literals', 'List of decimal numbers, signed or not'],
@@ -67,7 +70,7 @@ const LABELS: Record<InputForm, readonly [InputFormInfo['group'], string]> = {
   'quoted-string': ['Literals', 'String with escapes'],
   'json-string': ['Literals', 'String whose characters are bytes (Latin-1)'],
   escapes: ['Literals', 'Escapes without quotes'],
-  'request-log': ['Logs', 'Broker request log'],
+  'request-log': ['Logs', 'Request log of a broker or Kroxylicious'],
   'message-log': ['Logs', 'Client log with whole messages'],
   'frame-lines': ['Logs', 'Frames as JSON Lines'],
   capture: ['Captures', 'Network capture'],
@@ -100,6 +103,7 @@ const refuseKeyLog: FormReader = (source) => {
 
 /** Readers of texts that are read as they are, because their quotation marks or line breaks have a meaning. */
 export const VALUE_READERS: readonly FormReader[] = [
+  readStrace,
   readFieldRows,
   readRequestLog,
   readFrameLines,
@@ -132,6 +136,7 @@ export const DETECTION_ORDER: readonly FormReader[] = [
   readHexInText,
   readBrokenBase64,
   readBase64InText,
+  readUnsupportedVersion,
   readSizeInMessage,
 ]
 
@@ -159,6 +164,7 @@ const OWN_READERS: Partial<Record<InputForm, FormReader>> = {
   hex: readPlainHex,
   'hex-in-text': readHexInText,
   fields: readFieldRows,
+  strace: readStrace,
   base64: readBase64Anywhere,
   base64url: readBase64Anywhere,
   'follow-hex': readFollowStream,

@@ -166,7 +166,7 @@ describe('logs', () => {
       expect(problem(text).problem).toBe('no-bytes')
     expect(problem(' \n ').problem).toBe('empty')
     expect(formatInputProblem(problem('hello'))).toBe(
-      'Line 1, column 1: nothing here looks like bytes, beginning with "hello". Paste hexadecimal, a dump, base64 or a literal, or choose the form.',
+      'Line 1, column 1: nothing here looks like bytes, beginning with "hello". Paste hex, a dump, base64 or a byte literal, or choose the input format.',
     )
   })
 })

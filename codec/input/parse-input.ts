@@ -4,6 +4,8 @@ import { type ChangedText, readChanged } from './changed-text.ts'
 import { inexactRows } from './dumps/inexact-rows.ts'
 import { DETECTION_ORDER, RELATED, VALUE_READERS, readerOf } from './forms.ts'
 import { withoutLineNumbers } from './line-numbers.ts'
+import { withoutComments } from './literals/comments.ts'
+import { LIST_FORMS } from './literals/number-lists.ts'
 import { withoutLogPrefixes } from './log-prefixes.ts'
 import { unreadMessages } from './logs/unread-messages.ts'
 import { withoutNesting } from './nested-strings.ts'
@@ -14,6 +16,7 @@ import { problemAt, type Recovered } from './recovery.ts'
 import { withSize } from './size-apart.ts'
 import { Source } from './source.ts'
 import { readAround } from './unread.ts'
+import { findApiMentions } from './words/api-mentions.ts'
 
 export { formatInputProblem, formatSkipReason, formatUnderstood } from './format-input.ts'
 export { type InputFormInfo, listInputForms } from './forms.ts'
@@ -53,18 +56,41 @@ const CHANGES: readonly ((source: Source) => ChangedText | undefined)[] = [
 ]
 
 /** What was pasted, as bytes; a problem points at the token that caused it. Never throws. Takes time in proportion to the text. */
-export function parseInput(text: string, { form }: { form?: InputForm } = {}): ParsedInput | InputProblem {
-  const pasted = new Source(text)
+export function parseInput(
+  text: string,
+  { form, spans }: { form?: InputForm; spans?: boolean } = {},
+): ParsedInput | InputProblem {
+  const pasted = new Source(text, spans)
   return readChanged(pasted, withoutMarks(pasted), (source) => {
-    if (form !== undefined) return parseFrom(source, form, CHANGES)
-    for (const read of VALUE_READERS) {
-      const found = read(source)
-      if (found) return { ...found, alternatives: alternativesTo(source, found) }
-    }
-    const unread = unreadMessages(source) ?? inexactRows(source)
-    const readRest = (rest: Source): ParsedInput | InputProblem => parseFrom(rest, form, CHANGES)
-    return unread ? readAround(source, unread, readRest) : readRest(source)
+    // Only the rest shows whether `#` and `//` begin comments: in dumps, base64 and logs they are data.
+    const code = text.length <= MAX_COMMENTED ? withoutComments(source) : undefined
+    const literal = code && readChanged(source, code, (rest) => parseText(rest, form))
+    return literal && !('problem' in literal) && HAVE_COMMENTS.includes(literal.form)
+      ? literal
+      : parseText(source, form)
   })
+}
+
+/** Longer texts are not parsed twice. The readers of lists and of hex still skip their comments. */
+const MAX_COMMENTED = 1 << 19
+const HAVE_COMMENTS: readonly InputForm[] = [
+  ...LIST_FORMS,
+  'hex',
+  'bit-string',
+  'quoted-string',
+  'json-string',
+  'node-buffer-json',
+]
+
+function parseText(source: Source, form: InputForm | undefined): ParsedInput | InputProblem {
+  if (form !== undefined) return parseFrom(source, form, VALUE_READERS.includes(readerOf(form)) ? [] : CHANGES)
+  for (const read of VALUE_READERS) {
+    const found = read(source)
+    if (found) return { ...found, alternatives: alternativesTo(source, found) }
+  }
+  const unread = unreadMessages(source) ?? inexactRows(source)
+  const readRest = (rest: Source): ParsedInput | InputProblem => parseFrom(rest, form, CHANGES)
+  return unread ? readAround(source, unread, readRest) : readRest(source)
 }
 
 /** With the changes, one after another. */
@@ -108,7 +134,14 @@ function detect(source: Source): NonNullable<Recovered> {
   }
   if (doubtful) return doubtful
   const word = /^\S*/.exec(text.slice(start, start + 60))![0]
-  return problemAt(source, 'no-bytes', { start, end: start + word.length }, { expected: 'bytes', actual: word })
+  const problem = problemAt(
+    source,
+    'no-bytes',
+    { start, end: start + word.length },
+    { expected: 'bytes', actual: word },
+  )
+  const mentions = findApiMentions(text)
+  return mentions.length > 0 ? { ...problem, mentions } : problem
 }
 
 /** Other forms in which the text gives other bytes, and not only from a small part of it. */

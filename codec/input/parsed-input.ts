@@ -1,4 +1,5 @@
 /** The result of `parseInput`: the bytes that a pasted text holds, or why it holds none. Only types. */
+import type { Range } from '../bytes/range.ts'
 import type { Side } from '../frame/header.ts'
 import type { Format } from '../inside/frame-spec.ts'
 import type { ConnectionClose } from '../net/byte-stream.ts'
@@ -27,6 +28,7 @@ export type InputForm =
   | 'fields'
   | 'tcpdump'
   | 'wireshark'
+  | 'strace'
   | 'follow-hex'
   | 'follow-raw'
   | 'follow-c-arrays'
@@ -84,6 +86,10 @@ export interface InputChunk extends InputContext {
   readonly bytes: Uint8Array
   readonly direction?: InputDirection
   readonly holes: readonly InputHole[]
+  /** On request: start and end in the text of each byte in turn; both are equal for a byte that the text only implies. */
+  readonly spans?: readonly number[]
+  /** On request, for a frame that the text describes by its fields: where that description is. */
+  readonly range?: Range
   /** For a chunk of several packets: where each ends, and its time. */
   readonly times?: readonly { readonly end: number; readonly time: number }[]
   /** What the bytes are, where the text says it: one frame of this API and version, without its size if that is not known. */
@@ -106,6 +112,8 @@ export interface InputPacket {
   readonly link: number
   /** Microseconds since the first packet. */
   readonly time: number | undefined
+  /** The time that the dump prints, in microseconds. */
+  readonly printedTime?: number | undefined
 }
 
 /** Why a part of the text was not read as bytes. */
@@ -121,6 +129,8 @@ export type SkipReason =
   | 'derived-section'
   | 'words-around-a-dump'
   | 'stream-header'
+  | 'system-call'
+  | 'other-descriptor'
   | 'comma-between-names'
   | 'beyond-limit'
 
@@ -156,7 +166,7 @@ export interface SizeMeaning {
 
 /** A text that has no bytes but can be understood. */
 export interface Understood {
-  readonly kind: 'kafka-dump-log' | 'size-in-message'
+  readonly kind: 'kafka-dump-log' | 'size-in-message' | 'unsupported-version'
   readonly facts: readonly InputFact[]
 }
 
@@ -165,6 +175,10 @@ export interface RequestLogEntry {
   readonly requestHeader: unknown
   readonly request: unknown
   readonly response?: unknown
+  /** For a log with one frame in each entry: which one. Its body is null if the log withholds it. */
+  readonly side?: Side
+  /** On request: where the entry is in the text. */
+  readonly range?: Range
   readonly line: number
 }
 
@@ -215,6 +229,8 @@ export interface InputProblem {
   readonly token: string
   readonly expected: string | number
   readonly actual: string | number
+  /** For a text without bytes: the APIs that it names, such as `Heartbeat v3`. */
+  readonly mentions?: readonly string[]
   /** Forms as which the text can be read. */
   readonly alternatives: readonly InputForm[]
 }

@@ -10,7 +10,7 @@ import type {
   ParsedInput,
   SkipReason,
 } from './parsed-input.ts'
-import { type Source, skipSpace, trimEnd } from './source.ts'
+import { hexValue, type Source, skipSpace, trimEnd } from './source.ts'
 
 /** The result of a form's reader: the bytes without other forms, a problem, or undefined where the text does not have its form. */
 export type Recovered = Omit<ParsedInput, 'alternatives'> | InputProblem | undefined
@@ -20,11 +20,40 @@ export type FormReader = (source: Source, forced?: InputForm) => Recovered
 
 const NOTHING = new Uint8Array(0)
 
-/** Collects bytes one by one. */
+/** The spans of this many bytes are always recorded, to point at the headers of a packet. */
+const MIN_SPANS = 160
+/** One star in a dump can stand for many more bytes. */
+const MAX_SPANS = 1 << 18
+
+/** Collects bytes one by one, and where they are in the text. */
 export class ByteSink {
   length = 0
   readonly holes: InputHole[] = []
+  /** As in `InputChunk`. */
+  readonly spans: number[] = []
+  readonly tracksSpans: boolean
   #bytes = NOTHING
+
+  constructor(source?: Pick<Source, 'tracksSpans'>) {
+    this.tracksSpans = source?.tracksSpans === true
+  }
+
+  /** Says where the bytes are that were added since the last call. */
+  locate(start: number, end: number): void {
+    const count = Math.min(this.length, this.tracksSpans ? MAX_SPANS : MIN_SPANS)
+    while (this.spans.length < 2 * count) this.spans.push(start, end)
+  }
+
+  pushAt(byte: number, start: number, end: number): void {
+    this.push(byte)
+    this.locate(start, end)
+  }
+
+  /** Adds the bytes of a run of hex digits. */
+  pushHex(text: string, start: number, end: number): void {
+    for (let at = start; at + 1 < end; at += 2)
+      this.pushAt(hexValue(text.charCodeAt(at)) * 16 + hexValue(text.charCodeAt(at + 1)), at, at + 2)
+  }
 
   push(byte: number): void {
     if (this.length === this.#bytes.length) this.#grow(this.length + 1)
@@ -37,11 +66,6 @@ export class ByteSink {
     this.length += bytes.length
   }
 
-  /** Repeats the last `count` bytes. */
-  repeat(count: number): void {
-    this.append(this.#bytes.slice(this.length - count, this.length))
-  }
-
   hole(length?: number): void {
     this.holes.push(length === undefined ? { at: this.length } : { at: this.length, length })
   }
@@ -49,6 +73,7 @@ export class ByteSink {
   /** Removes the bytes beyond a length. */
   cutTo(length: number): void {
     this.length = length
+    this.spans.length = Math.min(this.spans.length, 2 * length)
   }
 
   /** The bytes so far, without a copy. */
@@ -57,7 +82,11 @@ export class ByteSink {
   }
 
   chunk(direction?: InputDirection): InputChunk {
-    const whole = { bytes: this.#bytes.slice(0, this.length), holes: this.holes }
+    const whole = {
+      bytes: this.#bytes.slice(0, this.length),
+      holes: this.holes,
+      ...(this.tracksSpans && { spans: this.spans }),
+    }
     return direction === undefined ? whole : { ...whole, direction }
   }
 

@@ -38,7 +38,13 @@ export function withSize(source: Source, read: Read): Read {
         skips.addWords(start, size, why)
         skips.addWords(size + shown.length, end, why)
       }
-      return { ...read, chunks: [{ ...first, bytes, holes }, ...others], skipped: skips.list() }
+      const span = [skip.start + index, skip.start + index + shown.length]
+      const spans = first.spans && [span, span, span, span, first.spans].flat()
+      return {
+        ...read,
+        chunks: [{ ...first, bytes, holes, ...(spans && { spans }) }, ...others],
+        skipped: skips.list(),
+      }
     }
   }
   return read

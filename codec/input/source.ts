@@ -60,7 +60,11 @@ export class Source {
   /** Where lines begin, then the length plus one. */
   #starts: Int32Array | undefined
 
-  constructor(text: string) {
+  /** `tracksSpans`: whether readers record where each byte is in the text. */
+  constructor(
+    text: string,
+    readonly tracksSpans = false,
+  ) {
     this.text = text
   }
 

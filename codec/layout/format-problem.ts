@@ -11,87 +11,89 @@ const sum = (value: string | number): string => (typeof value === 'number' ? `0x
 /** Sentences by code; `e` is what was expected and `a` what was found, as problem.ts describes them. */
 const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, problem: Problem) => string> = {
   truncated: (e, a) =>
-    `needs ${bytes(e)} but only ${a} ${a === 1 ? 'is' : 'are'} left. Check whether the input was cut off, or a length before this is too small`,
+    `needs ${bytes(e)} but only ${a} ${a === 1 ? 'is' : 'are'} left. Check whether the input is truncated, or an enclosing length is too small`,
   'negative-length': (e, a) =>
-    `has length ${a}, but the smallest possible length is ${e}. Check the fields before it, which may be shifted`,
+    `has length ${a}, but the minimum is ${e}. Check the fields before it, which may be misaligned`,
   'length-exceeds': (e, a) =>
-    `claims ${bytes(a)} but only ${e} ${e === 1 ? 'is' : 'are'} left. Check this length and whether the input is complete`,
+    `declares ${bytes(a)} but only ${e} ${e === 1 ? 'is' : 'are'} left. Check this length and whether the input is complete`,
   'count-exceeds': (e, a, { least = 1 }) =>
-    `claims ${a === 1 ? '1 element' : `${a} elements`} but only ${bytes(e)} ${e === 1 ? 'remains' : 'remain'}.${least > 1 ? ` An element has at least ${bytes(least)}.` : ''} Check this count, and whether version and header version are right`,
+    `declares ${a === 1 ? '1 element' : `${a} elements`} but only ${bytes(e)} ${e === 1 ? 'remains' : 'remain'}.${least > 1 ? ` An element has at least ${bytes(least)}.` : ''} Check this count, the API version and the header version`,
   'null-not-allowed': () => 'is null, which this version does not allow. Check the version, or write an empty value',
   'bad-null-marker': (e, a) =>
     `has the marker ${a} where Kafka writes ${e}. Kafka reads it as ${Number(a) < 0 ? 'null' : 'present'}`,
   'varint-too-long': (e) =>
-    `is longer than ${e} bytes, the most for a varint of its type. Check where the field begins`,
+    `is longer than ${e} bytes, the maximum for a varint of its type. Check where the field begins`,
   'trailing-bytes': (_, a) =>
     `${bytes(a)} ${Number(a) === 1 ? 'is' : 'are'} left over after the last field. Check the version and the size`,
   'size-mismatch': (e, a) =>
     Number(a) - Number(e) === 4
-      ? `states ${bytes(a)} but ${e} follow, 4 fewer. Check whether the size counts its own 4 bytes, which it should not, or whether the end is missing`
+      ? `declares ${bytes(a)} but ${e} follow, 4 fewer. Check whether the size counts its own 4 bytes, which it should not, or whether the frame is truncated`
       : Number(a) > LARGEST_FRAME
-        ? `states ${bytes(a)}, more than a broker accepts, and ${e} follow. Most likely no frame begins here`
-        : `states ${bytes(a)} but ${e} follow. If the input was cut off, paste the rest of it`,
+        ? `declares ${bytes(a)}, more than a broker accepts, and ${e} follow. Most likely no frame begins here`
+        : `declares ${bytes(a)} but ${e} follow. If the frame is truncated, paste the rest of it`,
   'size-twice': (e, a) =>
-    `is one more size, ${a}, before the frame, which has its own size, ${e}. Remove these 4 bytes`,
+    `is an extra size, ${a}, before the frame, which has its own size, ${e}. Remove these 4 bytes`,
   'size-width': (e, a) => `takes ${bytes(a)}, but the size of a frame is an int32. Write it in ${e} bytes`,
-  'inner-length-mismatch': (e, a) => `states ${bytes(a)} but the field takes ${e}. Check how the size was computed`,
+  'inner-length-mismatch': (e, a) => `declares ${bytes(a)} but the field takes ${e}. Check how the size was computed`,
   'unknown-api': (e, a) =>
     `${a} is not a known API key: this catalog has ${e}, Kafka's protocol as of ${CATALOG_DATE}. Either the API is newer, or the request does not begin here`,
   'unknown-record-type': (e, a) =>
-    `names record type ${a}, which is not known here; known are ${e}. Check whether these bytes are from this topic`,
-  'unknown-version': (e, a) => `version ${a} is not known; ${e} are. Choose one of them to see whether its layout fits`,
+    `names record type ${a}, which is unknown; the known types are ${e}. Check whether these bytes are from this topic`,
+  'unknown-version': (e, a) =>
+    `version ${a} is unknown; the known versions are ${e}. Choose one of them to see whether its layout fits`,
   'newer-version': (e, a) =>
-    `version ${a} is newer than this catalog, which has Kafka's protocol as of ${CATALOG_DATE}. It is read with the layout of version ${e}, and what does not fit that layout is shown as bytes`,
-  'wrong-api': (e, a) => `names API ${a}, while ${e} was asked for. It is read as ${a}`,
-  'wrong-version': (e, a) => `names version ${a}, while ${e} was asked for. It is read as ${a}`,
+    `version ${a} is newer than this catalog, which has Kafka's protocol as of ${CATALOG_DATE}. It is decoded with the layout of version ${e}, and what does not fit that layout is shown as bytes`,
+  'wrong-api': (e, a) => `names API ${a}, but ${e} was selected. It is decoded as ${a}`,
+  'wrong-version': (e, a) => `names version ${a}, but ${e} was selected. It is decoded as ${a}`,
   'not-this-side': (e) => `is not the ${e}. Choose the other side`,
   'duplicate-tag': (_, a) => `tag ${a} occurs a second time. Each tag may be sent once`,
   'tags-out-of-order': (e, a) =>
-    `tag ${a} comes after a larger one; it should be ${e}. Readers accept this, but encoders sort their tags`,
+    `tag ${a} comes after a larger one; it should be ${e}. Kafka accepts this, but encoders sort their tags`,
   'large-tag': (e, a) =>
     `tag ${a} is greater than ${e}, the largest tag that encoders write. Check where the tagged fields begin`,
-  'explicit-default': () => 'is sent although it holds its default. Kafka leaves such a field out',
+  'explicit-default': () => 'is sent although it holds its default. Kafka omits such a tagged field',
   'long-varint': (e, a) =>
     e === a
-      ? 'has more bits than its type, and readers ignore them'
+      ? 'has more bits than its type, and decoders ignore them'
       : `takes ${bytes(a)} where ${e} would be enough. This is legal, but Kafka writes the shortest form`,
   'odd-boolean': (e, a) => `holds ${a} where Kafka writes ${e}. Every value except 0 is read as true`,
   'bad-utf8': () => 'is not valid UTF-8. Check whether these bytes are text at all',
   'crc-mismatch': (e, a, { cause = 'changed-after', covers }) =>
     `stores ${a}, but the bytes from ${covers?.sum === 'CRC-32' ? 'the magic to the end of the message' : 'the attributes to the end of the batch'} give ${e}. ${CRC_CAUSES[cause]}`,
   'record-count': (e, a) =>
-    `the header of the batch says ${e} records, but there are ${a}. Check the record count and the last offset delta`,
-  'record-length': (e, a) => `states ${bytes(a)}, but it needs ${e}. Check how the length was computed`,
+    `the batch header declares ${e} records, but there are ${a}. Check the record count and the last offset delta`,
+  'record-length': (e, a) => `declares ${bytes(a)}, but it needs ${e}. Check how the length was computed`,
   'batch-tail': () =>
-    'begins in the middle of a batch. Chunks of a snapshot are cut at a number of bytes; the chunk before has its beginning',
+    'begins in the middle of a batch. Snapshot chunks end at a byte limit, so the batch begins in the previous chunk',
   'partial-batch': (e, a) =>
-    `the last batch is cut off: ${a} of ${bytes(e)} are here. In a Fetch response this is normal, because the broker cuts at a number of bytes`,
+    `is a partial batch, truncated after ${a} of ${bytes(e)}. In a Fetch response this is normal: the broker stops at the fetch size limit`,
   'unknown-magic': (e, a) => `magic ${a} is not a record format; the formats are ${e}. Check where the batch begins`,
   'too-many-rows': (e, a) =>
     `there are too many rows to show: after ${e} rows, the remaining ${bytes(a)} were not read`,
   'zero-padding': (_, a) =>
-    `${bytes(a)} of zeros ${Number(a) === 1 ? 'follows' : 'follow'} the last batch. A log file that was created in its full size ends like this, and readers stop here`,
+    `${bytes(a)} of zeros ${Number(a) === 1 ? 'follows' : 'follow'} the last batch. A preallocated log segment ends like this, and Kafka stops reading here`,
   'inner-magic': (e, a) =>
     `has magic ${a} inside a compressed message of magic ${e}. Kafka accepts only the same magic inside; check which format was compressed`,
   'nested-wrapper': (_, a) =>
-    `is compressed with ${a} inside a message that is already compressed. Kafka refuses this, so it is not opened`,
+    `is compressed with ${a} inside a message that is already compressed. Kafka rejects this, so it is not decompressed`,
   'stream-truncated': (e, a, { offset }) =>
-    `the compressed stream ends too early: at byte ${offset} it needs ${e} and has ${a}. What came before that is shown`,
+    `the compressed stream is truncated: at byte ${offset} it needs ${e} and has ${a}. What came before that is shown`,
   'stream-corrupt': (e, a, { offset }) =>
-    `the compressed stream breaks at byte ${offset}, which should hold ${e} and holds ${a}. What came before that is shown`,
+    `the compressed stream is corrupt at byte ${offset}, which should hold ${e} and holds ${a}. What came before that is shown`,
   'stream-checksum': (e, a, { offset }) =>
     `the checksum at byte ${offset} of the compressed stream is ${sum(a)}, but what it covers gives ${sum(e)}. Some of these bytes were changed`,
   'stream-over-limit': (e, _, { offset }) =>
-    `is larger than ${bytes(e)} when decompressed; the limit is reached at byte ${offset} of the compressed stream. The part up to there is shown; ask for a higher limit if you trust it`,
+    `is larger than ${bytes(e)} when decompressed; the limit is reached at byte ${offset} of the compressed stream. The part up to there is shown; raise the limit if you trust the input`,
   'stream-trailing-bytes': (e, a, { offset }) =>
-    `the compressed stream is over at byte ${offset}, where only another one can begin (${e}), but ${a} follows`,
+    `the compressed stream ends at byte ${offset}, where only another one can begin (${e}), but ${a} follows`,
+  'stream-nonstandard': (e, a, { offset }) =>
+    `the compressed stream has ${a} at byte ${offset}, where Kafka writes ${e}. This non-standard form is decompressed here, but brokers or other clients may reject it`,
   'lz4-header-checksum': (e, a) =>
-    `the checksum in the LZ4 frame's header covers ${a} where it should cover ${e}. Old clients with magic 0 made this mistake; newer readers refuse it`,
-  'left-out': (e) =>
-    e === '' ? 'is missing: the input leaves it out' : `is missing: the input leaves ${bytes(e)} out`,
-  'not-opened': (_, a) => `is ${a} and is shown as it is`,
+    `the checksum in the LZ4 frame's header covers ${a} where it should cover ${e}. Old clients with magic 0 made this mistake; newer clients and brokers reject it`,
+  'left-out': (e) => (e === '' ? 'is missing: the input omits it' : `is missing: the input omits ${bytes(e)}`),
+  'not-opened': (_, a) => `is ${a} and is shown as raw bytes`,
   'wrong-form': (e, a) =>
-    `does not follow its format: expected ${e}, but found ${a}. Check what these bytes are, or read them in another format`,
+    `does not follow its format: expected ${e}, but found ${a}. Check what these bytes are, or decode them in another format`,
   'schema-missing': (e, a) =>
     `needs the schema with id ${a}${e === 0 ? '' : ', and none of the given schemas fits'}. Drop its .avsc or .proto file on the page, or pass --schemas or --registry to the CLI`,
   'wrong-schema': (e, a) => `does not fit ${e}: ${a}. Likely cause: wrong schema, or a truncated value`,
@@ -107,7 +109,7 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
     `has a schema id of ${bytes(a)}. A deserializer that expects ${e} has the wrong id width and looks up another id. Confluent and Apicurio 3 use 4 bytes, Apicurio 2 uses 8`,
   'values-closed': (e) =>
     `keys and values from here on stay bytes, after ${e} rows. The list of records decodes all of them`,
-  'needs-api': () => 'A response does not say which API it answers. Choose the API and version of its request',
+  'needs-api': () => 'A response does not name its API. Choose the API and version of its request',
 }
 
 /** The mistake that gives the stored checksum. */
@@ -115,7 +117,7 @@ const CRC_CAUSES: Record<CrcCause, string> = {
   zero: 'It was left at zero, so it was probably never computed',
   'crc-32': 'It is the CRC-32 of gzip and zlib over the right bytes, but batches need CRC-32C (Castagnoli)',
   'crc-32c': 'It is the CRC-32C over the right bytes, but messages of magic 0 and 1 need the CRC-32 of gzip and zlib',
-  'byte-order': 'It is the right checksum with its four bytes in reverse order; Kafka writes the highest byte first',
+  'byte-order': 'It is the right checksum in little-endian byte order, but Kafka is big-endian',
   'range-from-batch-start': 'It was computed from the very first byte on, with offset and length',
   'range-from-epoch':
     'It was computed from the partition leader epoch on, but the CRC does not cover this field, because brokers change it',
@@ -130,7 +132,10 @@ export function formatProblem(problem: Problem): string {
   const { code, path, start, expected, actual } = problem
   const sentence = SENTENCES[code](expected, actual, problem)
   const where = `At 0x${hexDigits(start)}`
-  return visibleText(`${where}${path === '' ? ': ' : `, ${path} `}${sentence}.`.replace(/\.\.$/, '.'))
+  // Most sentences begin with a verb, whose subject is the path.
+  const needsSubject = /^(?:is|has|needs|declares|takes|names|holds|stores|begins|does) /.test(sentence)
+  const subject = path === '' ? (needsSubject ? ', the input' : ':') : `, ${path}${needsSubject ? '' : ':'}`
+  return visibleText(`${where}${subject} ${sentence}.`.replace(/\.\.$/, '.'))
 }
 
 /** The sentence without its place: it follows the name of what has the problem. */

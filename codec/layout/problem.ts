@@ -68,6 +68,7 @@ export type ProblemCode =
   | 'stream-checksum' // computed; stored
   | 'stream-over-limit' // most bytes that are taken; more
   | 'stream-trailing-bytes' // the start of a further stream; the bytes found
+  | 'stream-nonstandard' // what Kafka writes at `offset`; the form that was tolerated
   | 'lz4-header-checksum' // over which bytes it should be computed; over which it was
   | 'left-out' // bytes that the input leaves out, or empty if that is not known; 0
   | 'not-opened' // format that is shown as it is; its name

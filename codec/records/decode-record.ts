@@ -68,7 +68,7 @@ export function readRecord(tape: Tape, base: number, start: number, limit: numbe
       end: body < 0 ? limit : body,
       row: tape.openRow(),
       child,
-      expected: code === 'varint-too-long' ? 5 : body < 0 ? 1 : length < 0 ? 0 : limit - body,
+      expected: code === 'varint-too-long' ? 5 : body < 0 ? limit - start + 1 : length < 0 ? 0 : limit - body,
       actual: body < 0 ? limit - start : length,
     })
     return -1
@@ -101,17 +101,17 @@ function readBody(tape: Tape, base: number, start: number, end: number): number 
   if (start >= end) return broken(tape, 'truncated', S.ATTRIBUTES, start, end, 1)
   tape.leaf(base + S.ATTRIBUTES, start, start + 1)
   let at = varlongEnd(bytes, start + 1, end)
-  if (at < 0) return broken(tape, 'truncated', S.TIMESTAMP_DELTA, start + 1, end, 1)
+  if (at < 0) return brokenVarint(tape, S.TIMESTAMP_DELTA, start + 1, end, 10)
   tape.leaf(base + S.TIMESTAMP_DELTA, start + 1, at)
   varint(bytes, at, end)
-  if (after < 0) return broken(tape, 'truncated', S.OFFSET_DELTA, at, end, 1)
+  if (after < 0) return brokenVarint(tape, S.OFFSET_DELTA, at, end, 5)
   tape.leaf(base + S.OFFSET_DELTA, at, after)
   at = readContent(tape, base, after, end, S.KEY_LENGTH, S.KEY, S.NULL_KEY)
   if (at < 0) return -1
   at = readContent(tape, base, at, end, S.VALUE_LENGTH, S.VALUE, S.NULL_VALUE)
   if (at < 0) return -1
   const count = varint(bytes, at, end)
-  if (after < 0) return broken(tape, 'truncated', S.HEADER_COUNT, at, end, 1)
+  if (after < 0) return brokenVarint(tape, S.HEADER_COUNT, at, end, 5)
   if (count < 0) return broken(tape, 'negative-length', S.HEADER_COUNT, at, end, 0, count)
   if (!isCut && count > (end - after) / 2)
     return broken(tape, 'count-exceeds', S.HEADER_COUNT, at, end, end - after, count)
@@ -140,7 +140,7 @@ function readContent(
 ): number {
   const length = varint(tape.bytes, at, end)
   const from = after
-  if (from < 0) return broken(tape, 'truncated', lead, at, end, 1)
+  if (from < 0) return brokenVarint(tape, lead, at, end, 5)
   if (length === -1 && none >= 0) {
     tape.leaf(base + none, at, from)
     return from
@@ -160,6 +160,12 @@ function readContent(
   tape.leaf(base + content, from, from + length)
   return from + length
 }
+
+/** A varint without a last byte: it needs at least one more, or is longer than `maxBytes`. */
+const brokenVarint = (tape: Tape, shape: number, start: number, end: number, maxBytes: number): -1 =>
+  end - start < maxBytes
+    ? broken(tape, 'truncated', shape, start, end, end - start + 1)
+    : broken(tape, 'varint-too-long', shape, start, end, maxBytes)
 
 function broken(
   tape: Tape,

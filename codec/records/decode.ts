@@ -38,8 +38,9 @@ export function readInnerMessages(
   end: number,
   wrapperMagic: number,
   mostRows: number,
+  partial: Severity,
 ): void {
-  readEntries({ tape, base: tape.use(S.RECORD_SHAPES), end, partial: 'error', wrapperMagic, mostRows }, start)
+  readEntries({ tape, base: tape.use(S.RECORD_SHAPES), end, partial, wrapperMagic, mostRows }, start)
 }
 
 function readEntries(context: SetContext, start: number): void {

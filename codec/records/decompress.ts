@@ -1,7 +1,7 @@
 /** Compresses and decompresses with any codec. The code of a codec is loaded when it is first needed. */
 import type { Codec, StreamCodec, StreamForm } from './compression/codecs.ts'
 import { CODEC_NAMES, codecNamed } from './compression/codecs.ts'
-import type { StreamProblemCode } from './compression/output.ts'
+import type { Deviation, StreamProblemCode } from './compression/output.ts'
 import { Output, StreamError } from './compression/output.ts'
 import type { Framing } from './compression/xerial.ts'
 
@@ -21,6 +21,7 @@ export interface Decompressed extends Readonly<StreamForm> {
   /** The whole content, or the part before the problem. */
   readonly bytes: Uint8Array
   readonly problem?: StreamProblem
+  readonly deviations?: readonly Deviation[]
 }
 
 export interface DecompressOptions {
@@ -73,7 +74,8 @@ export function decompressLoaded(
     const { code, offset, expected, actual } = error
     problem = { code, offset, expected, actual }
   }
-  return { bytes: output.finish(), ...form, ...(problem && { problem }) }
+  const { deviations } = output
+  return { bytes: output.finish(), ...form, ...(deviations.length > 0 && { deviations }), ...(problem && { problem }) }
 }
 
 export interface CompressOptions {

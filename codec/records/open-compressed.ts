@@ -14,6 +14,7 @@ import { laterIn } from './later-records.ts'
 import { oddEncodings } from './odd-encodings.ts'
 import { readRecords } from './read-records.ts'
 import { RECORD_SHAPES } from './shapes.ts'
+import { LOG_OVERHEAD } from './value.ts'
 
 /** A function like `decompress`, for example one that runs in a worker. */
 export type Decompress = (codec: Codec, bytes: Uint8Array, options: DecompressOptions) => Promise<Decompressed>
@@ -47,11 +48,15 @@ export async function openCompressedRecords(
     magic: holder.magic,
     ...(limit !== undefined && { limit }),
   })
+  // A partial batch has its own problem. That its stream and its records end early only follows from it.
+  const start = layout.start(holder.owner)
+  const isPartial = layout.end(holder.owner) - start < LOG_OVERHEAD + int32At(layout.bytes, start + 8)
+  const stream = isPartial && content.problem?.code === 'truncated' ? { ...content, problem: undefined } : content
   const wordsOf = ({ length }: Uint8Array) =>
     [`${holder.codec}, ${String(compressed.length)} -> ${String(length)} bytes`, 'decompressed'] as const
   return contentLayout(layout, holder.row, content.bytes, wordsOf, (bytes, shape, first) => {
-    const tape = readContent(bytes, shape, holder, first, mostRows)
-    if (first) noteStream(tape, content, holder.magic)
+    const tape = readContent(bytes, shape, holder, first && !isPartial, mostRows, isPartial)
+    if (first) noteStream(tape, stream, holder.magic)
     return tape
   })
 }
@@ -105,13 +110,14 @@ function readContent(
   { count, magic }: Pick<Holder, 'count' | 'magic'>,
   counted: boolean,
   mostRows = Infinity,
+  isPartial = false,
 ): Tape {
   const tape = new Tape(bytes)
   const root = tape.open(tape.use([shape]), 0)
-  if (count === undefined) readInnerMessages(tape, 0, bytes.length, magic, mostRows)
+  if (count === undefined) readInnerMessages(tape, 0, bytes.length, magic, mostRows, isPartial ? 'info' : 'error')
   else {
     const base = tape.use(RECORD_SHAPES)
-    readRecords(tape, base, 0, bytes.length, counted ? count : undefined, undefined, mostRows)
+    readRecords(tape, base, 0, bytes.length, counted ? count : undefined, undefined, mostRows, isPartial)
     tape.deferred.push(() => oddEncodings(tape, root + 1, tape.length))
   }
   tape.close(root, bytes.length)
@@ -119,7 +125,11 @@ function readContent(
 }
 
 /** Notes the problems of the compressed stream on the root of its decompressed bytes. */
-export function noteStream(tape: Tape, { problem, headerChecksum }: Decompressed, magic: number): void {
+export function noteStream(
+  tape: Tape,
+  { problem, headerChecksum, deviations = [] }: Decompressed,
+  magic: number,
+): void {
   const end = tape.bytes.length
   const note = (
     code: ProblemCode,
@@ -131,6 +141,7 @@ export function noteStream(tape: Tape, { problem, headerChecksum }: Decompressed
     tape.note({ code, severity, start: end, end, row: 0, expected, actual, ...(offset !== undefined && { offset }) })
   }
   if (problem) note(`stream-${problem.code}`, 'error', problem.expected, problem.actual, problem.offset)
+  for (const { offset, expected, actual } of deviations) note('stream-nonstandard', 'info', expected, actual, offset)
   if (headerChecksum === 'wrong' || (headerChecksum === 'with-magic' && magic >= 1))
     note(
       'lz4-header-checksum',

@@ -39,10 +39,16 @@ export const recordedFrames = (): SoundFrame[] =>
     .filter((frame) => frame.bytes.length <= MAX_BYTES && layoutOf(frame).problems.length === 0)
 
 /** Frame and mistakes are drawn uniformly. A draw is repeated if a mistake does not apply, or if the result is a valid frame too. */
-export function* generateTrials(frames: readonly SoundFrame[], mistakes: number, count: number, seed: number): Generator<Trial> {
+export function* generateTrials(
+  frames: readonly SoundFrame[],
+  mistakes: number,
+  count: number,
+  seed: number,
+): Generator<Trial> {
   let state = seed
-  const pick = <T>(all: readonly T[]): T => all[Math.floor(((state = (state * 48271) % 0x7fffffff) / 0x7fffffff) * all.length)]!
-  for (let made = 0; made < count; ) {
+  const pick = <T>(all: readonly T[]): T =>
+    all[Math.floor(((state = (state * 48271) % 0x7fffffff) / 0x7fffffff) * all.length)]!
+  for (let made = 0; made < count;) {
     const frame = pick(frames)
     const kinds = Array.from({ length: mistakes }, () => pick(MISTAKE_KINDS))
     const broken = encodeFaulty(layoutOf(frame), kinds, pick)

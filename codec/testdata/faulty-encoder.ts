@@ -10,7 +10,19 @@ import type { Layout } from '../layout/layout.ts'
 import { contentStart } from '../layout/read-value.ts'
 
 /** What the encoder does wrong in a row. */
-type Fault = 'swap' | 'omit' | 'add-zero' | 'classic' | 'compact' | 'no-plus-one' | 'width' | 'count-itself' | 'zero' | 'one' | 'one-more' | 'unsigned'
+type Fault =
+  | 'swap'
+  | 'omit'
+  | 'add-zero'
+  | 'classic'
+  | 'compact'
+  | 'no-plus-one'
+  | 'width'
+  | 'count-itself'
+  | 'zero'
+  | 'one'
+  | 'one-more'
+  | 'unsigned'
 
 export interface MistakeKind {
   readonly name: string
@@ -21,17 +33,26 @@ export interface MistakeKind {
 
 type Test = (layout: Layout, row: number) => boolean
 
-const named = (name: string): Test => (layout, row) => layout.shape(row).name === name && layout.shape(row).region === 'batch'
+const named =
+  (name: string): Test =>
+  (layout, row) =>
+    layout.shape(row).name === name && layout.shape(row).region === 'batch'
 const isSize: Test = (layout, row) => layout.start(row) === 0 && layout.isLeaf(row)
-const inBatch: Test = (layout, row) => layout.lineage(row).some((at) => ['batch', 'message'].includes(layout.shape(at).role))
+const inBatch: Test = (layout, row) =>
+  layout.lineage(row).some((at) => ['batch', 'message'].includes(layout.shape(at).role))
 const isEmptyTags: Test = (layout, row) => layout.shape(row).role === 'tagCount' && layout.value(row) === 0
-const isCompact: Test = (layout, row) => /^compact(?:Count|Measure)$/.test(layout.shape(row).role) || /^compact(?:String|Bytes)$/.test(layout.shape(row).code)
+const isCompact: Test = (layout, row) =>
+  /^compact(?:Count|Measure)$/.test(layout.shape(row).role) || /^compact(?:String|Bytes)$/.test(layout.shape(row).code)
 const isClassic: Test = (layout, row) => {
   const { code, words } = layout.shape(row)
-  const isLength = code === 'string' || code === 'bytes' || (code === 'int32' && ['array.count', 'records.length'].includes(words))
+  const isLength =
+    code === 'string' ||
+    code === 'bytes' ||
+    (code === 'int32' && ['array.count', 'records.length'].includes(words ?? ''))
   return isLength && !inBatch(layout, row)
 }
-const isRecordsLength: Test = (layout, row) => layout.shape(row).role === 'compactMeasure' || layout.shape(row).words === 'records.length'
+const isRecordsLength: Test = (layout, row) =>
+  layout.shape(row).role === 'compactMeasure' || layout.shape(row).words === 'records.length'
 const inHeader: Test = (layout, row) => layout.path(row).startsWith('header')
 
 const once = (name: string, fault: Fault, applies: Test): MistakeKind => ({ name, fault, everywhere: false, applies })
@@ -43,9 +64,17 @@ export const MISTAKE_KINDS: readonly MistakeKind[] = [
   always('classic lengths', 'classic', isCompact),
   always('compact lengths', 'compact', (layout, row) => isClassic(layout, row) && !inHeader(layout, row)),
   always('lengths without +1', 'no-plus-one', isCompact),
-  always('record varints without zigzag', 'unsigned', (layout, row) => /^var(?:int|long)$/.test(layout.shape(row).code)),
+  always(
+    'record varints without zigzag',
+    'unsigned',
+    (layout, row) => /^var(?:int|long)$/.test(layout.shape(row).code) || layout.shape(row).role === 'nullContent',
+  ),
   once('one tag buffer missing', 'omit', isEmptyTags),
-  once('one extra tag buffer', 'add-zero', (layout, row) => isEmptyTags(layout, row) || /^(?:header|body)$/.test(layout.path(row))),
+  once(
+    'one extra tag buffer',
+    'add-zero',
+    (layout, row) => isEmptyTags(layout, row) || /^(?:header|body)$/.test(layout.path(row)),
+  ),
   once('one classic length', 'classic', isCompact),
   once('one compact length', 'compact', isClassic),
   once('one length without +1', 'no-plus-one', isCompact),
@@ -53,14 +82,22 @@ export const MISTAKE_KINDS: readonly MistakeKind[] = [
   once('one little-endian length', 'swap', isClassic),
   once('size counts itself', 'count-itself', isSize),
   once('little-endian size', 'swap', isSize),
-  once('length of Records counts batches', 'one', (layout, row) => isRecordsLength(layout, row) && Number(layout.value(row)) > 0),
+  once(
+    'length of Records counts batches',
+    'one',
+    (layout, row) => isRecordsLength(layout, row) && Number(layout.value(row)) > 0,
+  ),
   once('batch length counts itself', 'count-itself', named('batchLength')),
   once('record count too high', 'one-more', named('recordCount')),
   once('CRC left at zero', 'zero', named('crc')),
 ]
 
 /** The frame with these mistakes; undefined if one of them changes nothing. `pick` chooses the row of a local mistake. */
-export function encodeFaulty(layout: Layout, kinds: readonly MistakeKind[], pick: (rows: readonly number[]) => number): Uint8Array | undefined {
+export function encodeFaulty(
+  layout: Layout,
+  kinds: readonly MistakeKind[],
+  pick: (rows: readonly number[]) => number,
+): Uint8Array | undefined {
   const all = Array.from({ length: layout.rowCount }, (_, row) => row)
   const placed = kinds.map(({ fault, everywhere, applies }) => {
     const rows = all.filter((row) => applies(layout, row))
@@ -68,7 +105,9 @@ export function encodeFaulty(layout: Layout, kinds: readonly MistakeKind[], pick
   })
   if (placed.some(({ rows }) => rows.size === 0)) return undefined
   const encodeWith = (mistakes: typeof placed): Uint8Array =>
-    new FaultyEncoder(layout, (row, fault) => mistakes.some((one) => one.fault === fault && one.rows.has(row))).encode(0)
+    new FaultyEncoder(layout, (row, fault) => mistakes.some((one) => one.fault === fault && one.rows.has(row))).encode(
+      0,
+    )
   const bytes = encodeWith(placed)
   return placed.some((one) => sameBytes(encodeWith(placed.filter((other) => other !== one)), bytes)) ? undefined : bytes
 }
@@ -87,7 +126,12 @@ class FaultyEncoder {
     if (layout.shape(row).role === 'message') return this.#original(row)
     const bytes = layout.isLeaf(row)
       ? this.#leaf(row, after)
-      : layout.children(row).reduceRight<Uint8Array>((rest, child) => concat([this.encode(child, isSize(layout, child) ? after : rest), rest]), NOTHING)
+      : layout
+          .children(row)
+          .reduceRight<Uint8Array>(
+            (rest, child) => concat([this.encode(child, isSize(layout, child) ? after : rest), rest]),
+            NOTHING,
+          )
     return this.has(row, 'add-zero') ? concat([bytes, Uint8Array.of(0)]) : bytes
   }
 
@@ -102,7 +146,8 @@ class FaultyEncoder {
     if (isCompact(layout, row) || isClassic(layout, row)) return this.#sized(row, after)
     if (role === 'checksum') return int32Bytes(has(row, 'zero') ? 0 : crc32c(after, 0, after.length))
     if (has(row, 'one-more')) return int32Bytes(Number(layout.value(row)) + 1)
-    if (role === 'measure' && code !== 'int32') return uvarintBytes(after.length * (code === 'varint' && !has(row, 'unsigned') ? 2 : 1))
+    if (role === 'measure' && code !== 'int32')
+      return uvarintBytes(after.length * (code === 'varint' && !has(row, 'unsigned') ? 2 : 1))
     if (has(row, 'unsigned')) return uvarintBytes(unzigzag32(uvarintAt(layout.bytes, layout.start(row))) >>> 0)
     const own = has(row, 'count-itself') ? (isSize(layout, row) ? 4 : 12) : 0
     const bytes = role === 'measure' ? int32Bytes(after.length + own) : this.#original(row)

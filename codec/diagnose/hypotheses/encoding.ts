@@ -24,23 +24,23 @@ export function* wrongEncoding(probe: Probe): Iterable<Attempt> {
   if (!isFrame(probe.spec) || bytes.length < MIN_BYTES) return
   const isWhole = hasSize(probe.spec) && probe.int32(0) === bytes.length - 4
   const spec = specOf(probe)
-    const { walks, steps } = searchRepairs(bytes, spec, {
-      maxSteps: meter.searchSteps(bytes.length),
-      maxMistakes: probe.mayBeTruncated ? 1 : 2,
-      maxCost: isWhole ? Infinity : MAX_UNSIZED_COST,
-      maxPenalty: Infinity,
-    })
-    meter.countSearch(steps)
-    for (const walk of walks.slice(0, MAX_VERIFIED)) {
-      const corrections = correctionsOf(walk)
-      const [first, ...also] = corrections
-        .filter(({ mistake }) => mistake && !walk.systematic.includes(mistake))
-        .map((one) => [one])
-        .concat(walk.systematic.map((mistake) => corrections.filter((one) => one.mistake === mistake)))
-        .map((group) => describe(bytes, spec, group))
-        .sort((a, b) => a.at.offset - b.at.offset)
-      yield { ...first!, also, spec, cost: walk.cost, changes: corrections.map((one) => toSplice(bytes, one)) }
-    }
+  const { walks, steps } = searchRepairs(bytes, spec, {
+    maxSteps: meter.searchSteps(bytes.length),
+    maxMistakes: probe.mayBeTruncated ? 1 : 2,
+    maxCost: isWhole ? Infinity : MAX_UNSIZED_COST,
+    maxPenalty: Infinity,
+  })
+  meter.countSearch(steps)
+  for (const walk of walks.slice(0, MAX_VERIFIED)) {
+    const corrections = correctionsOf(walk)
+    const [first, ...also] = corrections
+      .filter(({ mistake }) => mistake && !walk.systematic.includes(mistake))
+      .map((one) => [one])
+      .concat(walk.systematic.map((mistake) => corrections.filter((one) => one.mistake === mistake)))
+      .map((group) => describe(bytes, spec, group))
+      .sort((a, b) => a.at.offset - b.at.offset)
+    yield { ...first!, also, spec, cost: walk.cost, changes: corrections.map((one) => toSplice(bytes, one)) }
+  }
 }
 
 /** A request header can name its API in either byte order. */
@@ -83,10 +83,12 @@ function describe(bytes: Uint8Array, spec: FrameSpec, group: readonly Correction
     tags: group.some((one) => one.slot.kind === 'tags') === (code === 'flexible-body') ? 'with' : 'without',
     ...(slot.inHeader && { apiKey: spec.apiKey!, usual, other: usual + (code === 'header-tags-missing' ? -1 : 1) }),
     ...(slot.kind === 'records' && { stated: literal - plus }),
-    ...(slot.kind === 'marker' ? { found: was } : slot.field && {
-      found: code === 'compact-length' ? value + 1 : literal,
-      right: code === 'records-length' ? value : value + plus,
-    }),
+    ...(slot.kind === 'marker'
+      ? { found: was }
+      : slot.field && {
+          found: code === 'compact-length' ? value + 1 : literal,
+          right: code === 'records-length' ? value : value + plus,
+        }),
   }
   return { code, at: { offset: start, end, path: pathOf(first) }, facts }
 }

@@ -44,13 +44,15 @@ export function* otherHeaderVersion(probe: Probe): Iterable<Attempt> {
 }
 
 /** A response does not repeat the correlation id of its request, which is `right`. */
-export const wrongCorrelationId = (right: number | undefined): Hypothesis => (probe) => {
-  const { spec, headerStart: start } = probe
-  if (right === undefined || spec.side !== 'response' || !hasHeader(spec) || probe.int32(start) === right) return []
-  const at = { offset: start, end: start + 4, path: 'header.correlationId' }
-  const changes = [{ start, end: at.end, bytes: int32Bytes(right) }]
-  return [{ code: 'correlation-id', spec, changes, at, facts: { found: probe.int32(start), right } }]
-}
+export const wrongCorrelationId =
+  (right: number | undefined): Hypothesis =>
+  (probe) => {
+    const { spec, headerStart: start } = probe
+    if (right === undefined || spec.side !== 'response' || !hasHeader(spec) || probe.int32(start) === right) return []
+    const at = { offset: start, end: start + 4, path: 'header.correlationId' }
+    const changes = [{ start, end: at.end, bytes: int32Bytes(right) }]
+    return [{ code: 'correlation-id', spec, changes, at, facts: { found: probe.int32(start), right } }]
+  }
 
 /** The spec with API and version from the bytes, for a request. */
 export function identified({ spec, layout }: Probe): Probe['spec'] {

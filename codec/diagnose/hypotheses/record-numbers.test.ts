@@ -155,7 +155,7 @@ describe('records in which a writer put numbers into another form', () => {
     ])
     const { rootCause, explanations } = diagnose(broken)
     expect(formatRootCause(rootCause!, explanations[0])).toMatch(
-      /records\[0\]\.keyLength at 0x0041 is 4, written as an unsigned varint, .* Write 08 .* all of keyLength, valueLength/,
+      /records\[0\]\.keyLength at 0x0041 is 4, written as an unsigned varint, .* Write 08 .* affects keyLength, valueLength/,
     )
   })
 

@@ -36,7 +36,7 @@ export function* littleEndianBatches(probe: Probe): Iterable<Attempt> {
   const { bytes, layout } = probe
   const changes: Splice[] = []
   for (const first of new Set(layout.problems.map((problem) => batchOfProblem(probe, problem))))
-    for (let start = first; start >= 0 && bytes[start + MAGIC_OFFSET] === 2; ) {
+    for (let start = first; start >= 0 && bytes[start + MAGIC_OFFSET] === 2;) {
       const end = start + LOG_OVERHEAD + writtenAt(bytes, start + 8, 'int32le')!.value
       if (end < start + BATCH_HEADER || end > bytes.length || start < (changes.at(-1)?.end ?? 0)) break
       const batch = bytes.slice(start, end)
@@ -46,7 +46,13 @@ export function* littleEndianBatches(probe: Probe): Iterable<Attempt> {
     }
   if (!changes[0]) return
   const { start: offset, end } = changes[0]
-  yield { code: 'little-endian-everywhere', spec: identified(probe), changes, cost: 6, at: { offset, end, path: () => pathAt(probe, offset) } }
+  yield {
+    code: 'little-endian-everywhere',
+    spec: identified(probe),
+    changes,
+    cost: 6,
+    at: { offset, end, path: () => pathAt(probe, offset) },
+  }
 }
 
 /** A batch goes to the end of its set, whatever its length says. */

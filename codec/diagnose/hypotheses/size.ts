@@ -35,12 +35,20 @@ const MAX_SURPLUS = 8
 /** The frame is right except for a few bytes after its last field. */
 export function* surplusBytes(probe: Probe): Iterable<Attempt> {
   const [first, second] = graveOf(probe.layout)
-  if (first?.code !== 'trailing-bytes' || second || !isFrame(probe.spec) || first.end - first.start > MAX_SURPLUS) return
+  if (first?.code !== 'trailing-bytes' || second || !isFrame(probe.spec) || first.end - first.start > MAX_SURPLUS)
+    return
   const { start, end, path } = first
   // Bytes other than zeros are more likely fields that were shifted.
   const cost = 14 + 4 * probe.bytes.subarray(start, end).filter((byte) => byte !== 0).length
   const changes = [{ start, end, bytes: NOTHING }]
-  yield { code: 'surplus-bytes', spec: identified(probe), changes, cost, at: { offset: start, end, path }, facts: { count: end - start } }
+  yield {
+    code: 'surplus-bytes',
+    spec: identified(probe),
+    changes,
+    cost,
+    at: { offset: start, end, path },
+    facts: { count: end - start },
+  }
 }
 
 const sizeMissing = ({ spec, bytes }: Probe): Attempt => ({

@@ -69,7 +69,13 @@ export function grammarOf(spec: FrameSpec): Slot | undefined {
   return grammars.get(key)
 }
 
-function createSlot(kind: SlotKind, path: string, width: Encoding['width'], next: Slot | undefined, field?: ResolvedField): Slot {
+function createSlot(
+  kind: SlotKind,
+  path: string,
+  width: Encoding['width'],
+  next: Slot | undefined,
+  field?: ResolvedField,
+): Slot {
   return {
     kind,
     path,

@@ -17,9 +17,20 @@ export interface Mistake {
 type Rule = Mistake['encode']
 type Scope = (slot: Slot) => boolean
 
-const mistake = (code: ExplanationCode, cost: number, encode: Rule, intended?: Mistake['intended']): Mistake => ({ code, cost, encode, intended })
-const only = (scope: Scope, rule: Rule): Rule => (slot) => scope(slot) && rule(slot)
-const both = (a: Rule, b: Rule): Rule => (slot) => a(slot) || b(slot)
+const mistake = (code: ExplanationCode, cost: number, encode: Rule, intended?: Mistake['intended']): Mistake => ({
+  code,
+  cost,
+  encode,
+  intended,
+})
+const only =
+  (scope: Scope, rule: Rule): Rule =>
+  (slot) =>
+    scope(slot) && rule(slot)
+const both =
+  (a: Rule, b: Rule): Rule =>
+  (slot) =>
+    a(slot) || b(slot)
 
 const inHeader: Scope = (slot) => slot.inHeader
 const inBody: Scope = (slot) => !slot.inHeader
@@ -37,7 +48,10 @@ const addedZero: Rule = ({ kind }) => kind === 'gap' && { width: 1 }
 const noPlusOne: Rule = (slot) => isCompact(slot) && { plus: 0 }
 const classic: Rule = (slot) => isCompact(slot) && { width: classicWidth(slot.kind), plus: 0 }
 const compact: Rule = (slot) => isLength(slot) && !isCompact(slot) && { width: 'uvarint', plus: 1 }
-const zigzag = (plus: number): Rule => (slot) => isCompact(slot) && { width: 'varint', plus }
+const zigzag =
+  (plus: number): Rule =>
+  (slot) =>
+    isCompact(slot) && { width: 'varint', plus }
 
 /** Mistakes that an encoder makes in every slot of a kind. */
 export const SYSTEMATIC: readonly Mistake[] = [
@@ -63,7 +77,11 @@ export const SYSTEMATIC: readonly Mistake[] = [
   mistake('little-endian-everywhere', 12, only(isLength, littleEndian)),
   mistake('little-endian-everywhere', 12, only(inBody, only(isLength, littleEndian))),
   mistake('zigzag-length', 16, zigzag(1)),
-  mistake('length-form', 14, only(isString, () => ({ width: 4, plus: 0 }))),
+  mistake(
+    'length-form',
+    14,
+    only(isString, () => ({ width: 4, plus: 0 })),
+  ),
 ]
 
 const OTHER_LENGTHS: readonly (readonly [cost: number, Partial<Encoding>])[] = [
@@ -81,23 +99,65 @@ const OTHER_LENGTHS: readonly (readonly [cost: number, Partial<Encoding>])[] = [
 const LOCAL: readonly Mistake[] = [
   mistake('header-tags-missing', 5, only(inHeader, noTags)),
   mistake('header-tags-surplus', 5, only(inHeader, addedTags)),
-  mistake('header-tags-in-body', 5, only(({ path }) => path === 'header', addedZero)),
-  mistake('header-little-endian', 9, only(({ path }) => path === 'header.apiKey', littleEndian)),
-  mistake('records-length', 8, ({ kind }) => kind === 'records' && {}, (_, __, bytes, end) => lengthOfBatches(bytes, end) || NaN),
-  mistake('null-marker', 7, ({ kind }) => kind === 'marker' && {}, () => -1),
+  mistake(
+    'header-tags-in-body',
+    5,
+    only(({ path }) => path === 'header', addedZero),
+  ),
+  mistake(
+    'header-little-endian',
+    9,
+    only(({ path }) => path === 'header.apiKey', littleEndian),
+  ),
+  mistake(
+    'records-length',
+    8,
+    ({ kind }) => kind === 'records' && {},
+    (_, __, bytes, end) => lengthOfBatches(bytes, end) || NaN,
+  ),
+  mistake(
+    'null-marker',
+    7,
+    ({ kind }) => kind === 'marker' && {},
+    () => -1,
+  ),
   mistake('tags-missing', 8, noTags),
-  mistake('tags-surplus', 8, both(addedTags, only(({ name }) => name === '_tags', addedZero))),
+  mistake(
+    'tags-surplus',
+    8,
+    both(
+      addedTags,
+      only(({ name }) => name === '_tags', addedZero),
+    ),
+  ),
   mistake('tags-surplus', 11, addedZero),
   mistake('no-plus-one', 8, noPlusOne),
   mistake('classic-length', 10, classic),
   mistake('compact-length', 10, compact),
   mistake('little-endian-length', 13, (slot) => isLength(slot) && !isCompact(slot) && littleEndian(slot)),
   ...[0, 1].map((plus) => mistake('zigzag-length', 16, zigzag(plus), (length) => (length > 0 ? length : NaN))),
-  ...OTHER_LENGTHS.map(([cost, encoding]) => mistake('length-form', cost, only(isLength, () => encoding))),
+  ...OTHER_LENGTHS.map(([cost, encoding]) =>
+    mistake(
+      'length-form',
+      cost,
+      only(isLength, () => encoding),
+    ),
+  ),
   // Kafka's own structs have few tagged fields.
   ...[1, 2, 3, 4, 5].map((count) => mistake('tag-count-missing', 10, noTags, () => count)),
-  ...[2, 4, 8].map((width) => mistake('integer-width', 19, only(isValue, () => ({ width })))),
-  mistake('field-missing', 18, (slot) => inBody(slot) && !slot.path.endsWith(']') && (isValue(slot) || slot.kind === 'bool') && { width: 0 }, (_, { field }) => Number(field?.default)),
+  ...[2, 4, 8].map((width) =>
+    mistake(
+      'integer-width',
+      19,
+      only(isValue, () => ({ width })),
+    ),
+  ),
+  mistake(
+    'field-missing',
+    18,
+    (slot) => inBody(slot) && !slot.path.endsWith(']') && (isValue(slot) || slot.kind === 'bool') && { width: 0 },
+    (_, { field }) => Number(field?.default),
+  ),
 ]
 
 const bySlot = new WeakMap<Slot, readonly Mistake[]>()

@@ -1,5 +1,6 @@
 /** Searches for one mistake, or two, with which bytes fit their schema. */
 import { type FrameSpec, headerStart } from '../../inside/frame-spec.ts'
+import { hasSwappedSize } from '../possible-specs.ts'
 import { grammarOf, type Slot } from './grammar.ts'
 import { type Mistake, mistakesIn, SYSTEMATIC } from './mistakes.ts'
 import { type Correction, type Subject, Walk } from './walk.ts'
@@ -14,6 +15,8 @@ export interface SearchLimits {
 
 /** Rare mistakes would explain nearly any bytes if two of them were allowed. */
 const MAX_PAIRED_COST = 13
+/** No pair is looked for if one mistake of this cost leaves only plausible values. */
+const MAX_COMMON_COST = 10
 /** A second mistake is looked for in this many slots before the one that does not fit. */
 const LOOK_BACK = 40
 /** Points against a pair, besides the cost of each mistake. */
@@ -29,13 +32,21 @@ export function correctionsOf({ corrections }: Walk): Correction[] {
 }
 
 /** The walks that reach the last byte, best first, and the steps that the search took. */
-export function searchRepairs(bytes: Uint8Array, spec: FrameSpec, limits: SearchLimits): { walks: Walk[]; steps: number } {
+export function searchRepairs(
+  bytes: Uint8Array,
+  spec: FrameSpec,
+  limits: SearchLimits,
+): { walks: Walk[]; steps: number } {
   const first = grammarOf(spec)
   if (!first) return { walks: [], steps: 0 }
   const search = new Search({ bytes, spec, maxPenalty: limits.maxPenalty, steps: 0 }, first, limits)
   search.trySingles()
-  if (limits.maxMistakes > 1) search.tryPairs()
-  return { walks: search.complete.sort((a, b) => worthOf(b) - worthOf(a)), steps: search.subject.steps }
+  const isExplained = search.complete.some(({ penalty, cost }) => penalty === 0 && cost <= MAX_COMMON_COST)
+  if (limits.maxMistakes > 1 && !isExplained) search.tryPairs()
+  return {
+    walks: search.complete.sort((a, b) => worthOf(b) - worthOf(a) || b.corrections!.start - a.corrections!.start),
+    steps: search.subject.steps,
+  }
 }
 
 /** A walk with one mistake, before and after it ran. */
@@ -93,11 +104,11 @@ class Search {
     return walk
   }
 
-  /** Visits the walk with each local mistake in each of its last slots, from the last one back. */
+  /** Visits the walk with each local mistake in each of the slots before it goes wrong. */
   #branch(walk: Walk, slots: number, maxCost: number, visit: (branch: Walk) => void): void {
     const trail: Walk[] = []
     if (this.#hasSteps) walk.finish(trail)
-    for (const point of trail.slice(-slots).reverse())
+    for (const point of bySuspicion(trail, slots))
       for (const mistake of mistakesIn(point.slot!)) {
         if (!this.#hasSteps) return
         if (mistake.cost > maxCost) continue
@@ -107,10 +118,25 @@ class Search {
   }
 }
 
-/** A mistake in a single slot is a local one, except for the byte order of a value, which no local mistake covers. */
-function isShownBy(walk: Walk, mistake: Mistake): boolean {
-  let count = 0
-  for (let one = walk.corrections; one && count < 2; one = one.previous)
-    if (one.mistake === mistake) count += one.slot.kind === 'integer' ? 2 : 1
-  return count >= 2
+/**
+ * A mistake in a single slot is a local one. Values read in any byte order, so they show a wrong one only together with the
+ * size, a length or the API.
+ */
+function isShownBy({ corrections, subject }: Walk, mistake: Mistake): boolean {
+  let structural = Number(mistake.code.includes('little-endian') && hasSwappedSize(subject.bytes))
+  let values = 0
+  for (let one = corrections; one; one = one.previous) {
+    if (one.mistake !== mistake) continue
+    if (one.slot.path === 'header.apiVersion') return true
+    if (one.slot.kind === 'integer' && one.slot.path !== 'header.apiKey') values++
+    else structural++
+  }
+  return structural > 0 && structural + values >= 2
+}
+
+/** A misaligned walk can go on for long, so the slots where its values stop being plausible come before its last ones. */
+function bySuspicion(trail: readonly Walk[], slots: number): Set<Walk> {
+  const peak = trail.reduce((best, { score }, i) => (score >= trail[best]!.score ? i : best), 0)
+  const beforePeak = trail.slice(Math.max(0, peak - LOOK_BACK / 2), peak + 1)
+  return new Set([...trail.slice(-LOOK_BACK / 4).reverse(), ...beforePeak.reverse(), ...trail.slice(-slots).reverse()])
 }

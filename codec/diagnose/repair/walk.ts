@@ -140,7 +140,16 @@ export class Walk {
     if (Number.isNaN(value) || (written.width !== width && !fitsWidth(value, width))) return NaN
     if (local) this.cost += local.cost + (fillsNull && slot.kind === 'array' ? CHANGED_MEANING : 0)
     this.growth += (typeof width === 'number' ? width : uvarintSize(value + plus)) - (this.offset - start)
-    this.corrections = { slot, loop: this.loop, start, end: this.offset, value, written, mistake, previous: this.corrections }
+    this.corrections = {
+      slot,
+      loop: this.loop,
+      start,
+      end: this.offset,
+      value,
+      written,
+      mistake,
+      previous: this.corrections,
+    }
     return value
   }
 
@@ -148,7 +157,8 @@ export class Walk {
     const { bytes, spec } = this.subject
     switch (slot.kind) {
       case 'integer':
-        if (slot.inHeader && slot.name !== 'correlationId') return value === (slot.name === 'apiKey' ? spec.apiKey : spec.version)
+        if (slot.inHeader && slot.name !== 'correlationId')
+          return value === (slot.name === 'apiKey' ? spec.apiKey : spec.version)
         return this.#rate(scoreInteger(slot.name, Number(slot.encoding.width), value))
       case 'bool':
         return this.#rate(scoreBool(value))
@@ -166,7 +176,10 @@ export class Walk {
   }
 
   #acceptLength({ kind, nullable }: Slot, length: number): boolean {
-    const { offset, subject: { bytes } } = this
+    const {
+      offset,
+      subject: { bytes },
+    } = this
     if (length < (nullable ? -1 : 0) || length > bytes.length - offset) return false
     if (kind === 'array' || kind === 'tags') {
       this.loop = { index: -1, count: length, outer: this.loop }
@@ -193,7 +206,8 @@ export class Walk {
     const size = this.#readUvarint()
     if (Number.isNaN(size)) return false
     this.slot = known ?? slot
-    if (known) this.loop = { index: index + 1, count, outer, tagged: { sizeAt, start: this.offset, growth: this.growth } }
+    if (known)
+      this.loop = { index: index + 1, count, outer, tagged: { sizeAt, start: this.offset, growth: this.growth } }
     else this.offset += size
     return this.offset <= this.subject.bytes.length && this.#rate(known ? 0 : UNKNOWN_TAG)
   }
@@ -206,7 +220,16 @@ export class Walk {
     const value = this.offset - start + this.growth - growth
     if (size === value) return true
     this.growth += uvarintSize(value) - (start - sizeAt)
-    this.corrections = { slot, loop, start: sizeAt, end: start, value, written: slot.encoding, mistake: undefined, previous: this.corrections }
+    this.corrections = {
+      slot,
+      loop,
+      start: sizeAt,
+      end: start,
+      value,
+      written: slot.encoding,
+      mistake: undefined,
+      previous: this.corrections,
+    }
     return size === this.offset - start
   }
 

@@ -146,7 +146,7 @@ const ALIGNED = /(?:^|\S)[ \u00a0]{2,}\S| 0/m
 
 /** The bytes of lines that have only cells of a format; undefined where something else is in one of them. */
 function readRows(source: Source, lines: readonly number[], format: Format): ByteSink | undefined {
-  const sink = new ByteSink()
+  const sink = new ByteSink(source)
   const { column, style } = format
   let width = 0
   for (const line of lines) {
@@ -167,7 +167,10 @@ function readRows(source: Source, lines: readonly number[], format: Format): Byt
     const row = new Row(text, { ...NO_ADDRESS, end: text.length })
     const count = bytesIn(text, row, style)
     if (!fits(text, row, count, format)) return undefined
-    readRow(text, row, style, count, (byte) => sink.push(byte))
+    const offset = source.lineStart(line) + shown.length - length
+    readRow(text, row, style, count, (byte, _, start, end) =>
+      sink.pushAt(byte, Math.max(0, offset + start), offset + end),
+    )
     width = Math.max(width, text.length)
   }
   return sink.length > style.unit ? sink : undefined

@@ -5,6 +5,7 @@
 import { sideByWords } from '../packets/sides.ts'
 import type { InputChunk } from '../parsed-input.ts'
 import { ByteSink, type FormReader, Skips } from '../recovery.ts'
+import type { Source } from '../source.ts'
 
 /** A table that was copied from a page has tabs in place of its marks. */
 const GAP = '[ \\t|`]+'
@@ -33,10 +34,10 @@ export const readFieldRows: FormReader = (source) => {
     const isNew = !part || at < part.next
     if (digits.length % 2 === 1 || (isNew && !TYPE.test(type))) continue
     if (!part || isNew) {
-      part = new Part(at, headingOf(text.slice(end, index)))
+      part = new Part(source, at, headingOf(text.slice(end, index)))
       parts.push(part)
     }
-    part.add(at, digits)
+    part.add(at, bytes, index + row.indexOf(bytes, row.indexOf(offset) + offset.length))
     skips.addWords(end, index, 'words-around-a-dump')
     end = index + row.length
     if (DERIVED.test(part.heading)) skips.addWords(index, end, 'derived-section')
@@ -59,25 +60,27 @@ class Part {
   readonly heading: string
   /** The offset after the last row. */
   next: number
-  readonly #sink = new ByteSink()
+  readonly #sink: ByteSink
   #missing = 0
 
-  constructor(start: number, heading: string) {
+  constructor(source: Source, start: number, heading: string) {
+    this.#sink = new ByteSink(source)
     this.next = start
     this.heading = heading
   }
 
-  add(at: number, digits: string): void {
+  add(at: number, cells: string, offset: number): void {
     this.#missing += at - this.next
-    for (let i = 0; i < digits.length; i += 2) {
-      const byte = parseInt(digits.slice(i, i + 2), 16)
+    this.next = at
+    for (const { 0: digits, index } of cells.matchAll(/\S *\S/g)) {
+      const byte = parseInt(digits.replaceAll(' ', ''), 16)
+      this.next++
       if (Number.isNaN(byte)) this.#missing++
       else {
         this.#endHole()
-        this.#sink.push(byte)
+        this.#sink.pushAt(byte, offset + index, offset + index + digits.length)
       }
     }
-    this.next = at + digits.length / 2
   }
 
   chunk(): InputChunk {

@@ -47,7 +47,6 @@ export const readHexDump: FormReader = (source, forced) => {
     heading: block.heading,
     start: block.first.start,
     end: block.end,
-    places: block.places,
   }))
   const { chunks, packets, capture } = stripPackets(pieces, skips)
   return {

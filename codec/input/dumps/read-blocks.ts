@@ -15,8 +15,6 @@ export interface Block {
   readonly sink: ByteSink
   /** The last line of words before it, empty where another block comes before. */
   readonly heading: string
-  /** Where the cells of the first bytes end in the text, to point at headers. */
-  readonly places: number[]
   /** Where the last row ends in the text. */
   end: number
   /** Where the words begin that follow the bytes and characters of the last row. */
@@ -27,7 +25,6 @@ export interface Block {
 
 /** Zero bytes can be shortened to one `*`; more than this many become a hole. */
 const MOST_REPEATED = 1 << 26
-const MOST_PLACES = 160
 
 /** All blocks of a text, in order. */
 export function readBlocks(source: Source, skips: Skips, hint?: StyleHint): Block[] {
@@ -141,7 +138,7 @@ class BlockReader {
     this.#source = source
     this.#row = first
     this.#repeats = repeats
-    this.block = { style, first, sink: new ByteSink(), heading, places: [], end: first.end, wordsBehind: Infinity }
+    this.block = { style, first, sink: new ByteSink(source), heading, end: first.end, wordsBehind: Infinity }
   }
 
   /** Whether a line belongs to the block. */
@@ -204,6 +201,7 @@ class BlockReader {
     let left = distance
     for (; left >= size; left -= size) sink.append(pattern)
     if (left > 0) sink.append(pattern.subarray(0, left))
+    sink.locate(this.#source.lineStart(this.#row.line + 1), this.#source.lineEnd(this.#row.line + 1))
   }
 
   finish(): void {
@@ -228,12 +226,11 @@ class BlockReader {
 
   /** Adds the bytes of the row, and returns where its last cell ends. */
   #settle(count: number): number {
-    const { sink, style, places } = this.block
+    const { sink, style } = this.block
     let last = this.#row.dataStart
-    readRow(this.#source.text, this.#row, style, count, (byte, end) => {
-      sink.push(byte)
-      last = end
-      if (places.length < MOST_PLACES) places.push(end)
+    readRow(this.#source.text, this.#row, style, count, (byte, cellEnd, start, end) => {
+      sink.pushAt(byte, start, end)
+      last = cellEnd
     })
     if (count >= this.#rowSize) {
       this.#rowSize = count

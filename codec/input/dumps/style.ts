@@ -86,14 +86,10 @@ function decimalFits(text: string, row: Row, i: number, style: Style): boolean {
   return Number(cell) >= -size / 2 && Number(cell) < size
 }
 
-/** Passes the first `count` bytes of a row to `push`. `places`, while short, gets where the cell of each byte ends. */
-export function readRow(
-  text: string,
-  row: Row,
-  style: Style,
-  count: number,
-  push: (byte: number, end: number) => void,
-): void {
+type PushByte = (byte: number, cellEnd: number, start: number, end: number) => void
+
+/** Passes the first `count` bytes of a row to `push`. It gets where the byte's cell ends, and where its own characters are. */
+export function readRow(text: string, row: Row, style: Style, count: number, push: PushByte): void {
   if (style.kind === 'characters') return readCharacters(text, row, count, push)
   let left = count
   for (let i = 0; i < cellCount(row) && left > 0; i++) {
@@ -102,7 +98,13 @@ export function readRow(
     const end = row.cells[2 * i + 1]!
     // A cell with more bytes than are left of the dump was padded: in little-endian words the high byte is the padding.
     const taken = Math.min(size, left)
-    for (let k = 0; k < taken; k++) push(byteOf(text, row, i, style, size, style.little ? size - 1 - k : k), end)
+    const start = row.cells[2 * i]!
+    for (let k = 0; k < taken; k++) {
+      const index = style.little ? size - 1 - k : k
+      const byte = byteOf(text, row, i, style, size, index)
+      if (style.kind === 'hex') push(byte, end, start + 2 * index, start + 2 * index + 2)
+      else push(byte, end, start, end)
+    }
     left -= taken
   }
 }
@@ -143,10 +145,15 @@ export function characterByte(cell: string): number {
 }
 
 /** Cells of `od -c` are four characters wide and aligned to the right. */
-function readCharacters(text: string, row: Row, count: number, push: (byte: number, end: number) => void): void {
+function readCharacters(text: string, row: Row, count: number, push: PushByte): void {
   for (let i = 0; i < count; i++) {
     const start = row.dataStart + 4 * i + 1
     const end = Math.min(row.end, start + 3)
-    push(Math.max(0, characterByte(start < end ? text.slice(start, end) : '')), Math.max(end, row.dataStart))
+    push(
+      Math.max(0, characterByte(start < end ? text.slice(start, end) : '')),
+      Math.max(end, row.dataStart),
+      Math.min(start, end),
+      end,
+    )
   }
 }

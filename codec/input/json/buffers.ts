@@ -13,14 +13,12 @@ const INDEXED = /\{\s{0,20}\\?"0\\?"\s{0,20}:\s{0,20}(?=\d)/g
 
 /** Every `<Buffer ..>` and similar output in the text. */
 export const readNodeBuffer: FormReader = (source, forced) =>
-  readAll(source, 'node-buffer', forced !== undefined, INSPECTED, (text, at) => readInspected(text, at))
+  readAll(source, 'node-buffer', forced !== undefined, INSPECTED, readInspected)
 
 /** A Buffer's JSON, nested or not, quoted or not. */
 export const readNodeBufferJson: FormReader = (source, forced) => {
-  const named = readAll(source, 'node-buffer-json', false, NAMED, (_, at) => readArray(source, at))
-  return (
-    named ?? readAll(source, 'node-buffer-json', forced !== undefined, INDEXED, (text, at) => readIndexed(text, at))
-  )
+  const named = readAll(source, 'node-buffer-json', false, NAMED, readArray)
+  return named ?? readAll(source, 'node-buffer-json', forced !== undefined, INDEXED, readIndexed)
 }
 
 interface Read {
@@ -28,7 +26,7 @@ interface Read {
   readonly end: number
 }
 
-type ReadOne = (text: string, at: number) => Read | InputProblem | undefined
+type ReadOne = (source: Source, at: number) => Read | InputProblem | undefined
 
 function readAll(
   source: Source,
@@ -43,7 +41,7 @@ function readAll(
   let end = 0
   mark.lastIndex = 0
   for (let found = mark.exec(text); found; found = mark.exec(text)) {
-    const one = read(text, found.index + found[0].length)
+    const one = read(source, found.index + found[0].length)
     if (!one) continue
     if ('problem' in one) return one
     if (/\w/.test(text.slice(end, found.index))) skips.add(end, found.index, 'code')
@@ -60,16 +58,17 @@ function readAll(
     : undefined
 }
 
-function readInspected(text: string, start: number): Read | undefined {
+function readInspected(source: Source, start: number): Read | undefined {
+  const { text } = source
   let at = start
   while (at < text.length && (isSpace(text.charCodeAt(at)) || hexValue(text.charCodeAt(at)) >= 0)) at++
   if (text[at] !== '>' && text[at] !== '.' && text[at] !== '…') return undefined
-  const sink = new ByteSink()
+  const sink = new ByteSink(source)
   for (let digit = start; digit < at; digit++) {
     if (isSpace(text.charCodeAt(digit))) continue
     const low = hexValue(text.charCodeAt(digit + 1))
     if (low < 0) return undefined
-    sink.push(hexValue(text.charCodeAt(digit++)) * 16 + low)
+    sink.pushHex(text, digit, ++digit + 1)
   }
   MORE.lastIndex = at
   const more = MORE.exec(text)
@@ -82,7 +81,7 @@ function readInspected(text: string, start: number): Read | undefined {
 
 function readArray(source: Source, start: number): Read | InputProblem {
   const { text } = source
-  const sink = new ByteSink()
+  const sink = new ByteSink(source)
   const tokens = new Tokens(text, start, text.length)
   for (let kind = tokens.next(); kind === 'value' || kind === 'ellipsis'; kind = tokens.next()) {
     if (kind === 'ellipsis') {
@@ -98,7 +97,7 @@ function readArray(source: Source, start: number): Read | InputProblem {
       }
       return problemAt(source, 'value-over-255', tokens, facts)
     }
-    sink.push(value & 0xff)
+    sink.pushAt(value & 0xff, tokens.start, tokens.end)
   }
   const closed = tokens.kind === 'close'
   if (!closed) sink.hole()
@@ -106,15 +105,16 @@ function readArray(source: Source, start: number): Read | InputProblem {
 }
 
 /** `{"0":0,"1":21}`: the JSON of a Uint8Array. It ends where the indexes do not count up. */
-function readIndexed(text: string, start: number): Read | undefined {
-  const sink = new ByteSink()
+function readIndexed(source: Source, start: number): Read | undefined {
+  const { text } = source
+  const sink = new ByteSink(source)
   let at = start
   for (let index = 0; ; index++) {
     const from = at
     while (at < text.length && isDecimal(text.charCodeAt(at))) at++
     const value = Number(text.slice(from, Math.min(at, from + 4)))
     if (at === from || value > 255) return undefined
-    sink.push(value)
+    sink.pushAt(value, from, at)
     at = skipSpace(text, at, text.length)
     if (text[at] === '}') return sink.length > 1 ? { sink, end: at + 1 } : undefined
     at = afterKey(text, at, index + 1)

@@ -15,6 +15,7 @@ import { parseExactJson } from '../../message/exact-json.ts'
 import { fromKafkaJson } from '../../message/kafka-json.ts'
 import type { InputChunk, InputContext, InputHole } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../recovery.ts'
+import type { Source } from '../source.ts'
 
 /** The `apiName` of what is not a request or response. */
 const FORMATS: ReadonlyMap<unknown, Format> = new Map<unknown, Format>([
@@ -39,7 +40,7 @@ export const readFrameLines: FormReader = (source, forced) => {
   const elements = parseElements(source.text)
   const all = elements.map(frameIn)
   if (all.length > 0 && all.every((chunk) => chunk !== undefined))
-    return { form: 'frame-lines', chunks: all, skipped: [] }
+    return { form: 'frame-lines', chunks: withSpans(source, all), skipped: [] }
   if (
     all.some((chunk) => chunk !== undefined) ||
     elements.some(({ body, hex }) => body !== undefined && hex === undefined)
@@ -59,7 +60,7 @@ export const readFrameLines: FormReader = (source, forced) => {
     if (found.length > 0 && found.every((chunk) => chunk !== undefined)) for (const chunk of found) chunks.push(chunk)
     else skips.addLine(line, 'prose')
   }
-  if (chunks.length > 0) return { form: 'frame-lines', chunks, skipped: skips.list() }
+  if (chunks.length > 0) return { form: 'frame-lines', chunks: withSpans(source, chunks), skipped: skips.list() }
   if (forced === undefined && /"side"\s*:/.test(source.text) && !source.text.includes('"hex"'))
     return problemAt(
       source,
@@ -69,6 +70,22 @@ export const readFrameLines: FormReader = (source, forced) => {
     )
   const facts = { expected: '"hex"', actual: '', form: 'frame-lines' } as const
   return forced === undefined ? undefined : problemAt(source, 'not-this-form', { start: 0, end: 0 }, facts)
+}
+
+/** Each frame is in the next `hex` of its length, or else in the next `body`. */
+function withSpans({ text, tracksSpans }: Source, chunks: InputChunk[]): InputChunk[] {
+  if (!tracksSpans) return chunks
+  const values = text.matchAll(text.includes('"hex"') ? /"hex"\s*:\s*"([^"]*)/g : /"body"\s*:/g)
+  return chunks.map((chunk) => {
+    const length = 2 * chunk.bytes.length
+    for (let value = values.next().value; value; value = values.next().value) {
+      const end = value.index + value[0].length
+      if (value[1] === undefined) return { ...chunk, range: { start: end, end: text.length } }
+      if (value[1].length === length)
+        return { ...chunk, spans: Array.from({ length }, (_, i) => end - length + i + (i % 2)) }
+    }
+    return chunk
+  })
 }
 
 /** The elements of an array or of `frames`, or a single object. None if the text is not JSON. */

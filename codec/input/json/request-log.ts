@@ -1,4 +1,5 @@
-/** Reads a broker's request log: JSON with requestHeader, request and response, one entry a line, with or without a log prefix. */
+/** Reads JSON logs of requests and responses, with or without a log prefix: a broker's, and Kroxylicious' protocol log. */
+import { getApi } from '../../catalog/apis.ts'
 import { parseExactJson } from '../../message/exact-json.ts'
 import type { RequestLogEntry } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../recovery.ts'
@@ -15,7 +16,10 @@ export const readRequestLog: FormReader = (source, forced) => {
   const documents: RequestLogEntry[] = []
   let end = 0
   let floor = 0
-  const keys = Array.from(text.matchAll(/"requestHeader"\s*:/g), ({ index }) => index)
+  const keys = Array.from(
+    text.matchAll(/"requestHeader"\s*:|"header"\s*:(?=\s*\{[^{}]{0,999}"(?:REQUEST|RESPONSE)")/g),
+    ({ index }) => index,
+  )
   for (const [i, at] of keys.entries()) {
     const start = openingBefore(text, Math.max(floor, at - REACH), at)
     floor = at + KEY.length
@@ -29,7 +33,7 @@ export const readRequestLog: FormReader = (source, forced) => {
     if (!entry) continue
     floor = Math.max(floor, found.end)
     skips.add(end, found.start, 'prose')
-    documents.push(entry)
+    documents.push(source.tracksSpans ? { ...entry, range: found } : entry)
     ;({ end } = found)
   }
   const [document] = documents
@@ -81,7 +85,8 @@ function toEntry(source: Source, json: string, start: number): RequestLogEntry |
   } catch {
     return undefined
   }
-  if (typeof parsed !== 'object' || parsed === null || !('requestHeader' in parsed)) return undefined
+  if (typeof parsed !== 'object' || parsed === null) return undefined
+  if (!('requestHeader' in parsed)) return toProxyEntry(parsed, source.lineAt(start) + 1)
   const { requestHeader, request, response } = parsed as {
     requestHeader: unknown
     request?: unknown
@@ -90,4 +95,16 @@ function toEntry(source: Source, json: string, start: number): RequestLogEntry |
   if (typeof requestHeader !== 'object' || requestHeader === null) return undefined
   const entry = { requestHeader, request, line: source.lineAt(start) + 1 }
   return response === undefined || response === null ? entry : { ...entry, response }
+}
+
+/** Kroxylicious logs each frame by itself, with the API's name as in `ApiKeys`, and without bodies that hold credentials. */
+function toProxyEntry(
+  { header, payload = null }: { header?: unknown; payload?: unknown },
+  line: number,
+): RequestLogEntry {
+  const { type, apiKey, apiVersion, correlationId, clientId } = Object(header) as Record<string, unknown>
+  const requestApiKey = typeof apiKey === 'string' ? (getApi(apiKey.replaceAll('_', ''))?.apiKey ?? apiKey) : apiKey
+  const requestHeader = { requestApiKey, requestApiVersion: apiVersion, correlationId, clientId }
+  const side = type === 'RESPONSE' ? 'response' : 'request'
+  return { requestHeader, request: undefined, [side]: payload, side, line }
 }

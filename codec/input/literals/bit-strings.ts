@@ -54,7 +54,7 @@ interface Read {
 /** One bit string, with those joined to it; undefined where `<<` does not begin one, as in a shift or a here-document. */
 function readOne(source: Source, start: number, comments: Range[]): Read | InputProblem | undefined {
   const { text } = source
-  const bits = new Bits()
+  const bits = new Bits(new ByteSink(source))
   let end = start
   let whole = 0
   for (let at = start; ; at += JOINT.exec(text)![0].length) {
@@ -118,6 +118,7 @@ function readText(source: Source, at: number, bits: Bits): number | InputProblem
   const read = readQuoted(source, at, sink, 'utf8', 'bit-string')
   if (typeof read !== 'number') return read
   for (const byte of sink.view()) bits.add(byte, 8)
+  bits.sink.locate(at, read)
   TYPE.lastIndex = read
   return read + (TYPE.exec(source.text)?.[0].length ?? 0)
 }
@@ -146,6 +147,7 @@ function readNumber(source: Source, at: number, bits: Bits): number | InputProbl
   const encoded = /utf8/.test(type) ? utf8Encode(String.fromCodePoint(Number(value) & 0x1fffff)) : undefined
   if (encoded) for (const byte of encoded) bits.add(byte, 8)
   else bits.addInteger(value, width, /little/.test(type))
+  bits.sink.locate(at, end)
   return end
 }
 
@@ -167,9 +169,10 @@ function numberOf(literal: string): bigint {
 
 /** Joins bits to bytes. */
 class Bits {
-  readonly sink = new ByteSink()
   count = 0
   #held = 0
+
+  constructor(readonly sink: ByteSink) {}
 
   /** Adds the lowest `width` bits of a number, 8 at most. */
   add(value: number, width: number): void {

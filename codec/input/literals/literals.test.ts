@@ -108,7 +108,8 @@ describe('a literal', () => {
     expect(isInputProblem(answer) || answer.skipped.map(({ line, why }) => [line, why])).toEqual([
       [1, 'code'],
       [3, 'code'],
-      [3, 'code'],
+      [3, 'comment'],
+      [4, 'code'],
     ])
   })
 

@@ -2,7 +2,7 @@
 import type { InputChunk, InputForm, InputProblem } from '../parsed-input.ts'
 import { stripPackets } from '../packets/strip.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { hexValue, type Source } from '../source.ts'
+import type { Source } from '../source.ts'
 import { areFrames } from '../whole-frames.ts'
 import { findLists, type NumberList, type Traits } from './find-lists.ts'
 import { declarationAt, languageAt, peerOf } from './languages.ts'
@@ -27,7 +27,6 @@ interface Chosen {
   readonly language: InputForm | undefined
 }
 
-const MOST_PLACES = 160
 /** Shorter lists among words can be frames by chance. */
 const SMALLEST_FRAME = 10
 
@@ -139,24 +138,18 @@ function badValue(source: Source, list: NumberList, form: InputForm): InputProbl
   return problemAt(source, 'bad-character', bad, facts)
 }
 
-function readList(
-  source: Source,
-  list: NumberList,
-  form: InputForm,
-  skips: Skips,
-): { sink: ByteSink; places: number[] } | InputProblem {
+function readList(source: Source, list: NumberList, form: InputForm, skips: Skips): { sink: ByteSink } | InputProblem {
   const { text } = source
   const { traits } = list
   const bareBase = form === 'hex-list' || (form !== 'decimal-list' && isBareHex(traits)) ? 16 : 10
   const grouped = traits.longest > 2 && traits.longest === traits.shortest && traits.longest % 2 === 0
-  const sink = new ByteSink()
-  const places: number[] = []
+  const sink = new ByteSink(source)
   const tokens = new Tokens(text, list.valuesStart, list.valuesEnd)
   for (let kind = tokens.next(); kind !== 'end'; kind = tokens.next()) {
     if (kind === 'comment') skips.add(tokens.start, tokens.end, 'comment')
     else if (kind === 'ellipsis') sink.hole(tokens.more)
     else if (kind === 'value') {
-      if (grouped && tokens.base === 16) pushDigits(sink, text, tokens)
+      if (grouped && tokens.base === 16) sink.pushHex(text, tokens.digitsStart, tokens.digitsEnd)
       else {
         const value = tokens.valueIn(bareBase)
         const facts = {
@@ -169,17 +162,10 @@ function readList(
         if (value > 255 || value < -128) return problemAt(source, 'value-over-255', tokens, facts)
         sink.push(value & 0xff)
       }
-      if (places.length < MOST_PLACES) places.push(tokens.end)
+      sink.locate(tokens.start, tokens.end)
     }
   }
-  return { sink, places }
-}
-
-/** `0x00150012`: the digits in the order in which they are written. */
-function pushDigits(sink: ByteSink, text: string, { digitsStart, digitsEnd }: Tokens): void {
-  for (let at = digitsStart; at < digitsEnd; at += 2) {
-    sink.push(hexValue(text.charCodeAt(at)) * 16 + hexValue(text.charCodeAt(at + 1)))
-  }
+  return { sink }
 }
 
 /** The offset after the brackets that close a list. */

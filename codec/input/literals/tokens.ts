@@ -128,17 +128,7 @@ export class Tokens {
   #comment(at: number): TokenKind {
     if (this.#text.startsWith('//', at)) return this.#lineComment(at)
     if (!this.#text.startsWith('/*', at)) return this.#is('other', at + 1)
-    const close = this.#text.indexOf('*/', at + 2)
-    if (close < 0 || close + 2 > this.#limit) return this.#is('comment', this.#limit)
-    return this.#is('comment', this.#charactersEnd(close + 2))
-  }
-
-  /** Bytes shown as characters in a comment may contain the sign that ends it: then the last such sign on the line ends it. */
-  #charactersEnd(end: number): number {
-    const near = this.#text.slice(end, Math.min(this.#limit, end + 200))
-    const line = near.indexOf('\n')
-    const rest = line < 0 ? near : near.slice(0, line)
-    return rest.trimEnd().endsWith('*/') && !/\/\*|[,{}]/.test(rest) ? end + rest.lastIndexOf('*/') + 2 : end
+    return this.#is('comment', endOfBlockComment(this.#text, at, this.#limit))
   }
 
   #lineComment(at: number): TokenKind {
@@ -185,6 +175,14 @@ export class Tokens {
     while (at < this.#limit && isWordPart(this.#text.charCodeAt(at))) at++
     return at === start ? this.#is('other', start + 1) : this.#is('word', at)
   }
+}
+
+/** Bytes shown as characters in a comment may contain the sign that ends it: then the last such sign on the line ends it. */
+export function endOfBlockComment(text: string, at: number, limit: number): number {
+  const end = text.indexOf('*/', at + 2) + 2
+  if (end < 2 || end > limit) return limit
+  const [rest = ''] = text.slice(end, Math.min(limit, end + 200)).split('\n', 1)
+  return rest.trimEnd().endsWith('*/') && !/\/[*/]|[,{}]/.test(rest) ? end + rest.lastIndexOf('*/') + 2 : end
 }
 
 const NAMED: Partial<Record<string, number>> = { n: 10, r: 13, t: 9, a: 7, b: 8, v: 11, f: 12, e: 27 }

@@ -80,7 +80,7 @@ function readLines(source: Source): Log {
     if (!frame) continue
     skips.addWords(end, frame.start, 'prose')
     for (const comma of frame.commas ?? []) skips.add(comma, comma + 1, 'comma-between-names')
-    chunks.push(frame.chunk)
+    chunks.push(source.tracksSpans ? { ...frame.chunk, range: { start: frame.start, end: frame.end } } : frame.chunk)
     ;({ end } = frame)
   }
   skips.addWords(end, text.length, 'prose')

@@ -17,16 +17,40 @@ interface Turn {
   nextFrame: number
 }
 
+type Endpoints = Pick<TcpConnection, 'index' | 'names' | 'fromPort' | 'toPort'>
+
+/** A chunk with its position among those of all connections. */
+interface Ordered {
+  readonly order: number
+  readonly chunk: InputChunk
+}
+
+export const inOrder = (chunks: Ordered[]): InputChunk[] =>
+  chunks.sort((a, b) => a.order - b.order).map(({ chunk }) => chunk)
+
+const isInFrame = (turn: Turn): boolean => Math.abs(turn.nextFrame - turn.sink.length) > 0
+
 export class ChunkStream implements ByteStream {
-  readonly #connection: TcpConnection
-  readonly #views: ReadonlyMap<number, readonly Uint8Array[]>
+  readonly #connection: Endpoints
+  readonly #textOf: (place: number) => ByteSink | undefined
+  readonly #views: ReadonlyMap<number, readonly ByteSink[]>
   readonly #turns: Turn[] = []
   readonly #current: (Turn | undefined)[] = []
   #opener: Peer | undefined
+  #lastPeer: Peer | undefined
+  #isOneWay = true
   #close: PeerClose | undefined
 
-  /** `views` has, by packet, the bytes that Wireshark reassembled or decrypted. They replace its payload. */
-  constructor(connection: TcpConnection, views: ReadonlyMap<number, readonly Uint8Array[]>) {
+  /**
+   * `textOf` gives a packet as it was read from the text. `views` has, by packet, the bytes that Wireshark reassembled or
+   * decrypted. They replace its payload.
+   */
+  constructor(
+    connection: Endpoints,
+    textOf: (place: number) => ByteSink | undefined,
+    views: ReadonlyMap<number, readonly ByteSink[]> = new Map(),
+  ) {
+    this.#textOf = textOf
     this.#connection = connection
     this.#views = views
   }
@@ -39,11 +63,11 @@ export class ChunkStream implements ByteStream {
     const turn = this.#turnOf(peer, place)
     const { sink } = turn
     const before = sink.length
-    sink.append(data.subarray(start, end))
+    appendFrom(sink, data.subarray(start, end), this.#textOf(place))
     for (const view of this.#views.get(place) ?? []) {
-      if (endsWith(sink.view(), view)) continue
+      if (endsWith(sink.view(), view.view())) continue
       sink.cutTo(before)
-      sink.append(view)
+      appendFrom(sink, view.view(), view)
     }
     turn.times.push({ end: sink.length, time })
     while (turn.nextFrame + 4 <= sink.length) {
@@ -65,18 +89,35 @@ export class ChunkStream implements ByteStream {
     this.#close = close
   }
 
-  /** The chunks, each with its position among those of all connections. */
-  chunks(hasTimes: boolean): { readonly order: number; readonly chunk: InputChunk }[] {
-    const { index, names, fromPort, toPort } = this.#connection
+  get isEmpty(): boolean {
+    return this.#turns.length === 0
+  }
+
+  /** What a side has sent in its current turn. */
+  pending(peer: Peer): Uint8Array | undefined {
+    return this.#current[peer]?.sink.view()
+  }
+
+  /** Whether a side is in the middle of a frame, or owes a response. */
+  awaits(peer: Peer): boolean {
+    const turn = this.#current[peer]
+    return (turn !== undefined && isInFrame(turn)) || (this.#lastPeer !== peer && peer !== (this.#opener ?? 0))
+  }
+
+  /** Removes and returns the chunks: all, or those before the first incomplete frame. */
+  drain(hasTimes: boolean, all: boolean, index = this.#connection.index): Ordered[] {
+    const open = all ? -1 : this.#turns.findIndex((turn) => isInFrame(turn) && this.#goesOn(turn))
+    const turns = this.#turns.splice(0, open < 0 ? this.#turns.length : open)
+    for (const turn of turns) if (this.#current[turn.peer] === turn) this.#current[turn.peer] = undefined
+    const { names, fromPort, toPort } = this.#connection
     const client = this.#opener ?? clientByPorts(fromPort, toPort)
     const connection = {
       id: index,
-      ...(client !== undefined && { client: names[client], broker: names[otherPeer(client)] }),
+      ...(client !== undefined && names[0] !== '' && { client: names[client], broker: names[otherPeer(client)] }),
     }
-    const isOneWay = new Set(this.#turns.map(({ peer }) => peer)).size === 1
-    return this.#turns.map(({ peer, sink, order, times }, i) => {
-      const unnamed = isOneWay ? undefined : peer
-      const close = i === this.#turns.length - 1 && client !== undefined ? this.#close : undefined
+    return turns.map(({ peer, sink, order, times }, i) => {
+      const unnamed = this.#isOneWay ? undefined : peer
+      const close = i === turns.length - 1 && client !== undefined ? this.#close : undefined
       const chunk: InputChunk = {
         ...sink.chunk(client === undefined ? unnamed : peer === client ? 'client' : 'server'),
         connection,
@@ -89,15 +130,23 @@ export class ChunkStream implements ByteStream {
     })
   }
 
+  /** A frame goes on while the other side sends. Without the handshake, its size could be any four bytes. */
+  #goesOn(turn: Turn): boolean {
+    return (
+      turn === this.#current[turn.peer] &&
+      (turn === this.#turns.at(-1) || (this.#opener !== undefined && isInFrame(turn)))
+    )
+  }
+
   #turnOf(peer: Peer, packet: number): Turn {
     const current = this.#current[peer]
     const last = this.#turns.at(-1)
-    // A frame goes on while the other side sends. Without the handshake, its size could be any four bytes.
-    const isInFrame = current && this.#opener !== undefined && Math.abs(current.nextFrame - current.sink.length) > 0
-    if (current && (current === last || isInFrame === true)) return current
+    this.#isOneWay &&= peer === (this.#lastPeer ?? peer)
+    this.#lastPeer = peer
+    if (current && this.#goesOn(current)) return current
     const turn: Turn = {
       peer,
-      sink: new ByteSink(),
+      sink: new ByteSink(this.#textOf(packet)),
       order: Math.max(packet, last?.order ?? 0),
       times: [],
       nextFrame: 0,
@@ -109,3 +158,11 @@ export class ChunkStream implements ByteStream {
 
 const endsWith = (bytes: Uint8Array, tail: Uint8Array): boolean =>
   bytes.length >= tail.length && tail.every((byte, i) => byte === bytes[bytes.length - tail.length + i])
+
+/** Appends a part of a packet, with its spans. Bytes that TCP had to hold back are a copy of the packet's end. */
+function appendFrom(sink: ByteSink, bytes: Uint8Array, packet: ByteSink | undefined): void {
+  if (!packet?.tracksSpans) return sink.append(bytes)
+  const first = bytes.buffer === packet.view().buffer ? bytes.byteOffset : packet.length - bytes.length
+  for (const [i, byte] of bytes.entries())
+    sink.pushAt(byte, packet.spans[2 * (first + i)] ?? 0, packet.spans[2 * (first + i) + 1] ?? 0)
+}

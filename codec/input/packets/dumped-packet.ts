@@ -48,19 +48,31 @@ export function parseTime(text: string): number | undefined {
   )
 }
 
-/** Times since the first packet. A packet without a time gets that of the one before. */
-export function toRelativeTimes(printed: readonly (number | undefined)[]): (number | undefined)[] {
-  const known = printed.filter((time) => time !== undefined)
-  let [previous] = known
-  if (previous === undefined) return [...printed]
-  // `tcpdump -ttt` prints the time since the previous packet, so its times often do not rise.
-  const areDeltas =
-    previous === 0 && known.filter((time, i) => time > 0 && time <= (known[i - 1] ?? 0)).length > known.length / 8
-  let elapsed = 0
-  return printed.map((time) => {
-    if (time === undefined) return elapsed
-    const step = areDeltas ? time : time - previous!
-    previous = time
-    return (elapsed += step < -DAY / 2 && time < DAY ? step + DAY : step)
-  })
+/** Turns printed times into times since the first one. */
+export class Clock {
+  #previous: number | undefined
+  #elapsed = 0
+  #areDeltas = false
+
+  get hasTimes(): boolean {
+    return this.#previous !== undefined
+  }
+
+  /** For the next packets. A packet without a time gets that of the one before. */
+  elapsed(printed: readonly (number | undefined)[]): (number | undefined)[] {
+    if (!this.hasTimes) {
+      const known = printed.filter((time) => time !== undefined)
+      if (known.length === 0) return [...printed]
+      this.#previous = known[0]
+      // `tcpdump -ttt` prints the time since the previous packet, so its times often do not rise.
+      this.#areDeltas =
+        known[0] === 0 && known.filter((time, i) => time > 0 && time <= (known[i - 1] ?? 0)).length > known.length / 8
+    }
+    return printed.map((time) => {
+      if (time === undefined) return this.#elapsed
+      const step = this.#areDeltas ? time : time - this.#previous!
+      this.#previous = time
+      return (this.#elapsed += step < -DAY / 2 && time < DAY ? step + DAY : step)
+    })
+  }
 }

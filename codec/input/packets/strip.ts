@@ -5,8 +5,8 @@ import { PreludeStage } from '../../net/prelude.ts'
 import { payloadLength, TcpReassembler } from '../../net/tcp.ts'
 import type { InputChunk, InputPacket } from '../parsed-input.ts'
 import type { ByteSink, Skips } from '../recovery.ts'
-import { ChunkStream } from './chunk-stream.ts'
-import { guessLink, parseTime, toRelativeTimes } from './dumped-packet.ts'
+import { ChunkStream, inOrder } from './chunk-stream.ts'
+import { Clock, guessLink, parseTime } from './dumped-packet.ts'
 import { sideByWords } from './sides.ts'
 
 /** One dump or one literal, perhaps a packet. */
@@ -16,10 +16,8 @@ export interface Piece {
   readonly heading: string
   /** All text since the previous piece. */
   readonly before?: string
-  /** Where its text begins, and where the text of the byte before a given one ends (for the first hundred or so). */
   readonly start: number
   readonly end: number
-  readonly places: readonly number[]
 }
 
 /** Wireshark's views of a packet that show the application's bytes better than the packet itself, and all other views. */
@@ -44,7 +42,7 @@ const plainChunk = ({ sink, heading }: Piece): InputChunk => sink.chunk(sideByWo
 /** The chunks that some pieces make. */
 export function stripPackets(pieces: readonly Piece[], skips: Skips): Stripped {
   const dumped: { readonly piece: Piece; readonly link: number }[] = []
-  const views = new Map<number, Uint8Array[]>()
+  const views = new Map<number, ByteSink[]>()
   const derived: Piece[] = []
   const plain: Piece[] = []
   for (const piece of pieces) {
@@ -57,27 +55,37 @@ export function stripPackets(pieces: readonly Piece[], skips: Skips): Stripped {
     if (link !== undefined) dumped.push({ piece, link })
     else if (!isView || last < 0) plain.push(piece)
     else if (!REASSEMBLED.test(section) && !DECRYPTED.test(section)) derived.push(piece)
-    else if (views.has(last)) views.get(last)!.push(piece.sink.view())
-    else views.set(last, [piece.sink.view()])
+    else if (views.has(last)) views.get(last)!.push(piece.sink)
+    else views.set(last, [piece.sink])
   }
-  const times = toRelativeTimes(dumped.map(({ piece }) => parseTime(piece.before ?? '')))
-  const capture = dumped.map(({ piece, link }, i) => ({ bytes: piece.sink.view(), link, time: times[i] }))
-  const read = capture.length === 0 ? undefined : reassemble(capture, views, true)
-  if (!read) return { chunks: pieces.map(plainChunk), packets: false }
+  if (dumped.length === 0) return { chunks: pieces.map(plainChunk), packets: false }
+  const printed = dumped.map(({ piece }) => parseTime(piece.before ?? ''))
+  const times = new Clock().elapsed(printed)
+  const capture = dumped.map(({ piece, link }, i) => ({
+    bytes: piece.sink.view(),
+    link,
+    time: times[i],
+    printedTime: printed[i],
+  }))
+  const isCapture = plain.length === 0 && views.size === 0
+  const join = (skipsPreludes: boolean): Joined =>
+    new PacketJoiner(skipsPreludes, (place) => dumped[place]?.piece.sink, views).join(capture, true)
+  const read = join(true)
+  if (!read.hasTcp) return { chunks: pieces.map(plainChunk), packets: false, ...(isCapture && { capture }) }
   // A proxy's header without anything after it is what the user asks about.
-  const { chunks, payloads, used } = read.chunks.length > 0 ? read : reassemble(capture, views, false)!
+  const { chunks, payloads, used } = read.chunks.length > 0 ? read : join(false)
   for (const [i, { piece }] of dumped.entries()) {
     const payload = payloads.get(i)
     if (payload === undefined) skips.add(piece.start, piece.end, 'no-payload')
-    else if (used.has(i)) skips.add(piece.start, piece.places[payload - 1] ?? piece.end, 'packet-headers')
+    else if (used.has(i)) skips.add(piece.start, piece.sink.spans[2 * payload - 1] ?? piece.end, 'packet-headers')
     else skips.add(piece.start, piece.end, 'sent-again')
   }
   for (const { start, end } of derived) skips.add(start, end, 'derived-section')
-  const isCapture = plain.length === 0 && views.size === 0
   return { chunks: [...chunks, ...plain.map(plainChunk)], packets: true, ...(isCapture && { capture }) }
 }
 
-interface Reassembled {
+interface Joined {
+  readonly hasTcp: boolean
   readonly chunks: InputChunk[]
   /** Where the TCP payload starts, for each packet that has one. */
   readonly payloads: ReadonlyMap<number, number>
@@ -85,36 +93,49 @@ interface Reassembled {
   readonly used: ReadonlySet<number>
 }
 
-/** Undefined if no packet is TCP. */
-function reassemble(
-  packets: readonly InputPacket[],
-  views: ReadonlyMap<number, readonly Uint8Array[]>,
-  skipsPreludes: boolean,
-): Reassembled | undefined {
-  const streams: ChunkStream[] = []
-  const payloads = new Map<number, number>()
-  const used = new Set<number>()
-  const tcp = new TcpReassembler({
-    connections: [],
-    openStream: (connection) => {
-      const stream = new ChunkStream(connection, views)
-      streams.push(stream)
-      return recordPlaces(skipsPreludes ? new PreludeStage(stream) : stream, used)
-    },
-  })
-  const parser = new PacketParser()
-  for (const [place, { bytes, link, time = 0 }] of packets.entries()) {
-    if (parser.parse(bytes, 0, bytes.length, link, place) !== 'tcp') continue
-    const { segment } = parser
-    if (payloadLength(segment) > 0) payloads.set(place, segment.start)
-    if (segment.start === segment.end) used.add(place)
-    tcp.take(parser.bytes, segment, { time, place, mark: 0 })
+/** Reassembles dumped packets into chunks, all at once or section by section. */
+export class PacketJoiner {
+  readonly #streams: ChunkStream[] = []
+  readonly #used = new Set<number>()
+  readonly #parser = new PacketParser()
+  readonly #tcp: TcpReassembler
+  #count = 0
+  #time: number | undefined
+
+  constructor(
+    skipsPreludes = true,
+    textOf: (place: number) => ByteSink | undefined = () => undefined,
+    views?: ReadonlyMap<number, readonly ByteSink[]>,
+  ) {
+    this.#tcp = new TcpReassembler({
+      connections: [],
+      openStream: (connection) => {
+        const stream = new ChunkStream(connection, textOf, views)
+        this.#streams.push(stream)
+        return recordPlaces(skipsPreludes ? new PreludeStage(stream) : stream, this.#used)
+      },
+    })
   }
-  if (streams.length === 0) return undefined
-  const { time } = packets.at(-1)!
-  tcp.end(time ?? 0)
-  const chunks = streams.flatMap((stream) => stream.chunks(time !== undefined)).sort((a, b) => a.order - b.order)
-  return { chunks: chunks.map(({ chunk }) => chunk), payloads, used }
+
+  join(packets: readonly InputPacket[], isLast: boolean): Joined {
+    const [parser, used] = [this.#parser, this.#used]
+    const payloads = new Map<number, number>()
+    used.clear()
+    for (const { bytes, link, time } of packets) {
+      const place = this.#count++
+      this.#time = time
+      if (parser.parse(bytes, 0, bytes.length, link, place) !== 'tcp') continue
+      const { segment } = parser
+      if (payloadLength(segment) > 0) payloads.set(place, segment.start)
+      if (segment.start === segment.end) used.add(place)
+      this.#tcp.take(parser.bytes, segment, { time: time ?? 0, place, mark: 0 })
+    }
+    if (isLast) this.#tcp.end(this.#time ?? 0)
+    const chunks = this.#streams.flatMap((stream) =>
+      stream.isEmpty ? [] : stream.drain(this.#time !== undefined, isLast),
+    )
+    return { chunks: inOrder(chunks), payloads, used, hasTcp: this.#streams.length > 0 }
+  }
 }
 
 /** A stage that notes which packets its bytes come from. */

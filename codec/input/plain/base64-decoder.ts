@@ -36,7 +36,7 @@ export function decodeBase64(text: string, start: number, end: number, sink = ne
       bits += 6
       if (bits >= 8) {
         bits -= 8
-        sink.push((held >> bits) & 0xff)
+        sink.pushAt((held >> bits) & 0xff, last, at + 1)
       }
       if (value >= 62 && (code === 0x2d || code === 0x5f)) urlSafe = true
     } else if (code === PADDING) {

@@ -1,7 +1,7 @@
 /** Reads base64 and base64url: a whole text of it, with or without line breaks, or long words of it among others. */
 import { stripPackets } from '../packets/strip.ts'
 import type { InputChunk } from '../parsed-input.ts'
-import { type FormReader, problemAt, type Recovered, Skips } from '../recovery.ts'
+import { ByteSink, type FormReader, problemAt, type Recovered, Skips } from '../recovery.ts'
 import { hexValue, isDecimal, isSpace, skipSpace, type Source, trimEnd } from '../source.ts'
 import { areFrames } from '../whole-frames.ts'
 import { base64Value, decodeBase64 } from './base64-decoder.ts'
@@ -18,7 +18,7 @@ export const readBase64: FormReader = (source, forced) => {
   const { text } = source
   const { start, end } = wholeRange(text)
   if (forced === undefined && !(isOneBlock(source, start, end) && looksEncoded(text, start, end, 6))) return undefined
-  const outcome = decodeBase64(text, start, end)
+  const outcome = decodeBase64(text, start, end, new ByteSink(source))
   if ('problem' in outcome) {
     if (forced === undefined && outcome.problem === 'base64-character') return undefined
     const facts = {
@@ -30,7 +30,7 @@ export const readBase64: FormReader = (source, forced) => {
   }
   const skips = new Skips(source)
   if (/\w/.test(text.slice(0, start))) skips.addWords(0, start, 'prose')
-  const { chunks } = stripPackets([{ sink: outcome.sink, heading: '', start, end, places: [] }], skips)
+  const { chunks } = stripPackets([{ sink: outcome.sink, heading: '', start, end }], skips)
   return { form: forced ?? (outcome.urlSafe ? 'base64url' : 'base64'), chunks, skipped: skips.list() }
 }
 
@@ -85,8 +85,15 @@ function readWords(source: Source, names: boolean): Recovered {
     if (at - start < SHORTEST_WORD) continue
     if (!names && !looksEncoded(text, start, at, SHORTEST_WORD)) continue
     if (!names && at - start < SURELY_NO_NAME && NAME.test(text.slice(start, at + 1))) continue
-    const outcome = decodeBase64(text, start, at)
+    const outcome = decodeBase64(text, start, at, new ByteSink(source))
     if ('problem' in outcome) continue
+    if (
+      !names &&
+      text[at - 1] !== '=' &&
+      isNoise(outcome.sink.view()) &&
+      !/base64/i.test(text.slice(Math.max(0, start - 40), start))
+    )
+      continue
     skips.add(end, start, 'prose')
     chunks.push(outcome.sink.chunk())
     urlSafe ||= outcome.urlSafe
@@ -96,6 +103,17 @@ function readWords(source: Source, names: boolean): Recovered {
   skips.add(end, text.length, 'prose')
   return { form: urlSafe ? 'base64url' : 'base64', chunks, skipped: skips.list() }
 }
+
+/** Kafka's names have at most 249 characters. */
+const MAX_NAME_BYTES = 187
+
+/** Names and ids decode to random bytes. Kafka's structures have runs of zeros, or are mostly ASCII. */
+const isNoise = (bytes: Uint8Array): boolean =>
+  bytes.length <= MAX_NAME_BYTES &&
+  !bytes.some((byte, i) => byte === 0 && bytes[i + 1] === 0) &&
+  (bytes.includes(0)
+    ? bytes.filter((byte) => byte >= 0x80).length * 8 > bytes.length
+    : bytes.some((byte) => byte >= 0x7f || byte < 0x20))
 
 /** Where the word at an offset ends. Lines of a single word each are one word, up to the first shorter line. */
 function endOfLines(source: Source, start: number): number {

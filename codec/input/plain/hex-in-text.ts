@@ -3,7 +3,7 @@ import { sideByWords } from '../packets/sides.ts'
 import { stripPackets } from '../packets/strip.ts'
 import type { InputChunk, InputDirection } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { hexValue, skipSpace, type Source } from '../source.ts'
+import { skipSpace, type Source } from '../source.ts'
 import { endOfFrames, isSizeOf } from '../whole-frames.ts'
 import { type Run, runsOf } from './find-runs.ts'
 
@@ -22,14 +22,14 @@ export const readHexInText: FormReader = (source, forced) => {
     )
   }
   const skips = new Skips(source)
-  const parts = new Parts()
+  const parts = new Parts(source)
   let end = 0
   for (const run of runs) {
     const words = source.text.slice(end, run.start)
     const prose = /\w/.test(words.replace(/0x$/, ''))
     if (prose) skips.add(end, run.start, 'prose')
     const sink = parts.next(prose, sideByWords(words), areQuoted(words) ? countOf(run) : undefined)
-    readRun(source.text, run, sink)
+    for (let i = 0; i < run.pieces.length; i += 2) sink.pushHex(source.text, run.pieces[i]!, run.pieces[i + 1]!)
     const cut = CUT.exec(source.text.slice(run.end, run.end + 60))
     if (cut) sink.hole(cut[1] === undefined ? undefined : Number(cut[1]))
     ;({ end } = run)
@@ -87,14 +87,6 @@ function countOf({ pieces }: Run): number {
   return digits / 2
 }
 
-function readRun(text: string, { pieces }: Run, sink: ByteSink): void {
-  for (let i = 0; i < pieces.length; i += 2) {
-    for (let at = pieces[i]!; at < pieces[i + 1]!; at += 2) {
-      sink.push(hexValue(text.charCodeAt(at)) * 16 + hexValue(text.charCodeAt(at + 1)))
-    }
-  }
-}
-
 interface Part {
   readonly sink: ByteSink
   direction: InputDirection | undefined
@@ -106,6 +98,8 @@ interface Part {
 class Parts {
   readonly #parts: Part[] = []
 
+  constructor(readonly source: Source) {}
+
   /** `quoted` is the number of bytes in a quotation of its own; only its size can be in the quotation before it. */
   next(prose: boolean, direction: InputDirection | undefined, quoted?: number): ByteSink {
     const last = this.#parts.at(-1)
@@ -115,14 +109,17 @@ class Parts {
       last.direction ??= last.sink.length === 0 ? direction : undefined
       return last.sink
     }
-    const part: Part = { sink: new ByteSink(), direction, boundary: 0 }
+    const part: Part = { sink: new ByteSink(this.source), direction, boundary: 0 }
     this.#parts.push(part)
     return part.sink
   }
 
   chunks(skips: Skips): InputChunk[] {
     return this.#parts.flatMap(({ sink, direction }) => {
-      const { chunks, packets } = stripPackets([{ sink, heading: '', start: 0, end: 0, places: [] }], skips)
+      const { chunks, packets } = stripPackets(
+        [{ sink, heading: '', start: sink.spans[0] ?? 0, end: sink.spans.at(-1) ?? 0 }],
+        skips,
+      )
       return packets ? chunks : [sink.chunk(direction)]
     })
   }

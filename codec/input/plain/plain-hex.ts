@@ -1,5 +1,4 @@
 /** Reads a text that is only hexadecimal bytes: with any separators and comments. */
-import { hexDecode } from '../../bytes/hex.ts'
 import { stripPackets } from '../packets/strip.ts'
 import type { InputProblem } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
@@ -9,7 +8,6 @@ import { isSlipInHex } from './typos.ts'
 
 const WRAPPER = /^(?:[xXhHb]|hex|HEX|base16|16)?\s*[:=('"#]+\s*/
 const LEAST_DIGITS_TO_BLAME = 8
-const MOST_PLACES = 160
 
 /** Facts about all runs of digits together. */
 class Shape implements HexVisitor {
@@ -70,7 +68,7 @@ export const readPlainHex: FormReader = (source, forced) => {
   scanHex(text, start, end, bytes)
   const problem = bytes.finish(shape)
   if (problem) return forced === undefined && !isWorthBlaming(shape) ? undefined : problem
-  const piece = { sink: bytes.sink, heading: '', start, end, places: bytes.places }
+  const piece = { sink: bytes.sink, heading: '', start, end }
   const { chunks } = stripPackets([piece], skips)
   return { form: 'hex', chunks, skipped: skips.list() }
 }
@@ -93,10 +91,18 @@ export const readDamagedHexLines: FormReader = (source) => {
     else runs.push({ digits, isWhole })
   }
   if (whole < MIN_WHOLE_LINES * others || isWholeFrames(runs.map(({ digits }) => digits).join(''))) return undefined
-  const chunks = runs.map(({ digits }) => ({
-    bytes: hexDecode(digits.slice(0, digits.length & ~1))!,
-    holes: digits.length % 2 === 0 ? [] : [{ at: digits.length >> 1 }],
-  }))
+  const { text } = source
+  let at = -1
+  const nextDigit = (): number => (at = skipSpace(text, at + 1, text.length))
+  const chunks = runs.map(({ digits }) => {
+    const sink = new ByteSink(source)
+    for (let i = 0; i < digits.length; i += 2) {
+      const start = nextDigit()
+      if (i + 1 < digits.length) sink.pushAt(parseInt(digits.slice(i, i + 2), 16), start, nextDigit() + 1)
+      else sink.hole()
+    }
+    return sink.chunk()
+  })
   return { form: 'hex', chunks, skipped: [] }
 }
 
@@ -142,8 +148,7 @@ function unwrapped(text: string): { start: number; end: number } {
 
 /** Joins digits to bytes, also where the end of a line is inside a byte. */
 class Emitter implements HexVisitor {
-  readonly sink = new ByteSink()
-  readonly places: number[] = []
+  readonly sink: ByteSink
   readonly #source: Source
   readonly #skips: Skips
   readonly #unpadded: boolean
@@ -152,6 +157,7 @@ class Emitter implements HexVisitor {
   #problem: { readonly start: number; readonly end: number } | undefined
 
   constructor(source: Source, skips: Skips, unpadded: boolean) {
+    this.sink = new ByteSink(source)
     this.#source = source
     this.#skips = skips
     this.#unpadded = unpadded
@@ -161,10 +167,15 @@ class Emitter implements HexVisitor {
     const { text } = this.#source
     let at = start
     if (this.#waiting && glued) {
-      this.#push(hexValue(text.charCodeAt(this.#waiting.end - 1)), hexValue(text.charCodeAt(at++)), at)
+      this.#push(
+        hexValue(text.charCodeAt(this.#waiting.end - 1)),
+        hexValue(text.charCodeAt(at++)),
+        at,
+        this.#waiting.end - 1,
+      )
       this.#waiting = undefined
     } else if (this.#waiting) this.#blame()
-    if (this.#unpadded && end - at === 1) this.#push(0, hexValue(text.charCodeAt(at++)), at)
+    if (this.#unpadded && end - at === 1) this.#push(0, hexValue(text.charCodeAt(at++)), at, start)
     for (; at + 1 < end; at += 2) this.#push(hexValue(text.charCodeAt(at)), hexValue(text.charCodeAt(at + 1)), at + 2)
     if (at < end) this.#waiting = { start, end }
   }
@@ -186,9 +197,8 @@ class Emitter implements HexVisitor {
     return problemAt(this.#source, 'odd-digits', { start: end - 1, end }, { expected: 'even', actual, form: 'hex' })
   }
 
-  #push(high: number, low: number, end: number): void {
-    this.sink.push(high * 16 + low)
-    if (this.places.length < MOST_PLACES) this.places.push(end)
+  #push(high: number, low: number, end: number, start = end - 2): void {
+    this.sink.pushAt(high * 16 + low, start, end)
   }
 
   #blame(): void {

@@ -2,7 +2,7 @@
 import type { InputChunk, InputDirection, InputForm } from '../parsed-input.ts'
 import { clientByPorts } from '../../net/segment.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { endOfHex, hexValue, skipSpace, type Source } from '../source.ts'
+import { endOfHex, skipSpace, type Source } from '../source.ts'
 import { cellsShown } from '../dumps/infer-style.ts'
 import { type Row, rowAfter } from '../dumps/row.ts'
 import { bytesIn, readRow, type Style } from '../dumps/style.ts'
@@ -17,11 +17,13 @@ const HEADER_LINE = /^(?:=+|Follow: .*|Filter: .*|Node [01]: .*)$/
 export class Turns {
   readonly #turns: { readonly side: 0 | 1; readonly sink: ByteSink }[] = []
 
+  constructor(readonly source: Source) {}
+
   /** Where the bytes of a side are added now. */
   of(side: 0 | 1): ByteSink {
     const last = this.#turns.at(-1)
     if (last?.side === side) return last.sink
-    const sink = new ByteSink()
+    const sink = new ByteSink(this.source)
     this.#turns.push({ side, sink })
     return sink
   }
@@ -40,7 +42,7 @@ export const readFollowStream: FormReader = (source, forced) => {
   if (form === undefined) return undefined
   const skips = new Skips(source)
   const ports: (number | undefined)[] = []
-  const turns = new Turns()
+  const turns = new Turns(source)
   const take = form === 'follow-hex' ? dumpRows(source, turns) : rawLines(source, turns)
   for (let line = 0; line < source.lineCount; line++) {
     if (take(line)) continue
@@ -74,7 +76,7 @@ function dumpRows(source: Source, turns: Turns): TakeLine {
     const there = bytesIn(text, last.row, ROW)
     const distance = next ? parseInt(next.digits, 16) - parseInt(last.row.digits, 16) : 0
     const count = distance > 0 && distance <= there ? distance : cellsShown(text, last.row, ROW) || Math.min(there, 16)
-    readRow(text, last.row, ROW, count, (byte) => last.sink.push(byte))
+    readRow(text, last.row, ROW, count, (byte, _, start, end) => last.sink.pushAt(byte, start, end))
     if (distance > count) last.sink.hole(distance - count)
     open[side] = undefined
   }
@@ -102,9 +104,7 @@ function rawLines(source: Source, turns: Turns): TakeLine {
     const from = skipSpace(text, start, end)
     const to = endOfHex(text, from, end)
     if (to === from || (to - from) % 2 !== 0 || skipSpace(text, to, end) < end) return false
-    const sink = turns.of(from > start ? 1 : 0)
-    for (let at = from; at < to; at += 2)
-      sink.push(hexValue(text.charCodeAt(at)) * 16 + hexValue(text.charCodeAt(at + 1)))
+    turns.of(from > start ? 1 : 0).pushHex(text, from, to)
     return true
   }
 }

@@ -9,7 +9,7 @@ const BINARY = /!!binary\s*(.*)$/
 export const readFollowYaml: FormReader = (source, forced) => {
   if (forced === undefined && !/!!binary/.test(source.text)) return undefined
   const skips = new Skips(source)
-  const turns = new Turns()
+  const turns = new Turns(source)
   const ports: (number | undefined)[] = []
   let peer = 0
   for (let line = 0; line < source.lineCount; line++) {

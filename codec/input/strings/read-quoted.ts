@@ -50,6 +50,7 @@ export function readInner(
   const { text } = source
   let at = start
   while (at < end) {
+    const from = at
     const code = text.charCodeAt(at)
     if (code === 0x5c) {
       const after = pushEscape(text, at, end, mode, sink)
@@ -70,6 +71,7 @@ export function readInner(
       pushCharacter(character, mode, sink)
       at += character > 0xffff ? 2 : 1
     }
+    sink.locate(from, at)
   }
   return undefined
 }

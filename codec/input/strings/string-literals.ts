@@ -39,7 +39,7 @@ export const readStringLiterals: FormReader = (source, forced) => {
   for (const literal of joined) {
     const between = chunks.length === 0 ? undefined : text.slice(end, literal.start)
     if (between === undefined || !isJoint(between)) {
-      chunks.push(new ByteSink())
+      chunks.push(new ByteSink(source))
       addSkip(skips, text, end, literal.start)
     } else addSkip(skips, text, end, literal.start, 'comment')
     const sink = chunks.at(-1)!
@@ -156,7 +156,7 @@ export const readBareEscapes: FormReader = (source, forced) => {
   const { text } = source
   if (forced === undefined && (text.match(/\\(?:x[0-9a-fA-F]{2}|[0-3][0-7]{2})/g)?.length ?? 0) < 2) return undefined
   const skips = new Skips(source)
-  const sink = new ByteSink()
+  const sink = new ByteSink(source)
   for (let line = 0; line < source.lineCount; line++) {
     const range = escapesIn(source, line)
     if (!range) {

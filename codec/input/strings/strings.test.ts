@@ -98,7 +98,7 @@ describe('string literals', () => {
     expect(isInputProblem(answer) || answer.skipped.map(({ text, why }) => [text, why])).toEqual([
       ['send("topic"); write(', 'code'],
       ["); don't write(", 'code'],
-      [') # "c"', 'code'],
+      ['# "c"', 'comment'],
     ])
   })
 

@@ -35,6 +35,8 @@ export function gzipDecompress(bytes: Uint8Array, output: Output): void {
 function readMember(bytes: Uint8Array, start: number, output: Output): number {
   const from = output.length
   const trailer = inflate(bytes, headEnd(bytes, start), output)
+  if (start > 0) output.tolerate(start, 'a second gzip member', 'one member')
+  if (bytes[start + 3]! >= HEAD_CRC) output.tolerate(start + 3, 'optional gzip header fields', 'none')
   need(bytes, trailer, TRAILER)
   const computed = crc32(output.view(from))
   const stored = littleEndian(bytes, trailer)

@@ -26,12 +26,14 @@ export function lz4Decompress(bytes: Uint8Array, output: Output, lenient = false
     if (magic >= 0x184d2a50 && magic <= 0x184d2a5f) {
       const size = uint32(bytes, at + 4, bytes.length)
       if (size > bytes.length - at - 8) throw new StreamError('truncated', at, size, bytes.length - at - 8)
+      output.tolerate(at, 'a skippable LZ4 frame', 'none')
       at += 8 + size
       continue
     }
     const found = hexEncode(bytes.subarray(at, at + 4), ' ')
     if (magic !== MAGIC)
       throw new StreamError(first === undefined ? 'corrupt' : 'trailing-bytes', at, '04 22 4d 18', found)
+    if (first !== undefined) output.tolerate(at, 'a second LZ4 frame', 'one frame')
     const frame = readFrame(bytes, at, output, lenient)
     first ??= frame.checksum
     at = frame.end
@@ -57,6 +59,9 @@ function readFrame(bytes: Uint8Array, start: number, output: Output, lenient: bo
   if (flags === undefined || sizes === undefined) throw new StreamError('truncated', start + 4, 3, end - start - 4)
   if (flags >> 6 !== 1) throw new StreamError('corrupt', start + 4, 'frame version 1', flags >> 6)
   if (((sizes >> 4) & 7) < 4) throw new StreamError('corrupt', start + 5, 'block size 4 to 7', (sizes >> 4) & 7)
+  if ((flags & 0x20) === 0) output.tolerate(start + 4, 'linked LZ4 blocks', 'independent blocks')
+  if ((flags & 1) !== 0) output.tolerate(start + 4, 'an LZ4 dictionary id', 'no dictionary')
+  if ((flags & 2) !== 0 || (sizes & 0x8f) !== 0) output.tolerate(start + 4, 'reserved LZ4 header bits set', 'zeros')
   const header = start + 6 + ((flags & 8) !== 0 ? 8 : 0) + ((flags & 1) !== 0 ? 4 : 0)
   const stored = bytes[header]
   if (stored === undefined) throw new StreamError('truncated', start + 6, header + 1 - start, end - start)

@@ -27,6 +27,13 @@ export function partly(read: () => unknown): void {
   }
 }
 
+/** A form that is read here, but that Kafka does not write. `offset` is in the compressed bytes. */
+export interface Deviation {
+  readonly offset: number
+  readonly expected: string
+  readonly actual: string
+}
+
 /** Up to this many bytes, a loop is faster than `set`. */
 const SHORT = 48
 
@@ -34,6 +41,7 @@ export class Output {
   #bytes: Uint8Array
   #view: DataView
   length = 0
+  readonly deviations: Deviation[] = []
 
   /** `limit`: the maximum number of bytes. */
   constructor(
@@ -52,6 +60,12 @@ export class Output {
     larger.set(this.#bytes.subarray(0, this.length))
     this.#bytes = larger
     this.#view = new DataView(larger.buffer)
+  }
+
+  /** Notes the first deviation of each kind. */
+  tolerate(offset: number, actual: string, expected: string): void {
+    if (this.deviations.every((known) => known.expected !== expected))
+      this.deviations.push({ offset, expected, actual })
   }
 
   #overLimit(offset: number): never {

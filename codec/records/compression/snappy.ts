@@ -20,14 +20,21 @@ export function snappyDecompress(bytes: Uint8Array, output: Output): void {
   // them.
   let at = XERIAL_HEADER
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+  const versions = [view.getInt32(XERIAL.length), view.getInt32(XERIAL.length + 4)]
+  if (versions.some((version) => version !== 1)) {
+    const order = versions.includes(1 << 24) ? ' (1 in little-endian byte order)' : ''
+    output.tolerate(XERIAL.length, `the xerial versions ${versions.join(' and ')}${order}`, '1 and 1, big-endian')
+  }
   while (at < bytes.length) {
     // Streams written one after another repeat the header.
     if (bytes.length - at >= XERIAL_HEADER && isXerial(bytes.subarray(at))) {
+      output.tolerate(at, 'a second xerial header', 'one header')
       at += XERIAL_HEADER
       continue
     }
     if (bytes.length - at < 4) throw new StreamError('truncated', at, 4, bytes.length - at)
     const size = blockLength(view, at)
+    if (size !== view.getInt32(at)) output.tolerate(at, 'a little-endian block length', 'big-endian lengths')
     if (size < 0) throw new StreamError('corrupt', at, 'a block length of 0 or more', size)
     if (size > bytes.length - at - 4) {
       partly(() => {

@@ -16,11 +16,13 @@ export function zstdDecompress(bytes: Uint8Array, output: Output): void {
     if (magic >= 0x184d2a50 && magic <= 0x184d2a5f) {
       const size = uint(bytes, at + 4, 4)
       if (size > bytes.length - at - 8) throw new StreamError('truncated', at, size, bytes.length - at - 8)
+      output.tolerate(at, 'a skippable zstd frame', 'none')
       at += 8 + size
       continue
     }
     const found = hexEncode(bytes.subarray(at, at + 4), ' ')
     if (magic !== MAGIC) throw new StreamError(frames === 0 ? 'corrupt' : 'trailing-bytes', at, '28 b5 2f fd', found)
+    if (frames > 0) output.tolerate(at, 'a second zstd frame', 'one frame')
     at = readFrame(bytes, at, output)
     frames++
   }

@@ -110,22 +110,37 @@ export class CaptureReader implements PacketSink {
   }
 }
 
-/**
- * Reads the packets of a dump such as `tcpdump -X` like a capture file. Returns false, with the list unchanged, if they are too
- * few to show a conversation: a single response, for example, can only be guessed from its bytes.
- */
-export function readDumpedCapture(packets: readonly InputPacket[], list: FrameList, options: ReadOptions): boolean {
-  const read = (capture: CaptureReader): void => {
-    for (const [place, { bytes, link, time = 0 }] of packets.entries())
-      capture.take(bytes, 0, bytes.length, link, time, place)
-    capture.end()
+/** Reads the packets of a dump such as `tcpdump -X` like a capture file, section by section. */
+export class DumpedCapture {
+  #reader: CaptureReader | undefined
+  #count = 0
+
+  constructor(
+    readonly list: FrameList,
+    readonly options: ReadOptions,
+  ) {}
+
+  /**
+   * Returns false, with the list unchanged, if these are all packets and too few to show a conversation: a single response, for
+   * example, can only be guessed from its bytes.
+   */
+  read(packets: readonly InputPacket[], isLast: boolean): boolean {
+    if (!this.#reader && isLast) {
+      const trial = new DumpedCapture(new FrameList(), {})
+      trial.read(packets, false)
+      trial.end()
+      if (trial.list.length === 0 && trial.list.connections.every(({ client }) => client === undefined)) return false
+    }
+    if (packets[0]?.time !== undefined) this.list.hasTimes = true
+    this.#reader ??= new CaptureReader(this.list, this.options)
+    for (const { bytes, link, time = 0 } of packets)
+      this.#reader.take(bytes, 0, bytes.length, link, time, this.#count++)
+    return true
   }
-  const trial = new FrameList()
-  read(new CaptureReader(trial, {}))
-  if (trial.length === 0 && trial.connections.every(({ client }) => client === undefined)) return false
-  if (packets[0]?.time !== undefined) list.hasTimes = true
-  read(new CaptureReader(list, options))
-  return true
+
+  end(): void {
+    this.#reader?.end()
+  }
 }
 
 /** Targets that are named. */

@@ -5,8 +5,8 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { FrameList } from '../../conversation/frame-list.ts'
 import { parseInput, type ParsedInput } from '../../input/parse-input.ts'
-import { decompressFile, readBytes } from '../read-file.ts'
-import { readSections } from './sections.ts'
+import { decompressFile, openContent, readBytes } from '../read-file.ts'
+import { findFramesInFile, readSections } from './sections.ts'
 import { readText } from './text.ts'
 
 const LOG = readFileSync(new URL('../../testdata/files/request-log-line.txt', import.meta.url), 'utf8').trim()
@@ -32,6 +32,8 @@ const FORMS: Record<string, (hex: string, dir: string) => string> = {
   lists: (hex) => `frame [${Buffer.from(hex, 'hex').join(', ')}]`,
   base64: (hex) => Buffer.from(hex, 'hex').toString('base64'),
   strings: (hex) => `frame b'${hex.replace(/../g, '\\x$&')}'`,
+  strace: (hex, dir) =>
+    `${dir === 'request' ? 'write' : 'read'}(5, "${hex.replace(/../g, '\\x$&')}", 99) = ${hex.length / 2}`,
   'JSON Lines': (hex, dir) => JSON.stringify({ dir, apiKey: 18, version: 0, hex }),
 }
 
@@ -81,6 +83,54 @@ it('accounts for each line of a request log', async () => {
     )
   })
   await fc.assert(property, { seed: 1, numRuns: 30 })
+})
+
+const dump = (hex: string, prefix = ''): string[] =>
+  hex
+    .match(/.{1,32}/g)!
+    .map((row, i) => `${prefix}${int32(16 * i).slice(prefix ? 4 : 0)}: ${row.replace(/.{4}/g, '$& ')}`)
+
+/** 10 bytes of a stream in an IPv4 packet, as tcpdump prints it. */
+function packet(payload: string, i: number): string[] {
+  const isRequest = i % 4 < 2
+  const ends = isRequest ? '0a0000010a0000029c402384' : '0a0000020a00000123849c40'
+  const sequence = int32(20 * (i >> 2) + 10 * (i % 2))
+  const hex = `450000320000400040060000${ends}${sequence}${int32(20 * ((i + 2) >> 2))}5018ffff00000000${payload}`
+  return [`10:00:00.${String(i).padStart(6, '0')} IP a.1 > b.2: Flags [P.], length 10`, ...dump(hex, '\t0x')]
+}
+
+const IDS = Array.from({ length: 40 }, (_, i) => i + 1)
+const FRAMES = IDS.flatMap((id) => [request(id), response(id)])
+const HALVES = FRAMES.join('').match(/.{20}/g)!
+const header = (id: number): string =>
+  `RequestHeader(apiKey=API_VERSIONS, apiVersion=0, clientId=shop-1, correlationId=${id}, headerVersion=1)`
+
+it.each<[string, string[]]>([
+  ['one long dump', dump(FRAMES.join(''))],
+  ['a dump of each frame', FRAMES.flatMap((hex) => dump(hex))],
+  ['tcpdump', HALVES.flatMap(packet)],
+  ['strace', HALVES.map((hex, i) => FORMS.strace!(hex, i % 4 < 2 ? 'request' : 'response'))],
+  [
+    'a Java log',
+    IDS.flatMap((id) => [
+      `Sending API_VERSIONS request with header ${header(id)} and timeout 30000 to node 1: ApiVersionsRequestData()`,
+      `Received API_VERSIONS response from node 1 for request with header ${header(id)}: ApiVersionsResponseData(errorCode=0, apiKeys=[ApiVersion(apiKey=18, minVersion=0, maxVersion=3)])`,
+    ]),
+  ],
+])('streams %s in sections, and counts the prose in it', async (_, lines) => {
+  for (const length of [1100, 1333, 1700]) {
+    const content = await openContent(inChunks(Buffer.from(lines.join('\n')), 1000))
+    const found: string[] = []
+    let sections = 0
+    for await (const { frames } of findFramesInFile(content, {}, length)) {
+      sections++
+      for await (const { bytes } of frames) found.push(Buffer.from(bytes).toString('hex'))
+    }
+    expect(found).toEqual(FRAMES)
+    expect(sections).toBeGreaterThan(2)
+    const list = await read(['Here it is:', ...lines.toSpliced(20, 0, 'then it hangs')], length)
+    expect([list.length, list.partner(79), list.skipped]).toEqual([80, 78, { 'text-line': 2 }])
+  }
 })
 
 it('does not end a section inside a wrapped frame', async () => {

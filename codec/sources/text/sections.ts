@@ -1,8 +1,8 @@
 /** Streams a long text in sections of whole lines, each of which is parsed like a paste. */
-import { int32At } from '../../bytes/numbers.ts'
 import { FrameFinder, recogniseInput } from '../../find-frames/find-frames.ts'
 import type { FindOptions, FoundInput } from '../../find-frames/found-frame.ts'
-import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from '../../input/parsed-input.ts'
+import { type InputProblem, isInputProblem, type ParsedInput } from '../../input/parsed-input.ts'
+import { ENTRY_FORMS, SectionParser } from '../../input/section-parser.ts'
 import { skipSpace, Source } from '../../input/source.ts'
 import { type FileContent, InputError, readBytes } from '../read-file.ts'
 
@@ -25,12 +25,13 @@ export async function* readSections<Parsed>(
   texts: AsyncIterable<string>,
   parse: (section: Section) => Parsed | undefined,
   length = SECTION_LENGTH,
+  trim = (lines: string) => lines.length,
 ): AsyncGenerator<Parsed> {
   let [buffered, line, offset, wanted] = ['', 0, 0, length]
   for await (const text of texts) {
     buffered += text
     for (let isIdle = text === '' && wanted === length; isIdle || buffered.length > wanted; isIdle = false) {
-      const end = isIdle ? findIdleEnd(buffered) : findSectionEnd(buffered, wanted)
+      const end = trim(buffered.slice(0, isIdle ? findIdleEnd(buffered) : findSectionEnd(buffered, wanted)))
       const source = new Source(buffered.slice(0, end))
       const parsed = end === 0 ? undefined : parse({ source, line, offset, isLast: false })
       if (parsed === undefined) {
@@ -54,7 +55,7 @@ export async function* readSections<Parsed>(
 /** The start of the last line up to `max` that does not continue pretty-printed JSON, or 0. */
 function findSectionEnd(text: string, max: number): number {
   for (let at = text.lastIndexOf('\n', max - 1); at > 0; at = text.lastIndexOf('\n', at - 1))
-    if (/^(?:[^\s"}\]]|[ \t]+[\da-f]{2}[\da-f ]{22})/i.test(text.slice(at + 1, at + 80))) return at + 1
+    if (/^(?:[^\s"}\]]|[ \t]+[\da-f]{2}[\da-f ]{22}|[ \t]+\d+[.: ])/i.test(text.slice(at + 1, at + 80))) return at + 1
   return 0
 }
 
@@ -74,11 +75,6 @@ export interface FoundSection extends FoundInput {
   readonly damagedLines: readonly number[]
 }
 
-/** In these forms, all other lines are skipped, even if they look like bytes. */
-const ENTRY_FORMS: readonly InputForm[] = ['request-log', 'frame-lines']
-/** Forms that can have a frame on each line. */
-const LINE_FORMS = /^(?:hex|hex-in-text|base64|base64url|escapes|node-buffer.*|.*-(?:list|literal|string))$/
-
 /**
  * The frames of a file. Lines, offsets and indexes count through all sections, and frames pair across them, so each section's
  * frames must be read before the next. Throws InputError.
@@ -94,44 +90,20 @@ export async function* findFramesInFile(
     yield { ...found, isLast: true, skippedLines: 0, damagedLines: [] }
     return
   }
-  let form: InputForm | undefined
+  const parser = new SectionParser((lines, form) => recogniseInput(lines, options.form ?? form))
   const parse = (section: Section): readonly [Section, ParsedInput | InputProblem] | undefined => {
     const { source, isLast } = section
     options.onProgress?.({ stage: 'text', done: section.offset, total: section.offset + source.text.length })
-    const input = recogniseInput(source.text, options.form ?? ENTRY_FORMS.find((entries) => entries === form))
-    if (isInputProblem(input)) {
-      if (form === undefined) return isLast ? [section, input] : undefined
-      return [section, ['empty', 'no-bytes', 'not-this-form'].includes(input.problem) ? asProse(source, form) : input]
-    }
-    if (!isLast && !isSelfContained(input, form !== undefined)) return undefined
-    form ??= input.form
-    return [section, input]
+    const input = parser.parse(source, isLast)
+    return input && [section, input]
   }
-  for await (const [section, input] of readSections(text, parse, sectionLength)) {
+  for await (const [section, input] of readSections(text, parse, sectionLength, (lines) => parser.trim(lines))) {
     const found = await finder.find(shiftPositions(input, section))
     const damagedLines = findDamagedLines(section.source.text, input).map((line) => section.line + line)
     const skippedLines = Math.max(0, countSkippedLines(section.source, input) - damagedLines.length)
     yield { ...found, isLast: section.isLast, skippedLines, damagedLines }
   }
 }
-
-function isSelfContained({ form, chunks, capture }: ParsedInput, isStreaming: boolean): boolean {
-  if (ENTRY_FORMS.includes(form) || (isStreaming && chunks.length === 0)) return true
-  // Connections and unnamed sides are numbered within a section.
-  const isNumbered = chunks.some(({ connection, direction }) => connection ?? typeof direction === 'number')
-  const bytes = chunks.at(-1)?.bytes
-  if (!bytes || !LINE_FORMS.test(form) || capture || isNumbered) return false
-  let at = 0
-  while (at + 4 <= bytes.length && int32At(bytes, at) >= 0) at += 4 + int32At(bytes, at)
-  return at === bytes.length
-}
-
-const asProse = ({ text }: Source, form: InputForm): ParsedInput => ({
-  form,
-  chunks: [],
-  skipped: [{ start: 0, end: text.length, line: 1, column: 1, text: text.slice(0, 400), why: 'prose' }],
-  alternatives: [],
-})
 
 function shiftPositions(input: ParsedInput | InputProblem, { line, offset }: Section): ParsedInput | InputProblem {
   if (offset === 0) return input
@@ -146,10 +118,15 @@ function shiftPositions(input: ParsedInput | InputProblem, { line, offset }: Sec
   return { ...input, skipped, ...(documents && { documents, document: documents[0] }) }
 }
 
-/** The lines that are not blank and consist of skipped parts only. */
+/** A row of a dump, or what tcpdump and tshark print above one. */
+const PACKET_LINE =
+  /^\s*(?:0x)?[\da-f]{4,8}:?\s+[\da-f]{2}|\S [>→] \S.*\d|\b(?:IP6?|ARP|STP|LLDP|MPLS)\b.*\blength|\(\d+ bytes\):?$/
+
+/** The lines that are not blank and consist of skipped parts only. Dumped packets and their summary lines are counted as packets. */
 export function countSkippedLines(source: Source, input: ParsedInput | InputProblem): number {
   const { text } = source
   const skipped = isInputProblem(input) || input.understood ? [{ start: 0, end: text.length }] : input.skipped
+  const isCapture = !isInputProblem(input) && input.capture !== undefined
   let count = 0
   for (let line = 0, next = 0; next < skipped.length && line < source.lineCount; line++) {
     const end = source.lineEnd(line)
@@ -159,13 +136,14 @@ export function countSkippedLines(source: Source, input: ParsedInput | InputProb
       at = skipSpace(text, Math.max(at, skipped[next]!.end), end)
       if (at >= end) break
     }
-    if (at >= end) count++
+    if (at >= end && !(isCapture && PACKET_LINE.test(source.line(line)))) count++
   }
   return count
 }
 
 /** Property names from the start, middle and end of an entry. */
-const ENTRY_PART = /"(?:dir":\s*"re|(?:hex|problems|requestHeader|totalTimeMs)"\s*:)|Completed request:\s*\{/
+const ENTRY_PART =
+  /"(?:dir":\s*"re|(?:hex|problems|requestHeader|totalTimeMs)"\s*:|type"\s*:\s*"RE(?:QUEST|SPONSE))|Completed request:\s*\{/
 
 /** The skipped lines of JSON Lines or of a request log that are not noise but what is left of an entry. They count from 1. */
 export function findDamagedLines(text: string, input: ParsedInput | InputProblem): number[] {

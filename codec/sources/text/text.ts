@@ -2,7 +2,7 @@
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { formatInputProblem, formatUnderstood } from '../../input/format-input.ts'
 import { isInputProblem } from '../../input/parsed-input.ts'
-import { readDumpedCapture } from '../capture/capture.ts'
+import { DumpedCapture } from '../capture/capture.ts'
 import { InputError, openContent } from '../read-file.ts'
 import type { FileSource, ReadOptions, SourceInput } from '../source.ts'
 import { FrameLister } from './frame-lister.ts'
@@ -47,6 +47,7 @@ export async function readText(
   }
   const content = await openContent(counted(), onRemark)
   const lister = new FrameLister(list, options)
+  const dumped = new DumpedCapture(list, options)
   for await (const section of findFramesInFile(content, signal ? { signal } : {}, sectionLength)) {
     const { input: found, frames, refused, count, skippedLines, damagedLines } = section
     if (isInputProblem(found)) {
@@ -54,12 +55,12 @@ export async function readText(
       list.skip(['no-bytes', 'tls-key-log'].includes(found.problem) ? 'text-line' : 'unparsed-line', skippedLines)
       continue
     }
-    if (found.capture && readDumpedCapture(found.capture, list, options)) continue
+    list.skip('text-line', skippedLines)
+    if (found.capture && dumped.read(found.capture, section.isLast)) continue
     if (found.understood) onRemark?.(formatUnderstood(found.understood).join(' '))
     for (const { line, reason } of refused) onRemark?.(`Line ${String(line)} cannot be encoded: ${reason}`)
     for (const line of damagedLines) onRemark?.(formatDamagedLine(line))
     list.skip('damaged-line', damagedLines.length)
-    list.skip('text-line', skippedLines)
     list.skip('refused-entry', refused.length)
     if (count === 0 && refused.length > 0) lister.connect()
     for await (const frame of frames) {
@@ -67,4 +68,5 @@ export async function readText(
       if (list.length % PROGRESS_FRAMES === 0) onProgress?.(bytesRead)
     }
   }
+  dumped.end()
 }

@@ -1,0 +1,123 @@
+/** Parses consecutive sections of one long text. Frames, connections and times continue from section to section. */
+import { concat } from '../bytes/byte-arrays.ts'
+import { int32At } from '../bytes/numbers.ts'
+import { DUMP_FORMS } from './dumps/hex-dump.ts'
+import { readBlocks } from './dumps/read-blocks.ts'
+import { Clock } from './packets/dumped-packet.ts'
+import { PacketJoiner } from './packets/strip.ts'
+import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from './parsed-input.ts'
+import { Skips } from './recovery.ts'
+import { Source } from './source.ts'
+import { StraceReader } from './streams/strace.ts'
+import { endOfFrames } from './whole-frames.ts'
+
+type Parsed = ParsedInput | InputProblem
+
+/** In these forms, all other lines are skipped, even if they look like bytes. */
+export const ENTRY_FORMS: readonly InputForm[] = ['request-log', 'frame-lines', 'message-log']
+/** Forms that can have a frame on each line. */
+const LINE_FORMS = /^(?:hex|hex-in-text|base64|base64url|escapes|node-buffer.*|.*-(?:list|literal|string))$/
+/** The characters at the end of a section in which a dump is looked for first. */
+const TAIL = 1 << 14
+/** The rows of a long dump that are left to the next section, which infers the style from them. */
+const MIN_ROWS = 8
+
+export class SectionParser {
+  #form: InputForm | undefined
+  #strace: StraceReader | undefined
+  #packets: PacketJoiner | undefined
+  readonly #clock = new Clock()
+  /** Whether the section ends inside a dump, and the incomplete frame at which the one before did. */
+  #endsInDump = false
+  #carried: Uint8Array | undefined
+
+  constructor(readonly recognise: (text: string, form: InputForm | undefined) => Parsed) {}
+
+  /** How much of some whole lines can be a section: it ends between two dumps, or well inside a long one. */
+  trim(text: string): number {
+    this.#endsInDump = false
+    if (this.#form && !DUMP_FORMS.includes(this.#form)) return text.length
+    for (let length = TAIL; ; length *= 8) {
+      const from = length < text.length ? text.lastIndexOf('\n', text.length - length) + 1 : 0
+      const tail = new Source(text.slice(from))
+      const blocks = readBlocks(tail, new Skips(tail))
+      const [last, before] = [blocks.at(-1), blocks.at(-2)]
+      if (!last) return text.length
+      if (before) return from + tail.lineStart(tail.lineAt(before.end) + 1)
+      if (from > 0) continue
+      let line = tail.lineAt(last.end) - MIN_ROWS
+      if (line + 2 * MIN_ROWS < tail.lineCount) return text.length
+      // A star stands for rows like the one before it.
+      while (line > 0 && [-1, 0, 1].some((step) => tail.line(line + step).trim() === '*')) line--
+      this.#endsInDump = true
+      return line > last.first.line + MIN_ROWS ? tail.lineStart(line) : 0
+    }
+  }
+
+  /** Undefined if a section other than the last cannot be read without what follows. */
+  parse(source: Source, isLast: boolean): Parsed | undefined {
+    if (this.#strace) return { ...this.#strace.read(source, isLast), alternatives: [] }
+    const form = this.#form
+    const input = this.recognise(source.text, form && (ENTRY_FORMS.includes(form) || this.#carried) ? form : undefined)
+    if (form === undefined && isLast) return input
+    if (isInputProblem(input)) {
+      if (form === undefined) return undefined
+      return ['empty', 'no-bytes', 'not-this-form'].includes(input.problem)
+        ? this.#join(asProse(source, form), isLast)
+        : input
+    }
+    if (input.form === 'strace') this.#strace = new StraceReader()
+    const joined = this.#strace ? this.parse(source, isLast) : this.#join(input, isLast)
+    if (joined) this.#form ??= input.form
+    return joined
+  }
+
+  #join(input: ParsedInput, isLast: boolean): ParsedInput | undefined {
+    const { form, chunks, capture } = input
+    if (capture ?? this.#packets) return this.#endsInDump && !isLast ? undefined : this.#joinPackets(input, isLast)
+    // Connections and unnamed sides are numbered within a section.
+    const isNumbered = chunks.some(({ connection, direction }) => connection ?? typeof direction === 'number')
+    if (DUMP_FORMS.includes(form) && !isNumbered) return this.#joinDump(input, isLast)
+    if (isLast || ENTRY_FORMS.includes(form) || (this.#form && chunks.length === 0)) return input
+    const bytes = chunks.at(-1)?.bytes
+    if (!bytes || !LINE_FORMS.test(form) || isNumbered) return undefined
+    let at = 0
+    while (at + 4 <= bytes.length && int32At(bytes, at) >= 0) at += 4 + int32At(bytes, at)
+    return at === bytes.length ? input : undefined
+  }
+
+  #joinPackets(input: ParsedInput, isLast: boolean): ParsedInput {
+    const packets = input.capture ?? []
+    const times = this.#clock.elapsed(packets.map(({ printedTime }) => printedTime))
+    const capture = packets.map((packet, i) => ({ ...packet, time: times[i] }))
+    const { chunks } = (this.#packets ??= new PacketJoiner()).join(capture, isLast)
+    return input.capture || input.chunks.length === 0
+      ? { ...input, capture, chunks }
+      : { ...input, chunks: [...chunks, ...input.chunks] }
+  }
+
+  #joinDump(input: ParsedInput, isLast: boolean): ParsedInput | undefined {
+    const chunks = [...input.chunks]
+    const carried = this.#carried
+    if (carried) {
+      const { bytes, holes, ...context } = chunks[0] ?? { bytes: new Uint8Array(0), holes: [] }
+      chunks[0] = {
+        ...context,
+        bytes: concat([carried, bytes]),
+        holes: holes.map((hole) => ({ ...hole, at: hole.at + carried.length })),
+      }
+    }
+    const last = this.#endsInDump && !isLast ? chunks.pop() : undefined
+    const end = last ? endOfFrames(last.bytes) : 0
+    if (last && (end === 0 || last.holes.length > 0)) return undefined
+    this.#carried = last?.bytes.slice(end)
+    return { ...input, chunks: last ? [...chunks, { ...last, bytes: last.bytes.subarray(0, end) }] : chunks }
+  }
+}
+
+const asProse = ({ text }: Source, form: InputForm): ParsedInput => ({
+  form,
+  chunks: [],
+  skipped: [{ start: 0, end: text.length, line: 1, column: 1, text: text.slice(0, 400), why: 'prose' }],
+  alternatives: [],
+})

@@ -1,0 +1,121 @@
+/** Joins the reads and writes of strace output into byte streams, by process and descriptor. */
+import { int32At } from '../../bytes/numbers.ts'
+import type { Range } from '../../bytes/range.ts'
+import type { ByteStream, Peer } from '../../net/byte-stream.ts'
+import { PreludeStage } from '../../net/prelude.ts'
+import { ChunkStream, inOrder } from '../packets/chunk-stream.ts'
+import { Clock, parseTime } from '../packets/dumped-packet.ts'
+import type { ParsedInput } from '../parsed-input.ts'
+import { type ByteSink, type FormReader, Skips } from '../recovery.ts'
+import type { Source } from '../source.ts'
+import { beginWithRequest } from '../whole-frames.ts'
+import { type Call, CallParser, hasCalls } from './strace-calls.ts'
+
+/** Without Kafka traffic, the strings of the text are left to other readers, which show what they are. */
+export const readStrace: FormReader = (source) => {
+  const found = hasCalls(source.text) ? new StraceReader().read(source, true) : undefined
+  return found?.chunks.length ? found : undefined
+}
+
+/** What a descriptor carried until it was closed. Peer 0 is the traced process. */
+interface Descriptor {
+  readonly chunks: ChunkStream
+  readonly stream: ByteStream
+  readonly ranges: Range[]
+  /** Its number among the connections, once it has shown Kafka traffic. */
+  id?: number
+}
+
+/** As `-yy` prints them. */
+const ENDPOINTS = /^<TCP(?:v6)?:\[([\w.:[\]]+:(\d+))->([\w.:[\]]+:(\d+))\]>$/
+/** A first frame that is larger shows nothing without a request header. */
+const MAX_FIRST_SIZE = 1 << 24
+
+/** Reads consecutive sections of one trace. */
+export class StraceReader {
+  readonly #parser = new CallParser()
+  readonly #clock = new Clock()
+  /** By descriptor, then by thread. */
+  readonly #open = new Map<string, Map<string, Descriptor>>()
+  readonly #active = new Set<Descriptor>()
+  #buffer: ByteSink | undefined
+  #calls = 0
+  #connections = 0
+
+  read(source: Source, isLast: boolean): Omit<ParsedInput, 'alternatives'> {
+    const calls = [...this.#parser.parse(source, isLast)]
+    const times = this.#clock.elapsed(calls.map(({ time }) => parseTime(time.replace(/(:\d\d) $/, '$1.000 '))))
+    for (const [i, call] of calls.entries()) this.#take(call, times[i] ?? 0)
+    const ranges: (Range & { readonly isKafka: boolean })[] = []
+    const chunks = [...this.#active].flatMap((descriptor) => {
+      const { id, stream, chunks: collected } = descriptor
+      if (isLast) stream.end(0)
+      for (const range of descriptor.ranges.splice(0)) ranges.push({ ...range, isKafka: id !== undefined })
+      const drained = collected.drain(this.#clock.hasTimes, isLast || id === undefined, id)
+      if (collected.isEmpty) this.#active.delete(descriptor)
+      return id === undefined ? [] : drained
+    })
+    const skips = new Skips(source)
+    let from = 0
+    for (const { start, end, isKafka } of ranges.sort((a, b) => a.start - b.start)) {
+      skips.addWords(from, start, 'system-call')
+      if (!isKafka) skips.add(start, end, 'other-descriptor')
+      from = end
+    }
+    skips.addWords(from, source.text.length, 'system-call')
+    return { form: 'strace', chunks: inOrder(chunks), skipped: skips.list() }
+  }
+
+  #take(call: Call, time: number): void {
+    const { name, buffers, pid, fd, result } = call
+    if (name === 'close' || name === 'connect') this.#open.get(fd)?.delete(pid)
+    const first = buffers.find(({ sink }) => sink.length > 0)?.sink.view()
+    if (!first || (result !== undefined && result <= 0)) return
+    const peer = /^(?:write|send)/.test(name) ? 0 : 1
+    const isRequest = beginWithRequest(first) && int32At(first, 0) > 0
+    const descriptor = this.#descriptorOf(call, peer, isRequest)
+    this.#active.add(descriptor)
+    for (const range of call.ranges) descriptor.ranges.push(range)
+    const origin = { place: this.#calls++, time, mark: 0 }
+    let left = result ?? buffers.reduce((sum, { sink }) => sum + sink.length, 0)
+    for (const { sink, length } of buffers) {
+      const [shown, sent] = [Math.min(sink.length, left), Math.min(length, left)]
+      this.#buffer = sink
+      if (shown > 0) descriptor.stream.push(peer, sink.view(), 0, shown, origin)
+      if (sent > shown) descriptor.stream.miss(peer, sent - shown, time)
+      left -= sent
+    }
+    if (left > 0) descriptor.stream.miss(peer, left, time)
+    const isKafka = isRequest || startsWithSize(first) || startsWithSize(descriptor.chunks.pending(peer))
+    if (isKafka && !call.about.startsWith('</')) descriptor.id ??= this.#connections++
+  }
+
+  /** Threads share descriptors, and strace prints thread ids like process ids. So bytes go to the stream that waits for them. */
+  #descriptorOf({ pid, fd, about }: Call, peer: Peer, isRequest: boolean): Descriptor {
+    const threads = this.#open.get(fd) ?? new Map<string, Descriptor>()
+    this.#open.set(fd, threads)
+    const key = about || pid
+    const own = threads.get(key)
+    const isWaiting = (one?: Descriptor): boolean => one?.id !== undefined && one.chunks.awaits(peer)
+    const found = about !== '' || isRequest || isWaiting(own) ? own : ([...threads.values()].findLast(isWaiting) ?? own)
+    if (found) return found
+    const [, local = '', fromPort, remote = '', toPort] = ENDPOINTS.exec(about) ?? []
+    const endpoints = {
+      index: 0,
+      names: [local, remote] as const,
+      fromPort: Number(fromPort ?? 0),
+      toPort: Number(toPort ?? 0),
+    }
+    const chunks = new ChunkStream(endpoints, () => this.#buffer)
+    const descriptor = { chunks, stream: new PreludeStage(chunks), ranges: [] }
+    if (isRequest) descriptor.stream.begin(peer)
+    threads.set(key, descriptor)
+    return descriptor
+  }
+}
+
+/** Whether the data of a call can be the start of a frame. Wake-up counters, TLS and text begin with a byte other than zero. */
+function startsWithSize(bytes: Uint8Array | undefined): boolean {
+  const size = !bytes || bytes.length < 4 ? 0 : int32At(bytes, 0)
+  return size >= 4 && size < MAX_FIRST_SIZE && size % 65536 !== 0
+}

@@ -1,0 +1,41 @@
+/** Log lines that name an API, and perhaps its version, but have no bytes. */
+import { getApi } from '../../catalog/apis.ts'
+import type { InputFact } from '../parsed-input.ts'
+import type { FormReader } from '../recovery.ts'
+
+/** `HeartbeatRequest (v3`, `Heartbeat(key: 12, version: 3`, `wrote Fetch v13`, `Sending LIST_OFFSETS`. */
+const MENTION =
+  /\b([A-Z][A-Za-z_]{3,60}?)(Request|Response)?(?:[ _(]{1,2}(?:key: \d+, )?(?:v|version[:=]? ?)(\d{1,3}))?\b/g
+const MAX_SEARCHED = 1 << 16
+const MAX_MENTIONS = 4
+
+/** The first APIs that a text names: `Heartbeat v3`. A plain word such as "Fetch" needs a version, or "request" beside it. */
+export function findApiMentions(text: string): string[] {
+  const found = new Set<string>()
+  for (const { 0: all, 1: name = '', 2: side, 3: version, index } of text.slice(0, MAX_SEARCHED).matchAll(MENTION)) {
+    const api = getApi(name.replaceAll('_', '')) ?? getApi(`${name}s`)
+    const around = text.slice(Math.max(0, index - 12), index + all.length + 12)
+    if (api && (side ?? version ?? /request|response|sending|api_?key/i.exec(around)))
+      found.add(version === undefined ? api.name : `${api.name} v${version}`)
+  }
+  return [...found].slice(0, MAX_MENTIONS)
+}
+
+/** What brokers log before they close the connection: since 4.0, and before. */
+const REJECTION =
+  /api\s+with\s+key\s+(\d{1,5})\s+(?:\(\w*\)\s+)?and\s+unsupported\s+version\s+(-?\d{1,5})|request api key (\w{1,60}) with version (\d{1,5}) which is not enabled/g
+
+export const readUnsupportedVersion: FormReader = (source) => {
+  const facts = new Map<string, InputFact>()
+  for (const { 0: all, 1: key, 2: version, 3: name = '', 4: older = '', index } of source.text.matchAll(REJECTION)) {
+    const api = getApi(key === undefined ? name.replaceAll('_', '') : Number(key))
+    facts.set(all, { name: api?.name ?? `API ${key ?? name}`, value: version ?? older, line: source.lineAt(index) + 1 })
+  }
+  if (facts.size === 0) return undefined
+  return {
+    form: 'text',
+    chunks: [],
+    skipped: [],
+    understood: { kind: 'unsupported-version', facts: [...facts.values()] },
+  }
+}
