@@ -18,6 +18,7 @@ const GROUPS = [
   'compression',
   'command',
   'hostile',
+  'diagnosis',
   'captures',
   'values',
   'segment',

@@ -1,6 +1,6 @@
 /** Applies the `fix` of the JSON as in docs/json-output.md: `hex` replaces the bytes from `start` to `end`. */
 import { describe, expect, it } from 'vitest'
-import { decodeFrame, encodeFrame, getMessage, hexEncode, isBroken, sampleValue, spliced } from '../../codec/index.ts'
+import { encodeRecords, hexEncode, isBroken } from '../../codec/index.ts'
 import { decodePlain } from '../../codec/inside/decode.ts'
 import { bytesOf } from '../../codec/testdata/fixtures.ts'
 import { MISTAKES, mutatedSubjects } from '../../codec/testdata/mutated-vectors.ts'
@@ -71,14 +71,10 @@ describe('the fix in the JSON of decode', () => {
 
 describe('the fix in the text of decode', () => {
   it('shows the bytes at the first difference of a long change', async () => {
-    const request = { side: 'request', apiKey: 8, version: 8 } as const
-    const body = sampleValue(getMessage('OffsetCommitRequest'), 8, 'populated')
-    const layout = decodeFrame(encodeFrame({ ...request, body }), request)
-    const tags = Array.from({ length: layout.rowCount }, (_, row) => row)
-      .filter((row) => layout.shape(row).role === 'tagCount' && layout.path(row).startsWith('body'))
-      .map((row) => ({ start: layout.start(row), end: layout.end(row), bytes: new Uint8Array() }))
-    const broken = spliced(layout.bytes, tags)
-    new DataView(broken.buffer).setInt32(0, broken.length - 4)
+    // A wrong record length makes the fix rewrite the whole batch.
+    const broken = await encodeRecords([{ records: [{ key: null, value: Buffer.from('kettle') }] }])
+    broken[61]! += 2
+    broken.fill(0, 17, 21)
     const { out } = await runWith(['decode'], broken)
     const [, put, old] = /write (.+) \.\.\. \(\d+ bytes\) instead of (.+) \.\.\. \(\d+ bytes\)/.exec(out) ?? []
     const same = put!.split(' ').map((pair, i) => pair === old!.split(' ')[i])

@@ -235,8 +235,9 @@ function fitting(context: Context, specs: Iterable<FrameSpec>, any: boolean): Ca
         : any && !hasSize(spec) && isCut(layout, MAX_UNSIZED))
     if (!fits && !cut && !any) continue
     const judgement = judged(context, spec, layout, cut)
-    // For a known API, a body that reads to its last byte outweighs a wrong size.
-    const one = any && isSized && fits ? { ...judgement, score: judgement.score + CLEAN } : judgement
+    // For a known API, a body that reads to its last byte outweighs a wrong size, and a truncated one fits too easily.
+    const bonus = !any ? 0 : isSized && fits ? CLEAN : cut ? -BROKEN : 0
+    const one = { ...judgement, score: judgement.score + bonus }
     found.push(isSized ? { ...one, clean: false, ...((fits || cut) && { nearly: true }) } : one)
   }
   return found

@@ -67,7 +67,13 @@ function editDecompressed(layout: Layout, edit: Edit): Uint8Array | Promise<Uint
 
 async function editField(layout: Layout, field: CompressedField, edit: Edit): Promise<Uint8Array> {
   const inner = await openCompressed(layout, field.row)
-  if (inner.problems.some(({ code }) => code.startsWith('stream-')))
+  const isPartial = inner.origin?.layout.problems.some(
+    ({ code, path }) => code === 'partial-batch' && path === inner.path(0),
+  )
+  if (
+    isPartial === true ||
+    inner.problems.some(({ code }) => code.startsWith('stream-') && code !== 'stream-nonstandard')
+  )
     throw new EncodeError(edit.path, `${field.codec} data that can be read to its end`, 'a broken stream')
   const bytes = spliceEdit(inner, edit)
   return spliceEdit(layout, {

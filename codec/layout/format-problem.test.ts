@@ -27,7 +27,7 @@ describe('formatProblem', () => {
   it('says where, what was expected and what was found', () => {
     const broken = frame.map((byte, i) => (i === 13 ? 0x7f : byte))
     expect(sentences(broken)).toEqual([
-      expect.stringMatching(/^At 0x000d, body\.Brokers\.length claims 126 elements but only \d+ bytes remain\./),
+      expect.stringMatching(/^At 0x000d, body\.Brokers\.length declares 126 elements but only \d+ bytes remain\./),
     ])
   })
 
@@ -36,21 +36,23 @@ describe('formatProblem', () => {
     const bytes = Uint8Array.of(0, 0, 0, 13, 0, 0, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0)
     const { problems } = decodeFrame(bytes, { side: 'response', apiKey: 16, version: 0 })
     expect(problems.map(formatProblem)).toEqual([
-      expect.stringContaining('claims 1 element but only 3 bytes remain. An element has at least 4 bytes. Check'),
+      expect.stringContaining('declares 1 element but only 3 bytes remain. An element has at least 4 bytes. Check'),
     ])
   })
 
   it('lists the known record types when one is unknown', () => {
     const said = (bytes: readonly number[], format: string): string | undefined =>
       decodeAs(Uint8Array.from(bytes), { format: `reading:${format}` }).problems.map(formatProblem)[0]
-    expect(said([0, 99, 1], 'OffsetCommitKey')).toContain('names record type 99, which is not known here; known are 1.')
+    expect(said([0, 99, 1], 'OffsetCommitKey')).toContain(
+      'names record type 99, which is unknown; the known types are 1.',
+    )
     expect(said([1, 100, 0], 'metadata-record')).toMatch(/names record type 100, .* known are 0, 1, 2, .*\d\. Check/)
   })
 
   it('calls a frame with missing bytes incomplete, and says what to do', () => {
     const [first] = sentences(frame.subarray(0, frame.length - 3))
     expect(first).toBe(
-      `At 0x0000, size states ${frame.length - 4} bytes but ${frame.length - 7} follow. If the input was cut off, paste the rest of it.`,
+      `At 0x0000, size declares ${frame.length - 4} bytes but ${frame.length - 7} follow. If the frame is truncated, paste the rest of it.`,
     )
   })
 
@@ -84,17 +86,17 @@ describe('formatProblem', () => {
     it('says where the stream ends too early', async () => {
       expect(await inside(1, (stream) => stream.subarray(0, stream.length - 3))).toEqual([
         expect.stringMatching(
-          /^At 0x[0-9a-f]{4}, records\.batch\[0\] the compressed stream ends too early: at byte \d+ it needs 8 and has 5\. /,
+          /^At 0x[0-9a-f]{4}, records\.batch\[0\]: the compressed stream is truncated: at byte \d+ it needs 8 and has 5\. /,
         ),
       ])
     })
 
     it('says where it breaks, and what should be there', async () => {
       expect(await inside(4, flipped(0))).toContainEqual(
-        expect.stringContaining('breaks at byte 0, which should hold 28 b5 2f fd and holds 29 b5 2f fd.'),
+        expect.stringContaining('is corrupt at byte 0, which should hold 28 b5 2f fd and holds 29 b5 2f fd.'),
       )
       expect(await inside(1, flipped(0))).toContainEqual(
-        expect.stringContaining('breaks at byte 0, which should hold 1f 8b and holds 1e 8b.'),
+        expect.stringContaining('is corrupt at byte 0, which should hold 1f 8b and holds 1e 8b.'),
       )
     })
 
@@ -105,7 +107,7 @@ describe('formatProblem', () => {
         ),
       ])
       expect(await inside(3, (stream) => Uint8Array.of(...stream, 9, 9, 9, 9))).toEqual([
-        expect.stringMatching(/is over at byte \d+, .* \(04 22 4d 18\), but 09 09 09 09 follows\.$/),
+        expect.stringMatching(/ends at byte \d+, .* \(04 22 4d 18\), but 09 09 09 09 follows\.$/),
       ])
     })
   })

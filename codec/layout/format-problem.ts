@@ -61,7 +61,7 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
   'crc-mismatch': (e, a, { cause = 'changed-after', covers }) =>
     `stores ${a}, but the bytes from ${covers?.sum === 'CRC-32' ? 'the magic to the end of the message' : 'the attributes to the end of the batch'} give ${e}. ${CRC_CAUSES[cause]}`,
   'record-count': (e, a) =>
-    `the batch header declares ${e} records, but there are ${a}. Check the record count and the last offset delta`,
+    `the batch header declares ${e === 1 ? '1 record' : `${e} records`}, but the batch has ${a}. Check the record count and the last offset delta`,
   'record-length': (e, a) => `declares ${bytes(a)}, but it needs ${e}. Check how the length was computed`,
   'batch-tail': () =>
     'begins in the middle of a batch. Snapshot chunks end at a byte limit, so the batch begins in the previous chunk',

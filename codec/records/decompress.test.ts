@@ -11,6 +11,8 @@ import { openCompressedRecords } from './open-compressed.ts'
 
 const text = utf8Encode('kettle, teapot, kettle, teapot and one more kettle. '.repeat(2000))
 
+const at = (offset: number): unknown => expect.objectContaining({ offset })
+
 describe('decompress', () => {
   it('reports the framing of snappy, and compress writes both framings', async () => {
     for (const framing of ['raw', 'xerial'] as const) {
@@ -24,11 +26,11 @@ describe('decompress', () => {
   it('accepts the two numbers of the xerial header in either byte order', async () => {
     const stream = await compress('snappy', text)
     stream.set([1, 0, 0, 0, 1, 0, 0, 0], 8)
-    expect(await decompress('snappy', stream)).toEqual({ bytes: text, framing: 'xerial' })
+    expect(await decompress('snappy', stream)).toEqual({ bytes: text, framing: 'xerial', deviations: [at(8)] })
     // Block lengths can be little-endian too, but only if the header is.
     const length = stream.slice(16, 20)
     stream.set(length.toReversed(), 16)
-    expect(await decompress('snappy', stream)).toEqual({ bytes: text, framing: 'xerial' })
+    expect(await decompress('snappy', stream)).toEqual({ bytes: text, framing: 'xerial', deviations: [at(8), at(16)] })
     stream.set([0, 0, 0, 1, 0, 0, 0, 1], 8)
     expect((await decompress('snappy', stream)).problem).toMatchObject({ offset: 16 })
   })
@@ -50,7 +52,7 @@ describe('decompress', () => {
     const stream = gzipSync(text)
     const head = [0x1f, 0x8b, 8, 4 | 8 | 16, 0, 0, 0, 0, 0, 3, 2, 0, 9, 9, 0x61, 0, 0x62, 0x63, 0]
     const named = Uint8Array.of(...head, ...stream.subarray(10))
-    expect(await decompress('gzip', named)).toEqual({ bytes: text })
+    expect(await decompress('gzip', named)).toEqual({ bytes: text, deviations: [at(3)] })
     expect((await decompress('gzip', named.subarray(0, 15))).problem).toMatchObject({ code: 'truncated' })
     const summed = Uint8Array.of(...head, 1, 2, ...stream.subarray(10))
     summed[3]! |= 2

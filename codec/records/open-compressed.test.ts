@@ -76,10 +76,8 @@ describe.each(SMALL)('a batch of magic $magic with $codec', ({ codec, bytes, con
       }
       const opened = await open(layout)
       expect(isPrefix(opened.bytes, content)).toBe(true)
-      // The framing of the Java client has no end mark: its header of 16 bytes without blocks is an empty stream.
-      const stream = layout.children(1).at(-1)!
-      if (codec !== 'snappy' || layout.end(stream) - layout.start(stream) !== 16)
-        expect(codes(opened)).toContain('stream-truncated')
+      expect(codes(layout)).toContain('partial-batch')
+      expect(opened.problems.filter(({ severity }) => severity !== 'info')).toEqual([])
       longest = Math.max(longest, opened.bytes.length)
     }
     // A zstd block cannot be read without its end, because its bits are read backwards from there.
@@ -138,7 +136,7 @@ describe.each(CHECKED)('%s with a checksum of its content', (codec, hex) => {
   it('is one stream with another that follows it', async () => {
     const opened = await open(decodeRecords(batchAround(codec, Uint8Array.of(...stream, ...stream), 6)))
     expect(opened.bytes).toEqual(Uint8Array.of(...plain, ...plain))
-    expect(opened.problems).toEqual([])
+    expect(opened.problems).toMatchObject([{ code: 'stream-nonstandard', severity: 'info', offset: stream.length }])
   })
 })
 

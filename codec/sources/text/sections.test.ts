@@ -99,6 +99,7 @@ function packet(payload: string, i: number): string[] {
   return [`10:00:00.${String(i).padStart(6, '0')} IP a.1 > b.2: Flags [P.], length 10`, ...dump(hex, '\t0x')]
 }
 
+const SYN = '4500002800004000400600000a0000010a0000029c402384ffffffff000000005002ffff00000000'
 const IDS = Array.from({ length: 40 }, (_, i) => i + 1)
 const FRAMES = IDS.flatMap((id) => [request(id), response(id)])
 const HALVES = FRAMES.join('').match(/.{20}/g)!
@@ -108,7 +109,7 @@ const header = (id: number): string =>
 it.each<[string, string[]]>([
   ['one long dump', dump(FRAMES.join(''))],
   ['a dump of each frame', FRAMES.flatMap((hex) => dump(hex))],
-  ['tcpdump', HALVES.flatMap(packet)],
+  ['tcpdump', [...dump(SYN, '\t0x'), '', '', ...HALVES.flatMap(packet)]],
   ['strace', HALVES.map((hex, i) => FORMS.strace!(hex, i % 4 < 2 ? 'request' : 'response'))],
   [
     'a Java log',

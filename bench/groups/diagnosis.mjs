@@ -1,0 +1,66 @@
+/** How often the diagnosis undoes generated mistakes, and how long it takes. */
+import { fileURLToPath } from 'node:url'
+import { runnerImport } from 'vite'
+import { diagnose } from '../../lib/index.js'
+import { cpuTime } from '../measure.mjs'
+
+/** For each source of frames and each number of mistakes. */
+const TRIALS = 1000
+const TIMED_TRIALS = 100
+const SEED = 20261225
+
+const generator = fileURLToPath(new URL('../../codec/testdata/diagnosis-trials.ts', import.meta.url))
+const { exampleFrames, recordedFrames, generateTrials, isIdentified, isRestored } = (await runnerImport(generator))
+  .module
+
+export function rows() {
+  const sources = { examples: exampleFrames(), 'recorded frames': recordedFrames() }
+  const all = []
+  const restored = Object.entries(sources).flatMap(([source, frames]) =>
+    [1, 2].map((mistakes) => {
+      const trials = [...generateTrials(frames, mistakes, TRIALS, SEED)]
+      all.push(...trials)
+      const { length } = trials.filter((trial) => isRestored(trial, diagnose(trial.broken, trial.known)))
+      const what = `first fix restores ${source}, ${mistakes === 1 ? 'one mistake' : 'two mistakes'}`
+      return { what, value: (100 * length) / TRIALS, unit: '%', goal: mistakes === 1 ? 95 : 80, isLeast: true }
+    }),
+  )
+  return [...restored, ...withoutContext(all), ...times(Object.values(sources).flat())]
+}
+
+function withoutContext(trials) {
+  const counts = { right: 0, guess: 0, certain: 0 }
+  for (const trial of trials) {
+    const diagnosis = diagnose(trial.broken)
+    counts[isIdentified(trial, diagnosis) ? 'right' : diagnosis.sure ? 'certain' : 'guess']++
+  }
+  return [
+    { what: 'without context: right side, API and version', value: (100 * counts.right) / trials.length, unit: '%' },
+    {
+      what: 'without context: wrong and "certain"',
+      value: (1000 * counts.certain) / trials.length,
+      unit: 'in 1,000',
+      goal: 1,
+    },
+  ]
+}
+
+function times(frames) {
+  const large = frames.filter(({ bytes }) => bytes.length >= 800 && bytes.length <= 1300)
+  const trials = [1, 2].flatMap((mistakes) => [...generateTrials(large, mistakes, TIMED_TRIALS, SEED)])
+  return [true, false].flatMap((isKnown) => {
+    const sorted = trials
+      .map(({ broken, known }) => {
+        const before = process.cpuUsage()
+        diagnose(broken, isKnown ? known : {})
+        return cpuTime(before)
+      })
+      .sort((a, b) => a - b)
+    return [50, 95].map((percent) => ({
+      what: `diagnose 1 kB ${isKnown ? 'of a known API' : 'without context'}, p${percent}`,
+      value: sorted[Math.floor((sorted.length * percent) / 100)],
+      unit: 'ms',
+      goal: 50,
+    }))
+  })
+}
