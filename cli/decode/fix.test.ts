@@ -1,6 +1,6 @@
 /** Applies the `fix` of the JSON as in docs/json-output.md: `hex` replaces the bytes from `start` to `end`. */
 import { describe, expect, it } from 'vitest'
-import { encodeRecords, hexEncode, isBroken } from '../../codec/index.ts'
+import { encodeFrame, encodeRecords, getMessage, hexEncode, isBroken, sampleValue } from '../../codec/index.ts'
 import { decodePlain } from '../../codec/inside/decode.ts'
 import { bytesOf } from '../../codec/testdata/fixtures.ts'
 import { MISTAKES, mutatedSubjects } from '../../codec/testdata/mutated-vectors.ts'
@@ -75,7 +75,7 @@ describe('the fix in the text of decode', () => {
     const broken = await encodeRecords([{ records: [{ key: null, value: Buffer.from('kettle') }] }])
     broken[61]! += 2
     broken.fill(0, 17, 21)
-    const { out } = await runWith(['decode'], broken)
+    const { out } = await runWith(['decode', '--layout', 'recordset'], broken)
     const [, put, old] = /write (.+) \.\.\. \(\d+ bytes\) instead of (.+) \.\.\. \(\d+ bytes\)/.exec(out) ?? []
     const same = put!.split(' ').map((pair, i) => pair === old!.split(' ')[i])
     expect(same.slice(0, 3)).toEqual([true, true, false])

@@ -46,7 +46,9 @@ describe('formatProblem', () => {
     expect(said([0, 99, 1], 'OffsetCommitKey')).toContain(
       'names record type 99, which is unknown; the known types are 1.',
     )
-    expect(said([1, 100, 0], 'metadata-record')).toMatch(/names record type 100, .* known are 0, 1, 2, .*\d\. Check/)
+    expect(said([1, 100, 0], 'metadata-record')).toMatch(
+      /names record type 100, .* known types are 0, 1, 2, .*\d\. Check/,
+    )
   })
 
   it('calls a frame with missing bytes incomplete, and says what to do', () => {
