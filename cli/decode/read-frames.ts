@@ -82,7 +82,11 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
       `this is a ${capture} capture: network packets and not frames. To see the frames in it: wirescope frames ${file ?? '-'}`,
     )
   const onProgress = (now: FindProgress): void => progress.step(progressWords(now))
-  const sections = findFramesInFile(content, { spec: chosen, onProgress, ...(form && { form }) }, SECTION_LENGTH)
+  const sections = findFramesInFile(
+    content,
+    { spec: chosen, schemas: supply.schemas, onProgress, ...(form && { form }) },
+    SECTION_LENGTH,
+  )
   const first = (await sections.next()).value!
   const found: InputSummary = {
     form: isInputProblem(first.input) ? null : first.input.form,

@@ -112,6 +112,25 @@ describe('frames', () => {
   })
 })
 
+describe('decode of a value alone', () => {
+  const values = VALUE_CAPTURES.flatMap(trueRecords).flatMap(({ key, value }) => (value ? [key, value] : []))
+  const decode = async (text: string, ...args: string[]) => (await run(['decode', ...args], utf8Encode(text))).out
+
+  it('shows the id without a schema, and the fields with one', async () => {
+    for (const { hex, schemaId } of values.filter((value) => value.schemaId)) {
+      expect(await decode(hex)).toContain(`schemaId int32 = ${schemaId!} `)
+      expect(await decode(hex, ...SCHEMAS)).toMatch(/payload bytes, (?:Avro|Protobuf|JSON)/)
+    }
+  })
+
+  it('says that the prefix is missing', async () => {
+    for (const { hex } of values.filter((value) => value.schemaGuid))
+      expect(await decode(hex, ...SCHEMAS)).toMatch(/fits (?:Avro|Protobuf).*prefix is missing/s)
+    for (const json of ['{"id": 1, "item": "kettle"}', '7b226964223a317d'])
+      expect(await decode(json)).toContain('Unknown magic byte')
+  })
+})
+
 describe('a segment', () => {
   it.each([SEGMENT, '-'])('has its aborted transactions marked, read from %s', async (name) => {
     const data = (producerId: bigint): RecordBatch => ({ attributes: 0x10, producerId, records: [textRecord('x')] })

@@ -28,6 +28,7 @@ import { hasSecrets } from '../layout/secrets.ts'
 import type { FindOptions, FoundFrame, FoundInput, RefusedEntry } from './found-frame.ts'
 import type { LoggedFrame } from './log-entry.ts'
 import { encodeLogEntry } from './log-entry.ts'
+import { isJsonValue, isLoneValue } from './lone-value.ts'
 import { Turns } from './turns.ts'
 
 /**
@@ -98,7 +99,7 @@ export function recogniseInput(
   if (form !== undefined || !isInputProblem(found) || found.problem !== 'no-bytes') return found
   // The response of a web server is text without a dump, but it can still be recognised.
   const foreign = foreignProtocol(bytes())
-  return foreign && foreign.protocol !== 'text' ? itself(bytes()) : found
+  return (foreign && foreign.protocol !== 'text') || isJsonValue(text) ? itself(bytes()) : found
 }
 
 const itself = (bytes: Uint8Array): ParsedInput => ({
@@ -112,7 +113,9 @@ const itself = (bytes: Uint8Array): ParsedInput => ({
 const MOST_READS = 60_000
 
 function framesIn(input: ParsedInput, firstChunk: number, { options, turns, state }: FrameFinder): FoundInput {
-  const { spec = {}, onProgress } = options
+  const { spec: stated = {}, schemas, onProgress } = options
+  const isValue = firstChunk === 0 && Object.keys(stated).length === 0 && isLoneValue(input.chunks, schemas)
+  const spec: Partial<FrameSpec> = isValue ? { format: 'reading:record-value' } : stated
   const parts = partsOf(input.chunks, spec)
   async function* frames(): AsyncGenerator<FoundFrame> {
     let done = 0

@@ -12,6 +12,7 @@ import type {
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
+import type { Schemas } from '../values/types.ts'
 
 /** One frame, or another piece of the input. Without `layout` it is plain data that can be sent to another thread. */
 export interface FoundFrame extends InputContext {
@@ -88,6 +89,8 @@ export interface FindOptions {
   readonly form?: InputForm
   /** Whether the chunks of a text say where each of their bytes is in it. */
   readonly spans?: boolean
+  /** With these, a key or value without a prefix is recognised too. */
+  readonly schemas?: Schemas | undefined
   /** What is known of every frame. */
   readonly spec?: Partial<FrameSpec>
   /** Stops the work: the pending promise rejects with the signal's reason. */

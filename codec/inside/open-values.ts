@@ -111,7 +111,7 @@ class ValuePass {
     const { maxRows = MAX_ROWS, topicNames } = this.options
     const parts = tape.shapes.map(recordPartOf)
     if (parts.every((part) => part === undefined)) return tape
-    const needsTopic = !this.origin && this.#schemas.bound.size > 0
+    const needsTopic = !this.origin && this.#schemas.all.length > 0
     for (let row = 0; row < tape.length; row++) {
       const { role } = tape.shape(row)
       if (role === 'batch' || role === 'message') {
@@ -135,7 +135,16 @@ class ValuePass {
   #finishEarly(row: number): Tape {
     const tape = this.#graft!.finish()
     const [start, end] = [this.layout.start(row), tape.bytes.length]
-    tape.note({ code: 'values-closed', severity: 'info', start, end, row: 0, expected: this.#addedRows, actual: '' })
+    tape.note({
+      code: 'values-closed',
+      severity: 'info',
+      start,
+      end,
+      row: 0,
+      path: `${this.layout.path(row)}.value`,
+      expected: this.#addedRows,
+      actual: '',
+    })
     return tape
   }
 

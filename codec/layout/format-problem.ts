@@ -108,7 +108,7 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
   'id-width': (e, a) =>
     `has a schema id of ${bytes(a)}. A deserializer that expects ${e} has the wrong id width and looks up another id. Confluent and Apicurio 3 use 4 bytes, Apicurio 2 uses 8`,
   'values-closed': (e) =>
-    `keys and values from here on stay bytes, after ${e} rows. The list of records decodes all of them`,
+    `and later values stay bytes, after the limit of ${e} rows. The table of records decodes all of them`,
   'needs-api': () => 'A response does not name its API. Choose the API and version of its request',
 }
 

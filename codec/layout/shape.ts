@@ -129,6 +129,13 @@ export interface NodeShape {
   readonly names?: Readonly<Record<number, string>>
   /** What a value stands for, such as the date of a timestamp. */
   readonly meaning?: (value: Value) => string | undefined
+  /** For the data of a key or value: its id or topic, such as `id:12`, and the files that decoded it, its own first. */
+  readonly schemaUse?: {
+    readonly target: string
+    readonly files: readonly string[]
+    readonly message?: string | undefined
+    readonly isChosen: boolean
+  }
   /** For zlib data: adds the rows of the inflated bytes. */
   readonly readInflated?: (tape: Tape) => void
 }

@@ -16,7 +16,8 @@ export const CSV_HEADER =
 /** With its line break. */
 export function formatRecord(record: ListedRecord, format: RecordFormat, origin: RecordOrigin): string {
   if (format === 'csv') return `${toCsv(record, origin)}\r\n`
-  return `${format === 'jsonl' ? visibleJsonText(toJson(record, origin)) : `${origin.apiName.padEnd(7)} ${recordToText(record)}`}\n`
+  if (format === 'jsonl') return `${visibleJsonText(toJson(record, origin))}\n`
+  return `${origin.apiName === 'RecordBatch' ? '' : origin.apiName.padEnd(7) + ' '}${recordToText(record)}\n`
 }
 
 export function listMarks({ batch, raw }: ListedRecord): string[] {
@@ -42,8 +43,11 @@ export function formatTimestamp(timestamp: Long | null): string {
 
 const isString = ({ format }: DecodedPart): boolean => format === 'text' || format === 'bytes' || format === 'masked'
 
+/** Most keys need no escapes, and the test takes a fraction of the time of JSON.stringify. */
+const quote = (text: string): string => (/[^ !#-[\]-~]/.test(text) ? JSON.stringify(text) : `"${text}"`)
+
 const partToJson = (part: DecodedPart | null): string =>
-  !part ? 'null' : isString(part) ? JSON.stringify(part.text) : part.text
+  !part ? 'null' : isString(part) ? quote(part.text) : part.text
 
 const partToText = (part: DecodedPart | null): string =>
   part?.format === 'bytes' ? `0x${part.text}` : partToJson(part)

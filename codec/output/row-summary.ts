@@ -12,7 +12,9 @@ export function summarizeRow(layout: Layout, row: number): string | undefined {
     const indexes = childRows(layout.tape, row)
       .slice(1)
       .map((child) => Number(layout.value(child)))
-    return `[${indexes.join(', ') || '0'}]`
+    return indexes.length === 0
+      ? '[0]'
+      : `${indexes.length} element${indexes.length === 1 ? '' : 's'}: [${indexes.join(', ')}]`
   }
   if (words !== 'json.syntax' && (words !== 'json.value' || code === 'none')) return undefined
   // JSON is already escaped.

@@ -86,7 +86,8 @@ export const isSchemaHeader = (key: string): boolean => key === '__key_schema_id
 
 /** The last header with a schema id wins, also over a prefix. */
 export function detectHeader(headers: readonly RecordHeader[], part: RecordPart): Framing | undefined {
-  if (!headers.some(({ key }) => isSchemaHeader(key) || key.startsWith('apicurio.'))) return undefined
+  if (headers.length === 0 || !headers.some(({ key }) => isSchemaHeader(key) || key.startsWith('apicurio.')))
+    return undefined
   const find = (name: string) => headers.findLast(({ key }) => key === name)?.value
   const confluent = find(`__${part}_schema_id`)
   const prefix = confluent && confluent[0]! <= 1 ? readPrefix(confluent) : undefined

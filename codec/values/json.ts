@@ -8,25 +8,23 @@ import type { NestedFormat } from '../payloads/nested-format.ts'
 import { shapeOn } from '../payloads/payload-rows.ts'
 import { JSON_TEXT } from '../payloads/plain-formats.ts'
 import type { Value } from '../schema/types.ts'
+import { isJson, isJsonDocument } from './is-json.ts'
 import { MAX_VALUE_DEPTH, ValueError, type ValueType } from './types.ts'
 
 /** A longer document is one row. */
 const MAX_BYTES_WITH_ROWS = 1 << 18
 
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text)
-    return true
-  } catch {
-    return false
-  }
+/** Valid JSON in one line; undefined if it is not UTF-8. A line break can only be between tokens. */
+function readJson(bytes: Uint8Array): string | undefined {
+  const text = utf8Decode(bytes)
+  if (text.includes('\ufffd') && !isUtf8(bytes, 0, bytes.length)) return undefined
+  return text.includes('\n') || text.includes('\r') || text.includes('\t')
+    ? text.replace(/[\n\r\t][\n\r\t ]*/g, '')
+    : text
 }
 
-/** Only objects and arrays count: the key `42` is more likely text. */
-export const isJsonDocument = (text: string): boolean => /^\s*(?:\{\s*["}]|\[)/.test(text) && isJson(text)
-
-/** In valid JSON, a line break can only be between tokens. */
-export const toOneLine = (json: string): string => json.replace(/[\n\r\t][\n\r\t ]*/g, '')
+export const readJsonDocument = (bytes: Uint8Array): string | undefined =>
+  isJsonDocument(bytes) ? readJson(bytes) : undefined
 
 /** The bytes as text, unless they are invalid UTF-8 or have control characters other than tabs and line breaks. */
 export function readText(bytes: Uint8Array): string | undefined {
@@ -63,12 +61,12 @@ const QUOTE = 0x22
 const BACKSLASH = 0x5c
 
 const encodeToken = (value: Value): Uint8Array => {
-  if (typeof value === 'string' && isJson(value)) return utf8Encode(value)
+  if (typeof value === 'string' && isJson(utf8Encode(value))) return utf8Encode(value)
   throw new EncodeError('value', 'a JSON value', describe(value))
 }
 
 const encodeStringContent = (value: Value): Uint8Array => {
-  if (typeof value === 'string' && isJson(`"${value}"`)) return utf8Encode(value)
+  if (typeof value === 'string' && isJson(utf8Encode(`"${value}"`))) return utf8Encode(value)
   throw new EncodeError('value', 'text with its quotes and backslashes escaped', describe(value))
 }
 
@@ -180,13 +178,15 @@ const TYPES: Readonly<Record<string, string>> = {
 export const JSON_TYPE: ValueType = {
   kind: 'json',
   name: '',
+  files: [],
   decode: (bytes, start) => {
-    const text = utf8Decode(bytes.subarray(start))
-    if (!isJson(text) || !isUtf8(bytes, start, bytes.length)) throw new ValueError(start, 'it is not valid JSON')
-    return { json: toOneLine(text), end: bytes.length }
+    const content = bytes.subarray(start)
+    const json = isJson(content) ? readJson(content) : undefined
+    if (json === undefined) throw new ValueError(start, 'it is not valid JSON')
+    return { json, end: bytes.length }
   },
   addRows: (tape, start, end, region) => {
-    if (end - start <= MAX_BYTES_WITH_ROWS && isJson(utf8Decode(tape.bytes.subarray(start, end))))
+    if (end - start <= MAX_BYTES_WITH_ROWS && isJson(tape.bytes.subarray(start, end)))
       new JsonRows(tape, start, end, region).document()
     else JSON_TEXT.read(tape, start, end, region, new Map())
   },
@@ -196,7 +196,7 @@ export const JSON_MEMBERS: NestedFormat = {
   name: 'json-members',
   label: 'Members of a JSON document',
   group: 'plain',
-  fits: (bytes) => bytes.length <= MAX_BYTES_WITH_ROWS && isJsonDocument(readText(bytes) ?? ''),
+  fits: (bytes) => bytes.length <= MAX_BYTES_WITH_ROWS && isJsonDocument(bytes),
   read: (tape, start, end, region) => {
     JSON_TYPE.addRows(tape, start, end, region)
     return { label: 'JSON' }

@@ -3,7 +3,7 @@ import type { Problem } from '../layout/problem.ts'
 import { decompressLoaded } from '../records/decompress.ts'
 import type { RecordHeader } from '../records/value.ts'
 import { detectHeader, detectPrefix, type Framing, listMessagePrefixes, type MessagePrefix } from './framing.ts'
-import { isJsonDocument, JSON_TYPE, readText, toOneLine } from './json.ts'
+import { JSON_TYPE, readJsonDocument, readText } from './json.ts'
 import {
   type Decoded,
   KIND_NAMES,
@@ -83,9 +83,8 @@ export function resolvePayload(
     if (attempt) return { ...toResolved(attempt, framing, 'id'), problem }
     return { format: 'bytes', framing, match: 'id', problem }
   }
-  const text = bytes[start]! >= 9 ? readText(bytes.subarray(start)) : undefined
-  if (text !== undefined && isJsonDocument(text))
-    return { format: 'json', text: toOneLine(text), framing, type: JSON_TYPE }
+  const text = readJsonDocument(bytes.subarray(start))
+  if (text !== undefined) return { format: 'json', text, framing, type: JSON_TYPE }
   const guess = findFit(bytes, start, schemas.unbound, framing)
   if (guess) return toResolved(guess, framing, 'fits')
   // Schemas without any ids were given for this very value.
@@ -101,12 +100,13 @@ export function resolvePayload(
 function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValue {
   const { schemas, isAlone = false, expectsPrefix = false } = context
   const chosen = findTopicSchema(context)
-  const text = readText(bytes)
-  if (text !== undefined && isJsonDocument(text)) {
+  const json = readJsonDocument(bytes)
+  if (json !== undefined) {
     const isWrong = expectsPrefix || (chosen !== undefined && chosen.kind !== 'json')
     const problem = isWrong || isAlone ? (isWrong ? warn : remark)('prefix-missing', 'JSON', bytes[0]!) : undefined
-    return { format: 'json', text: toOneLine(text), problem }
+    return { format: 'json', text: json, problem }
   }
+  const text = readText(bytes)
   const attempt = chosen && tryDecode(bytes, 0, chosen)
   // Protobuf that consists of strings looks like text after a line break.
   const mayGuess = bytes.length > 0 && (isAlone || text === undefined || bytes[0] === 0x0a)
@@ -249,3 +249,17 @@ const withSeverity =
   })
 const warn = withSeverity('warning')
 export const remark = withSeverity('info')
+
+const VALUE_PROBLEMS: ReadonlySet<Problem['code']> = new Set([
+  'schema-missing',
+  'wrong-schema',
+  'bytes-left-over',
+  'unknown-fields',
+  'prefix-missing',
+  'prefix-not-skipped',
+  'id-width',
+  'values-closed',
+])
+
+/** Whether it concerns an application's key or value. The frame around it is valid Kafka. */
+export const isValueProblem = ({ code }: Problem): boolean => VALUE_PROBLEMS.has(code)

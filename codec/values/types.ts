@@ -36,6 +36,8 @@ export interface Decoded {
 export interface ValueType {
   readonly kind: SchemaKind
   readonly name: string
+  /** The file that defines it, then those that it refers to. */
+  readonly files: readonly string[]
   /** Throws ValueError. */
   readonly decode: (bytes: Uint8Array, start: number) => Decoded
   /** Adds rows over exactly `[start, end)` below the open row. Never throws on bytes. */

@@ -140,26 +140,44 @@ export function addValueRows(
   const { framing } = value
   if (framing) addPrefixRows(tape, start, framing)
   const payload = start + (framing?.length ?? 0)
-  if (framing?.isCompressed !== true) return addPayloadRows(tape, start, payload, end, value)
+  if (framing?.isCompressed !== true) return addPayloadRows(tape, start, payload, end, value, context)
   const readInflated = (inner: Tape): void => {
     const content = resolvePayload(inner.bytes, 0, framing, context)
     noteValueProblem(inner, 0, inner.bytes.length, content.problem)
-    addPayloadRows(inner, 0, 0, inner.bytes.length, content)
+    addPayloadRows(inner, 0, 0, inner.bytes.length, content, context)
   }
   addLeaf(tape, { ...PAYLOAD, type: 'zlib', role: 'opaque', meaning: () => 'zlib', readInflated }, payload, end)
 }
 
-function addPayloadRows(tape: Tape, base: number, start: number, end: number, value: ResolvedValue): void {
+function addPayloadRows(
+  tape: Tape,
+  base: number,
+  start: number,
+  end: number,
+  value: ResolvedValue,
+  context: ValueContext,
+): void {
   const type = value.type ?? (value.format === 'json' ? JSON_TYPE : undefined)
   const bytes = tape.bytes.subarray(base, end)
   // Protobuf shows its structure even without a schema.
   const prefix = type
     ? (value.prefix ?? { end: start - base })
     : listMessagePrefixes(bytes, start - base, value.framing).find((one) => isProtobuf(bytes.subarray(one.end)))
-  if (!prefix) return addLeaf(tape, PAYLOAD, start, end)
+  const target = value.framing ? `id:${value.framing.id}` : `${context.part}:${context.topic ?? ''}`
+  const carries = type ? describeType(type) : prefix && 'fits Protobuf'
+  const createShape = (): NodeShape => ({
+    ...PAYLOAD,
+    ...(carries !== undefined && { carries, format: RECORD_VALUE }),
+    schemaUse: {
+      target,
+      files: type?.files ?? [],
+      message: type?.kind === 'protobuf' ? type.name : undefined,
+      isChosen: context.schemas.bound.has(target),
+    },
+  })
+  const shape = shapeOn(tape, `payload ${target} ${carries ?? ''}`, createShape, type)
+  if (!prefix) return void tape.leaf(shape, start, end)
   addMessagePrefixRows(tape, base, start, prefix)
-  const carries = type ? describeType(type) : 'fits Protobuf'
-  const shape = shapeOn(tape, `payload ${carries}`, () => ({ ...PAYLOAD, carries, format: RECORD_VALUE }))
   const row = tape.open(shape, base + prefix.end)
   ;(type?.addRows ?? readProtobuf)(tape, base + prefix.end, end, region)
   tape.close(row, end)
@@ -170,7 +188,7 @@ export const RECORD_VALUE = 'record-value'
 /** A key or value without its record. */
 export const createValueFormat = (schemas: Schemas): NestedFormat => ({
   name: RECORD_VALUE,
-  label: 'Record key or value (Avro, Protobuf, registry prefix)',
+  label: 'Record key or value',
   group: 'registry',
   fits: (bytes) => detectPrefix(bytes, schemas) !== undefined,
   read: (tape, start, end) => {

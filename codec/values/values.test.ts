@@ -34,6 +34,7 @@ import {
   trueRecords,
   VALUE_CAPTURES,
 } from '../testdata/values.ts'
+import { isJson } from './is-json.ts'
 
 await loadCodecs()
 const schemas = await loadSchemas({ files: schemaFiles() })
@@ -208,6 +209,22 @@ describe('mutated input', () => {
         },
       ),
       { numRuns: runs(600), seed: 1 },
+    )
+  })
+
+  it('is JSON exactly if JSON.parse accepts it', () => {
+    const pieces = fc.string({
+      unit: fc.constantFrom(...Array.from('{}[]",:\\-+.eEu01 \n\0'), 'null', 'true'),
+      maxLength: 3,
+    })
+    fc.assert(
+      fc.property(fc.json({ maxDepth: 2 }), fc.nat(), fc.nat(2), pieces, (json, offset, count, piece) => {
+        const at = offset % (json.length + 1)
+        const text = json.slice(0, at) + piece + json.slice(at + count)
+        const parses = expect(() => JSON.parse(text) as unknown)
+        ;(isJson(utf8Encode(text)) ? parses.not : parses).toThrow()
+      }),
+      { numRuns: runs(4000), seed: 1 },
     )
   })
 

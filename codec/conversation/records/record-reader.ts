@@ -1,4 +1,5 @@
 /** Lists the records of frames, with what other frames say about them: topic names, offsets, aborted transactions. */
+import { int32At } from '../../bytes/numbers.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import type { FrameSpec } from '../../inside/frame-spec.ts'
 import { METADATA_TOPIC_ID, recordFormats } from '../../payloads/carriers.ts'
@@ -36,11 +37,18 @@ export function toRecordFrame(
 ): RecordFrame {
   const spec = specOf(list, index)
   const captured = gaps[0] ? bytes.subarray(0, gaps[0].at) : bytes
+  if (lacksSize(list, index, bytes)) return { index, bytes: captured, spec: { ...spec, format: 'header+body' } }
   if (spec.topic === undefined) return { index, bytes: captured, spec }
   const partition = /-(\d+)(?:\.[\da-f]{32}-[a-z]+)?\/[^/]+$/.exec(
     list.connections[list.connection(index)]!.names[0],
   )?.[1]
   return { index, bytes: captured, spec: { ...spec, partition: Number(partition ?? 0) } }
+}
+
+/** A pasted frame can start with its header, which the list does not record. */
+function lacksSize(list: FrameList, index: number, bytes: Uint8Array): boolean {
+  const first = list.isResponse(index) ? list.correlationId(index) : (list.apiKey(index) << 16) | list.version(index)
+  return list.kind(index) === 'message' && int32At(bytes, 0) === first && int32At(bytes, 4) !== first
 }
 
 export const canHoldRecords = (spec: FrameSpec): boolean =>
@@ -85,6 +93,11 @@ export class RecordReader {
       else if (id !== undefined && !this.topicNames.has(id)) this.unnamedIds.add(id)
     }
     if (this.options.ignoresTransactions !== true) this.#transactions.learn(frame.index, scanned)
+  }
+
+  /** Forgets the transactions that ended before a frame. */
+  dropBefore(frame: number): void {
+    this.#transactions.dropBefore(frame)
   }
 
   /** Whether a later frame can still say that some of its records are aborted. */

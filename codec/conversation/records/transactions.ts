@@ -5,6 +5,7 @@ import type { PartitionData, ScannedFrame } from './scan-frame.ts'
 interface Ending {
   /** The offset of a marker, or the frame of an EndTxn request. */
   readonly at: Long
+  readonly frame: number
   readonly isAborted: boolean
 }
 
@@ -40,12 +41,12 @@ export class Transactions {
   readonly #endings = new Map<string, Ending[]>()
 
   learn(frame: number, { partitions, ending }: ScannedFrame): void {
-    if (ending) this.#add(String(ending.producerId), { at: frame, isAborted: ending.isAborted })
+    if (ending) this.#add(String(ending.producerId), { at: frame, frame, isAborted: ending.isAborted })
     for (const data of partitions)
       for (const batch of data.records ? listBatches(data.records) : [])
         if (batch.isControl && batch.transaction !== undefined)
           for (const { key, offset } of listRecords(batch))
-            this.#add(keyOf(data, batch.transaction), { at: offset, isAborted: controlTypeOf(key) === 'abort' })
+            this.#add(keyOf(data, batch.transaction), { at: offset, frame, isAborted: controlTypeOf(key) === 'abort' })
   }
 
   /** Undefined if the end of its transaction is not known. `producedIn` is the frame of a Produce request. */
@@ -63,6 +64,14 @@ export class Transactions {
     return this.#next(key, offset)?.isAborted
   }
 
+  dropBefore(first: number): void {
+    for (const [key, endings] of this.#endings) {
+      const kept = endings.filter(({ frame }) => frame >= first)
+      if (kept.length > 0) this.#endings.set(key, kept)
+      else this.#endings.delete(key)
+    }
+  }
+
   #next(key: string, at: Long): Ending | undefined {
     const endings = this.#endings.get(key) ?? []
     return endings[search(endings, at)]
@@ -72,6 +81,6 @@ export class Transactions {
     const endings = this.#endings.get(key) ?? []
     this.#endings.set(key, endings)
     const index = search(endings, ending.at)
-    if (endings[index]?.at !== ending.at) endings.splice(index, 0, ending)
+    endings.splice(index, endings[index]?.at === ending.at ? 1 : 0, ending)
   }
 }

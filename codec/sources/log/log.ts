@@ -11,9 +11,23 @@ import { shortName, storedKind } from './stored-files.ts'
 /** In how many bytes a batch is searched, to find out whether a file is a log. */
 const SEARCHED = 1 << 20
 
+/** Neighbouring batches are read together: in a browser, each read takes a fraction of a millisecond. */
+const MAX_REREAD_BYTES = 1 << 22
+
 const reread: FileSource['reread'] = async ({ files: [file] }, list, frames, sink) => {
-  for (const frame of frames)
-    sink(frame, await file!.input.read(list.place(frame), list.place(frame) + list.size(frame)), [])
+  const endOf = (frame: number): number => list.place(frame) + list.size(frame)
+  let start = 0
+  let bytes: Uint8Array = new Uint8Array(0)
+  for (const frame of frames) {
+    if (endOf(frame) > start + bytes.length) {
+      start = list.place(frame)
+      bytes = await file!.input.read(
+        start,
+        Math.max(endOf(frame), Math.min(start + MAX_REREAD_BYTES, endOf(frames.at(-1)!))),
+      )
+    }
+    sink(frame, bytes.slice(list.place(frame) - start, endOf(frame) - start), [])
+  }
 }
 
 /** Segments and snapshots. Without the name of one, the file has to have a batch near its start. */

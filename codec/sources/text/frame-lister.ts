@@ -32,7 +32,8 @@ export class FrameLister {
     const { spec, bytes, correlationId = 0, time, partner, closed } = frame
     const connection = this.connect(frame.connection)
     const kind = spec.format.endsWith('body') && spec.side ? 'message' : kindOfFormat(spec.format)
-    const isListed = kind === 'message' || kind === 'sasl-token' || frame.connection !== undefined
+    const isListed =
+      kind === 'message' || kind === 'sasl-token' || kind === 'record-batch' || frame.connection !== undefined
     if (frame.foreign || kind === undefined || !isListed) {
       this.#indexes.push(-1)
       list.skip('unframed-bytes', bytes.length)

@@ -42,6 +42,7 @@ function collectDefinitions(node: Node | undefined, scope: Scope, found: Definit
 export class AvroParser {
   readonly #definitions: Map<SchemaDocument, Definitions>
   #named = new Map<Node, AvroType>()
+  #files = new Set<string>()
   #depth = 0
 
   constructor(readonly documents: readonly SchemaDocument[]) {
@@ -54,13 +55,16 @@ export class AvroParser {
   }
 
   /** Throws InvalidSchema. */
-  parse(document: SchemaDocument): AvroType {
+  parse(document: SchemaDocument): { type: AvroType; files: string[] } {
+    this.#files = new Set()
     this.#named = new Map()
     this.#depth = 0
-    return this.#type(document.tree!, { document, namespace: '' })
+    const type = this.#type(document.tree!, { document, namespace: '' })
+    return { type, files: [...this.#files] }
   }
 
   #type(node: Node, scope: Scope): AvroType {
+    this.#files.add(scope.document.name)
     if (++this.#depth > MAX_DEPTH) failAt(scope.document, node, `Types are nested more than ${MAX_DEPTH} levels deep.`)
     const type =
       this.#named.get(node) ??

@@ -7,11 +7,13 @@ import { addAvroRows } from './rows.ts'
 import { compileReader } from './to-json.ts'
 import type { AvroType } from './types.ts'
 
-export function createAvroSchema(file: string, type: AvroType): ValueSchema {
+export function createAvroSchema(files: readonly string[], type: AvroType): ValueSchema {
+  const file = files[0]!
   const read = compileReader(type)
   const standard: ValueType = {
     kind: 'avro',
     name: type.name,
+    files,
     decode: (bytes, start) => {
       const cursor = new AvroCursor(bytes, start, bytes.length)
       return { json: read(cursor), end: cursor.at }

@@ -82,11 +82,11 @@ export class ProtoParser {
 
   /** Throws InvalidSchema. */
   parse(document: SchemaDocument): ValueSchema {
-    const { declarations, missing } = this.#link(document)
+    const { declarations, files, missing } = this.#link(document)
     const table = new MessageTable(declarations)
     const messages = this.#file(document).declarations.filter(isMessage)
     this.#check(document, messages, table, missing)
-    const types = new Map(messages.map((message) => [message, table.toValueType(message)]))
+    const types = new Map(messages.map((message) => [message, table.toValueType(message, files)]))
     const selected = new Map<string, ValueType[]>()
     const select = (selector: MessageSelector): ValueType[] => {
       const key = `${selector.indexes?.join() ?? ''} ${selector.name ?? ''} ${selector.sortedIndex ?? ''}`
@@ -103,7 +103,7 @@ export class ProtoParser {
   }
 
   /** The declarations of a document and of all that it imports. Later ones win. */
-  #link(document: SchemaDocument): { declarations: Declaration[]; missing: string[] } {
+  #link(document: SchemaDocument): { declarations: Declaration[]; files: string[]; missing: string[] } {
     const linked = new Set([document])
     const missing: string[] = []
     for (const importer of linked)
@@ -116,10 +116,15 @@ export class ProtoParser {
         if (found) linked.add(found)
         else if (!protobuf.common.get(path)) missing.push(path)
       }
-    // A pasted file has no name by which an import could find it.
-    if (missing.length > 0) for (const other of this.documents) if (other.name.startsWith('pasted-')) linked.add(other)
+    // A pasted file has no name by which an import could find it, so it is found by a type that is used.
+    const used = this.#file(document)
+      .declarations.filter(isMessage)
+      .flatMap(({ fieldsArray }) => fieldsArray.map(({ type }) => type.split('.').at(-1)))
+    for (const other of missing.length > 0 ? this.documents : [])
+      if (other.name.startsWith('pasted-') && this.#file(other).declarations.some(({ name }) => used.includes(name)))
+        linked.add(other)
     const own = [...linked].reverse().flatMap((one) => this.#file(one).declarations)
-    return { declarations: [...WELL_KNOWN, ...own], missing }
+    return { declarations: [...WELL_KNOWN, ...own], files: [...linked].map(({ name }) => name), missing }
   }
 
   #check(document: SchemaDocument, messages: readonly protobuf.Type[], table: MessageTable, missing: string[]): void {
@@ -164,7 +169,7 @@ class MessageTable {
     return undefined
   }
 
-  toValueType(type: protobuf.Type): ValueType {
+  toValueType(type: protobuf.Type, files: readonly string[]): ValueType {
     const name = fullNameOf(type)
     const findMessage = (wanted: string): ProtobufMessage | undefined => {
       const found = this.#types.get(`.${wanted}`)
@@ -173,6 +178,7 @@ class MessageTable {
     return {
       kind: 'protobuf',
       name,
+      files,
       decode: (bytes, start) => decodeMessage(bytes, start, name, this.#message(type), findMessage),
       addRows: (...args) => readProtobuf(...args, this.#message(type)),
     }

@@ -21,8 +21,8 @@ export async function compileSchemas({ files, bindings = [] }: SchemaSources): P
     collectProblem(problems, () => {
       const { kind, name: file } = document
       if (kind === 'avro') {
-        const type = avro.parse(document)
-        compiled.set(document, createAvroSchema(file, type))
+        const { type, files: used } = avro.parse(document)
+        compiled.set(document, createAvroSchema(used, type))
         bound.set(`id:${computeFingerprint(type)}`, compiled.get(document)!)
       } else
         compiled.set(document, kind === 'json' ? { kind, file, select: () => [JSON_TYPE] } : protobuf!.parse(document))
