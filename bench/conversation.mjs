@@ -35,6 +35,9 @@ export async function measureCapture(browser, site) {
     const listed = Date.now() - started + first
     await page.locator('.list-searching').waitFor({ state: 'detached', timeout: 300_000 })
     const searched = Date.now() - started + first
+    await page.locator('.overview[aria-busy=false]').waitFor({ timeout: 300_000 })
+    const summarised = Date.now() - started + first
+    await page.getByRole('tab', { name: 'Exchanges' }).click()
     const keys = await keystrokes(page)
     await page.getByRole('searchbox', { name: 'Filter exchanges' }).fill('')
     await page.waitForTimeout(1000)
@@ -44,6 +47,7 @@ export async function measureCapture(browser, site) {
       { name: 'first rows after the drop', value: first, unit: 'ms', aim: 100 },
       { name: 'all frames listed', value: listed / 1000, unit: 's', aim: NaN },
       { name: 'errors and topics of all known', value: searched / 1000, unit: 's', aim: 15 },
+      { name: 'overview complete', value: summarised / 1000, unit: 's', aim: NaN },
       { name: 'a key in the filter, median', value: keys[Math.floor(keys.length / 2)] ?? NaN, unit: 'ms', aim: 50 },
       { name: 'a key in the filter, slowest', value: keys.at(-1) ?? NaN, unit: 'ms', aim: 50 },
       { name: 'longest frame while scrolling', value: scrolling, unit: 'ms', aim: 50 },
@@ -66,10 +70,13 @@ async function drop() {
   // Nobody drops a file in the same moment in which it comes over the page.
   await new Promise((resolve) => setTimeout(resolve, 1000))
   const isThere = new Promise((resolve) =>
-    new MutationObserver(() => document.querySelector('[role=option]') && resolve(undefined)).observe(document.body, {
-      childList: true,
-      subtree: true,
-    }),
+    new MutationObserver(() => document.querySelector('.traffic-table td') && resolve(undefined)).observe(
+      document.body,
+      {
+        childList: true,
+        subtree: true,
+      },
+    ),
   )
   const start = performance.now()
   document.body.dispatchEvent(new DragEvent('drop', options))

@@ -1,8 +1,9 @@
 /** The input and output of the command: files, standard input, its two outputs, and whether they are terminals. */
-import { createReadStream, accessSync, constants, statSync } from 'node:fs'
+import { createReadStream, accessSync, closeSync, constants, openSync, read, statSync } from 'node:fs'
 import { open as openFile, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
 import { readBytes } from '../codec/index.ts'
 import { EXIT } from './command.ts'
 import { hexAdvice } from './arguments.ts'
@@ -12,8 +13,8 @@ import { UsageError } from './usage-error.ts'
 export interface Io {
   /** The bytes of a file, or of standard input for `-` or without a name. */
   readonly read: (name: string | undefined) => Promise<Uint8Array>
-  /** The same in chunks, as they arrive. An empty one means that a pipe is idle. */
-  readonly chunks: (name: string | undefined) => AsyncIterable<Uint8Array>
+  /** The same in chunks, as they arrive. An empty one means that a pipe is idle. With `mayReuse`, each can overwrite the last. */
+  readonly chunks: (name: string | undefined, mayReuse?: boolean) => AsyncIterable<Uint8Array>
   /** The paths of what is in a folder; undefined for a file. */
   readonly filesIn: (name: string) => Promise<readonly string[] | undefined>
   /** Whether it is a readable regular file, which unlike a pipe can be read twice. */
@@ -80,7 +81,8 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean } {
   }
   return {
     read: (name) => readBytes(readable(open(name), name)),
-    chunks: (name = '-') => {
+    chunks: (name = '-', mayReuse = false) => {
+      if (mayReuse && name !== '-' && isFile(name)) return readable(readIntoOneBuffer(name), name)
       const chunks = readable(open(name), name === '-' ? undefined : name)
       return (name === '-' ? stdin.isTTY : isFile(name)) ? chunks : markIdle(chunks)
     },
@@ -123,6 +125,18 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean } {
     site: fileURLToPath(new URL('../site', import.meta.url)),
     outIsTerminal: stdout.isTTY,
     env,
+  }
+}
+
+/** Fresh buffers would pile up between garbage collections. A FileHandle would warn if its reader stops early. */
+async function* readIntoOneBuffer(name: string): AsyncGenerator<Uint8Array> {
+  const file = openSync(name, 'r')
+  const buffer = new Uint8Array(CHUNK)
+  const next = async (): Promise<number> => (await promisify(read)(file, buffer, 0, CHUNK, null)).bytesRead
+  try {
+    for (let length = await next(); length > 0; length = await next()) yield buffer.subarray(0, length)
+  } finally {
+    closeSync(file)
   }
 }
 

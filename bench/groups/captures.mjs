@@ -1,5 +1,5 @@
 /**
- * Indexes a capture of 500 MB with 1.7 million frames in this process. Where tshark is installed, also compares it with
+ * Indexes a capture of 500 MB with 1.7 million frames in this process, and summarises it with the CLI. Where tshark is installed, also compares it with
  * `wirescope frames`: both as whole commands, on the same capture of 100 MB.
  */
 import { spawnSync } from 'node:child_process'
@@ -29,11 +29,34 @@ export async function rows() {
       { what: `${what}: first frame`, value: found.first, unit: 'ms', goal: 100 },
       { what: `${what}: memory per frame`, value: found.columns / found.frames, unit: 'bytes', goal: 40 },
       { what: `${what}: other memory`, value: found.others, unit: 'MB', goal: 100 },
+      ...summarise(whole),
       ...compareWithTshark(join(folder, 'compared.pcap')),
     ]
   } finally {
     rmSync(folder, { recursive: true })
   }
+}
+
+/** The whole command, with the best of each figure. */
+function summarise(file) {
+  const report = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`
+  const rounds = Array.from({ length: ROUNDS }, () => {
+    const { status, stderr } = spawnSync(process.execPath, ['--import', report, CLI, 'summary', file], {
+      encoding: 'utf8',
+    })
+    if (status !== 0) throw new Error(stderr)
+    return JSON.parse(stderr.trim().split('\n').at(-1))
+  })
+  const what = `wirescope summary, ${MEGABYTES} MB`
+  return [
+    { what, value: Math.min(...rounds.map((one) => one.userCPUTime + one.systemCPUTime)) / 1e6, unit: 's', goal: 8 },
+    {
+      what: `${what}: peak memory`,
+      value: (Math.min(...rounds.map((one) => one.maxRSS)) * 1024) / 1e6,
+      unit: 'MB',
+      goal: 300,
+    },
+  ]
 }
 
 /** Runs the two commands alternately, and takes the best times of each. */

@@ -21,7 +21,7 @@ export async function* openInputs(
 ): AsyncGenerator<SourceInput> {
   for await (const name of listInputs(names.length === 0 ? ['-'] : names, io)) {
     const isNamed = names.length > 1 || name !== (names[0] ?? '-')
-    const chunks = decompressFile(io.chunks(name), (text) => {
+    const chunks = decompressFile(io.chunks(name, true), (text) => {
       onDamage?.()
       io.note(isNamed ? `${name}: ${text}` : text)
     })

@@ -2,7 +2,7 @@
 import type { FactReader } from './fact-reader.ts'
 import type { FrameFacts } from './frame-facts.ts'
 import type { FrameList } from './frame-list.ts'
-import { remember } from './remember.ts'
+import { remember, ShortLived } from './remember.ts'
 
 interface Session {
   /** The partitions of each topic, by the numbers of the reader. */
@@ -39,7 +39,8 @@ export class FetchSessions {
   /** By broker and session. */
   readonly #sessions = new Map<string, Session>()
   /** What was asked for when no session had a number yet, by request. */
-  readonly #new = new Map<number, Session>()
+  readonly #new = new ShortLived<Session>()
+  readonly #wholeFacts = new WeakMap<FrameFacts, Map<string, FrameFacts>>()
 
   constructor(list: FrameList, reader: FactReader) {
     this.#list = list
@@ -67,7 +68,7 @@ export class FetchSessions {
     if (sessionEpoch === FIRST_EPOCH) {
       const session: Session = { topics: new Map(), openOffsets: 0 }
       this.#change(session)
-      remember(this.#new, request, session)
+      this.#new.set(request, session)
       return { facts }
     }
     const session = this.#sessions.get(name)
@@ -116,6 +117,11 @@ export class FetchSessions {
   }
 
   #withTopics(facts: FrameFacts, { topics }: Session): FrameFacts {
-    return { ...facts, topics: [...topics.keys()].map(this.#reader.topicOf) }
+    // Every request that moves an offset comes here, and the analysis keeps each frame's facts.
+    const key = [...topics.keys()].join()
+    const byTopics = this.#wholeFacts.get(facts) ?? new Map<string, FrameFacts>()
+    this.#wholeFacts.set(facts, byTopics)
+    if (!byTopics.has(key)) remember(byTopics, key, { ...facts, topics: [...topics.keys()].map(this.#reader.topicOf) })
+    return byTopics.get(key)!
   }
 }

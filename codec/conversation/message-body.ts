@@ -1,10 +1,14 @@
 /** Decodes single frames of a list, for the few whose facts are not enough. */
+import { sameBytes } from '../bytes/byte-arrays.ts'
 import { decodePlain } from '../inside/decode.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
 import { structValue } from '../message/value.ts'
 import type { FrameList } from './frame-list.ts'
 import { specOf } from './frame-spec-of.ts'
+import { REQUEST_HEAD, RESPONSE_HEAD } from './frame-start.ts'
+import { hashOf } from './names.ts'
+import { remember } from './remember.ts'
 
 export interface ListedFrame {
   readonly list: FrameList
@@ -14,8 +18,28 @@ export interface ListedFrame {
 
 export const layoutOf = ({ list, index, bytes }: ListedFrame): Layout => decodePlain(bytes, specOf(list, index, bytes))
 
+/** A member's heartbeats differ only in their correlation id, and several parts of the analysis ask for each. */
+const recentBodies = new Map<number, { readonly rest: Uint8Array; readonly body: object }>()
+const MAX_CACHED_BYTES = 256
+
 /** The fields that this version has; none if the frame is truncated or malformed. */
-export function bodyOf<Body>(frame: ListedFrame): Partial<Body> {
+export function bodyOf<Body>(frame: ListedFrame): Readonly<Partial<Body>> {
+  const { list, index, bytes } = frame
+  if (bytes.length > MAX_CACHED_BYTES) return decodeBody(frame)
+  const rest = bytes.subarray(list.isResponse(index) ? RESPONSE_HEAD : REQUEST_HEAD)
+  const key =
+    hashOf(rest, 0, rest.length) ^
+    (list.apiKey(index) << 17) ^
+    (list.version(index) << 1) ^
+    Number(list.isResponse(index))
+  const known = recentBodies.get(key)
+  if (known && sameBytes(known.rest, rest)) return known.body as Partial<Body>
+  const body = decodeBody<Body>({ list, index, bytes: new Uint8Array(bytes) })
+  remember(recentBodies, key, { rest: new Uint8Array(rest), body })
+  return body
+}
+
+function decodeBody<Body>(frame: ListedFrame): Partial<Body> {
   const layout = layoutOf(frame)
   const row = layout.row('body')
   const isReadable = row >= 0 && !layout.tape.problems.some(({ severity }) => isBroken(severity))

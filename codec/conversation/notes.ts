@@ -5,7 +5,7 @@ import type { FrameFacts } from './frame-facts.ts'
 import type { FrameList } from './frame-list.ts'
 import type { Gap } from './kafka-stream.ts'
 import { Rebalances } from './rebalances.ts'
-import { remember } from './remember.ts'
+import { remember, ShortLived } from './remember.ts'
 import { type Attempt, Retries, type RetryCause } from './retries.ts'
 import { FetchSessions } from './fetch-sessions.ts'
 import { formatCount } from './wording.ts'
@@ -50,7 +50,7 @@ export class ConversationNotes {
   readonly #sessions: FetchSessions
   readonly #notes = new Map<number, readonly Note[]>()
   #newestNoted = -1
-  readonly #asked = new Map<number, Asked>()
+  readonly #asked = new ShortLived<Asked>()
   readonly #retries: Retries
   readonly #leaders = new Map<number, Leader>()
   readonly #partitionCounts = new Map<number, number>()
@@ -88,6 +88,11 @@ export class ConversationNotes {
     return frame > this.#newestNoted ? NOTHING : (this.#notes.get(frame) ?? NOTHING)
   }
 
+  /** Discards the notes so far, for callers that never look back. */
+  clear(): void {
+    if (this.#notes.size > 0) this.#notes.clear()
+  }
+
   /** Takes the next frame of the list, and returns what it is about. */
   take(index: number, bytes: Uint8Array, gaps?: readonly Gap[]): FrameFacts {
     const list = this.#list
@@ -115,7 +120,7 @@ export class ConversationNotes {
     this.#followTransaction(index, facts)
     if (facts.isOneWay) return
     const attempt = this.#retries.takeRequest(index, bytes)
-    remember(this.#asked, index, { facts, attempt, keyType: this.details.keyType })
+    this.#asked.set(index, { facts, attempt, keyType: this.details.keyType })
     const cause = (this.retryCause = attempt?.cause)
     if (cause) this.#add(index, 'retry', `Retry after ${cause === 'no response' ? cause : cause.name}`)
   }
@@ -189,6 +194,7 @@ export class ConversationNotes {
     const notes = this.of(request)
     if (!notes.some((note) => note.kind === kind)) this.#notes.set(request, [...notes, { kind, text }])
     this.#newestNoted = Math.max(this.#newestNoted, request)
+    if (this.#list.first === 0) return
     // They are about in the order of their frames.
     for (const oldest of this.#notes.keys()) {
       if (oldest >= this.#list.first) break

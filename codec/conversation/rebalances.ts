@@ -3,7 +3,7 @@ import { API } from './api-keys.ts'
 import type { FrameFacts } from './frame-facts.ts'
 import type { FrameList } from './frame-list.ts'
 import { bodyOf, type GroupHeartbeat } from './message-body.ts'
-import { remember } from './remember.ts'
+import { remember, ShortLived } from './remember.ts'
 
 export interface Rebalance {
   readonly group: string
@@ -39,7 +39,7 @@ export class Rebalances {
   readonly #groups = new Map<string, Group>()
   readonly #byFirst = new Map<number, Rebalance>()
   /** The group of each request that waits for its answer. */
-  readonly #asked = new Map<number, Group>()
+  readonly #asked = new ShortLived<Group>()
 
   constructor(list: FrameList) {
     this.#list = list
@@ -73,7 +73,7 @@ export class Rebalances {
     if (!group.rebalance) return undefined
     if (apiKey === API.SyncGroup) group.syncing++
     else group.joining++
-    remember(this.#asked, index, group)
+    this.#asked.set(index, group)
     return this.#include(group.rebalance, index)
   }
 
@@ -117,7 +117,7 @@ export class Rebalances {
     const group = isRequest ? this.#groupNamed(facts.groups[0] ?? '') : this.#asked.get(request)
     if (!group) return undefined
     if (isRequest && memberEpoch < 0) return leave(group)
-    if (isRequest) remember(this.#asked, index, group)
+    if (isRequest) this.#asked.set(index, group)
     else this.#asked.delete(request)
     const { rebalance, left } = group
     const isRecent =

@@ -4,5 +4,39 @@ const MOST = 10_000
 /** Adds to the map, and forgets what is the longest in it. */
 export function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
   map.set(key, value)
-  if (map.size > MOST) map.delete(map.keys().next().value!)
+  if (map.size <= MOST) return
+  // Several at once, because finding the first key passes over all that were deleted before it.
+  for (const oldest of map.keys()) if (map.delete(oldest) && map.size <= MOST * 0.9) return
+}
+
+const SLOTS = 1 << 10
+
+/** A bounded map for entries that live briefly, by int32. A Map reallocates its table after every few deletions. */
+export class ShortLived<Value> {
+  readonly #keys = new Int32Array(SLOTS)
+  readonly #values = new Array<Value | undefined>(SLOTS)
+  /** Entries whose slot a newer one has taken. */
+  readonly #older = new Map<number, Value>()
+
+  get(key: number): Value | undefined {
+    const slot = key & (SLOTS - 1)
+    return this.#keys[slot] === key ? this.#values[slot] : this.#older.get(key)
+  }
+
+  set(key: number, value: Value): void {
+    const slot = key & (SLOTS - 1)
+    const other = this.#values[slot]
+    if (this.#keys[slot] !== key) {
+      if (this.#older.size > 0) this.#older.delete(key)
+      if (other !== undefined) remember(this.#older, this.#keys[slot]!, other)
+    }
+    this.#keys[slot] = key
+    this.#values[slot] = value
+  }
+
+  delete(key: number): void {
+    const slot = key & (SLOTS - 1)
+    if (this.#keys[slot] === key) this.#values[slot] = undefined
+    else this.#older.delete(key)
+  }
 }

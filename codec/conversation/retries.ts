@@ -6,7 +6,7 @@ import { fingerprintBatch, isCompressedBatch } from './count-records.ts'
 import type { FrameDetails } from './fact-reader.ts'
 import type { FrameError, FrameFacts } from './frame-facts.ts'
 import type { FrameList } from './frame-list.ts'
-import { remember } from './remember.ts'
+import { remember, ShortLived } from './remember.ts'
 import { usualError } from './usual-errors.ts'
 
 /** What the earlier attempt got. */
@@ -44,7 +44,7 @@ export const isRetriable = (code: number): boolean => MEANINGS.table('errors')?.
 
 export class Retries {
   /** By the id of a request or batch: the newest request without a response, and the errors of those that failed. */
-  readonly #open = new Map<number, number>()
+  readonly #open = new ShortLived<number>()
   readonly #failed = new Map<number, FrameError>()
   readonly #clients: number[] = []
 
@@ -68,7 +68,7 @@ export class Retries {
     let cause: RetryCause | undefined = this.#takeFailure(id)
     for (const batch of batches) cause = this.#takeFailure(batch.id) ?? cause
     if (!cause && this.#wasAbandoned(this.#open.get(id), index)) cause = 'no response'
-    remember(this.#open, id, index)
+    this.#open.set(id, index)
     return { id, batches, cause }
   }
 

@@ -138,8 +138,12 @@ export class Skimmer<What> {
   #elements(element: Step<What>, start: number, count: number): number {
     if (isPassed(element)) return this.#pass(undefined, start, element.size * count)
     let at = start
+    // The many elements of ApiVersions, for example, are only numbers and an empty tag section.
+    const only =
+      element.struct?.flexible === true && element.struct.steps.length === 1 ? element.struct.steps[0] : undefined
+    const size = only && isPassed(only) ? only.size : -1
     for (let i = 0; i < count && at >= 0; i++) {
-      at = this.#step(element, at)
+      at = size >= 0 && at + size < this.#end && this.#bytes[at + size] === 0 ? at + size + 1 : this.#step(element, at)
       // There can be any number of elements without bytes.
       if (at === start) break
     }

@@ -181,6 +181,7 @@ export class ConversationWriter {
     const secrets = this.#options.showSecrets === true ? [] : findFrameSecrets(list, index, bytes, gaps)
     if (this.#lines) {
       const facts = known ?? (this.#notes ??= new ConversationNotes(list)).take(index, bytes, gaps)
+      this.#notes?.clear()
       this.#lines.write(index, bytes, gaps, secrets, position!, facts)
       return
     }

@@ -32,10 +32,10 @@ export class Participants {
 
   names(): FilterNames {
     const { inspection } = this
-    const facts = new Set<FrameFacts>()
-    for (let frame = inspection.list.first; frame < inspection.length; frame++) facts.add(inspection.factsOf(frame)!)
+    const facts = new Set<FrameFacts | undefined>()
+    for (let frame = inspection.list.first; frame < inspection.length; frame++) facts.add(inspection.factsOf(frame))
     const collect = (pick: (one: FrameFacts) => string | readonly string[]): string[] =>
-      [...new Set([...facts].flatMap(pick))].sort()
+      [...new Set([...facts].flatMap((one) => (one ? pick(one) : [])))].sort()
     return {
       client: collect(({ clientId }) => clientId ?? []),
       topic: collect(({ topics }) => topics.map(inspection.notes.topicName)),

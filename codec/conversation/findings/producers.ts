@@ -137,11 +137,13 @@ export const producerChurn: Rule = ({ list, report }) => {
   const applications = new Map<string, { producers: number; records: number }>()
   /** The Java client numbers the producers of a process, and applications append UUIDs. */
   const nameOf = ({ client, host }: Session): string => `${host} ${client.replace(/[\da-f-]{32,36}$|\d{1,20}$/i, '')}`
-  const names = new WeakMap<Session, string>()
+  /** Those of recent connections. */
+  const names = new Map<Session, string>()
   return {
     apis: [API.Produce, API.InitProducerId],
     request({ session, facts }) {
-      if (!names.has(session)) names.set(session, nameOf(session))
+      if (facts.records === 0 || applications.size === 0) return
+      if (!names.has(session)) remember(names, session, nameOf(session))
       const sums = applications.get(names.get(session)!)
       if (sums) sums.records += facts.records
     },

@@ -50,8 +50,8 @@ export class Session {
   hasWorked = false
   /** Whether a finding already says why the broker closes it. */
   isExplained = false
-  /** When its latest long poll returned. */
-  pollEnd = 0
+  /** The response to its latest long poll. */
+  lastPoll = -1
 
   constructor(
     readonly connection: Connection,

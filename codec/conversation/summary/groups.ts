@@ -5,7 +5,7 @@ import { API, ERROR } from '../api-keys.ts'
 import { memberTopics } from '../fact-fields.ts'
 import type { SeenFrame } from '../findings/rule.ts'
 import { bodyOf, type GroupHeartbeat, type TopicPartitions } from '../message-body.ts'
-import { remember } from '../remember.ts'
+import { remember, ShortLived } from '../remember.ts'
 
 export interface AssignedTopic {
   readonly topic: string
@@ -88,7 +88,7 @@ const clientOfMember = (member: string): string => member.replace(/-[\da-f]{8}(?
 
 export class Groups {
   readonly #groups = new Map<string, Group>()
-  readonly #pending = new Map<number, Pending>()
+  readonly #pending = new ShortLived<Pending>()
 
   take(frame: SeenFrame): void {
     const protocol = PROTOCOLS[frame.apiKey]
@@ -140,7 +140,7 @@ export class Groups {
     if (topicPartitions && memberEpoch > 0 && !group.current.has(member))
       assign(group, member, frame.session.client, fromIds(topicPartitions), frame)
     const plan = new Map(assignments.map((one) => [one.memberId, parseAssignment(one.assignment)]))
-    remember(this.#pending, frame.index, { group, member, plan })
+    this.#pending.set(frame.index, { group, member, plan })
   }
 
   #takeResponse(frame: SeenFrame): void {

@@ -14,6 +14,9 @@ import { type OpenedBatch, RecordLoads } from './record-loads.ts'
 
 type FrameHook = (frame: SeenFrame) => void
 
+const BLOCK_BITS = 12
+const BLOCK_SIZE = 1 << BLOCK_BITS
+
 const noBytes = (): readonly Uint8Array[] => []
 
 /** Compression ratios and the keys in compressed batches need `loadCodecs` first. */
@@ -29,8 +32,9 @@ export class Inspection {
   readonly #rules: readonly RuleHooks[]
   readonly #batchHooks: readonly NonNullable<RuleHooks['batch']>[]
   readonly #hooksByApi = new Map<number, Record<'request' | 'response', FrameHook[]>>()
-  /** By frame, without those of dropped frames. */
-  readonly #facts: FrameFacts[] = []
+  /** By frame, in blocks: one growing array would be copied again and again. */
+  readonly #facts: FrameFacts[][] = []
+  #length = 0
   #dropped = 0
   /** Connections whose end the rules have not seen: these, and all from `#nextConnection` on. */
   #open: number[] = []
@@ -48,16 +52,21 @@ export class Inspection {
 
   /** Frames that were taken, including dropped ones. */
   get length(): number {
-    return this.#dropped + this.#facts.length
+    return this.#length
   }
 
-  /** Takes the next frame. */
-  readonly take: FrameSink = (index, bytes, gaps) => this.takeNoted(index, bytes, this.notes.take(index, bytes, gaps))
+  /** Takes the next frame, and does not keep its notes. */
+  readonly take: FrameSink = (index, bytes, gaps) => {
+    this.takeNoted(index, bytes, this.notes.take(index, bytes, gaps))
+    this.notes.clear()
+  }
 
   /** The same for a frame that the notes have just taken. */
   takeNoted(index: number, bytes: Uint8Array, facts: FrameFacts): void {
     const { list } = this
-    this.#facts.push(facts)
+    const block = (this.#facts[index >> BLOCK_BITS] ??= new Array<FrameFacts>(BLOCK_SIZE))
+    block[index % BLOCK_SIZE] = facts
+    this.#length = index + 1
     const session = this.cluster.sessionOf(list.connection(index))
     if (session.first < 0) session.first = index
     session.last = index
@@ -89,7 +98,7 @@ export class Inspection {
 
   /** Undefined until the frame was taken. */
   factsOf(frame: number): FrameFacts | undefined {
-    return frame < this.#dropped ? undefined : this.#facts[frame - this.#dropped]
+    return frame < this.#dropped ? undefined : this.#facts[frame >> BLOCK_BITS]?.[frame % BLOCK_SIZE]
   }
 
   /** The exchange that begins with this frame, without its bytes. */
@@ -105,7 +114,7 @@ export class Inspection {
   }
 
   dropBefore(frame: number): void {
-    this.#facts.splice(0, frame - this.#dropped)
+    this.#facts.fill([], 0, frame >> BLOCK_BITS)
     this.#dropped = frame
     for (const part of [this.findings, this.groups, this.loads]) part.dropBefore(frame)
     for (const byFrame of [this.queued, this.lost])
@@ -124,9 +133,9 @@ export class Inspection {
   #takeResponse(frame: SeenFrame): void {
     const { list, session, request, index } = frame
     this.cluster.takeResponse(frame)
-    if (request >= 0 && session.pollEnd > list.time(request))
-      this.queued.set(request, session.pollEnd - list.time(request))
-    if (waitOf({ list, request, response: index }) === 'waits') session.pollEnd = frame.time
+    if (request >= 0 && session.lastPoll > request)
+      this.queued.set(request, list.time(session.lastPoll) - list.time(request))
+    if (waitOf({ list, request, response: index }) === 'waits') session.lastPoll = index
     for (const hook of this.#hooksFor(frame.apiKey).response) hook(frame)
     // The error codes of a malformed response are other bytes.
     if (!this.notes.details.isMalformed)

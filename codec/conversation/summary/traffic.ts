@@ -136,7 +136,7 @@ export class Traffic {
   readonly #topics = new Table<Subjects['topics']>()
   readonly #brokers = new Table<Subjects['brokers']>()
   readonly #intervals: Sums[]
-  readonly #byConnection: { readonly id: string; readonly sums: Sums }[] = []
+  readonly #byConnection: ReturnType<Table<Subjects['clients']>['row']>[] = []
   readonly #byListener = new Map<Listener, Sums>()
 
   constructor(
@@ -218,11 +218,11 @@ export class Traffic {
 
   #clientSums({ connection, software }: Session, id: string): Sums {
     const known = this.#byConnection[connection.index]
-    if (known?.id === id) return known.sums
+    if (known?.subject.id === id) return known.sums
     const { name = null, version = null } = software ?? this.inspection.cluster.software.get(id) ?? {}
-    const { sums } = this.#clients.row([id, name, version].join('\n'), () => ({ id, software: name, version }))
-    this.#byConnection[connection.index] = { id, sums }
-    return sums
+    const row = this.#clients.row([id, name, version].join('\n'), () => ({ id, software: name, version }))
+    this.#byConnection[connection.index] = row
+    return row.sums
   }
 
   #brokerSums(listener: Listener): Sums {
