@@ -13,12 +13,12 @@ test('a dropped capture shows who spoke to whom, and the bytes of the selected e
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('kcat-group-sll.pcap')
   await expect(page.getByRole('button', { name: 'All 38' })).toHaveAttribute('aria-pressed', 'true')
   const list = page.getByRole('listbox', { name: 'Exchanges' })
-  await expect(list).toContainText(/Rebalance of shop, 3\.00 s/)
-  await expect(list).toContainText('without a frame')
+  await expect(list).toContainText(/Rebalance of shop, 3\.0 s/)
+  await expect(list).toContainText('rdkafka closed connection')
   await exchanges(page).filter({ hasText: 'JoinGroup' }).click()
   await expect(frame(page, 'Request')).toContainText('JoinGroup v5')
   await expect(frame(page, 'Response').locator('[data-path="body.GenerationId"]')).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Selected exchange' })).toContainText('waits')
+  await expect(page.getByRole('region', { name: 'Selected exchange' })).toContainText('latency 3.0 s')
 })
 
 test('the filter answers as one types, and the address has it and the selection', async ({ page }) => {
@@ -38,14 +38,15 @@ test('the filter answers as one types, and the address has it and the selection'
   await expect(selected(page)).toContainText('Fetch')
   await page.getByRole('searchbox', { name: filter }).fill('colour:red')
   await expect(page.getByText(/There is no filter "colour:"/)).toBeVisible()
-  await page.getByRole('button', { name: /^Errors \d/ }).click()
+  await expect(page.getByRole('button', { name: 'Errors 0' })).toBeVisible()
+  await page.getByRole('searchbox', { name: filter }).fill('error')
   await expect(exchanges(page)).toHaveCount(5)
-  await expect(exchanges(page).first()).toContainText('error 35')
+  await expect(exchanges(page).first()).toContainText('UNSUPPORTED_VERSION (routine)')
 
   // Elsewhere the file has to be chosen again. Then all is as the address says.
   await page.goto('about:blank')
   await page.goto(url)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Open kcat-group-sll.pcap to go on')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Open kcat-group-sll.pcap to continue')
   await page.getByLabel('The file of the conversation').setInputFiles({
     ...{ name: 'kcat-group-sll.pcap', mimeType: '', buffer: captureBytes('kcat-group-sll.pcap') },
   })
@@ -61,7 +62,7 @@ test('the filter answers as one types, and the address has it and the selection'
 test('exchanges can be saved as a capture, as JSON Lines, and as raw frames', async ({ page }) => {
   await page.goto('')
   await drop(page, 'kcat-group-sll.pcap')
-  await page.getByRole('button', { name: /^Records \d/ }).click()
+  await page.getByRole('button', { name: /^With records \d/ }).click()
   await expect(exchanges(page)).toHaveCount(7)
   const read = async (item: string): Promise<Buffer> => {
     const download = page.waitForEvent('download')
@@ -142,7 +143,7 @@ test('an exchange opens in the workbench, and back leads to the same place', asy
   await drop(page, 'kcat-group-sll.pcap')
   await page.getByRole('searchbox', { name: filter }).fill('OffsetCommit')
   await exchanges(page).filter({ hasText: 'OffsetCommit' }).click()
-  await page.getByRole('button', { name: 'Open and change' }).click()
+  await page.getByRole('button', { name: 'Open in editor' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toContainText('OffsetCommit')
   await page.goBack()
   await expect(selected(page)).toContainText('OffsetCommit')
@@ -150,13 +151,13 @@ test('an exchange opens in the workbench, and back leads to the same place', asy
 
 test('the front page opens each sample in one click', async ({ page }) => {
   for (const [title, words] of [
-    ['A first record', 'Produce'],
-    ['A rebalance', 'Rebalance of shipping'],
+    ['A first record', 'web-shop'],
+    ['A rebalance', 'shipping-2'],
     ['Where are the records?', 'open transaction'],
   ] as const) {
     await page.goto('')
     await page.getByRole('link', { name: title }).click()
-    await expect(page.getByRole('listbox', { name: 'Exchanges' })).toContainText(words)
+    await expect(page.getByRole('tabpanel', { name: 'Overview' })).toContainText(words)
   }
 })
 

@@ -1,7 +1,7 @@
 /** The page of live traffic: rows appear, pause, filter, open, clear; the tap ends and comes back; the secret stays secret. */
 import { expect, test, type Page } from '@playwright/test'
 import { findings } from './support/axe.ts'
-import { exchanges, frame, selected } from './support/conversation.ts'
+import { exchanges, frame, selected, showExchanges } from './support/conversation.ts'
 import { LiveTap } from './support/live-tap.ts'
 
 let tap: LiveTap
@@ -10,6 +10,11 @@ test.beforeEach(async () => {
   tap = await LiveTap.start()
 })
 test.afterEach(() => tap.end())
+
+async function openList(page: Page): Promise<void> {
+  await page.goto(tap.page)
+  await showExchanges(page)
+}
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 const all = (page: Page, count: number) => button(page, `All ${String(count)}`)
@@ -21,7 +26,7 @@ const isAtEnd = (page: Page): Promise<boolean> =>
     .evaluate(({ scrollTop, clientHeight, scrollHeight }) => scrollTop + clientHeight >= scrollHeight - 1)
 
 test('frames appear as they come, and the list follows the newest until somebody scrolls away', async ({ page }) => {
-  await page.goto(tap.page)
+  await openList(page)
   await expect(page.getByRole('heading', { name: 'Waiting for the first frame' })).toBeVisible()
   tap.send(2)
   await expect(exchanges(page)).toHaveCount(1)
@@ -41,19 +46,19 @@ test('frames appear as they come, and the list follows the newest until somebody
 })
 
 test('a pause stops the list and not the traffic', async ({ page }) => {
-  await page.goto(tap.page)
+  await openList(page)
   tap.send(20)
   await expectAll(page)
   const before = tap.exchanges
   await page.keyboard.press('p')
-  await expect(button(page, 'Go on')).toBeVisible()
+  await expect(button(page, 'Resume')).toBeVisible()
   tap.send(20)
   await expect(button(page, `${String(tap.exchanges - before)} new`)).toBeVisible()
   await expect(all(page, before)).toBeVisible()
   await page.keyboard.press('p')
   await expectAll(page)
   await button(page, 'Pause').click()
-  await expect(button(page, 'Go on')).toBeVisible()
+  await expect(button(page, 'Resume')).toBeVisible()
   tap.send(20)
   await button(page, /^\d+ new$/).click()
   await expect(button(page, 'Pause')).toBeVisible()
@@ -62,7 +67,7 @@ test('a pause stops the list and not the traffic', async ({ page }) => {
 })
 
 test('an exchange opens and stays in view while others come, and gets its answer', async ({ page }) => {
-  await page.goto(tap.page)
+  await openList(page)
   // The last request has no answer yet.
   tap.send(3)
   await exchanges(page).last().click()
@@ -78,7 +83,8 @@ test('an exchange opens and stays in view while others come, and gets its answer
 test('a filter shows what matches, also of what comes later', async ({ page }) => {
   await page.goto(tap.page)
   tap.send(tap.length)
-  await button(page, /^Records \d/).click()
+  await expect(page.getByRole('rowheader', { name: 'rdkafka' })).toBeVisible()
+  await button(page, /^With records \d/).click()
   await expect(exchanges(page)).toHaveCount(7)
   tap.send(tap.length)
   await expect(exchanges(page)).toHaveCount(14)
@@ -86,7 +92,7 @@ test('a filter shows what matches, also of what comes later', async ({ page }) =
 })
 
 test('clear forgets all frames, here and in the tap', async ({ page }) => {
-  await page.goto(tap.page)
+  await openList(page)
   tap.send(30)
   await expectAll(page)
   await button(page, 'Clear').click()
@@ -100,7 +106,7 @@ test('clear forgets all frames, here and in the tap', async ({ page }) => {
 })
 
 test('when the tap ends, all that came stays, and one button connects again', async ({ page }) => {
-  await page.goto(tap.page)
+  await openList(page)
   tap.send(20)
   await expectAll(page)
   tap.remark('12 frames are missing here')
@@ -109,10 +115,10 @@ test('when the tap ends, all that came stays, and one button connects again', as
   await expect(page.getByText('The tap has ended')).toBeVisible()
   await exchanges(page).first().click()
   await expect(frame(page, 'Request')).toBeVisible()
-  await button(page, 'Connect again').click()
-  await expect(page.getByText('The tap still does not answer')).toBeVisible()
+  await button(page, 'Reconnect').click()
+  await expect(page.getByText('The tap still does not respond')).toBeVisible()
   await tap.listen()
-  await button(page, 'Connect again').click()
+  await button(page, 'Reconnect').click()
   await expect(button(page, 'Pause')).toBeVisible()
   await expect(page.getByText('The tap has ended')).toBeHidden()
   const before = await button(page, /^All \d/).textContent()
@@ -121,12 +127,12 @@ test('when the tap ends, all that came stays, and one button connects again', as
 })
 
 test('the secret leaves the address at once, and without it there are no frames', async ({ page, browser }) => {
-  await page.goto(tap.page)
+  await openList(page)
   tap.send(2)
   await expect(exchanges(page)).toHaveCount(1)
-  await expect(page).toHaveURL(`${tap.origin}?live`)
+  await expect(page).toHaveURL(`${tap.origin}?live&tab=exchanges`)
   await exchanges(page).first().click()
-  await button(page, 'Open and change').click()
+  await button(page, 'Open in editor').click()
   await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(tap.address)
   expect(page.url()).not.toContain(tap.secret)
   await page.goBack()
@@ -135,19 +141,19 @@ test('the secret leaves the address at once, and without it there are no frames'
   const other = await browser.newPage()
   await other.goto(`${tap.origin}?live`)
   await expect(other.getByRole('heading', { level: 1 })).toHaveText('The secret is missing or wrong')
-  await other.goto(tap.page)
+  await openList(other)
   await expect(exchanges(other)).toHaveCount(1)
   await other.close()
 })
 
 test('a site without a tap says so', async ({ page }) => {
   await page.goto('?live')
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('No tap answers here')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('No tap is running here')
 })
 
 test('works on a phone, and is accessible in each state', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 780 })
-  await page.goto(tap.page)
+  await openList(page)
   await expect(page.getByRole('heading', { name: 'Waiting for the first frame' })).toBeInViewport()
   expect(await findings(page)).toEqual([])
   tap.send(60)
@@ -157,6 +163,6 @@ test('works on a phone, and is accessible in each state', async ({ page }) => {
   await expect(button(page, 'Back to the list')).toBeInViewport()
   await button(page, 'Back to the list').click()
   await tap.end()
-  await expect(button(page, 'Connect again')).toBeInViewport()
+  await expect(button(page, 'Reconnect')).toBeInViewport()
   expect(await findings(page)).toEqual([])
 })

@@ -2,7 +2,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from '@playwright/test'
-import { captureBytes, exchanges, frame } from './support/conversation.ts'
+import { captureBytes, exchanges, frame, showExchanges } from './support/conversation.ts'
 import { expectBytes, MENDED, pastedGrid } from './support/paste.ts'
 import { startCli, type RunningCli } from './support/start-cli.ts'
 
@@ -22,6 +22,7 @@ test('a compressed capture opens, and its selection survives a reload and Back',
   // It has a password, so the browser does not store it.
   await page.goto(await serve({ 'größe #1 & 100%.pcap.gz': gzipSync(captureBytes('sasl-authenticate.pcap')) }))
   await expect(page).toHaveTitle('größe #1 & 100%.pcap · Wirescope')
+  await showExchanges(page)
   await exchanges(page).filter({ hasText: 'SaslHandshake' }).first().click()
   await expect(page).toHaveURL(/\/\?serve&exchange=\d+$/)
   await page.reload()
@@ -46,6 +47,7 @@ test('a hex dump is decoded at once, also after a reload', async ({ page }) => {
 test('several files become one list', async ({ page }) => {
   await page.goto(await serve({ 'a.txt': REQUEST, 'b.bin': Buffer.from(REQUEST.replaceAll(' ', ''), 'hex') }))
   await expect(page).toHaveTitle('a.txt and 1 more · Wirescope')
+  await showExchanges(page)
   await expect(exchanges(page)).toHaveText([/ApiVersions/, /ApiVersions/])
 })
 

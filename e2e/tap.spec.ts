@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { exchanges, frame } from './support/conversation.ts'
+import { exchanges, frame, showExchanges } from './support/conversation.ts'
 import { startCli } from './support/start-cli.ts'
 
 let home: string
@@ -27,13 +27,14 @@ test.afterEach(() => {
 
 test('frames of a live client appear, a pause stops the list, and a frame opens', async ({ page }) => {
   await page.goto(address)
+  await showExchanges(page)
   await expect(exchanges(page).nth(3)).toBeVisible()
   await expect(page).not.toHaveURL(/secret/)
   await page.getByRole('button', { name: 'Pause' }).click()
   await expect(page.getByRole('button', { name: /^\d+ new$/ })).toBeVisible()
   await exchanges(page).filter({ hasText: 'ApiVersions' }).first().click()
   await expect(frame(page, 'Request')).toContainText('ApiVersions')
-  await page.getByRole('button', { name: 'Go on' }).click()
+  await page.getByRole('button', { name: 'Resume' }).click()
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
 })
 

@@ -36,6 +36,9 @@ describe('readText', () => {
     ])
     expect(refused).toHaveLength(1)
     expect(refused[0]).toContain('Line 2')
+    expect((await read(`${entry(3)}\n${entry(3).slice(0, -9)}`)).refused).toEqual([
+      expect.stringContaining('Line 2 is truncated'),
+    ])
   })
 
   it('reads binary data as the same frames as its text, with bytes of their own', async () => {

@@ -68,7 +68,7 @@ export function completeFilter(typed: string, names: FilterNames): Completion[] 
     texts.filter((text) => rank(text) >= 0).map((text) => ({ text, kind, start: typed.length - part.length })),
   )
   // A finished term needs no list over its results.
-  if (matching.some(({ text }) => text === part)) return []
+  if (matching.some(({ text }) => text.toLowerCase() === part.toLowerCase())) return []
   return matching.sort((a, b) => Math.sign(rank(a.text)) - Math.sign(rank(b.text))).slice(0, MAX_COMPLETIONS)
 }
 

@@ -155,6 +155,8 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
     await page.chooseFile(resolve('codec/testdata/captures/kcat-group-sll.pcap.gz'))
     await expectText('.list-chips', '38')
     await expect.poll(() => page.text('.list-progress')).toBe('')
+    await expectText('.traffic-table', 'rdkafka')
+    await page.click('[role=tab]', 'Exchanges')
     await page.click('#exchange-filter')
     await page.type('joingroup')
     await expectText('[data-filter=joingroup]', 'JoinGroup')

@@ -7,9 +7,14 @@ import { expect, type Locator, type Page } from '@playwright/test'
 export const captureBytes = (name: string): Buffer =>
   gunzipSync(readFileSync(new URL(`../../codec/testdata/captures/${name}.gz`, import.meta.url)))
 
-/** Drops a file as a reader does; `times` repeats its content. */
+/** Drops a file and shows its exchanges; `times` repeats its content. */
 export async function drop(page: Page, name: string, bytes = captureBytes(name), times = 1): Promise<void> {
   await startDrop(page, name, bytes, times)
+  await showExchanges(page)
+}
+
+export async function showExchanges(page: Page): Promise<void> {
+  await page.getByRole('tab', { name: 'Exchanges' }).click()
   await expect(page.getByRole('listbox', { name: 'Exchanges' })).toBeVisible()
 }
 

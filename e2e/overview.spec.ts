@@ -1,0 +1,77 @@
+/** The overview of a capture, and the ways from it to the bytes. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { expect, test } from '@playwright/test'
+import { pcapFile } from '../codec/testdata/traffic/files.ts'
+import { exchanges as heartbeats, scripted, toPackets } from '../codec/testdata/traffic/scripted.ts'
+import { findings as violations } from './support/axe.ts'
+import { captureBytes, exchanges, frame, selected, startDrop } from './support/conversation.ts'
+
+test('an operator finds out which clients fail, and sees the proof', async ({ page }) => {
+  await page.goto('')
+  await startDrop(page, 'failing.pcap', captureBytes('clients/failing-clients.pcap'))
+  const findings = page.locator('.findings').getByRole('listitem')
+  const filter = page.getByRole('searchbox', { name: 'Filter exchanges' })
+  await expect(findings).toHaveCount(7)
+  await expect(page.getByText('7 clients · 1 broker')).toBeVisible()
+  expect(await violations(page)).toEqual([])
+
+  const timeline = page.getByRole('slider')
+  await timeline.dragTo(timeline, { sourcePosition: { x: 1, y: 20 } })
+  await expect(findings).toHaveCount(3)
+  for (const key of ['End', 'Shift+PageUp']) await timeline.press(key)
+  await expect(findings).toHaveText([/old sends Produce v2/, /without key/])
+  await page.getByRole('button', { name: 'Clear range' }).click()
+
+  await page.getByRole('columnheader', { name: 'Errors' }).getByRole('button').click()
+  await expect(findings).toHaveCount(7)
+  await page.getByRole('rowheader').first().click()
+  await expect(filter).toHaveValue('client=old')
+  await expect(exchanges(page)).toHaveCount(9)
+  await expect(page.getByText('The broker closed connection')).toHaveCount(4)
+
+  await filter.fill('clie')
+  for (const key of ['ArrowDown', 'Enter', 'k', 'e', 'ArrowDown']) await filter.press(key)
+  expect(await violations(page)).toEqual([])
+  await filter.press('Tab')
+  await expect(filter).toHaveValue('client:no-key')
+  await page.getByRole('tab', { name: 'Overview' }).click()
+  await expect(findings).toHaveCount(1)
+  await findings.getByRole('button', { name: 'Show' }).click()
+  await expect(selected(page)).toContainText('INVALID_RECORD')
+  const field = frame(page, 'Response').getByRole('treeitem', { selected: true })
+  await expect(field).toContainText('ErrorCode')
+  await expect(field).toBeInViewport()
+  await page.getByRole('button', { name: 'Close the exchange' }).click()
+  await expect(page.getByRole('separator', { name: 'Width of the list' })).toBeHidden()
+})
+
+test('a dropped folder of rotated files is one capture, and its empty and truncated files are named', async ({
+  page,
+}, info) => {
+  const folder = info.outputPath('parts')
+  mkdirSync(`${folder}/older`, { recursive: true })
+  const packets = toPackets(scripted([...heartbeats(1, 2), ['client', 'FIN']]))
+  const files = {
+    'older/b.pcap': pcapFile(packets.slice(0, 3)),
+    'a.pcap': pcapFile(packets.slice(3)).subarray(0, -1),
+    'c.pcap': '',
+    '.lock': '',
+  }
+  for (const [name, content] of Object.entries(files)) writeFileSync(`${folder}/${name}`, content)
+  await page.goto('?capture=first-steps')
+  await expect(page.getByRole('heading', { name: 'No findings', exact: true })).toBeVisible()
+  // A DataTransfer made by a script cannot hold a folder.
+  const session = await page.context().newCDPSession(page)
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await session.send('Input.dispatchDragEvent', {
+      type,
+      x: 400,
+      y: 400,
+      data: { items: [], files: [folder], dragOperationsMask: 1 },
+    })
+  await expect(page.getByText('1 client · 1 broker · 1 connection')).toBeVisible()
+  await expect(page.getByRole('row', { name: /^app 2 / })).toBeVisible()
+  await page.getByText('1 empty file').click()
+  await expect(page.getByText('parts/c.pcap is empty.')).toBeVisible()
+  await expect(page.getByText('parts/a.pcap: The capture is truncated')).toBeVisible()
+})
