@@ -1,7 +1,7 @@
 /** URLs, browser storage and saved files of earlier releases still open. See scripts/built/compat/README.md. */
 import { expect, test, type Page } from '@playwright/test'
 import { type Names, readFixture, readJson, RELEASES } from '../scripts/built/compat/fixtures.ts'
-import { drop, exchanges, frame, selected } from './support/conversation.ts'
+import { drop, exchanges, frame, selected, showExchanges } from './support/conversation.ts'
 import { expectBytes, paste, pastedGrid } from './support/paste.ts'
 import { expectHex, expectValue, openApi, row } from './support/workbench.ts'
 
@@ -49,6 +49,7 @@ async function openStored(page: Page, title: RegExp): Promise<void> {
 }
 
 async function expectPingCapture(page: Page): Promise<void> {
+  await showExchanges(page)
   await expect(exchanges(page)).toHaveCount(7)
   await exchanges(page).last().click()
   await expect(frame(page, 'Response')).toContainText('"ping"')

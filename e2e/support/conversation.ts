@@ -48,7 +48,8 @@ export async function startDrop(page: Page, name: string, bytes: Buffer, times =
 export const exchanges = (page: Page): Locator =>
   page.getByRole('listbox', { name: 'Exchanges' }).locator('[role=option]:not([aria-disabled])')
 
-export const selected = (page: Page): Locator => page.getByRole('option', { selected: true })
+export const selected = (page: Page): Locator =>
+  page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option', { selected: true })
 
 /** A frame of the selected exchange. */
 export const frame = (page: Page, side: 'Request' | 'Response'): Locator =>

@@ -13,16 +13,15 @@ export class Participants {
   /** Log segments and most pasted text have neither. */
   count(connections: ReadonlySet<number>): { readonly clients: number; readonly brokers: number } {
     const { cluster } = this.inspection
-    if (this.#counted?.connections !== connections || this.#counted.size !== connections.size) {
-      this.#counted = { connections, size: connections.size }
-      this.#clients.clear()
-      this.#listeners.clear()
-      for (const index of connections) {
-        const { connection, listener } = cluster.sessionOf(index)
-        if (listener.address === '') continue
-        this.#clients.add(connection.clientId ?? '')
-        this.#listeners.add(listener)
-      }
+    const counted = this.#counted?.connections === connections ? this.#counted.size : 0
+    if (counted === 0) for (const set of [this.#clients, this.#listeners]) set.clear()
+    this.#counted = { connections, size: connections.size }
+    // The set only grows; dropping frames makes a new one.
+    for (const index of counted === connections.size ? [] : [...connections].slice(counted)) {
+      const { connection, listener } = cluster.sessionOf(index)
+      if (listener.address === '') continue
+      this.#clients.add(connection.clientId ?? '')
+      this.#listeners.add(listener)
     }
     return {
       clients: this.#clients.size,

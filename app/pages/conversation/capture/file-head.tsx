@@ -69,7 +69,7 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
           </span>
         </div>
       )}
-      {phase === 'stopped' && (
+      {!isReading && bytesRead < size && (
         <p className="list-note">
           Stopped after {(bytesRead / 1e6).toFixed(1)} MB: the rest of the file is not in the list.
         </p>
