@@ -34,9 +34,8 @@ test('frames, the chosen one and its edits are there again after a reload', asyn
 test('going back shows what was pasted before, and forward what came after', async ({ page }) => {
   await paste(page, METADATA)
   await editClient(page)
-  await page.getByRole('button', { name: 'Edit the text' }).click()
+  await page.getByRole('button', { name: 'New', exact: true }).click()
   await page.getByRole('textbox', { name: 'Bytes in any form' }).fill(BROKEN)
-  await page.getByRole('button', { name: 'Read the bytes' }).click()
   await expectBytes(pastedGrid(page, RESPONSE), BROKEN)
   await page.goBack()
   await expectBytes(pastedGrid(page, REQUEST), EDITED)
@@ -75,7 +74,7 @@ test('a file that is too large for a text is there again after a reload', async 
     mimeType: 'application/octet-stream',
     buffer: Buffer.concat(Array<Uint8Array>(40).fill(frame)),
   })
-  await page.getByRole('button', { name: 'Read the bytes' }).click()
+  await page.getByRole('button', { name: 'Decode', exact: true }).click()
   await expect(frames(page)).toHaveCount(40)
   await expectKept(page, [/^Pasted bytes, Metadata v1 request and 39 more/])
   await page.reload()

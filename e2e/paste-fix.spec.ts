@@ -12,11 +12,11 @@ test('a broken frame says what is wrong, and its fix shows the bytes it changes 
 
   await showFix(diagnosis)
   await expect(diagnosis).toContainText('Stops at 0x0010')
-  await expect(diagnosis.locator('del')).toHaveText('01')
-  await expect(diagnosis.locator('ins')).toHaveText('02')
+  await expect(diagnosis.locator('del').first()).toHaveText('01')
+  await expect(diagnosis.locator('ins').first()).toHaveText('02')
   await expectBytes(grid, BROKEN)
 
-  await diagnosis.getByRole('button', { name: 'Change these bytes' }).click()
+  await diagnosis.getByRole('button', { name: 'Apply fix' }).first().click()
   await expectBytes(grid, MENDED)
   await expect(diagnosis).toContainText('All 23 bytes decode')
 
@@ -27,7 +27,7 @@ test('a broken frame says what is wrong, and its fix shows the bytes it changes 
 
 test('the place of the mistake selects its bytes', async ({ page }) => {
   await paste(page, BROKEN)
-  await page.getByRole('button', { name: 'How to fix it' }).click()
+  await page.getByRole('button', { name: 'Details' }).click()
   await page.getByRole('button', { name: '0x000a body.ApiKeys' }).first().click()
   await expect(page.getByRole('tree').locator('[data-path="body.ApiKeys"]')).toHaveAttribute('aria-selected', 'true')
   await expect(page.getByRole('complementary', { name: 'Selected field' })).toContainText('ApiKeys')
@@ -35,12 +35,12 @@ test('the place of the mistake selects its bytes', async ({ page }) => {
 
 test('a broken frame opens in the workbench with its diagnosis, and is fixed there', async ({ page }) => {
   await paste(page, BROKEN)
-  await page.getByRole('button', { name: 'Open in the workbench' }).click()
+  await page.getByRole('button', { name: 'Open in editor' }).click()
   await expect(page.getByRole('heading', { level: 1, name: 'ApiVersions' })).toBeVisible()
   const response = page.getByRole('region', { name: 'Response', exact: true })
   await expectBytes(response.getByRole('grid'), BROKEN)
   await showFix(response)
-  await response.getByRole('button', { name: 'Change these bytes' }).click()
+  await response.getByRole('button', { name: 'Apply fix' }).first().click()
   await expectBytes(response.getByRole('grid'), MENDED)
   await expect(page).toHaveURL(/api\/ApiVersions\/\?v=5.*#1\./)
   await page.getByRole('button', { name: 'Undo' }).click()
@@ -51,11 +51,10 @@ test('after a fix the page counts the bytes it shows, and the paste box offers t
   await paste(page, COMPACT)
   await expect(page.getByText('51 bytes, 1 frame')).toBeVisible()
   await showFix(page)
-  await page.getByRole('button', { name: 'Make these 2 changes' }).click()
+  await page.getByRole('button', { name: 'Apply fix' }).first().click()
   await expect(page.getByText('52 bytes, 1 frame')).toBeVisible()
-  await page.getByRole('button', { name: 'Edit the text' }).click()
   await expect(box(page)).toHaveValue(COMPACT)
-  await page.getByRole('button', { name: 'Use the edited bytes' }).click()
+  await page.getByRole('button', { name: 'Update text' }).click()
   await expect(box(page)).toHaveValue(/^00 00 00 30 /)
   await expect(box(page)).toBeFocused()
 })

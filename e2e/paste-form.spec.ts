@@ -6,9 +6,9 @@ const NUMBERS = '10, 20, 30, 40, 50, 60, 70, 80, 90, 11'
 
 test('the recognised form can be overruled, and what fits too comes first', async ({ page }) => {
   await paste(page, NUMBERS)
-  const form = page.getByRole('combobox', { name: 'Recognised' })
+  const form = page.getByRole('combobox', { name: 'Input format' })
   const recognised = await form.locator('option').first().textContent()
-  const other = form.locator('optgroup[label="Fits too"] option').first()
+  const other = form.locator('optgroup[label="Also fits"] option').first()
   expect(await other.textContent()).not.toBe(recognised)
   const asHex = '10203040506070809011'
   const asDecimal = '0a141e28323c46505a0b'
@@ -17,7 +17,7 @@ test('the recognised form can be overruled, and what fits too comes first', asyn
   expect([asHex, asDecimal]).toContain(first)
   await form.selectOption({ label: (await other.textContent()) ?? '' })
   await expectBytes(grid, first === asHex ? asDecimal : asHex)
-  await expect(page.getByRole('combobox', { name: 'Read as' }).first()).toHaveValue(/list|hex/)
+  await expect(page.getByRole('combobox', { name: 'Input format' })).toHaveValue(/list|hex/)
 })
 
 test('a bad token is pointed at by line and column, and selected in the text', async ({ page }) => {
@@ -36,8 +36,8 @@ test('what was skipped is listed with its places', async ({ page }) => {
   await box(page).fill(
     '# the request\n00 00 00 1a 00 2f 00 00 00 00 00 00 00 00 00 00\n00 00 00 01 00 00 00 00 00 01 00 00 00 00\n',
   )
-  await page.getByText('1 part of the text skipped').click()
-  await expect(page.getByText('words around the bytes')).toBeVisible()
+  await page.getByText('1 line skipped').click()
+  await expect(page.getByText('a comment')).toBeVisible()
   await expect(page.getByRole('button', { name: '1:1' })).toBeVisible()
 })
 
@@ -46,5 +46,5 @@ test('a text without bytes says what was understood', async ({ page }) => {
   await box(page).fill(
     'org.apache.kafka.common.network.InvalidReceiveException: Invalid receive (size = 1213486160 larger than 104857600)',
   )
-  await expect(page.getByText(/1213486160 is no size.*HTTP/)).toBeVisible()
+  await expect(page.getByText(/1213486160 is not a size.*HTTP/)).toBeVisible()
 })

@@ -14,8 +14,8 @@ test('the sentence is whole; a tap on it opens the rest, and the fix and its but
   await expect(sentence).toContainText('The size becomes 48.')
   expect(await isWhole(sentence)).toBe(true)
   await sentence.tap()
-  await expect(diagnosis.locator('ins').last()).toBeInViewport({ ratio: 1 })
-  await expect(diagnosis.getByRole('button', { name: 'Make these 2 changes' })).toBeInViewport({ ratio: 1 })
+  await expect(diagnosis.locator('ins').nth(1)).toBeInViewport({ ratio: 1 })
+  await expect(diagnosis.getByRole('button', { name: 'Apply fix' }).first()).toBeInViewport({ ratio: 1 })
 })
 
 test('the opened diagnosis gives the room back when it is closed, and when a fix is made', async ({ page }) => {
@@ -29,7 +29,7 @@ test('the opened diagnosis gives the room back when it is closed, and when a fix
   await diagnosis.getByRole('button', { name: 'Close' }).tap()
   await expect(grid).toBeVisible()
   await sentence.tap()
-  await diagnosis.getByRole('button', { name: 'Make these 2 changes' }).tap()
+  await diagnosis.getByRole('button', { name: 'Apply fix' }).first().tap()
   await expect(grid).toBeVisible()
   await expectBytes(grid, COMPACT.replace('2f', '30').replace('0a67', '000967'))
   await expect(sentence).toBeFocused()

@@ -43,7 +43,7 @@ test('request and response of a stream open side by side in the workbench, and t
   page,
 }) => {
   await paste(page, STREAM)
-  await page.getByRole('button', { name: 'Open in the workbench' }).first().click()
+  await page.getByRole('button', { name: 'Open in editor' }).first().click()
   await expect(page.getByRole('heading', { level: 1, name: 'ApiVersions' })).toBeVisible()
   await expectBytes(page.getByRole('grid', { name: 'Bytes of the request' }), REQUEST)
   await expectBytes(page.getByRole('grid', { name: 'Bytes of the response' }), RESPONSE)

@@ -1,5 +1,6 @@
 /** The work behind pasting: an input to frames, and the diagnosis of a frame. The worker loads it, and an embed. */
 import {
+  countSkippedLines,
   diagnose,
   findDamagedLines,
   findFrames,
@@ -8,11 +9,12 @@ import {
   isInputProblem,
   spliced,
   textHasSecrets,
+  TextLines,
   type FoundFrame as FrameWithRows,
   type FrameSpec,
   type InputForm,
 } from '../../codec/index.ts'
-import type { FoundFrame, ReadText, ToldDiagnosis } from './paste-types.ts'
+import { type FoundFrame, MAX_MARKED_TEXT, type ReadText, type ToldDiagnosis } from './paste-types.ts'
 
 /** How many specs that fit are offered. */
 const MOST_CANDIDATES = 12
@@ -26,7 +28,11 @@ export async function readText(
   const isSecretText = typeof input === 'string' && textHasSecrets(input)
   const unit = typeof input === 'string' ? 'characters' : 'bytes'
   step(`Reading ${(input.length / 1e6).toFixed(1)} million ${unit}`)
-  const { input: answer, refused, frames: found } = await findFrames(input, form && { form })
+  const {
+    input: answer,
+    refused,
+    frames: found,
+  } = await findFrames(input, { form, spans: input.length <= MAX_MARKED_TEXT })
   if (isInputProblem(answer)) return { answer, frames: [], refused: [], hasSecrets: isSecretText }
   const length = answer.chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)
   step(`Finding the frames in ${length.toLocaleString('en')} bytes`)
@@ -40,6 +46,7 @@ export async function readText(
     // The frames have the bytes.
     answer: { ...answer, chunks: answer.chunks.map(({ bytes: _, ...chunk }) => chunk) },
     frames,
+    skippedLines: typeof input === 'string' ? countSkippedLines(new TextLines(input), answer) : 0,
     refused: refused
       .map(({ line, reason }) => `Line ${String(line)}: ${reason}`)
       .concat(typeof input === 'string' ? findDamagedLines(input, answer).map(formatDamagedLine) : []),
@@ -79,7 +86,11 @@ export function namedSpec({ spec, layout: { subject } }: FrameWithRows): FrameSp
 }
 
 /** What is wrong with a frame. The rows stay here: the page makes its own. */
-export function diagnoseFrame(bytes: Uint8Array, spec: Partial<FrameSpec>): ToldDiagnosis {
-  const { layout: _, ...told } = diagnose(bytes, spec)
+export function diagnoseFrame(
+  bytes: Uint8Array,
+  spec: Partial<FrameSpec>,
+  expectedCorrelationId?: number,
+): ToldDiagnosis {
+  const { layout: _, ...told } = diagnose(bytes, { ...spec, expectedCorrelationId })
   return told
 }

@@ -1,4 +1,4 @@
-/** What the worker is asked and answers: an input, the frames in it, and diagnoses. Only types. */
+/** What the worker is asked and answers: an input, the frames in it, and diagnoses. */
 import type {
   Diagnosis,
   FoundFrame as FrameWithRows,
@@ -6,6 +6,9 @@ import type {
   InputProblem,
   ParsedInput,
 } from '../../codec/index.ts'
+
+/** In longer texts, the page neither highlights nor dims characters. */
+export const MAX_MARKED_TEXT = 200_000
 
 /** A frame as the worker found it; its rows stay there. */
 export type FoundFrame = Omit<FrameWithRows, 'layout'>
@@ -21,6 +24,8 @@ export interface ReadText {
   readonly frames: readonly FoundFrame[]
   /** Entries of a request log that could not be encoded, a sentence each. */
   readonly refused: readonly string[]
+  /** Lines that are not blank and gave no bytes. */
+  readonly skippedLines?: number
   /** Whether there is a password, a token or a key in it. */
   readonly hasSecrets: boolean
 }

@@ -37,8 +37,13 @@ export const readInWorker = (input: string | Blob, form: InputForm | undefined, 
 export const bytesInWorker = (input: string, watch: Watch): Promise<Uint8Array> =>
   loadCode(() => run((api) => api.readBytes(input), watch), 'The part that reads text')
 
-export const diagnoseInWorker = (bytes: Uint8Array, spec: Partial<FrameSpec>, watch: Watch): Promise<ToldDiagnosis> =>
-  loadCode(() => run((api) => api.diagnoseFrame(bytes, spec), watch), 'The diagnosis')
+export const diagnoseInWorker = (
+  bytes: Uint8Array,
+  spec: Partial<FrameSpec>,
+  watch: Watch,
+  expectedId?: number,
+): Promise<ToldDiagnosis> =>
+  loadCode(() => run((api) => api.diagnoseFrame(bytes, spec, expectedId), watch), 'The diagnosis')
 
 const startDecompressor = (): WorkerClient<DecompressApi, number> =>
   new WorkerClient(new Worker(new URL('./decompress-worker.ts', import.meta.url), { type: 'module' }))

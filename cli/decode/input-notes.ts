@@ -25,6 +25,9 @@ export function inputNotes({ input, refused, leftOut }: FoundInput): string[] {
     ),
     ...(input.understood ? formatUnderstood(input.understood) : []),
     ...holesIn(input.chunks),
+    ...(input.form === 'strace' && input.chunks.some(({ holes }) => holes.length > 0)
+      ? ['Run strace with -s 65536 to get whole buffers.']
+      : []),
     ...recordsLeftOut(leftOut),
   ]
 }

@@ -60,8 +60,8 @@ const WRONG_BYTES: readonly Hypothesis[] = [
  */
 export function diagnose(
   given: Uint8Array,
-  chosen: Chosen = {},
-  known?: Recognised & { readonly layout: Layout; readonly reads?: number; readonly expectedCorrelationId?: number },
+  { expectedCorrelationId: expectedId, ...chosen }: Chosen & { readonly expectedCorrelationId?: number } = {},
+  known?: Recognised & { readonly layout: Layout; readonly reads?: number },
 ): Diagnosis {
   const bytes = plainBytes(given)
   const meter = new Meter().part(known?.reads ?? MOST_TRIED)
@@ -69,7 +69,6 @@ export function diagnose(
   const { sure, candidates, foreign } = found
   const first = meter.count(known && sameSpec(found.spec, known.spec) ? known.layout : decodePlain(bytes, found.spec))
   const { spec, layout: plain } = behindOddSize(found.spec, first, meter)
-  const expectedId = known?.expectedCorrelationId
   const probe = new Probe(bytes, spec, plain, meter)
   const explanations = foreign ? [] : withDoubts(probe, explanationsOf(probe, candidates.slice(1), chosen, expectedId))
   const causes = explanations.filter(({ doubt }) => doubt !== 'cut')

@@ -76,7 +76,11 @@ type ApiVersion = Pick<LoggedFrame, 'apiKey' | 'version'>
 export function diagnoseFound(frame: FoundFrame, chosen: Partial<FrameSpec> = {}): Diagnosis {
   if (frame.foreign) return diagnose(frame.bytes, chosen)
   // A request names its API and version itself; if others were asked for, the diagnosis says so.
-  const diagnosis = diagnose(frame.bytes, { ...frame.spec, ...chosen }, frame)
+  const diagnosis = diagnose(
+    frame.bytes,
+    { ...frame.spec, ...chosen, expectedCorrelationId: frame.expectedCorrelationId },
+    frame,
+  )
   if (!frame.spec.holes) return diagnosis
   // Bytes that are missing in the text are no mistake in the frame.
   const { rootCause: _, consequences: __, ...rest } = diagnosis

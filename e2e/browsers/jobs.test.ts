@@ -145,8 +145,8 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
 
   test('diagnose and fix a broken frame', async () => {
     await page.goto('#hex=0000001300000001000001001200000004000000000000')
-    await page.click('button', 'How to fix it')
-    await page.click('button', 'Change these bytes')
+    await page.click('button', 'Details')
+    await page.click('button', 'Apply fix')
     await expectHex('00000013 00000001 0000 02 0012 0000 0004 00 00000000 00', '[role=grid]')
   })
 

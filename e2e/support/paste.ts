@@ -7,7 +7,7 @@ export const box = (page: Page): Locator => page.getByRole('textbox', { name: 'B
 export async function paste(page: Page, text: string): Promise<void> {
   await page.goto('')
   await box(page).fill(text)
-  await page.getByRole('button', { name: 'Read the bytes' }).click()
+  await page.getByRole('button', { name: 'Decode', exact: true }).click()
   await expect(page.getByRole('heading', { level: 1, name: 'Pasted bytes' })).toBeVisible()
 }
 
@@ -15,10 +15,10 @@ export async function paste(page: Page, text: string): Promise<void> {
 export const pastedGrid = (page: Page, title: string | RegExp): Locator =>
   page.getByRole('grid', { name: typeof title === 'string' ? `Bytes of ${title}` : title })
 
-/** Opens the line that says what is wrong. An only fix is shown at once. */
+/** Opens the line that says what is wrong. */
 export async function showFix(inside: Page | Locator): Promise<void> {
-  await inside.getByRole('button', { name: 'How to fix it' }).first().click()
-  await expect(inside.getByRole('button', { name: 'Hide the fix' })).toBeVisible()
+  await inside.getByRole('button', { name: 'Details' }).first().click()
+  await expect(inside.getByRole('button', { name: 'Close', exact: true })).toBeVisible()
 }
 
 /** The bytes in a grid, as digits without spaces. */

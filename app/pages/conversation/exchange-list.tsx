@@ -58,19 +58,15 @@ export function ExchangeList({ frames, pairs, matching }: ExchangeListProps) {
     select(Number(next.dataset['frame']))
   }
   return (
-    <section className="exchanges" aria-labelledby="exchanges">
-      <div className="exchanges-head">
-        <h2 id="exchanges">Frames</h2>
-        <span aria-hidden="true">corr. id</span>
-        <span aria-hidden="true">request</span>
-        <span aria-hidden="true">response</span>
-      </div>
+    <section className="exchanges" aria-label="Frames">
       <ol onKeyDown={onKeyDown}>
         {exchanges.map(({ left, right }) => {
           const id = frames[left ?? right ?? 0]?.correlationId
           return (
             <li key={left ?? right}>
-              <span className="exchange-id">{id}</span>
+              <span className="exchange-id" title="Correlation id">
+                {id}
+              </span>
               {button(left)}
               {button(right)}
             </li>
@@ -85,8 +81,8 @@ const DIRECTIONS: Readonly<Record<string, string>> = { client: 'â†’', server: 'â
 const DIRECTION_WORDS: Readonly<Record<string, string>> = {
   client: 'from the client',
   server: 'from the server',
-  0: 'from the side that spoke first',
-  1: 'from the side that answered',
+  0: 'from the side that sent first',
+  1: 'from the other side',
 }
 
 interface OpenFrameButtonProps {
@@ -124,7 +120,7 @@ function FrameButton(props: OpenFrameButtonProps & Pick<FoundFrame, 'spec' | 'by
         </span>
       )}
       <b>{foreign ? foreignWords(foreign) : specTitle(spec)}</b>
-      {isFramed(spec) && !foreign && <span className="exchange-side">{spec.side}</span>}
+      {isFramed(spec) && !foreign && <span className="visually-hidden">{spec.side}</span>}
       {(broken || foreign) && <span className="exchange-bad">{foreign ? 'not Kafka' : 'broken'}</span>}
       {!frame.sure && !broken && !foreign && spec === frame.spec && <span className="exchange-guess">best guess</span>}
       <span className="exchange-size">{bytes.length.toLocaleString('en')} bytes</span>

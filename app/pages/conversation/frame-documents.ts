@@ -4,17 +4,24 @@ import { NO_FORMATS } from '../../document/source.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 
 const documents = new WeakMap<FoundFrame, ByteDocument>()
-const listeners = new Set<(frame: FoundFrame) => void>()
+const listeners = new Set<(document: ByteDocument) => void>()
 let opened = 0
 
 /** Calls `listener` after each edit of a frame. Returns the way to stop. */
-export function onFrameEdit(listener: (frame: FoundFrame) => void): () => void {
+export function onFrameEdit(listener: (document: ByteDocument) => void): () => void {
   listeners.add(listener)
   return () => void listeners.delete(listener)
 }
 
 /** The document of a frame that somebody has looked at. */
 export const knownDocument = (frame: FoundFrame): ByteDocument | undefined => documents.get(frame)
+
+/** Lets a frame that was found again continue the document of the same frame in an earlier text. */
+export function shareDocument(earlier: FoundFrame, frame: FoundFrame): void {
+  documents.set(frame, documentOf(earlier))
+  // Edits are detected by comparing these two by identity.
+  Object.assign(frame, { bytes: earlier.bytes, spec: earlier.spec })
+}
 
 /** The bytes of a frame with its edits. */
 export const bytesNow = (frame: FoundFrame): Uint8Array => knownDocument(frame)?.store.getState().bytes ?? frame.bytes
@@ -29,7 +36,7 @@ export function documentOf(frame: FoundFrame): ByteDocument {
   const made = createByteDocument({ id: `frame-${String(++opened)}`, bytes, spec, formats })
   documents.set(frame, made)
   made.store.subscribe((now, before) => {
-    if (now.layout !== before.layout) for (const listener of listeners) listener(frame)
+    if (now.layout !== before.layout) for (const listener of listeners) listener(made)
   })
   return made
 }

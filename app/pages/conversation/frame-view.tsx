@@ -1,11 +1,11 @@
-/** One frame: how it is read, its bytes and its tree beside those of its partner, and what is wrong with it. */
-import { useLayoutEffect, useMemo } from 'react'
+/** A frame beside its partner, the request first. Each has its bytes, its tree and its diagnosis. */
+import { useEffect, useMemo } from 'react'
 import { createPortal } from 'react-dom'
-import { bareSpec, formatForeign, isBroken, specWords, type Range } from '../../../codec/index.ts'
-import type { ByteDocument } from '../../document/byte-document.ts'
+import { formatForeign, isBroken, specWords, type Range } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
-import { usePageCommands } from '../../shell/page-commands.ts'
+import { pasteStore } from '../../shell/paste/paste-store.ts'
+import { Splitter } from '../../ui/splitter.tsx'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { DiagnosisPanel } from '../../viewer/diagnosis/diagnosis-panel.tsx'
 import { useDiagnosis } from '../../viewer/diagnosis/use-diagnosis.ts'
@@ -15,37 +15,81 @@ import { documentOf } from './frame-documents.ts'
 import { PastedFrame } from './pasted-frame.tsx'
 import { LeftOut, Others } from './other-candidates.tsx'
 import { ShareFrames } from './share-frames.tsx'
-import { SpecChoice } from './spec-choice.tsx'
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
 
 interface FrameViewProps {
-  readonly frame: FoundFrame
+  readonly frames: readonly FoundFrame[]
+  readonly selected: number
   /** The request of a response, or the response of a request. */
-  readonly partner?: FoundFrame
-  /** Where the readout goes, at the foot of the page. */
+  readonly partner: number | undefined
+  /** Where the inspector goes, at the foot of the page. */
   readonly place: HTMLElement | null
 }
 
-/** The view. Each frame has its own instance. */
-export function FrameView({ frame, partner, place }: FrameViewProps) {
+export function FrameView({ frames, selected, partner = selected, place }: FrameViewProps) {
+  const [left, right] = [Math.min(selected, partner), Math.max(selected, partner)]
+  const [first, second] = [useShown(frames[left]!), useShown(frames[right]!)]
+  const shown = useMemo(() => (left === right ? [first] : [first, second]), [left, right, first, second])
+  const isSharing = useView((view) => view.dialog === 'share')
+  useEffect(() => {
+    const { selected: field, clear } = selectionStore.getState()
+    if (!shown.some(({ document }) => document.id === field?.document)) clear()
+  }, [shown])
+  /** Undo and "Decode as" apply to the pane that was used last. */
+  const pane = (index: number, own: ShownBytes, other?: ShownBytes) => (
+    <div
+      key={own.document.id}
+      className={index === selected ? 'pasted-pane is-current' : 'pasted-pane'}
+      onFocus={() => pasteStore.getState().select(index)}
+    >
+      <DiagnosedFrame frame={frames[index]!} plain={own} partner={other} />
+    </div>
+  )
+  return (
+    <ShownBytesProvider value={selected === left ? first : second}>
+      <div className="pasted">
+        {pane(left, first, shown[1])}
+        {left !== right && (
+          <Splitter
+            key={`after ${first.document.id}`}
+            name="paste-panes"
+            label="Width of the request"
+            orientation="vertical"
+          />
+        )}
+        {left !== right && pane(right, second, first)}
+      </div>
+      {isSharing && <ShareFrames shown={shown} onClose={closeDialog} />}
+      {place && createPortal(<ReadoutSlot shown={shown} />, place)}
+    </ShownBytesProvider>
+  )
+}
+
+function useShown(frame: FoundFrame): ShownBytes {
   const document = documentOf(frame)
+  const title = useDocument(document, ({ spec }) => specWords(spec))
+  return useMemo(() => ({ document, title }), [document, title])
+}
+
+interface DiagnosedFrameProps {
+  readonly frame: FoundFrame
+  readonly plain: ShownBytes
+  readonly partner: ShownBytes | undefined
+}
+
+function DiagnosedFrame({ frame, plain, partner }: DiagnosedFrameProps) {
+  const { document } = plain
   const { spec, layout, bytes } = useDocument(document, (state) => state)
   const foreign = spec === frame.spec ? frame.foreign : undefined
-  const { diagnosis, failure } = useDiagnosis(foreign ? null : bytes, spec)
-  const cause = useMemo(() => causeOf(diagnosis), [diagnosis])
-  const title = specWords(spec)
-  const shown = useMemo((): ShownBytes => ({ document, title, cause }), [document, title, cause])
-  const other = useShownPartner(partner && documentOf(partner), document)
-  const isSharing = useView((view) => view.dialog === 'share')
+  const { diagnosis, failure } = useDiagnosis(foreign ? null : bytes, spec, frame.expectedCorrelationId)
+  const shown = useMemo((): ShownBytes => ({ ...plain, cause: causeOf(diagnosis) }), [plain, diagnosis])
   const isGuess = !frame.sure && spec === frame.spec
-  useLayoutEffect(() => selectionStore.getState().clear(), [frame])
-  usePageCommands(useMemo(() => ({ undo: (redo: boolean) => (redo ? document.redo() : document.undo()) }), [document]))
   const sound = !foreign && !isBroken(diagnosis?.severity)
   const hasOthers = (!frame.sure || !sound) && frame.candidates.length > 0
   const notes = foreign ? (
     <section className="diagnosis is-bad" aria-label="Diagnosis">
-      <h3 className="is-whole">Not Kafka. {formatForeign(foreign)}</h3>
+      <h3 className="is-whole">{formatForeign(foreign)}</h3>
     </section>
   ) : (
     <>
@@ -60,25 +104,7 @@ export function FrameView({ frame, partner, place }: FrameViewProps) {
       {frame.leftOut.length > 0 && <LeftOut paths={frame.leftOut} />}
     </>
   )
-  return (
-    <ShownBytesProvider value={shown}>
-      <SpecChoice spec={spec} onChoose={(next) => document.replace({ spec: bareSpec(next) })} />
-      <div className={other ? 'pasted is-pair' : 'pasted'}>
-        <PastedFrame shown={shown} isGuess={isGuess} partner={other} notes={notes} />
-        {other && <PastedFrame shown={other} isGuess={partner?.sure === false} partner={shown} />}
-      </div>
-
-      {isSharing && <ShareFrames shown={other ? [shown, other] : [shown]} onClose={closeDialog} />}
-
-      {place && createPortal(<ReadoutSlot shown={other ? [shown, other] : [shown]} />, place)}
-    </ShownBytesProvider>
-  )
-}
-
-/** The partner as its pane draws it. Without a partner, hooks use `besides`. */
-function useShownPartner(partner: ByteDocument | undefined, besides: ByteDocument): ShownBytes | undefined {
-  const title = useDocument(partner ?? besides, ({ spec }) => specWords(spec))
-  return useMemo(() => partner && { document: partner, title }, [partner, title])
+  return <PastedFrame shown={shown} isGuess={isGuess} partner={partner} notes={notes} />
 }
 
 /** The bytes that caused the error, if they are before the place where reading stops. */

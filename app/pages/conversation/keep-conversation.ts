@@ -26,10 +26,7 @@ interface KeptConversation extends Pick<Pasted, 'form' | 'selected'> {
 }
 
 interface Conversation {
-  /** What was read before its page was opened. */
   pasted: Pasted
-  /** What was read on its page since then. */
-  changed?: Pasted | undefined
   readonly keep: () => void
 }
 
@@ -37,8 +34,9 @@ interface Conversation {
 const open = new Map<string, Conversation>()
 let shown: Conversation | undefined
 
-onFrameEdit((frame) => {
-  for (const { pasted, changed, keep } of open.values()) if ((changed ?? pasted).found?.frames.includes(frame)) keep()
+onFrameEdit((edited) => {
+  for (const { pasted, keep } of open.values())
+    if (pasted.found?.frames.some((frame) => knownDocument(frame) === edited)) keep()
 })
 
 /**
@@ -53,7 +51,7 @@ export function followConversation({ document, isReturn }: Visit, onReady: () =>
   }
   const known = open.get(document)
   if (known || !isReturn) {
-    if (known) pasteStore.getState().restore(known.changed ?? known.pasted)
+    if (known) pasteStore.getState().restore(known.pasted)
     else showAddressed()
     keep()
     onReady()
@@ -72,18 +70,14 @@ function showAddressed(): void {
 
 function keepShown(document: string, readAt: number | undefined): () => void {
   const known = open.get(document)
-  // What was read on the last page is now this conversation, and the last one is as it was.
-  if (!known && shown?.changed) {
-    shown.changed = undefined
-    shown.keep()
-  }
   const one = known ?? createConversation(document, readAt)
   shown = one
   if (!known && readAt === undefined) one.keep()
   return pasteStore.subscribe((now, before) => {
     if (now.status !== 'read' || (now.found === before.found && now.selected === before.selected)) return
-    if (now.found === one.pasted.found) one.pasted = now
-    else one.changed = now
+    // A half-typed text must not replace the stored one with its edits.
+    if (now.found?.frames.length === 0 && one.pasted.found?.frames.length) return
+    one.pasted = now
     one.keep()
   })
 }
@@ -109,7 +103,7 @@ function createConversation(first: string, readAt: number | undefined): Conversa
 
 /** What to keep; null where there are no frames. */
 function draftOf(one: Conversation): Draft | null | 'secret' {
-  const { text, file, form, found, selected } = one.changed ?? one.pasted
+  const { text, file, form, found, selected } = one.pasted
   const frames = found?.frames ?? []
   const states = frames.map((frame) => knownDocument(frame)?.store.getState())
   const hasSecrets = found?.hasSecrets === true || states.some((state) => state && documentHasSecrets(state))

@@ -15,7 +15,7 @@ export function LeftOut({ paths }: { readonly paths: readonly string[] }) {
   const layout = useShownLayout()
   return (
     <section className="diagnosis" aria-label="Left out">
-      <p>The log leaves these records out. Each has an empty batch in its place; write the real records into it.</p>
+      <p>The log omits these records, so each is shown as an empty batch.</p>
       <ul className="left-out">
         {paths.map((path) => (
           <li key={path}>
@@ -36,8 +36,8 @@ export function LeftOut({ paths }: { readonly paths: readonly string[] }) {
 
 /** The heading of the list. It does not say that a spec fits if it does not. */
 function headingOf(sure: boolean, others: readonly Candidate[]): string {
-  if (!others.some(({ clean }) => clean)) return 'Other ways to read it'
-  return sure ? 'It could also be' : 'The bytes do not say what they are; this fits too'
+  if (!others.some(({ clean }) => clean)) return 'Other ways to decode it'
+  return sure ? 'It could also be' : 'The bytes are ambiguous; these fit too'
 }
 
 /** What else the bytes could be, best first, with one entry for all versions of an API. */
@@ -50,19 +50,19 @@ export function Others({ frame }: { readonly frame: FoundFrame }) {
   const [all, setAll] = useState(false)
   if (others.length === 0) return null
   return (
-    <section className="others" aria-labelledby="others">
-      <h4 id="others">{headingOf(frame.sure, others)}</h4>
+    <section className="others" aria-label="Alternatives">
+      <h4>{headingOf(frame.sure, others)}</h4>
       <ol>
         {groups.slice(0, all ? undefined : SHOWN).map(({ best: { spec, clean }, versions }) => (
           <li key={`${specWords(spec)} ${spec.format}`}>
             <span>
               {specWords(spec, versions)}
-              {spec.format === 'body' && ', the body alone'}
+              {spec.format === 'body' && ', body only'}
               {spec.format === 'header+body' && ', without its size'}
-              {!clean && <small> does not fit to the end</small>}
+              {!clean && <small> has errors</small>}
             </span>
             <Button look="line" onClick={() => document.replace({ spec: bareSpec(spec) })}>
-              Read it so
+              Decode this way
             </Button>
           </li>
         ))}

@@ -14,7 +14,7 @@ export function PastedConversation({ frames, pairs }: ExchangeListProps) {
   const [conversation] = useState(() => new Conversation())
   const { state, exchange, failure } = useStore(conversation.store)
   const [matching, setMatching] = useState<ReadonlyMap<number, number>>()
-  const isEdited = usePaste((paste) => paste.edited !== null)
+  const isEdited = usePaste((paste) => paste.isEdited)
   const selected = usePaste((paste) => paste.selected)
   useEffect(() => {
     conversation.openPaste(frames)

@@ -71,7 +71,7 @@ function FrameHead({ id, shown: { document, title }, isGuess, partner, isListed 
         />
         {!isListed && isWhole(state) && (
           <Button look="line" onClick={() => openExchange(state, partner?.document.store.getState())}>
-            Open<span className="pane-where"> in the workbench</span>
+            Open<span className="pane-where"> in editor</span>
           </Button>
         )}
       </span>

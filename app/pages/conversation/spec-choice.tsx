@@ -1,6 +1,7 @@
 /** How a frame is read, chosen by hand: its format, and for a frame also side, API, version and header version. */
 import type { ReactNode } from 'react'
 import {
+  bareSpec,
   formatWords,
   getApi,
   headerVersionOf,
@@ -11,6 +12,8 @@ import {
   type FrameSpec,
   type Side,
 } from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
 import { defaultVersion } from '../../shell/route-of.ts'
 
 const PARTS: readonly Format[] = ['size+header+body', 'header+body', 'body', 'recordset', 'metadata-record-value']
@@ -27,13 +30,10 @@ const GROUPS: readonly (readonly [id: string, words: string])[] = [
 ]
 const HEADERS: Readonly<Record<Side, readonly number[]>> = { request: [0, 1, 2], response: [0, 1] }
 
-interface SpecChoiceProps {
-  readonly spec: FrameSpec
-  readonly onChoose: (spec: FrameSpec) => void
-}
-
 /** A row of selects; each choice is a step that can be undone. */
-export function SpecChoice({ spec, onChoose }: SpecChoiceProps) {
+export function SpecChoice({ document }: { readonly document: ByteDocument }) {
+  const spec = useDocument(document, (state) => state.spec)
+  const onChoose = (next: FrameSpec): void => document.replace({ spec: bareSpec(next) })
   const { format, side = 'request', apiKey, version, headerVersion } = spec
   const api = apiKey === undefined ? undefined : getApi(apiKey)
   const framed = isFramed(spec)
@@ -43,8 +43,8 @@ export function SpecChoice({ spec, onChoose }: SpecChoiceProps) {
   }
   const choose = (part: Partial<FrameSpec>): void => onChoose({ format, side, apiKey, version, ...part })
   return (
-    <div className="spec" role="group" aria-label="Read as">
-      <Choice label="Read as" value={format} onChoose={(value) => chooseLayout(value as Format)}>
+    <div className="spec" role="group" aria-label="Decode as">
+      <Choice label="Decode as" value={format} onChoose={(value) => chooseLayout(value as Format)}>
         {PARTS.map((part) => (
           <option key={part} value={part}>
             {formatWords(part)}
@@ -73,7 +73,7 @@ export function SpecChoice({ spec, onChoose }: SpecChoiceProps) {
             value={api ? String(apiKey) : ''}
             onChoose={(value) => onChoose({ ...withApi(side, Number(value), version), format })}
           >
-            {!api && <option value="">not known</option>}
+            {!api && <option value="">unknown</option>}
             {listApis().map(({ apiKey: key, name }) => (
               <option key={key} value={key}>
                 {name} ({key})
@@ -87,12 +87,12 @@ export function SpecChoice({ spec, onChoose }: SpecChoiceProps) {
               onChoose={(value) => choose({ version: Number(value) })}
             >
               {(version === undefined || version < api.versions.lo || version > api.versions.hi) && (
-                <option value={String(version ?? '')}>{version ?? 'not known'}</option>
+                <option value={String(version ?? '')}>{version ?? 'unknown'}</option>
               )}
               {Array.from({ length: api.versions.hi - api.versions.lo + 1 }, (_, i) => api.versions.lo + i).map(
                 (one) => (
                   <option key={one} value={one}>
-                    {one}
+                    v{one}
                   </option>
                 ),
               )}
@@ -105,7 +105,7 @@ export function SpecChoice({ spec, onChoose }: SpecChoiceProps) {
               onChoose={(value) => choose({ ...(value !== '' && { headerVersion: Number(value) }) })}
             >
               <option value="">
-                {api ? `v${String(headerVersionOf(api, side, inRange(api.versions, version)))}, ` : ''}from the version
+                {api ? `v${String(headerVersionOf(api, side, inRange(api.versions, version)))} ` : ''}(auto)
               </option>
               {HEADERS[side].map((one) => (
                 <option key={one} value={one}>

@@ -1,17 +1,52 @@
-/** The one box for bytes in any form: text typed, pasted, dropped or from a file, and below it what was recognised. */
-import { useLayoutEffect, useRef, type KeyboardEvent } from 'react'
+/** The box for bytes on pages other than the paste page. It leads there as soon as frames are pasted into it. */
+import { type ComponentProps, type KeyboardEvent, useLayoutEffect, useRef } from 'react'
 import { visibleText } from '../../../codec/index.ts'
 import { navigate, PASTE_HREF } from '../router.ts'
 import { Button } from '../../ui/button.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
 import { pasteStore, usePaste } from './paste-store.ts'
-import { Recognised } from './recognised.tsx'
-import { PASTE_FIELD } from './show-paste-box.ts'
-import { take, takeFrames } from './take.ts'
+import { FrameNames, InputNotes, InputSummary } from './recognised.tsx'
+import { PASTE_SAMPLES } from './samples.ts'
+import { PASTE_FIELD, showPasteBox } from './show-paste-box.ts'
+import { take } from './take.ts'
 import './paste-box.css'
 
 const HINT =
-  'Paste bytes in any form: hex, hexdump -C, xxd, tcpdump -X, base64, a Go, Java, Python or C literal, a Wireshark copy, a line of a request log'
+  'Paste bytes in any form: hex, xxd, hexdump -C, tcpdump -X, strace, base64, a byte literal, a Wireshark copy, a client or broker log'
+
+/** The text box of the paste store; only one may be in the page at a time. */
+export function PasteField(props: ComponentProps<'textarea'>) {
+  const text = usePaste((state) => state.text)
+  const file = usePaste((state) => state.file)
+  const setText = usePaste((state) => state.setText)
+  const area = useRef<HTMLTextAreaElement>(null)
+  const replacesAll = useRef(false)
+  useLayoutEffect(() => {
+    // What was typed before the page was hydrated.
+    if (area.current?.value && pasteStore.getState().text === '') setText(area.current.value)
+  }, [setText])
+  return (
+    <textarea
+      ref={area}
+      id={PASTE_FIELD}
+      aria-label="Bytes in any form"
+      aria-describedby="paste-found"
+      placeholder={file ? `${visibleText(file.name)}: binary data, ${file.size.toLocaleString('en')} bytes` : HINT}
+      spellCheck={false}
+      autoComplete="off"
+      autoCapitalize="off"
+      value={text}
+      onBeforeInput={({ currentTarget: box }) =>
+        (replacesAll.current = box.selectionEnd - box.selectionStart === text.length)
+      }
+      onChange={({ target }) => {
+        setText(target.value, replacesAll.current)
+        replacesAll.current = false
+      }}
+      {...props}
+    />
+  )
+}
 
 interface PasteBoxProps {
   /** Called when the frames are about to be shown. */
@@ -19,102 +54,76 @@ interface PasteBoxProps {
   readonly autoFocus?: boolean
 }
 
-/** The box; only one may be in the page at a time. */
 export function PasteBox({ onRead, autoFocus = false }: PasteBoxProps) {
-  const text = usePaste((state) => state.text)
-  const data = usePaste((state) => state.file)
+  const hasInput = usePaste(({ text, file }) => text.trim() !== '' || file !== null)
   const setText = usePaste((state) => state.setText)
-  const edited = usePaste((state) => (state.status === 'read' ? state.edited : null))
-  const area = useRef<HTMLTextAreaElement>(null)
-  useLayoutEffect(() => {
-    const field = area.current
-    // What was typed before the page took input.
-    if (field && field.value !== pasteStore.getState().text) setText(field.value)
-  }, [setText])
+  const box = useRef<HTMLDivElement>(null)
   const taking = useRef<Promise<unknown>>(null)
 
-  const read = async (): Promise<void> => {
+  const decode = async (): Promise<void> => {
     await taking.current
-    if (await pasteStore.getState().settled()) {
-      onRead?.()
-      navigate(PASTE_HREF)
-    } else area.current?.focus()
+    const hasFrames = await pasteStore.getState().settled()
+    // The user may have left meanwhile.
+    if (!box.current) return
+    if (!hasFrames) return showPasteBox()
+    onRead?.()
+    navigate(PASTE_HREF)
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
     event.preventDefault()
-    void read()
+    void decode()
   }
-  const select = (start: number, end: number): void => {
-    const box = area.current
-    if (!box) return
-    box.focus()
-    box.setSelectionRange(start, end)
-    const line = text.slice(0, start).split('\n').length - 1
-    box.scrollTop = Math.max(0, line * 20 - box.clientHeight / 2)
+  const replaceText = (text: string): void => {
+    setText(text, true)
+    void decode()
   }
   return (
-    <div className="paste-box">
-      {edited && (
-        <div className="paste-line paste-edited">
-          This is what was pasted. You have edited its bytes since.
-          <Button
-            look="line"
-            onClick={() => {
-              takeFrames(edited())
-              area.current?.focus()
-            }}
-          >
-            Use the edited bytes
-          </Button>
-        </div>
-      )}
+    <div ref={box} className="paste-box">
       <div className="paste-frame">
-        <textarea
-          ref={area}
-          id={PASTE_FIELD}
-          aria-label="Bytes in any form"
-          aria-describedby="paste-found"
-          placeholder={data ? `${visibleText(data.name)}: binary data, ${data.size.toLocaleString('en')} bytes` : HINT}
+        <PasteField
           autoFocus={autoFocus}
-          spellCheck={false}
-          autoComplete="off"
-          autoCapitalize="off"
-          value={text}
-          onChange={(event) => setText(event.target.value)}
           onKeyDown={onKeyDown}
+          onInput={({ nativeEvent }) => nativeEvent.inputType === 'insertFromPaste' && void decode()}
         />
         <div className="paste-foot">
           <span className="paste-drop">
             <b>or drop a file here</b> Nothing leaves this page.
           </span>
-          {(text !== '' || data) && (
-            <Button
-              onClick={() => {
-                setText('')
-                area.current?.focus()
-              }}
-            >
-              Clear
-            </Button>
-          )}
+          {hasInput && <Button onClick={() => replaceText('')}>Clear</Button>}
           <FileButton
             look="line"
             label="A file with bytes"
             onFiles={(files) => {
-              taking.current = take(files).then((isHere) => isHere && area.current?.focus())
+              taking.current = take(files).then((isHere) => isHere && showPasteBox())
             }}
           >
             Choose a file
           </FileButton>
-          <Button look="solid" aria-keyshortcuts="Control+Enter" onClick={() => void read()}>
-            Read the bytes
+          <Button look="solid" aria-keyshortcuts="Control+Enter" onClick={() => void decode()}>
+            Decode
           </Button>
         </div>
       </div>
       <div id="paste-found" className="paste-found" aria-live="polite">
-        {(text.trim() !== '' || data) && <Recognised onPlace={select} />}
+        {hasInput && (
+          <>
+            <InputSummary />
+            <FrameNames />
+            <InputNotes />
+          </>
+        )}
       </div>
+      {!hasInput && (
+        <p className="paste-line paste-try">
+          Try a sample:
+          {PASTE_SAMPLES.map(({ title, text }) => (
+            <button key={title} type="button" onClick={() => replaceText(text)}>
+              {title}
+            </button>
+          ))}
+        </p>
+      )}
     </div>
   )
 }

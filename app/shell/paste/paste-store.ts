@@ -1,12 +1,13 @@
 /** The pasted text and the frames in it. Edits of a frame are in its document. */
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
-import type { InputForm } from '../../../codec/index.ts'
+import { type InputForm, isBroken } from '../../../codec/index.ts'
 import type { FoundFrame, ReadText } from '../../workers/paste-types.ts'
 import { readInWorker } from '../../workers/run-job.ts'
 
-/** How long the text must stay unchanged before it is read, in milliseconds. */
-const REST = 250
+/** How long a long text must stay unchanged before it is read. A short one is read after each keystroke. */
+const DEBOUNCE_MS = 250
+const MAX_SHORT_TEXT = 20_000
 
 /** What was pasted, and what is shown of it. */
 export interface Pasted {
@@ -29,10 +30,10 @@ export interface PasteState extends Pasted {
   readonly step: string
   /** Whether it is not kept, because it holds a password or a token. */
   readonly hasSecrets: boolean
-  /** The bytes of all frames as they are now; null while they are as the text has them. */
-  readonly edited: (() => readonly Uint8Array[]) | null
-  /** Takes another text, of a form yet to be recognised, and reads it after a moment, or at once. */
-  readonly setText: (text: string, atOnce?: boolean) => void
+  /** Whether the bytes of a frame differ from those in the text. */
+  readonly isEdited: boolean
+  /** Takes a text and reads it. One that `isNew` does not keep the chosen form and frame of the text before. */
+  readonly setText: (text: string, isNew?: boolean) => void
   /** Takes binary data, and reads it at once. */
   readonly setFile: (file: File) => void
   /** Reads the text as another form; null lets it be recognised again. */
@@ -60,10 +61,20 @@ export const NOTHING: Pasted = {
   selected: 0,
 }
 
+const firstFaulty = (frames: readonly FoundFrame[]): number =>
+  Math.max(
+    0,
+    frames.findIndex(({ worst, expectedCorrelationId }) => isBroken(worst) || expectedCorrelationId !== undefined),
+  )
+
 /** The page's one paste store. */
 export const pasteStore = createStore<PasteState>()((set, get) => {
   let timer: ReturnType<typeof setTimeout> | undefined
   let running: { stop: AbortController; done: Promise<void> } | undefined
+  /** Whether a read is running that ends sooner than a new worker would start. */
+  let isBriefRead = false
+  /** Of the last text with frames. While it stays the same, so does the selection. */
+  let frameCount = 0
 
   const read = (): Promise<void> => {
     clearTimeout(timer)
@@ -74,13 +85,21 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
       const { text, file, form } = get()
       set({ status: 'reading', step: 'Reading', failure: '' })
       try {
+        isBriefRead = !file && text.length <= MAX_SHORT_TEXT
         const found = await readInWorker(file ?? text, form ?? undefined, {
           signal: stop.signal,
           onStep: (step) => set({ step }),
         })
-        if (!stop.signal.aborted) set({ status: 'read', found, selected: 0, hasSecrets: found.hasSecrets })
+        if (stop.signal.aborted) return
+        isBriefRead = false
+        if (get().text !== text) return await work()
+        const { length } = found.frames
+        const selected = length === 0 || length === frameCount ? get().selected : firstFaulty(found.frames)
+        frameCount = length || frameCount
+        set({ status: 'read', found, selected, hasSecrets: found.hasSecrets })
       } catch (error) {
         if (stop.signal.aborted) return
+        isBriefRead = false
         set({ status: 'failed', failure: error instanceof Error ? error.message : String(error), found: null })
       }
     }
@@ -90,6 +109,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
   }
 
   const halt = (): void => {
+    isBriefRead = false
     clearTimeout(timer)
     timer = undefined
     running?.stop.abort()
@@ -99,18 +119,19 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     ...NOTHING,
     step: '',
     hasSecrets: false,
-    edited: null,
-    setText: (text, atOnce = false) => {
+    isEdited: false,
+    setText: (text, isNew = false) => {
+      const isEmpty = text.trim() === ''
+      if (isBriefRead && !isNew && !isEmpty) return set({ text })
       halt()
-      if (text.trim() === '') {
-        set({ ...NOTHING, text })
-        return
-      }
-      set({ text, file: null, form: null, status: 'reading', step: 'Reading' })
-      if (atOnce) void read()
-      else timer = setTimeout(() => void read(), REST)
+      if (isNew || isEmpty) frameCount = 0
+      if (isEmpty) return set({ ...NOTHING, text })
+      set({ text, file: null, status: 'reading', step: 'Reading', ...(isNew && { form: null }) })
+      if (isNew || text.length <= MAX_SHORT_TEXT) void read()
+      else timer = setTimeout(() => void read(), DEBOUNCE_MS)
     },
     setFile: (file) => {
+      frameCount = 0
       set({ text: '', file, form: null })
       void read()
     },
@@ -130,6 +151,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     },
     restore: (pasted) => {
       halt()
+      frameCount = pasted.found?.frames.length ?? 0
       set(pasted)
       if (pasted.status === 'reading') void read()
     },

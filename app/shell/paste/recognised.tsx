@@ -1,4 +1,5 @@
 /** What a pasted text was recognised as: its form to overrule, what was skipped, the token that does not fit, and what a text without bytes says. */
+import { useEffect, useState } from 'react'
 import {
   formatInputProblem,
   formatSkipReason,
@@ -6,6 +7,7 @@ import {
   hexDigits,
   isInputProblem,
   listInputForms,
+  MASK,
   specWords,
   visibleText,
   type InputForm,
@@ -13,56 +15,78 @@ import {
 } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
 import { usePaste } from './paste-store.ts'
+import { PASTE_FIELD } from './show-paste-box.ts'
 import { foreignWords } from '../../text/spec-words.ts'
 import type { ReadText, RecognisedInput } from '../../workers/paste-types.ts'
 
 /** How many skipped parts are listed. A log can have thousands. */
 const LISTED = 100
 
-interface RecognisedProps {
-  /** Selects a place of the text where there is a box with it. */
-  readonly onPlace?: (start: number, end: number) => void
-  /** Whether frames are listed elsewhere. */
-  readonly brief?: boolean
-  /** How many bytes there are now, where frames can be edited. */
-  readonly size?: number
+/** Progress appears only after this time, so that it does not flash at each keystroke. */
+const PROGRESS_DELAY_MS = 400
+const MAX_LISTED_HOLES = 3
+
+/** The input format, the amount and what was skipped, in one line. `size` counts the bytes after edits. */
+export function InputSummary({ size }: { readonly size?: number }) {
+  const found = usePaste((state) => state.found)
+  if (!found) return null
+  return (
+    <div className="paste-line">
+      <FormChoice answer={found.answer} />
+      {found.frames.length > 0 && <span>{amount(found, size)}</span>}
+      <Skipped found={found} />
+    </div>
+  )
 }
 
-/** Nothing while there is no text. */
-export function Recognised({ onPlace, brief = false, size }: RecognisedProps) {
+/** Progress, errors, and remarks on the text. */
+export function InputNotes() {
   const status = usePaste((state) => state.status)
-  const step = usePaste((state) => state.step)
   const failure = usePaste((state) => state.failure)
   const found = usePaste((state) => state.found)
-  const cancel = usePaste((state) => state.cancel)
-  if (status === 'empty') return null
-  if (status === 'reading' && !brief)
-    return (
-      <div className="paste-wait">
-        <progress aria-label="Reading the text" />
-        {/* Before the words, which change as the reading goes on and would move it. */}
-        <Button look="line" onClick={cancel}>
-          Cancel
-        </Button>
-        {step}
-      </div>
-    )
   if (status === 'failed') return <p className="bad-news">{failure}</p>
-  if (status === 'stopped') return <p>Reading was stopped. Change the text to read it after all.</p>
-  if (!found) return null
-  const { answer } = found
-  if (isInputProblem(answer)) return <Problem problem={answer} onPlace={onPlace} />
+  if (status === 'stopped') return <p>Decoding was cancelled. Edit the text to start again.</p>
   return (
     <>
-      <div className="paste-line">
-        <FormChoice answer={answer} />
-        {answer.form !== 'text' && <span>{amount(found, size)}</span>}
-      </div>
-      {!brief && <Sentences answer={answer} found={found} />}
-      <Remarks answer={answer} found={found} />
-      <Skipped answer={answer} onPlace={onPlace} />
+      {status === 'reading' && <Progress />}
+      {found &&
+        (isInputProblem(found.answer) ? (
+          <Problem problem={found.answer} />
+        ) : (
+          <Remarks answer={found.answer} found={found} />
+        ))}
     </>
   )
+}
+
+function Progress() {
+  const step = usePaste((state) => state.step)
+  const cancel = usePaste((state) => state.cancel)
+  const [isSlow, setSlow] = useState(false)
+  useEffect(() => {
+    const timer = setTimeout(() => setSlow(true), PROGRESS_DELAY_MS)
+    return () => clearTimeout(timer)
+  }, [])
+  if (!isSlow) return null
+  return (
+    <div className="paste-wait">
+      <progress aria-label="Decoding the text" />
+      {/* Before the step, whose text changes and would move it. */}
+      <Button look="line" onClick={cancel}>
+        Cancel
+      </Button>
+      {step}
+    </div>
+  )
+}
+
+function selectText(start: number, end: number): void {
+  const box = document.getElementById(PASTE_FIELD)
+  if (!(box instanceof HTMLTextAreaElement)) return
+  // Browsers scroll to the caret on focus, but not to a selection.
+  box.setSelectionRange(start, start)
+  box.focus()
+  box.setSelectionRange(start, end)
 }
 
 const plural = (count: number, noun: string): string => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
@@ -82,15 +106,15 @@ function FormChoice({ answer }: { readonly answer: RecognisedInput | InputProble
   const choose = usePaste((state) => state.chooseForm)
   const forms = listInputForms()
   const labelOf = (wanted: InputForm | undefined): string =>
-    forms.find((one) => one.form === wanted)?.label ?? 'nothing'
+    forms.find((one) => one.form === wanted)?.label ?? 'Not detected'
   const groups = [...new Set(forms.map(({ group }) => group))]
   return (
     <label className="paste-choice">
-      <span>{form === null ? 'Recognised' : 'Read as'}</span>
+      <span>Input format</span>
       <select value={form ?? ''} onChange={(event) => choose((event.target.value || null) as InputForm | null)}>
-        <option value="">{form === null ? labelOf(answer.form) : 'Recognise it'}</option>
+        <option value="">{form === null ? labelOf(answer.form) : 'Detect automatically'}</option>
         {answer.alternatives.length > 0 && (
-          <optgroup label="Fits too">
+          <optgroup label="Also fits">
             {answer.alternatives.map((other) => (
               <option key={other} value={other}>
                 {labelOf(other)}
@@ -114,7 +138,7 @@ function FormChoice({ answer }: { readonly answer: RecognisedInput | InputProble
   )
 }
 
-function Problem({ problem, onPlace }: { readonly problem: InputProblem } & Pick<RecognisedProps, 'onPlace'>) {
+function Problem({ problem }: { readonly problem: InputProblem }) {
   const { line, column, offset, token } = problem
   return (
     <>
@@ -122,27 +146,20 @@ function Problem({ problem, onPlace }: { readonly problem: InputProblem } & Pick
         {formatInputProblem(problem)}
       </p>
       <div className="paste-line">
-        {onPlace && problem.problem !== 'empty' && (
-          <Button look="line" onClick={() => onPlace(offset, offset + Math.max(1, token.length))}>
+        {problem.problem !== 'empty' && problem.problem !== 'no-bytes' && (
+          <Button look="line" onClick={() => selectText(offset, offset + Math.max(1, token.length))}>
             Go to line {line}, column {column}
           </Button>
         )}
-        <FormChoice answer={problem} />
       </div>
     </>
   )
 }
 
-/** The frames in a few words, or what a text without bytes says. */
-function Sentences({ answer, found: { frames } }: { readonly answer: RecognisedInput; readonly found: ReadText }) {
-  if (answer.understood)
-    return formatUnderstood(answer.understood).map((sentence) => (
-      <p key={sentence} className="paste-say">
-        {sentence}
-      </p>
-    ))
-  if (frames.length === 0 && answer.form !== 'request-log')
-    return <p className="paste-say">There are no bytes in it.</p>
+/** The first frames, in a few words. */
+export function FrameNames() {
+  const frames = usePaste(({ found }) => found?.frames) ?? []
+  if (frames.length === 0) return null
   const names = frames
     .slice(0, 4)
     .map(({ spec, foreign, sure }) =>
@@ -157,23 +174,29 @@ function Sentences({ answer, found: { frames } }: { readonly answer: RecognisedI
   )
 }
 
-/** Missing bytes, and records that a request log leaves out. */
+/** What a text without bytes says, missing bytes, and records that a request log leaves out. */
 function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly found: ReadText }) {
   const holes = answer.chunks.flatMap((chunk) => chunk.holes)
+  const omitted = holes
+    .slice(0, MAX_LISTED_HOLES)
+    .map(({ at, length }) => `${length === undefined ? 'some bytes' : plural(length, 'byte')} at 0x${hexDigits(at)}`)
   const leftOut = found.frames.reduce((sum, frame) => sum + frame.leftOut.length, 0)
   return (
     <>
-      {holes.map(({ at, length }, i) => (
-        <p key={i} className="paste-say">
-          The text leaves out {length === undefined ? 'some bytes' : plural(length, 'byte')} at 0x
-          {hexDigits(at)}; what follows has moved up.
+      {answer.understood && <p className="paste-say">{formatUnderstood(answer.understood).join(' ')}</p>}
+      {!answer.understood && found.frames.length + found.refused.length === 0 && <p>The text holds no bytes.</p>}
+      {holes.length > 0 && (
+        <p className="paste-say">
+          The text omits {omitted.join(', ')}
+          {holes.length > omitted.length && ` and more in ${plural(holes.length - omitted.length, 'place')}`}.{' '}
+          {answer.form === 'strace' ? 'Run strace with -s 65536 to get whole buffers.' : 'Later offsets are shifted.'}
         </p>
-      ))}
+      )}
       {answer.form === 'request-log' && (
         <p className="paste-say">
-          A log has values, not bytes: these were encoded again.
+          The bytes were re-encoded from the logged values.
           {leftOut > 0 &&
-            ` It also leaves records out; ${plural(leftOut, 'place')} ${leftOut === 1 ? 'has' : 'have'} an empty batch of 61 bytes instead.`}
+            ` The log omits records: ${plural(leftOut, 'place')} ${leftOut === 1 ? 'has' : 'have'} an empty batch of 61 bytes instead.`}
         </p>
       )}
       {found.refused.map((sentence) => (
@@ -185,28 +208,20 @@ function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly
   )
 }
 
-function Skipped({
-  answer: { skipped },
-  onPlace,
-}: { readonly answer: RecognisedInput } & Pick<RecognisedProps, 'onPlace'>) {
+function Skipped({ found: { answer, skippedLines = 0, hasSecrets } }: { readonly found: ReadText }) {
+  const skipped = isInputProblem(answer) ? [] : answer.skipped
   if (skipped.length === 0) return null
   return (
     <details className="paste-skipped">
-      <summary>{plural(skipped.length, 'part')} of the text skipped</summary>
+      <summary>{skippedLines === 0 ? 'Ignored text' : `${plural(skippedLines, 'line')} skipped`}</summary>
       <ol>
         {skipped.slice(0, LISTED).map(({ start, end, line, column, text, why }) => (
-          <li key={start}>
-            {onPlace ? (
-              <button type="button" onClick={() => onPlace(start, end)}>
-                {line}:{column}
-              </button>
-            ) : (
-              <span>
-                {line}:{column}
-              </span>
-            )}
+          <li key={`${start} ${why}`}>
+            <button type="button" onClick={() => selectText(start, end)}>
+              {line}:{column}
+            </button>
             <span>{formatSkipReason(why)}</span>
-            <code>{visibleText(text.replace(/[ \t\r\n]+/g, ' '))}</code>
+            <code>{hasSecrets ? MASK : visibleText(text.replace(/[ \t\r\n]+/g, ' '))}</code>
           </li>
         ))}
         {skipped.length > LISTED && <li>and {(skipped.length - LISTED).toLocaleString('en')} more</li>}

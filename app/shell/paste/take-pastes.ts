@@ -1,8 +1,10 @@
-/** Takes what is pasted outside a field, or dropped anywhere, and opens the paste box with it. */
+/** Takes what is pasted outside a field, or dropped anywhere, and shows it. */
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { captureConversation } from '../conversation/conversation-store.ts'
 import { warn } from '../../ui/messages.ts'
+import { navigate, PASTE_HREF } from '../router.ts'
 import { listDroppedFiles } from './dropped-files.ts'
+import { pasteStore } from './paste-store.ts'
 import { showPasteBox } from './show-paste-box.ts'
 import { take } from './take.ts'
 
@@ -48,7 +50,10 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
   document.addEventListener('drop', onDrop, { signal })
 }
 
-/** Opens a box if the page has none. */
+/** Text opens as a new paste. A file waits in the box, unless the paste page is open. */
 async function takeAndShow(from: string | readonly File[]): Promise<void> {
-  if (await take(from)) showPasteBox()
+  if (!(await take(from))) return
+  if (isOverlayOpen() || (typeof from !== 'string' && !/[?&]paste\b/.test(location.search))) return showPasteBox()
+  pasteStore.setState({ found: null })
+  navigate(PASTE_HREF)
 }

@@ -23,9 +23,10 @@ const MOST_BYTES = 64 << 20
 const HEAD = 1 << 16
 /** Binary data up to this is put into the box as hexadecimal, where it can be changed. */
 const MOST_AS_TEXT = 1 << 20
-/** Longer request logs, JSON Lines and hex lines are streamed into the list, not put into the box. */
+/** Longer logs, traces, packet dumps, JSON Lines and hex lines are streamed into the list, not put into the box. */
 const MAX_LOG_IN_BOX = 1 << 20
-const LINE_BASED = /"(?:requestHeader|hex)"\s*:|(?:^00 ?00 ?[\da-f]{2} ?[\da-f]{2}[\da-f ]+\r?\n){16}/im
+const LINE_BASED =
+  /"(?:requestHeader|hex|payload)"\s*:|RequestHeader\(|^\s+0x0000: |\b(?:read|write|recv|send)\w*\(\d+[,<]|(?:^00 ?00 ?[\da-f]{2} ?[\da-f]{2}[\da-f ]+\r?\n){16}/im
 
 /** Has the bytes of frames read in place of the text that they came from: one line of hexadecimal for each. */
 export function takeFrames(frames: readonly Uint8Array[]): void {
@@ -47,7 +48,7 @@ export function takeFrames(frames: readonly Uint8Array[]): void {
  */
 export async function take(from: string | readonly File[], open = openFiles): Promise<boolean> {
   if (typeof from === 'string') {
-    pasteStore.getState().setText(from, true)
+    pasteStore.getState().setText(withLineFeeds(from), true)
     return true
   }
   try {
@@ -78,18 +79,21 @@ async function takeFiles(files: readonly File[], open: typeof openFiles): Promis
     return false
   }
   if (file.size > MOST_BYTES) {
-    warn(`${file.name} is larger than 64 MiB, the most that this page reads of such a file.`)
+    warn(`${file.name} is larger than 64 MiB, the limit for this kind of file.`)
     return false
   }
   const { text, chunks } = await openContent(readWhole(file), (note) => warn(`${file.name}: ${note}`))
   if (text) {
     let all = ''
     for await (const part of text) all += part
-    setText(all, true)
+    setText(withLineFeeds(all), true)
   } else if (file.size <= MOST_AS_TEXT) setText(hexText(await readBytes(chunks)), true)
   else setFile(file)
   return true
 }
+
+/** A text box does the same, and offsets in its text must match those in the store. */
+const withLineFeeds = (text: string): string => text.replace(/\r\n?/g, '\n')
 
 async function* readWhole(file: File): AsyncGenerator<Uint8Array> {
   yield new Uint8Array(await file.arrayBuffer())

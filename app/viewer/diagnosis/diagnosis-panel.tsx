@@ -16,7 +16,7 @@ import { say } from '../../ui/messages.ts'
 import { NARROW } from '../../ui/use-media.ts'
 import { offsetText } from './fix-preview.tsx'
 import type { ToldDiagnosis } from '../../workers/paste-types.ts'
-import { ExplanationItem } from './explanation-item.tsx'
+import { afterFix, ExplanationItem } from './explanation-item.tsx'
 import type { DiagnosisState } from './use-diagnosis.ts'
 import './diagnosis-panel.css'
 
@@ -38,7 +38,7 @@ interface DiagnosisPanelProps extends DiagnosisState {
   readonly children?: ReactNode
 }
 
-/** One line that says what is wrong; it opens to the places, the explanations and their fixes. */
+/** The root cause with its fix; it opens to the places, the explanations and their fixes. */
 export function DiagnosisPanel({ layout, diagnosis, failure, onStep, children }: DiagnosisPanelProps) {
   const { document } = useShownBytes()
   const title = useRef<HTMLHeadingElement>(null)
@@ -49,6 +49,8 @@ export function DiagnosisPanel({ layout, diagnosis, failure, onStep, children }:
   // What is open stays so while changed bytes are diagnosed.
   const hasMore = children !== undefined || (diagnosis === null ? wanted : hasFindings(diagnosis))
   const open = wanted && hasMore
+  const best = diagnosis?.explanations[0]
+  const fixable = best?.fix && best.code === diagnosis?.rootCause?.code ? best : undefined
   /** Shows the bytes again where they are covered. */
   const uncover = (): void => {
     // There the opened part covers the bytes.
@@ -58,7 +60,7 @@ export function DiagnosisPanel({ layout, diagnosis, failure, onStep, children }:
   }
   const step = (next: NextStep): void => {
     onStep(next)
-    say('Done. Undo brings the bytes back.')
+    say(next.bytes === layout.bytes ? `Decoded as ${specWords(next.spec)}.` : 'Fix applied. Undo restores the bytes.')
     title.current?.focus()
     uncover()
   }
@@ -82,14 +84,21 @@ export function DiagnosisPanel({ layout, diagnosis, failure, onStep, children }:
           className={open || !hasMore ? 'is-whole' : undefined}
           onClick={() => setWanted(hasMore)}
         >
-          {diagnosis ? headline(diagnosis, layout) : 'Trying what would fit'}
+          {diagnosis ? headline(diagnosis, layout) : 'Diagnosing…'}
         </h3>
-        {diagnosis && !bad && <Verdict diagnosis={diagnosis} layout={layout} />}
-        {hasMore && (
-          <Button look="line" aria-expanded={open} aria-controls={id} onClick={() => setWanted(!open)}>
-            {open ? 'Close' : openerWords(diagnosis, children !== undefined)}
-          </Button>
-        )}
+        {diagnosis && !bad && !fixable && <Verdict diagnosis={diagnosis} layout={layout} />}
+        <div className="diagnosis-actions">
+          {fixable && !open && (
+            <Button look="solid" onClick={() => step(afterFix(layout.bytes, fixable))}>
+              Apply fix
+            </Button>
+          )}
+          {hasMore && (
+            <Button look="line" aria-expanded={open} aria-controls={id} onClick={() => setWanted(!open)}>
+              {open ? 'Close' : children !== undefined && !bad ? 'Alternatives' : 'Details'}
+            </Button>
+          )}
+        </div>
       </div>
       <div id={id} className="diagnosis-more" hidden={!open}>
         {diagnosis && open && (
@@ -104,23 +113,17 @@ export function DiagnosisPanel({ layout, diagnosis, failure, onStep, children }:
   )
 }
 
-const hasFindings = ({ remarks, explanations, rootCause, breaksAt, breaksInRecords }: ToldDiagnosis): boolean =>
-  remarks.length > 0 || explanations.length > 0 || Boolean(rootCause ?? breaksAt ?? breaksInRecords)
-
-/** What the button opens, by the most useful part of it. */
-function openerWords(diagnosis: ToldDiagnosis | null, hasOthers: boolean): string {
-  const explanations = diagnosis?.explanations ?? []
-  if (explanations.some(({ fix }) => fix)) return 'How to fix it'
-  return explanations.length > 0 || hasOthers ? 'What else fits' : 'More'
-}
+const hasFindings = ({ problems, remarks, explanations, rootCause }: ToldDiagnosis): boolean =>
+  problems.length + remarks.length + explanations.length > 0 || rootCause !== undefined
 
 /** The root cause, else a warning, or a sentence that there is no problem. */
-function headline({ rootCause, explanations, severity, spec, sure }: ToldDiagnosis, layout: Layout): string {
+function headline({ rootCause, explanations, remarks, severity, spec, sure }: ToldDiagnosis, layout: Layout): string {
   if (rootCause) return formatRootCause(rootCause, explanations[0])
-  if (isBroken(severity)) return 'No other reading that was tried fits.'
+  if (isBroken(severity)) return 'The bytes do not decode, and no fix was found.'
   if (!sure) return `Could be ${specWords(spec)}.`
   const warning = layout.problems.find((problem) => problem.severity === 'warning')
-  return warning ? formatProblem(warning) : `${specWords(spec)}: nothing is wrong.`
+  const remark = remarks.find((one) => one.severity === 'warning')
+  return warning ? formatProblem(warning) : remark ? formatRemark(remark) : `${specWords(spec)}: no problems.`
 }
 
 interface FindingsProps extends Pick<DiagnosisPanelProps, 'layout' | 'onStep'> {
@@ -130,11 +133,30 @@ interface FindingsProps extends Pick<DiagnosisPanelProps, 'layout' | 'onStep'> {
 
 /** Places, remarks and explanations. */
 function Findings({ diagnosis, layout, onStep, onPlace }: FindingsProps) {
-  const { remarks, explanations } = diagnosis
-  const [onlyFix, otherFix] = explanations.filter(({ fix }) => fix)
+  const { remarks, explanations, problems, consequences = [] } = diagnosis
+  const said = headline(diagnosis, layout)
+  const independent = problems
+    .filter((_, i) => !consequences.includes(i))
+    .map(formatProblem)
+    .filter((sentence) => !said.endsWith(sentence))
   return (
     <>
       <Places diagnosis={diagnosis} onPlace={onPlace} />
+      {consequences.length > 0 && (
+        <details className="diagnosis-remark">
+          <summary>
+            {consequences.length === 1 ? '1 problem follows' : `${consequences.length} problems follow`} from this
+          </summary>
+          {consequences.map((i) => (
+            <p key={i}>{formatProblem(problems[i]!)}</p>
+          ))}
+        </details>
+      )}
+      {independent.map((sentence) => (
+        <p key={sentence} className="diagnosis-remark">
+          {sentence}
+        </p>
+      ))}
       {remarks.map((remark) => (
         <p key={`${remark.code} ${String(remark.offset)}`} className="diagnosis-remark">
           <Place place={remark} onPlace={onPlace} />
@@ -143,15 +165,14 @@ function Findings({ diagnosis, layout, onStep, onPlace }: FindingsProps) {
       ))}
       {explanations.length > 0 && (
         <>
-          <h4>{explanations.length === 1 ? 'A reading that fits' : 'Readings that fit, best first'}</h4>
+          <h4>{explanations.length === 1 ? 'Explanation' : 'Explanations, most likely first'}</h4>
           <ol className="explanation-list">
             {explanations.map((explanation, i) => (
               <ExplanationItem
                 key={`${explanation.code} ${String(i)}`}
                 explanation={explanation}
                 layout={layout}
-                said={headline(diagnosis, layout)}
-                isOnlyFix={otherFix === undefined && explanation === onlyFix}
+                said={said}
                 onStep={onStep}
               />
             ))}
@@ -175,14 +196,14 @@ function Verdict({ diagnosis: { breaksAt, severity, foreign }, layout }: { diagn
       </p>
     )
   const words: Partial<Record<typeof severity, string>> = {
-    error: 'Something does not fit',
-    incomplete: 'The end is missing',
+    error: 'The bytes have an error',
+    incomplete: 'Truncated',
     warning: `All ${total} bytes decode, with a warning`,
   }
   return <p className="diagnosis-verdict">{words[severity] ?? `All ${total} bytes decode`}</p>
 }
 
-/** The break, what was expected there, and the place of the mistake if it is elsewhere. */
+/** Where decoding fails, and the place of the mistake if it is elsewhere. */
 function Places({ diagnosis, onPlace }: Pick<FindingsProps, 'diagnosis' | 'onPlace'>) {
   const { breaksAt, breaksInRecords, rootCause, foreign } = diagnosis
   const stop = breaksAt ?? breaksInRecords
@@ -192,7 +213,7 @@ function Places({ diagnosis, onPlace }: Pick<FindingsProps, 'diagnosis' | 'onPla
     <dl className="diagnosis-places">
       {apart && (
         <div>
-          <dt>likely cause</dt>
+          <dt>Likely cause</dt>
           <dd>
             <Place place={rootCause} onPlace={onPlace} />
           </dd>
@@ -200,12 +221,9 @@ function Places({ diagnosis, onPlace }: Pick<FindingsProps, 'diagnosis' | 'onPla
       )}
       {stop && (
         <div>
-          <dt>breaks at</dt>
+          <dt>Fails at</dt>
           <dd>
             <Place place={stop} onPlace={onPlace} />
-            <span>
-              expected {String(stop.expected)}, found {String(stop.actual)}
-            </span>
           </dd>
         </div>
       )}

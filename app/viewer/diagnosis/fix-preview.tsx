@@ -14,14 +14,12 @@ interface FixPreviewProps {
   readonly fix: Fix
 }
 
-/** The list, and what becomes of the length. */
 export function FixPreview({ layout, fix }: FixPreviewProps) {
   const { bytes } = layout
   const secretsShown = useView((view) => view.secretsShown)
   const secrets = secretsShown ? [] : secretsIn(layout)
   const old = (start: number, end: number): string => hiddenHex(bytes.subarray(start, end), secrets, start)
   const changes = [...fix.changes].sort((a, b) => a.start - b.start)
-  const grown = changes.reduce((sum, { start, end, bytes: now }) => sum + now.length - (end - start), 0)
   return (
     <div className="fix">
       <ol>
@@ -43,12 +41,6 @@ export function FixPreview({ layout, fix }: FixPreviewProps) {
         })}
         {changes.length > LISTED && <li>and {changes.length - LISTED} more changes</li>}
       </ol>
-      <p>
-        {grown === 0
-          ? 'The length stays'
-          : `${String(Math.abs(grown))} byte${Math.abs(grown) === 1 ? '' : 's'} ${grown > 0 ? 'more' : 'fewer'}`}
-        ; undo brings the bytes back.
-      </p>
     </div>
   )
 }

@@ -21,7 +21,11 @@ interface Known extends DiagnosisState {
 const NOT_YET: DiagnosisState = { diagnosis: null, failure: null }
 
 /** Diagnoses `bytes` read by `spec`; null while it is not wanted. `spec` has to stay the same object while it says the same. */
-export function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec): DiagnosisState {
+export function useDiagnosis(
+  bytes: Uint8Array | null,
+  spec: FrameSpec,
+  expectedCorrelationId?: number,
+): DiagnosisState {
   const [known, setKnown] = useState<Known | null>(null)
   useEffect(() => {
     if (bytes === null) return
@@ -30,7 +34,7 @@ export function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec): Diagnos
       if (!stop.signal.aborted) setKnown({ ...state, bytes, spec })
     }
     const ask = (): void =>
-      void diagnoseInWorker(bytes, spec, stop).then(
+      void diagnoseInWorker(bytes, spec, stop, expectedCorrelationId).then(
         (diagnosis) => tell({ diagnosis, failure: null }),
         (error: unknown) => {
           if (!(error instanceof Stopped)) tell({ diagnosis: null, failure: String(error) })
@@ -42,6 +46,6 @@ export function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec): Diagnos
       clearTimeout(timer)
       stop.abort()
     }
-  }, [bytes, spec])
+  }, [bytes, spec, expectedCorrelationId])
   return known !== null && known.bytes === bytes && known.spec === spec ? known : NOT_YET
 }

@@ -1,0 +1,86 @@
+/** The characters of a field in every text format, and the edits of frames while the text changes. */
+import { afterEach, expect, it, onTestFinished } from 'vitest'
+import { decodeAs } from '../../../../codec/index.ts'
+import { NOTHING, pasteStore } from '../../../shell/paste/paste-store.ts'
+import { PASTE_SAMPLES } from '../../../shell/paste/samples.ts'
+import { readText } from '../../../workers/engine.ts'
+import { bytesNow, documentOf } from '../frame-documents.ts'
+import { followText, liveStore, restoreEdits } from './live-paste.ts'
+import { ignoredRanges, rangesOfField } from './text-ranges.ts'
+
+const read = (text: string) => readText(text, undefined, () => undefined)
+const HEX = '0000000b 0012 0000 00000007 0001 63'
+
+it.each([
+  `# a request\n0000000b 0012 0000 «00000007» 0001 63`,
+  '> 00000000: 0000 000b 0012 0000 «0000 0007» 0001 63    ..............c',
+  '10:00:00 sent 00 00 00 0b 00 12 00 00 «00 00 00 07» 00 01 63 to the broker',
+  '[]byte{0, 0, 0, 11, 0, 18, 0, 0, «0, 0», // the id\n «0, 7», 0, 1, 99}',
+  '<<11:32, 18:16, 0:16, «7:32», 1:16, "c">>',
+  "b'\\x00\\x00\\x00\\x0b\\x00\\x12\\x00\\x00«\\x00\\x00\\x00\\x07»\\x00\\x01c'",
+  'AAAACwASAA«AAAAAH»AAFj',
+  '<Buffer 00 00 00 0b 00 12 00 00 «00 00 00 07» 00 01 63>',
+  'write(5, "\\0\\0\\0\\v\\0\\22\\0\\0«\\0\\0»", 10) = 10\nwrite(5, "«\\0\\7»\\0\\1c", 5) = 5',
+  '0x0000:  4500 0037 0000 4000 4006 0000 0a00 0001\n0x0010:  0a00 0002 9c40 2384 0000 0000 0000 0000\n0x0020:  5008 ffff 0000 0000 0000 000b 0012 0000\n0x0030:  «0000 0007» 0001 63',
+  '{"dir":"request","apiKey":18,"version":0,"hex":"0000000b00120000«00000007»000163"}',
+  'INFO {"requestHeader":{"requestApiKey":18,"requestApiVersion":0,«"correlationId":7»},"request":{}}',
+  'Sending RequestHeader(apiKey=API_VERSIONS, apiVersion=0, clientId=c, «correlationId=7», headerVersion=1): ApiVersionsRequestData()',
+])('finds the correlation id in %j', async (marked) => {
+  const text = marked.replace(/[«»]/g, '')
+  const found = await read(text)
+  const frame = found.frames[0]!
+  const ranges = rangesOfField(text, found, frame, decodeAs(frame.bytes, frame.spec), 'header.correlationId')
+  expect(
+    ranges.reduceRight(
+      (all, { start, end }) => `${all.slice(0, start)}«${all.slice(start, end)}»${all.slice(end)}`,
+      text,
+    ),
+  ).toBe(marked)
+})
+
+it('dims the offsets and characters of a dump', async () => {
+  const text = '00000000: 0000 000b 0012 0000 0000 0007 0001 63    ..............c'
+  expect(ignoredRanges(text, await read(text)).map(({ start, end }) => text.slice(start, end).trim())).toEqual([
+    '00000000:',
+    '..............c',
+  ])
+})
+
+it('has samples of a sound exchange, a mistake and a batch', async () => {
+  const found = await Promise.all(PASTE_SAMPLES.map(({ text }) => read(text)))
+  expect(found.map(({ frames }) => frames.map(({ worst, spec }) => `${spec.side ?? spec.format} ${worst}`))).toEqual([
+    ['request none', 'response none'],
+    ['request none', 'response error'],
+    ['recordset none'],
+  ])
+})
+
+afterEach(() => pasteStore.getState().restore(NOTHING))
+
+const type = async (text: string) =>
+  pasteStore.getState().restore({ ...NOTHING, text, status: 'read', found: await read(text) })
+const shownFrame = () => liveStore.getState().shown!.found!.frames[0]!
+
+it('keeps edits while their frame is unchanged, and restores those that are discarded', async () => {
+  onTestFinished(followText())
+  await type(HEX)
+  const bytes = shownFrame().bytes.with(-1, 0x64)
+  documentOf(shownFrame()).replace({ bytes })
+  for (const text of [`${HEX} 0`, `${HEX} # a note`]) {
+    await type(text)
+    expect([bytesNow(shownFrame()), liveStore.getState().discarded]).toEqual([bytes, []])
+  }
+  await type(HEX.replace('07', '08'))
+  expect(bytesNow(shownFrame())[11]).toBe(8)
+  expect(restoreEdits()).toBe(true)
+  expect([bytesNow(shownFrame()), pasteStore.getState().text]).toEqual([bytes, `${HEX} # a note`])
+})
+
+it('keeps a chosen API while a frame is retyped', async () => {
+  onTestFinished(followText())
+  await type('0000000a 00000007 00000000 0000')
+  const spec = { format: 'size+header+body', side: 'response', apiKey: 26, version: 1 } as const
+  documentOf(shownFrame()).replace({ spec })
+  await type('0000000a 00000007 00000000 0010')
+  expect(documentOf(shownFrame()).store.getState().spec).toEqual(spec)
+})

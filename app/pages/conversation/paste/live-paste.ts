@@ -1,0 +1,70 @@
+/** What the page shows while its text changes. Frames keep their edits where they can, and edits that are lost can be restored. */
+import { createStore } from 'zustand/vanilla'
+import { sameBytes, sameSpec } from '../../../../codec/index.ts'
+import { type Pasted, pasteStore } from '../../../shell/paste/paste-store.ts'
+import type { FoundFrame } from '../../../workers/paste-types.ts'
+import { bytesNow, documentOf, knownDocument, shareDocument } from '../frame-documents.ts'
+
+interface LiveState {
+  /** The last text that had frames. It stays on screen while a byte is half typed. */
+  readonly shown: Pasted | null
+  /** Earlier texts whose frames had edits, the newest last. */
+  readonly discarded: readonly Pasted[]
+}
+
+export const liveStore = createStore<LiveState>()(() => ({ shown: null, discarded: [] }))
+
+/** A frame that differs by at most this many bytes from the one before was typed in, not replaced. */
+const MAX_TYPED_BYTES = 8
+
+const framesOf = (pasted: Pasted | null): readonly FoundFrame[] => pasted?.found?.frames ?? []
+
+/** Follows the paste store. Returns the way to stop. */
+export function followText(): () => void {
+  const first = pasteStore.getState()
+  liveStore.setState({ shown: framesOf(first).length > 0 ? first : null, discarded: [] })
+  return pasteStore.subscribe((now, before) => {
+    const { shown, discarded } = liveStore.getState()
+    // Undo in the text box gives an earlier text again.
+    const earlier =
+      now.text === before.text || now.text === '' ? undefined : discarded.findLast(({ text }) => text === now.text)
+    if (earlier) queueMicrotask(() => restoreEdits(earlier))
+    else if (now.found !== shown?.found && (now.status === 'empty' || framesOf(now).length > 0)) {
+      const isLost = shown !== null && !carryOver(framesOf(shown), framesOf(now))
+      liveStore.setState({ shown: now.found && now, discarded: isLost ? [...discarded, shown] : discarded })
+    }
+  })
+}
+
+/** Goes back to a text with the edits of its frames. False if none were discarded. */
+export function restoreEdits(earlier = liveStore.getState().discarded.at(-1)): boolean {
+  if (!earlier) return false
+  liveStore.setState(({ discarded }) => ({ discarded: discarded.filter((one) => one !== earlier) }))
+  pasteStore.getState().restore(earlier)
+  return true
+}
+
+/** Gives unchanged frames their documents, and retyped ones the format that was chosen for them. False if edits are lost. */
+function carryOver(before: readonly FoundFrame[], after: readonly FoundFrame[]): boolean {
+  const kept = before.map((frame, index) => {
+    const document = knownDocument(frame)
+    if (!document || after.some((other) => knownDocument(other) === document)) return true
+    const { bytes, spec } = document.store.getState()
+    const retyped = after[index]
+    const candidates = [...(retyped ? [retyped] : []), ...after].filter((other) => !knownDocument(other))
+    const same = candidates.find((other) => sameBytes(other.bytes, frame.bytes) && sameSpec(other.spec, frame.spec))
+    if (same) shareDocument(frame, same)
+    else if (retyped && !knownDocument(retyped) && !sameSpec(spec, frame.spec) && isRetyped(bytes, retyped.bytes))
+      documentOf(retyped).replace({ spec })
+    return same !== undefined || bytes === frame.bytes || (retyped !== undefined && sameBytes(bytes, bytesNow(retyped)))
+  })
+  return kept.every(Boolean)
+}
+
+function isRetyped(before: Uint8Array, after: Uint8Array): boolean {
+  const shorter = Math.min(before.length, after.length)
+  let [head, tail] = [0, 0]
+  while (head < shorter && before[head] === after[head]) head++
+  while (head + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail++
+  return Math.max(before.length, after.length) - head - tail <= MAX_TYPED_BYTES
+}

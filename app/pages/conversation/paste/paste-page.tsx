@@ -1,0 +1,199 @@
+/** The pasted text and its frames on one screen. The frames follow as the text is typed. */
+import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import { useStore } from 'zustand'
+import { openFiles } from '../../../shell/conversation/open-files.ts'
+import { usePageCommands } from '../../../shell/page-commands.ts'
+import { NOTHING, pasteStore, usePaste } from '../../../shell/paste/paste-store.ts'
+import { InputNotes, InputSummary } from '../../../shell/paste/recognised.tsx'
+import { PASTE_SAMPLES } from '../../../shell/paste/samples.ts'
+import { showPasteBox } from '../../../shell/paste/show-paste-box.ts'
+import { take, takeFrames } from '../../../shell/paste/take.ts'
+import { navigate, PASTE_HREF, type Visit } from '../../../shell/router.ts'
+import { Button } from '../../../ui/button.tsx'
+import { FileButton } from '../../../ui/file-button.tsx'
+import { Splitter } from '../../../ui/splitter.tsx'
+import type { FoundFrame } from '../../../workers/paste-types.ts'
+import { bytesNow, documentOf, onFrameEdit } from '../frame-documents.ts'
+import { FrameView } from '../frame-view.tsx'
+import { followConversation } from '../keep-conversation.ts'
+import { PastedConversation } from '../pasted-conversation.tsx'
+import { SpecChoice } from '../spec-choice.tsx'
+import { followText, liveStore, restoreEdits } from './live-paste.ts'
+import { TextEditor } from './text-editor.tsx'
+import './paste-page.css'
+
+/** More frames are worth a capture's view, with times and lanes. */
+const FEW_FRAMES = 4
+const NO_FRAMES: readonly FoundFrame[] = []
+
+export function PastePage({ visit }: { readonly visit: Visit }) {
+  const [ready, setReady] = useState<Visit>()
+  // Before the first paint, so that another paste is never shown for a moment.
+  useLayoutEffect(() => followConversation(visit, () => setReady(visit)), [visit])
+  useLayoutEffect(followText, [visit])
+  useEffect(() => {
+    document.title = 'Pasted bytes · Wirescope'
+  }, [])
+  return ready === visit ? <LivePaste /> : <main id="main" className="paste-page" tabIndex={-1} data-page="paste" />
+}
+
+function LivePaste() {
+  const shown = useStore(liveStore, (state) => state.shown)
+  const isStale = usePaste(({ found }) => found !== shown?.found)
+  const frames = shown?.found?.frames ?? NO_FRAMES
+  const selected = usePaste((state) => Math.min(state.selected, frames.length - 1))
+  const pairs = useMemo(() => partnersOf(frames), [frames])
+  const [foot, setFoot] = useState<HTMLElement | null>(null)
+  const frame = frames[selected]
+  const current = frame && documentOf(frame)
+  usePageCommands(
+    useMemo(
+      () => ({
+        undo: (redo: boolean) => (redo ? current?.redo() === true : current?.undo() === true || restoreEdits()),
+      }),
+      [current],
+    ),
+  )
+  return (
+    <div className="column is-fixed">
+      <main id="main" className={`paste-page live-paste ${isStale ? 'is-stale' : ''}`} tabIndex={-1} data-page="paste">
+        <Head frames={frames} />
+        <div className={`paste-input ${frames.length - pairs.size / 2 > 1 ? 'has-many' : ''}`}>
+          <TextEditor shown={shown} />
+          <Splitter name="paste-text" label="Width of the text" orientation="vertical" />
+          <div className="paste-side">
+            <Notes />
+            {frames.length > 1 && <PastedConversation frames={frames} pairs={pairs} />}
+            {current && <SpecChoice document={current} />}
+          </div>
+        </div>
+        <Splitter name="paste-input" label="Height of the text" orientation="horizontal" />
+        {frame ? (
+          <FrameView frames={frames} selected={selected} partner={pairs.get(selected)} place={foot} />
+        ) : (
+          <Samples />
+        )}
+      </main>
+      <div ref={setFoot} className="readout-place" />
+    </div>
+  )
+}
+
+/** The title, what the text was recognised as, and what can be done with it as a whole. */
+function Head({ frames }: { readonly frames: readonly FoundFrame[] }) {
+  const title = useRef<HTMLHeadingElement>(null)
+  const hasInput = usePaste(({ text, file }) => text !== '' || file !== null)
+  const size = useSyncExternalStore(onFrameEdit, () => frames.reduce((sum, frame) => sum + bytesNow(frame).length, 0))
+  const isEdited = useSyncExternalStore(onFrameEdit, () => frames.some((frame) => bytesNow(frame) !== frame.bytes))
+  useEffect(() => pasteStore.setState({ isEdited }), [isEdited, frames])
+  // The code of this page can be loaded after the router has looked for its heading.
+  useEffect(() => {
+    if (pasteStore.getState().status === 'empty') showPasteBox()
+    else title.current?.focus({ preventScroll: true })
+  }, [])
+  const writeBack = (): void => {
+    takeFrames(frames.map(bytesNow))
+    showPasteBox()
+  }
+  return (
+    <div className="paste-head">
+      <h1 ref={title} tabIndex={-1}>
+        {hasInput || frames.length > 0 ? 'Pasted bytes' : 'Paste bytes'}
+      </h1>
+      {hasInput && <InputSummary size={size} />}
+      <div className="paste-actions">
+        {isEdited && (
+          <Button look="line" title="Replaces the text with the edited bytes, as hex" onClick={writeBack}>
+            Update text
+          </Button>
+        )}
+        {frames.length > FEW_FRAMES && (
+          <Button look="line" onClick={showTimeline}>
+            Show timeline
+          </Button>
+        )}
+        <FileButton look="line" label="A file with bytes" onFiles={(files) => void take(files)}>
+          Open file
+        </FileButton>
+        {hasInput && (
+          <Button look="line" onClick={startNew}>
+            New
+          </Button>
+        )}
+      </div>
+    </div>
+  )
+}
+
+function showTimeline(): void {
+  const { text, file } = pasteStore.getState()
+  openFiles([file ?? new File([text], 'Pasted text')])
+}
+
+/** The current paste stays in the history and among the recent documents. */
+function startNew(): void {
+  navigate(PASTE_HREF)
+  pasteStore.getState().restore(NOTHING)
+}
+
+function Notes() {
+  const isEmpty = usePaste((state) => state.status === 'empty')
+  const hasSecrets = usePaste((state) => state.hasSecrets)
+  const hasDiscarded = useStore(liveStore, ({ discarded }) => discarded.length > 0)
+  const undo = (): void => {
+    restoreEdits()
+    showPasteBox()
+  }
+  return (
+    <div id="paste-found" className="paste-found" aria-live="polite">
+      {hasDiscarded && (
+        <p className="paste-line">
+          Changing the text discarded your edits to a frame.
+          <Button look="line" onClick={undo}>
+            Undo text change
+          </Button>
+        </p>
+      )}
+      <InputNotes />
+      {isEmpty && (
+        <p className="paste-note">
+          Frames are decoded as you type. You can also drop a file anywhere. Nothing is uploaded: only this browser
+          stores what you paste, for 30 days.
+        </p>
+      )}
+      {hasSecrets && !isEmpty && (
+        <p className="paste-note">Not added to recent documents: it holds a password or a token.</p>
+      )}
+    </div>
+  )
+}
+
+function Samples() {
+  const isEmpty = usePaste((state) => state.status === 'empty')
+  const load = (text: string): void => {
+    pasteStore.getState().setText(text, true)
+    showPasteBox()
+  }
+  if (!isEmpty) return <p className="paste-samples paste-note">No frame to show yet.</p>
+  return (
+    <section className="paste-samples" aria-labelledby="paste-samples">
+      <h2 id="paste-samples">Or try a sample</h2>
+      <div>
+        {PASTE_SAMPLES.map(({ title, about, text }) => (
+          <button key={title} type="button" onClick={() => load(text)}>
+            <b>{title}</b>
+            <span>{about}</span>
+          </button>
+        ))}
+      </div>
+    </section>
+  )
+}
+
+/** The index of the other frame of each exchange, from both sides. */
+function partnersOf(frames: readonly FoundFrame[]): ReadonlyMap<number, number> {
+  const partners = new Map<number, number>()
+  for (const [index, { partner }] of frames.entries())
+    if (partner !== undefined) partners.set(index, partner).set(partner, index)
+  return partners
+}

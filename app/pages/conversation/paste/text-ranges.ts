@@ -1,0 +1,92 @@
+/** Maps between the fields of a frame and the characters of the text that it was read from. */
+import { isInputProblem, type Layout, type Range } from '../../../../codec/index.ts'
+import type { FoundFrame, ReadText } from '../../../workers/paste-types.ts'
+
+const spansOf = ({ answer }: ReadText, frame: FoundFrame): readonly number[] =>
+  (isInputProblem(answer) ? undefined : answer.chunks[frame.chunk]?.spans) ?? []
+
+/** The characters of some bytes of a frame. Neighbours with only a separator between them are one range. */
+export function rangesOfBytes(text: string, found: ReadText, frame: FoundFrame, bytes: Range): Range[] {
+  const spans = spansOf(found, frame)
+  const ranges: { start: number; end: number }[] = []
+  for (let at = frame.start + bytes.start; at < frame.start + bytes.end && 2 * at < spans.length; at++) {
+    const [start, end] = [spans[2 * at]!, spans[2 * at + 1]!]
+    const last = ranges.at(-1)
+    if (last && start >= last.start && /^[ ,:]{0,3}$/.test(text.slice(last.end, start)))
+      last.end = Math.max(last.end, end)
+    else ranges.push({ start, end })
+  }
+  return ranges
+}
+
+/** The characters of a field. `layout` is that of the frame as it was pasted. */
+export function rangesOfField(text: string, found: ReadText, frame: FoundFrame, layout: Layout, path: string): Range[] {
+  const { answer } = found
+  const row = nearestRow(layout, path)
+  const entry = isInputProblem(answer) ? undefined : (answer.documents ?? answer.chunks)[frame.chunk]?.range
+  return entry
+    ? rangesInLog(text, entry, layout, row)
+    : rangesOfBytes(text, found, frame, { start: layout.start(row), end: layout.end(row) })
+}
+
+/** A field inside compressed bytes, or one that an edit added, is shown by the field around it. */
+function nearestRow(layout: Layout, path: string): number {
+  const row = layout.row(path)
+  const parent = path.replace(/(?:\.[^.[]*|\[\d+\])$/, '')
+  return row >= 0 ? row : parent === path ? 0 : nearestRow(layout, parent)
+}
+
+/** A log prints fields by name and in wire order, so the nth row with a name is its nth occurrence. */
+function rangesInLog(text: string, entry: Range, layout: Layout, row: number): Range[] {
+  const field = layout.lineage(row).findLast((at) => layout.shape(at).role === 'field')
+  if (field === undefined) return []
+  const { name } = layout.shape(field)
+  const logged = text.slice(entry.start, entry.end)
+  const isInBody = layout.path(field).startsWith('body')
+  const from = isInBody
+    ? Math.max(0, logged.search(`"(?:${layout.subject.side}|payload)"\\s*:|(?:Request|Response)Data\\(`))
+    : 0
+  let nth = 0
+  for (let at = 0; at < field; at++) if (layout.shape(at).name === name && layout.shape(at).role === 'field') nth++
+  const key = name.replace(/\W/g, '').replace(/\B[A-Z]/g, '_?$&')
+  const pattern = new RegExp(`"?\\b(?:request)?${key}"?\\s*[:=]\\s*(?:"[^"]*"|'[^']*'|[\\w.-]*)`, 'gi')
+  const match = [...logged.slice(from).matchAll(pattern)][nth]
+  const start = entry.start + from + (match?.index ?? 0)
+  return match ? [{ start, end: start + match[0].length }] : []
+}
+
+/** The frame and the byte that a character is part of. */
+export function byteAtCharacter(found: ReadText, character: number): { index: number; offset: number } | undefined {
+  for (const [index, frame] of found.frames.entries()) {
+    const spans = spansOf(found, frame).slice(2 * frame.start, 2 * (frame.start + frame.bytes.length))
+    const at = spans.findLastIndex((start, i) => i % 2 === 0 && start <= character && character <= spans[i + 1]!)
+    if (at >= 0) return { index, offset: at / 2 }
+  }
+  return undefined
+}
+
+/** Everything but the bytes, such as offsets and ASCII columns; in a log, everything but its entries. */
+export function ignoredRanges(text: string, { answer }: ReadText): readonly Range[] {
+  if (isInputProblem(answer)) return []
+  if (answer.chunks.length === 0 || answer.chunks.some(({ spans }) => !spans)) return answer.skipped
+  const used = new Uint8Array(text.length)
+  for (const { spans = [] } of answer.chunks)
+    for (let i = 0; i < spans.length; i += 2) used.fill(1, spans[i], spans[i + 1])
+  const ranges: Range[] = []
+  for (let start = used.indexOf(0); start >= 0;) {
+    const next = used.indexOf(1, start)
+    const end = next < 0 ? text.length : next
+    if (/[^\s,:]/.test(text.slice(start, end))) ranges.push({ start, end })
+    start = used.indexOf(0, end)
+  }
+  return ranges
+}
+
+/** Ranges in `before`, moved to where they are after one edit made it `text`. */
+export function moveRanges(ranges: readonly Range[], before: string, text: string): readonly Range[] {
+  if (before === text) return ranges
+  let same = 0
+  while (same < text.length && text[same] === before[same]) same++
+  const move = (at: number): number => (at <= same ? at : Math.max(same, at + text.length - before.length))
+  return ranges.map(({ start, end }) => ({ start: move(start), end: move(end) }))
+}
