@@ -174,7 +174,9 @@ function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen)
     clean: false,
     score: repaired(spec) - GUESSED,
   }))
-  return [...scored, ...guesses.filter(({ score }) => score > 0)]
+  // Beside an exact fit, a guess needs evidence of its own, and not only fewer oddities.
+  const hasFit = best?.clean === true && hasSize(best.spec) && best.score > 0
+  return [...scored, ...guesses.filter(({ spec, score }) => score > (hasFit ? prior(spec) + CLEAN : 0))]
 }
 
 /** Points against any mistake, and against one of hundreds of responses, of which some always fits after a fix. */

@@ -1,15 +1,22 @@
 /** Marks explanations that are not certain, so that their sentences and the root cause say so. */
 import type { Explanation } from './diagnosis.ts'
+import { plausibility } from './plausibility.ts'
 import type { Probe } from './probe.ts'
 
 /** Two explanations are about as likely if their scores differ by less. */
 const AHEAD = 7
+/** Points against truncation where no size shows it. */
+const TRUNCATION = 9
 
 /** The explanations, best first, with the doubts about them. */
-export function withDoubts({ isCutOff }: Probe, explanations: readonly Explanation[]): readonly Explanation[] {
+export function withDoubts(
+  { isCutOff, mayBeTruncated, layout }: Probe,
+  explanations: readonly Explanation[],
+): readonly Explanation[] {
   const [best, ...others] = explanations
-  // A frame that only lacks its end needs no other cause than its size.
-  if (isCutOff)
+  // A frame that only lacks its end needs no other cause than its size. Without a size, a fix must explain more.
+  const gainsNothing = mayBeTruncated && best?.fix && best.score < plausibility(layout, true) - TRUNCATION
+  if (isCutOff || gainsNothing)
     return explanations.map((one) => (one.code.startsWith('size-') ? one : { ...one, doubt: 'cut' as const }))
   return best && others.some((other) => isRival(other, best)) ? [{ ...best, doubt: 'others' }, ...others] : explanations
 }

@@ -82,6 +82,11 @@ it.each(['ffff', '0000'])(
   },
 )
 
+it('does not blame a count where bytes without a size are only truncated', () => {
+  const { severity } = diagnose(hex('00140000 00000007 000163 00000002 00066f7264657273 00087061'))
+  expect(severity).toBe('incomplete')
+})
+
 it('folds the problems that follow from the cause', () => {
   const { rootCause, problems, consequences } = diagnose(hex('00000000 0000bc55'), {
     format: 'size+header+body',

@@ -24,7 +24,7 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
   'varint-too-long': (e) =>
     `is longer than ${e} bytes, the maximum for a varint of its type. Check where the field begins`,
   'trailing-bytes': (_, a) =>
-    `${bytes(a)} ${Number(a) === 1 ? 'is' : 'are'} left over after the last field. Check the version and the size`,
+    `${bytes(a)} ${Number(a) === 1 ? 'is' : 'are'} left over after the last field. An earlier field may be misaligned, or the version or the size is wrong`,
   'size-mismatch': (e, a) =>
     Number(a) - Number(e) === 4
       ? `declares ${bytes(a)} but ${e} follow, 4 fewer. Check whether the size counts its own 4 bytes, which it should not, or whether the frame is truncated`
