@@ -161,6 +161,12 @@ describe('strace', () => {
     expect(frames[1]).toMatchObject({ time: 2000, connection: { broker: '10.0.0.2:9092' } })
   })
 
+  it('adds up relative times', async () => {
+    const lines = [call(1, 'write', request), '[pid 1] poll([], 0, 1) = 0', call(1, 'read', response)]
+    const frames = await framesIn(lines.map((line) => line.replace(']', ']      0.000300')).join('\n'))
+    expect(frames.map(({ time }) => time)).toEqual([0, 600])
+  })
+
   it('marks what strace truncated, unless a dump follows', async () => {
     const line = `write(5, ${quote(request.subarray(0, 32))}..., 99) = ${request.length}\n`
     expect(await framesIn(line + line)).toMatchObject([{ holes: [32], worst: 'incomplete' }, { holes: [32] }])

@@ -65,9 +65,11 @@ export function parseInput(
     // Only the rest shows whether `#` and `//` begin comments: in dumps, base64 and logs they are data.
     const code = text.length <= MAX_COMMENTED ? withoutComments(source) : undefined
     const literal = code && readChanged(source, code, (rest) => parseText(rest, form))
-    return literal && !('problem' in literal) && HAVE_COMMENTS.includes(literal.form)
-      ? literal
-      : parseText(source, form)
+    if (!literal?.form || !HAVE_COMMENTS.includes(literal.form)) return parseText(source, form)
+    if (!('problem' in literal)) return literal
+    // A typing error in commented code is an error, and no reason to search the comments for bytes.
+    const whole = parseText(source, form)
+    return whole.form === 'hex-in-text' || 'problem' in whole ? literal : whole
   })
 }
 

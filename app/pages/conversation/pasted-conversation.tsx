@@ -27,6 +27,8 @@ export function PastedConversation({ frames, pairs }: ExchangeListProps) {
     // It rejects only when the conversation has ended.
     if (state?.phase === 'done') conversation.matchingFrames().then(setMatching, () => undefined)
   }, [conversation, state])
+  // Notes on misread fields would mislead.
+  const hasBrokenFrame = [selected, pairs.get(selected) ?? selected].some((index) => frames[index]?.worst === 'error')
   const first = matching?.get(selected)
   useEffect(() => {
     if (first === undefined) conversation.store.setState({ selected: null, exchange: null })
@@ -42,7 +44,7 @@ export function PastedConversation({ frames, pairs }: ExchangeListProps) {
             <div className="paste-notes" role="group" aria-label="Notes on the exchange" tabIndex={0}>
               {isEdited
                 ? 'Filter and Save use the bytes as pasted, without your edits.'
-                : exchange && <ExchangeNotes row={exchange.row} />}
+                : exchange && !hasBrokenFrame && <ExchangeNotes row={exchange.row} />}
             </div>
             <Chips state={state} />
             <SaveMenu />

@@ -122,3 +122,10 @@ it.each<Syntax>([['a plain list', '[', list(String), ']', ''], ...SYNTAXES.slice
     )
   },
 )
+
+it('comments do not hide a typing error', () => {
+  expect(parseInput('# request\n0000000b 0012 0000 00000007 0001 630')).toMatchObject({
+    problem: 'odd-digits',
+    line: 2,
+  })
+})

@@ -89,6 +89,10 @@ export class ChunkStream implements ByteStream {
     this.#close = close
   }
 
+  get hasBegun(): boolean {
+    return this.#opener !== undefined
+  }
+
   get isEmpty(): boolean {
     return this.#turns.length === 0
   }

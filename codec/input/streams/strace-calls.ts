@@ -1,5 +1,6 @@
 /** Parses the lines of strace into system calls with the bytes that they read or wrote. */
 import type { Range } from '../../bytes/range.ts'
+import { parseTime } from '../packets/dumped-packet.ts'
 import { ByteSink } from '../recovery.ts'
 import type { Source } from '../source.ts'
 import { quotedExtent, readInner } from '../strings/read-quoted.ts'
@@ -11,6 +12,8 @@ const CALL = new RegExp(
     `(?:(?<name>${NAMES})\\((?<fd>\\d+)(?<about><.{1,200}?>)?(?=[,) ])|<\\.\\.\\. (?:${NAMES}) resumed>)`,
   'm',
 )
+/** `-r` prints the seconds since the previous line, whatever call that was. */
+const DELTA = /^(?:\[pid +\d+\]|\d+ )? {0,20}(\d{1,6}\.\d+) /
 const RESULT = /\) += (-?\d+|\?)[^"]*$/
 /** A row that `-e read=FD` and `-e write=FD` print after a call. */
 const DUMP_ROW = /^ ?\| [\da-f]{5,} {2}/
@@ -30,7 +33,8 @@ export interface Call {
   readonly fd: string
   readonly about: string
   readonly name: string
-  readonly time: string
+  /** In microseconds. */
+  readonly time: number | undefined
   readonly buffers: ShownBuffer[]
   /** Where its bytes are in the text. */
   readonly ranges: Range[]
@@ -39,6 +43,7 @@ export interface Call {
 }
 
 export class CallParser {
+  #elapsed = 0
   /** By thread: a call that another thread's line has interrupted. */
   readonly #unfinished = new Map<string, Call>();
 
@@ -47,9 +52,12 @@ export class CallParser {
     for (const { ranges } of this.#unfinished.values()) ranges.length = 0
     for (let line = 0; line < source.lineCount; line++) {
       const text = source.line(line)
+      const delta = DELTA.exec(text)?.[1]
+      this.#elapsed += Math.round(Number(delta ?? 0) * 1e6)
       const groups = CALL.exec(text)?.groups
       if (!groups) continue
-      const { bare = '', pid = bare, fd = '', about = '', name, time = '' } = groups
+      const { bare = '', pid = bare, fd = '', about = '', name, time: printed = '' } = groups
+      const time = delta === undefined ? parseTime(printed.replace(/(:\d\d) $/, '$1.000 ')) : this.#elapsed
       const call =
         name === undefined
           ? this.#unfinished.get(pid)

@@ -4,7 +4,7 @@ import type { Range } from '../../bytes/range.ts'
 import type { ByteStream, Peer } from '../../net/byte-stream.ts'
 import { PreludeStage } from '../../net/prelude.ts'
 import { ChunkStream, inOrder } from '../packets/chunk-stream.ts'
-import { Clock, parseTime } from '../packets/dumped-packet.ts'
+import { Clock } from '../packets/dumped-packet.ts'
 import type { ParsedInput } from '../parsed-input.ts'
 import { type ByteSink, type FormReader, Skips } from '../recovery.ts'
 import type { Source } from '../source.ts'
@@ -44,7 +44,7 @@ export class StraceReader {
 
   read(source: Source, isLast: boolean): Omit<ParsedInput, 'alternatives'> {
     const calls = [...this.#parser.parse(source, isLast)]
-    const times = this.#clock.elapsed(calls.map(({ time }) => parseTime(time.replace(/(:\d\d) $/, '$1.000 '))))
+    const times = this.#clock.elapsed(calls.map(({ time }) => time))
     for (const [i, call] of calls.entries()) this.#take(call, times[i] ?? 0)
     const ranges: (Range & { readonly isKafka: boolean })[] = []
     const chunks = [...this.#active].flatMap((descriptor) => {
@@ -86,6 +86,7 @@ export class StraceReader {
       left -= sent
     }
     if (left > 0) descriptor.stream.miss(peer, left, time)
+    if (isRequest && !descriptor.chunks.hasBegun) descriptor.chunks.begin(peer)
     const isKafka = isRequest || startsWithSize(first) || startsWithSize(descriptor.chunks.pending(peer))
     if (isKafka && !call.about.startsWith('</')) descriptor.id ??= this.#connections++
   }
