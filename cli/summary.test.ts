@@ -1,7 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
+import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { RULES } from '../codec/conversation/findings/rules.ts'
 import { decodeFrame, hexDecode, type Side, type Summary } from '../codec/index.ts'
+import { runs } from '../codec/testdata/runs.ts'
 import { pcapFile } from '../codec/testdata/traffic/files.ts'
 import { runWith } from './fake-io.ts'
 
@@ -171,3 +174,22 @@ it('summarises a capture without packets, but refuses what is no capture', async
   })
   expect((await runWith(['summary'], 'Dear all, see you tomorrow.')).status).toBe(1)
 })
+
+it.each(['java-client', 'clients/failing-clients'])(
+  'has sound figures for %s with random bytes changed',
+  async (name) => {
+    const whole = gunzipSync(capture(name))
+    const changes = fc.array(fc.tuple(fc.integer({ min: 40, max: whole.length - 1 }), fc.nat(255)), {
+      minLength: 150,
+      maxLength: 150,
+    })
+    const property = fc.asyncProperty(fc.noBias(fc.noShrink(changes)), async (all) => {
+      const bytes = new Uint8Array(whole)
+      for (const [at, byte] of all) bytes[at] = byte
+      const { out } = await runWith(['summary'], bytes)
+      expect(out).toMatch(/^\d+ requests/)
+      expect(out).not.toMatch(/NaN|undefined|Infinity/)
+    })
+    await fc.assert(property, { seed: 1, numRuns: runs(20) })
+  },
+)

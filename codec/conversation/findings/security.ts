@@ -21,12 +21,9 @@ export const tlsRequired: Rule = ({ list, report }) => {
     )
   }
   return {
-    end: (session) =>
-      void (
-        session.last >= 0 &&
-        isTlsAlert(list, session.last) &&
-        found(session, 'the broker responded with a TLS alert')
-      ),
+    end(session) {
+      if (session.last >= 0 && isTlsAlert(list, session.last)) found(session, 'the broker responded with a TLS alert')
+    },
     close: (session) =>
       session.last >= 0 &&
       session.listener.security === 'tls' &&

@@ -101,7 +101,7 @@ export class RecordLoads {
     client: string,
     onBatch?: (batch: OpenedBatch) => void,
   ): void {
-    for (let at = set.start, size = 0; at + MAGIC_OFFSET < set.end; at += size) {
+    for (let at = set.start, size: number; at + MAGIC_OFFSET < set.end; at += size) {
       size = LOG_OVERHEAD + int32At(bytes, at + LENGTH_OFFSET)
       if (size <= LOG_OVERHEAD) return
       const isLegacy = bytes[at + MAGIC_OFFSET]! < 2

@@ -46,7 +46,7 @@ function connect(clientId = 'shop') {
   return {
     inspection,
     /** Returns the function that responds. */
-    send(ms: number, api: string, body: Body = {}) {
+    send: (ms: number, api: string, body: Body = {}) => {
       const request = add(ms, api, body)
       return (at: number, response: Body = {}) => add(at, api, response, request)
     },

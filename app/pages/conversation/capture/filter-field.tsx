@@ -1,6 +1,6 @@
 /** The filter box, with completion of the term at the cursor. */
 import { useCombobox } from 'downshift'
-import { useRef, useState, type KeyboardEvent } from 'react'
+import { useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 import { completeFilter, type Completion, type FilterNames, formatCount, visibleText } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
@@ -19,7 +19,6 @@ function resultOf({ filter, matches, failures, isFiltering, filtered, hint }: Co
 export function FilterField({ state }: { readonly state: ConversationState }) {
   const conversation = useConversation()
   const text = useConversationState(({ filter }) => filter)
-  const input = useRef<HTMLInputElement>(null)
   const [names, setNames] = useState<FilterNames>({})
   /** Null unless the user is typing. */
   const [cursor, setCursor] = useState<number | null>(null)
@@ -31,7 +30,7 @@ export function FilterField({ state }: { readonly state: ConversationState }) {
       conversation.filter(text.slice(0, start) + term + text.slice(cursor!))
       setCursor(/[:=]$/.test(term) ? end : null)
     })
-    input.current?.setSelectionRange(end, end)
+    document.querySelector<HTMLInputElement>(`#${FILTER_FIELD}`)?.setSelectionRange(end, end)
   }
   const { getInputProps, getMenuProps, getItemProps, highlightedIndex } = useCombobox({
     ...{ items, isOpen, inputId: FILTER_FIELD, inputValue: text, selectedItem: null },
@@ -62,7 +61,6 @@ export function FilterField({ state }: { readonly state: ConversationState }) {
     <div className="list-filter">
       <input
         {...getInputProps({
-          ref: input,
           'aria-label': 'Filter exchanges',
           onKeyDown,
           onChange: ({ currentTarget }) => {
