@@ -89,7 +89,7 @@ export function isResponseStart(bytes: Uint8Array, at: number, end: number, apiK
   const whole = SIZE_LENGTH + int32At(bytes, at)
   if (whole < RESPONSE_HEAD || whole > LARGE[apiKey === FETCH ? 0 : 1]) return false
   const { versions } = getApi(apiKey) ?? {}
-  if (!versions || version > versions.hi) return true
+  if (!versions || version < versions.lo || version > versions.hi) return true
   // A broker that does not know the version answers in the first one.
   const isOldForm = apiKey === API_VERSIONS && fits(bytes, at, end, whole, 'response', apiKey, 0)
   return isOldForm || fits(bytes, at, end, whole, 'response', apiKey, version)

@@ -171,8 +171,9 @@ function severityOf(
     return hasRecovered ? undefined : isPersistent ? 'error' : 'info'
   // To an admin client, "there is none" is an ordinary result.
   if (/NOT_FOUND$|^UNKNOWN_TOPIC/.test(name) && /Describe|Delete|OffsetFetch/.test(apiName(apiKey))) return 'info'
-  if (hasRecovered && STALE_METADATA.includes(code)) return 'info'
-  return isRetriable(code) && (hasRecovered || (!isPersistent && apiKey !== API.Produce)) ? 'warning' : 'error'
+  const mayPass = hasRecovered || (!isPersistent && apiKey !== API.Produce)
+  if (name === 'ELECTION_NOT_NEEDED' || (mayPass && STALE_METADATA.includes(code))) return 'info'
+  return mayPass && isRetriable(code) ? 'warning' : 'error'
 }
 
 export const errorResponse: Rule = ({ list, notes, factsOf, report }) => {
