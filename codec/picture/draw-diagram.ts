@@ -66,8 +66,12 @@ export function drawDiagram(parts: readonly ShownPart[], colours: Colours, area:
 
 /** The value, or a number without its meaning, or the beginning of a text. The beginning of a number would be another number. */
 function fittingValue(value: string, width: number): string {
-  if (/^["“]/.test(value)) return fittingText(value, width, VALUE)
-  return [value, value.replace(/, .*/, '')].find((text) => textWidth(text, VALUE) <= width) ?? ''
+  if (/^["[{]/.test(value)) return fittingText(value, width, VALUE)
+  return (
+    [value, value.replace(/, .*/, ''), value.replace(/ \w+ \(stored as /, ' (')].find(
+      (text) => textWidth(text, VALUE) <= width,
+    ) ?? ''
+  )
 }
 
 /**

@@ -4,7 +4,8 @@ import type { Layout } from '../layout/layout.ts'
 import { isIndexed } from '../layout/path.ts'
 import { contentStart } from '../layout/read-value.ts'
 import type { Region } from '../layout/shape.ts'
-import { formatValue, plural } from '../output/format-value.ts'
+import { plural } from '../output/format-value.ts'
+import { labelValue } from '../output/labels.ts'
 import { valueWords } from '../output/value-words.ts'
 
 /** A field with bytes, or several elements of a long list. */
@@ -128,13 +129,9 @@ function nameOf(layout: Layout, row: number): string {
   return label ?? layout.name(row)
 }
 
-/** JSON in quotation marks of another kind is easier to read than with a backslash before each of its own. */
-const unescaped = (text: string): string =>
-  text.includes('\\"') ? `“${text.slice(1, -1).replaceAll('\\"', '"')}”` : text
-
 function valueOf(layout: Layout, row: number, showSecrets: boolean): string {
-  if (COUNTS.has(layout.shape(row).role) && layout.value(row) === -1) return 'null'
-  const text = unescaped(formatValue(layout, row, showSecrets).text)
+  const label = labelValue(layout, row, showSecrets)
+  const text = label.encoding === undefined ? label.text : `${label.text} (${label.encoding})`
   const meaning = valueWords(layout, row)?.name ?? ''
   const date = DATE.exec(meaning)
   if (date) return `${date[1]!} ${date[2]!}`

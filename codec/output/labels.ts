@@ -1,0 +1,34 @@
+/** Types and values as they are written beside their bytes, where they must not seem to contradict them. */
+import type { Layout } from '../layout/layout.ts'
+import type { NodeShape } from '../layout/shape.ts'
+import { formatValue, plural, type ShownValue } from './format-value.ts'
+
+/** `compact_string?`, `compact []TopicData`. A question mark means nullable. */
+export function labelType({ type, nullable, code }: Pick<NodeShape, 'type' | 'nullable'> & Partial<NodeShape>): string {
+  const name = type.replace('nullable_', '').replace(/\?$/, '')
+  const prefix = code === 'compactArray' && !name.startsWith('compact') ? 'compact ' : ''
+  return `${prefix}${name}${nullable === true || name !== type ? '?' : ''}`
+}
+
+export interface ValueLabel extends ShownValue {
+  /** Why the bytes show another number: `stored as N+1`, `zigzag`. */
+  readonly encoding?: string | undefined
+}
+
+/** The value of a row with its unit and encoding. */
+export function labelValue(layout: Layout, row: number, showSecrets = false): ValueLabel {
+  const shown = formatValue(layout, row, showSecrets)
+  const { role, code, name } = layout.shape(row)
+  const isCompact = role === 'compactCount' || role === 'compactMeasure'
+  const encoding = isCompact ? 'stored as N+1' : code === 'varint' || code === 'varlong' ? 'zigzag' : undefined
+  if (isCompact || (name === 'length' && (role === 'count' || role === 'measure'))) {
+    const length = Number(layout.value(row))
+    if (length === -1 && encoding !== 'zigzag')
+      return { text: 'null', look: 'null', encoding: `stored as ${isCompact ? 0 : -1}` }
+    if (length >= 0) return { text: plural(length, /count/i.test(role) ? 'element' : 'byte'), look: 'count', encoding }
+  }
+  // JSON is easier to read without a second layer of quotes.
+  if (/^"[[{].*\\"/.test(shown.text))
+    return { ...shown, text: shown.text.replace(/\\(["\\])|"/g, (_, escaped?: string) => escaped ?? '') }
+  return shown.look === 'plain' ? { ...shown, encoding } : shown
+}
