@@ -1,5 +1,7 @@
 /** The internal entry, through which page and CLI use the codec. It is not published: see `public/` for what is. */
 export * from './public/released.ts'
+export { changeVersion, type VersionChange } from './api/versions/change-version.ts'
+export { labelType, labelValue, type ValueLabel } from './output/labels.ts'
 export { MEANINGS } from './catalog/meaning-tables.ts'
 export { openedAs } from './inside/choose-format.ts'
 export type { ConnectionClose, PeerClose } from './net/byte-stream.ts'

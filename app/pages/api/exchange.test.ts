@@ -181,3 +181,26 @@ test('an unedited response stays the example when the edited request changes ver
   exchange.setVersion(13)
   expect([exchange.isEdited('request'), exchange.isEdited('response')]).toEqual([true, false])
 })
+
+describe('changing the version and changing back', () => {
+  test('keeps an edit although the other version equals the example, and names the field', async () => {
+    const exchange = createExchange(getApi('Produce')!, 9, { filling: 'example' })
+    await exchange.request.edit(set('body.TopicData[0].Name', 'letters'))
+    exchange.setVersion(13)
+    expect(exchange.isEdited('request')).toBe(false)
+    expect(exchange.store.getState().notice).toContain('The v13 request cannot carry Name.')
+    await exchange.request.edit(set('body.Acks', 1))
+    exchange.setVersion(9)
+    expect([valueAt(exchange, 'body.TopicData[0].Name'), valueAt(exchange, 'body.Acks')]).toEqual(['letters', 1])
+    expect(exchange.store.getState().notice).toBeNull()
+  })
+
+  test('forgets the hidden values after a reset', async () => {
+    const exchange = open(PRODUCE, 9)
+    await exchange.request.edit(set('body.TopicData[0].Name', 'letters'))
+    exchange.setVersion(13)
+    exchange.reset()
+    exchange.setVersion(9)
+    expect(exchange.isEdited('request')).toBe(false)
+  })
+})

@@ -2,13 +2,22 @@
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { sameBytes, SIDES, type ApiInfo, type applyEdit, type SampleKind, type Side } from '../../../codec/index.ts'
+import {
+  changeVersion,
+  sameBytes,
+  SIDES,
+  type ApiInfo,
+  type applyEdit,
+  type SampleKind,
+  type Side,
+  type VersionChange,
+} from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
-import { frameOf, type Filling } from '../../document/examples.ts'
+import { FILLING_WORDS, frameOf, type Filling } from '../../document/examples.ts'
 import { createHistory, type History } from '../../document/history.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, type Source } from '../../document/source.ts'
-import { filledFrame, frameAtVersion, headerOf, startedAfresh } from './frame-values.ts'
+import { filledFrame, headerOf } from './frame-values.ts'
 
 export interface ExchangeState {
   /** What both sides began with. A link carries only the bytes of sides that differ from it. */
@@ -98,23 +107,33 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
   }
   for (const side of SIDES) sides[side].store.subscribe((now, before) => now.bytes !== before.bytes && noticeFilling())
 
+  /** How each side last arrived at each version; by version, because undo can return to any of them. */
+  const changes = { request: new Map<number, VersionChange>(), response: new Map<number, VersionChange>() }
+  const replaceSide = (side: Side, source: Partial<Source>): void => {
+    changes[side].clear()
+    sides[side].replace(source)
+  }
+
   const setVersion = (asked: number): void => {
     const [old, next] = [version(), clamp(asked)]
     if (next === old) return
-    let notice: string | null = null
     const move = (side: Side): Source => {
-      if (!isEdited(side)) return sourceOf(side, next)
-      const { layout, formats } = sides[side].store.getState()
-      const bytes = frameAtVersion(api, side, layout, next)
-      if (bytes === undefined) notice = startedAfresh(notice, side, old, next, store.getState().filling)
-      return bytes === undefined ? sourceOf(side, next) : { ...sourceOf(side, next), bytes, formats }
+      const [previous, unedited] = [changes[side].get(old), sourceOf(side, next)]
+      changes[side].delete(next)
+      if (!previous && !isEdited(side)) return unedited
+      const { bytes, formats } = sides[side].store.getState()
+      const fallback = { bytes: unedited.bytes, version: next }
+      const change = changeVersion({ bytes, version: old }, { api, side, fallback, previous })
+      changes[side].set(next, change)
+      return { ...unedited, bytes: change.bytes, formats }
     }
     // Both first: replacing the request changes the version that the response is compared with.
     const moved = { request: move('request'), response: move('response') }
     history.group(() => {
       for (const side of SIDES) sides[side].replace(moved[side])
     })
-    store.setState({ notice })
+    const losses = SIDES.flatMap((side) => describeLoss(side, changes[side].get(next), store.getState().filling) ?? [])
+    store.setState({ notice: losses.length === 0 ? null : `${losses.join(' ')} Changing back restores the values.` })
   }
 
   return {
@@ -128,7 +147,7 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
     stepVersion: (by) => setVersion(version() + by),
     begin(filling) {
       history.group(() => {
-        for (const side of SIDES) sides[side].replace(sourceOf(side, version(), filling))
+        for (const side of SIDES) replaceSide(side, sourceOf(side, version(), filling))
       })
       store.setState({ filling })
     },
@@ -137,14 +156,22 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
         kind === 'smallest' || kind === 'example'
           ? sourceOf(side, version(), kind).bytes
           : filledFrame(api, side, version(), kind, headerOf(sides[side].store.getState().layout))
-      sides[side].replace({ bytes })
+      replaceSide(side, { bytes })
     },
     reset() {
       history.group(() => {
-        for (const side of SIDES) sides[side].replace(sourceOf(side, version()))
+        for (const side of SIDES) replaceSide(side, sourceOf(side, version()))
       })
     },
   }
+}
+
+function describeLoss(side: Side, change: VersionChange | undefined, filling: Filling): string | undefined {
+  if (!change) return undefined
+  const { failed, dropped, version, origin } = change
+  if (failed)
+    return `The ${side} at v${origin.version} cannot be converted, so v${version} shows ${FILLING_WORDS[filling]}.`
+  return dropped.length === 0 ? undefined : `The v${version} ${side} cannot carry ${dropped.join(', ')}.`
 }
 
 const Context = createContext<Exchange | null>(null)

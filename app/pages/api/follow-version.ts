@@ -56,8 +56,8 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
   }
   const isRewritten = changes.get('')?.some(({ kind }) => kind.endsWith('flexible')) === true
   // Each row is drawn again if it gets another object.
-  const added = { kind: 'added', words: `new in v${String(to)}` } as const
-  const encoded = { kind: 'encoded', words: `written differently in v${String(to)}` } as const
+  const added = { kind: 'added', words: to > from ? `new in v${to}` : `not in v${from}` } as const
+  const encoded = { kind: 'encoded', words: `encoded differently in v${String(to)}` } as const
   return (layout, row) => {
     const { role, field, struct } = layout.shape(row)
     const place = schemaPlace(layout, row)

@@ -19,7 +19,7 @@ const BEGINNINGS: readonly {
     name: 'OffsetDelete',
     search: '?values=example',
     title: 'OffsetDelete v0',
-    why: 'Thirty bytes each way, one topic, one partition: the whole protocol in small.',
+    why: 'A short request and response with a header, strings and nested arrays.',
   },
   {
     name: 'Fetch',

@@ -1,0 +1,100 @@
+/** Fits values into another version of their message, and merges later edits back into the values that did not fit. */
+import { sameBytes } from '../../bytes/byte-arrays.ts'
+import type { ResolvedField, ResolvedStruct, StructValue, UnknownTaggedField, Value } from '../../schema/types.ts'
+
+export type Part = Value | readonly UnknownTaggedField[] | undefined
+
+const INT_LIMITS: Readonly<Record<string, readonly [number, number]>> = {
+  int8: [-0x80, 0x7f],
+  int16: [-0x8000, 0x7fff],
+  uint16: [0, 0xffff],
+  int32: [-0x80000000, 0x7fffffff],
+  uint32: [0, 0xffffffff],
+}
+
+/** Kafka's JSON keys are the field names with a lower-case first letter. */
+const fieldName = (key: string): string =>
+  key === '_unknownTaggedFields' ? 'unknown tagged fields' : key.charAt(0).toUpperCase() + key.slice(1)
+
+/** `old` as a value of `struct`. New fields come from `example`; the names of those that do not fit go into `dropped`. */
+export function carryOver(struct: ResolvedStruct, old: StructValue, example: Part, dropped: Set<string>): StructValue {
+  const carried: Record<string, Part> = {}
+  for (const field of [...struct.fields, ...struct.tagged]) {
+    const [value, spare] = [old[field.key], isStruct(example) ? example[field.key] : undefined]
+    const fitted = value === undefined ? undefined : carryValue(field, value, spare, dropped)
+    if (fitted !== undefined) carried[field.key] = fitted
+    else if (field.tag < 0) carried[field.key] = spare === undefined ? field.default : spare
+    if (value !== undefined && fitted === undefined) dropped.add(value === null ? `null in ${field.name}` : field.name)
+  }
+  if (struct.flexible && old._unknownTaggedFields) carried._unknownTaggedFields = old._unknownTaggedFields
+  for (const [key, value] of Object.entries(old))
+    if (!(key in carried) && value !== undefined && value !== null && !isSameValue(value, []))
+      dropped.add(fieldName(key))
+  return carried as StructValue
+}
+
+/** Undefined if the value does not fit. */
+function carryValue(
+  { type, nullable }: Pick<ResolvedField, 'type' | 'nullable'>,
+  old: Part,
+  spare: Part,
+  dropped: Set<string>,
+): Value | undefined {
+  if (old === null) return nullable ? null : undefined
+  if (type.kind === 'struct') return isStruct(old) ? carryOver(type.struct, old, spare, dropped) : undefined
+  if (type.kind !== 'array') return fitScalar(type.kind, old)
+  if (!isArray(old)) return undefined
+  const examples = isArray(spare) ? spare : []
+  const element = { type: type.element, nullable: false }
+  const elements = old.map((value, i) => carryValue(element, value, examples[i] ?? examples[0], dropped))
+  return elements.every((value) => value !== undefined) ? elements : undefined
+}
+
+/** A three-way merge: `shown` was carried over from `full`, and then became `edited`. */
+export function mergeEdits(full: Part, shown: Part, edited: Part): Part {
+  if (isSameValue(shown, edited)) return full
+  if (isStruct(full) && isStruct(shown) && isStruct(edited)) {
+    const keys = Object.keys({ ...full, ...edited })
+    return Object.fromEntries(keys.map((key) => [key, mergeEdits(full[key], shown[key], edited[key])])) as StructValue
+  }
+  if (!isArray(full) || !isArray(shown) || !isArray(edited) || full.length !== shown.length) return edited
+  return matchElements(shown, edited).map((from, i) => mergeEdits(full[from], shown[from], edited[i]) as Value)
+}
+
+/** For each element after an edit, its index before, or -1 if it is new. Equal elements match first, the rest in order. */
+function matchElements(before: readonly Value[], after: readonly Value[]): number[] {
+  const unmatched = new Set(before.keys())
+  const take = (fits: (index: number) => boolean): number => {
+    for (const index of unmatched) if (fits(index) && unmatched.delete(index)) return index
+    return -1
+  }
+  return after
+    .map((value, i) => (isSameValue(before[i], value) && unmatched.delete(i) ? i : -1))
+    .map((from, i) => (from >= 0 ? from : take((index) => isSameValue(before[index], after[i]))))
+    .map((from) => (from >= 0 ? from : take(() => true)))
+}
+
+export function isSameValue(a: Part, b: Part): boolean {
+  if (a instanceof Uint8Array && b instanceof Uint8Array) return sameBytes(a, b)
+  if (isArray(a) && isArray(b)) return a.length === b.length && a.every((value, i) => isSameValue(value, b[i]))
+  if (isStruct(a) && isStruct(b)) return Object.keys({ ...a, ...b }).every((key) => isSameValue(a[key], b[key]))
+  return Object.is(a, b)
+}
+
+function fitScalar(kind: string, old: Part): Value | undefined {
+  if (kind === 'bool') return typeof old === 'boolean' ? old : undefined
+  if (kind === 'string') return typeof old === 'string' ? old : undefined
+  if (kind === 'uuid') return typeof old === 'string' && /^[\w-]{22}$/.test(old) ? old : undefined
+  if (kind === 'bytes' || kind === 'records') return old instanceof Uint8Array ? old : undefined
+  if (kind === 'float64') return typeof old === 'number' ? old : undefined
+  if (kind === 'int64')
+    return typeof old === 'bigint' ? old : typeof old === 'number' && Number.isInteger(old) ? BigInt(old) : undefined
+  const limits = INT_LIMITS[kind]
+  if (limits === undefined || (typeof old !== 'number' && typeof old !== 'bigint')) return undefined
+  return old >= limits[0] && old <= limits[1] && Number.isInteger(Number(old)) ? Number(old) : undefined
+}
+
+export const isArray = (value: Part): value is readonly Value[] => Array.isArray(value)
+
+export const isStruct = (value: Part): value is StructValue =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)

@@ -1,0 +1,81 @@
+/** Encodes a frame at other versions of its API without losing what a version cannot carry. */
+import { sameBytes } from '../../bytes/byte-arrays.ts'
+import type { ApiInfo } from '../../catalog/apis.ts'
+import { getMessage } from '../../catalog/message-facts.ts'
+import { decodeFrame } from '../../frame/decode-frame.ts'
+import { encodeFrame } from '../../frame/encode-frame.ts'
+import type { Side } from '../../frame/header.ts'
+import { valueOf } from '../../frame/value-of.ts'
+import { resolveMessage } from '../../schema/resolve.ts'
+import type { StructValue } from '../../schema/types.ts'
+import { sampleValue } from '../samples.ts'
+import { carryOver, mergeEdits } from './carry-over.ts'
+import { convertBody } from './conversions.ts'
+
+type FrameValues = { readonly header: StructValue; readonly body: StructValue }
+
+export interface VersionedFrame {
+  readonly bytes: Uint8Array
+  readonly version: number
+}
+
+export interface VersionChange extends VersionedFrame {
+  /** Names of the fields that this version cannot carry. */
+  readonly dropped: readonly string[]
+  /** Whether the values could not be read or encoded, so that `bytes` is the fallback. */
+  readonly failed: boolean
+  /** The frame as it was last edited, with the values of all versions so far. */
+  readonly origin: VersionedFrame & { readonly values: FrameValues | undefined }
+}
+
+export interface ChangeVersionOptions {
+  readonly api: ApiInfo
+  readonly side: Side
+  /** The version to change to, and the bytes to use if that fails. */
+  readonly fallback: VersionedFrame
+  /** The change that produced the frame, before any edits. It supplies the values that the frame lacks. */
+  readonly previous?: VersionChange | undefined
+}
+
+/** Changing back without an edit gives the same bytes, even broken ones. New fields get the example's values. */
+export function changeVersion(frame: VersionedFrame, options: ChangeVersionOptions): VersionChange {
+  const { api, side, fallback } = options
+  const { version } = fallback
+  const origin = findOrigin(frame, options)
+  const dropped = new Set<string>()
+  const encode = (values: FrameValues): Uint8Array => {
+    const schema = getMessage(api[side])
+    const headerStruct =
+      side === 'request'
+        ? resolveMessage(getMessage('RequestHeader'), api.requestHeaderVersion(version))
+        : resolveMessage(getMessage('ResponseHeader'), api.responseHeaderVersion(version))
+    const oldHeader = { ...values.header, ...(side === 'request' && { requestApiVersion: version }) }
+    const header = carryOver(headerStruct, oldHeader, undefined, dropped)
+    const converted = convertBody(schema.name, values.body, origin.version, version)
+    const body = carryOver(resolveMessage(schema, version), converted, sampleValue(schema, version, 'example'), dropped)
+    return encodeFrame({ side, apiKey: api.apiKey, version, header, body })
+  }
+  const encoded = attempt(() => origin.values && encode(origin.values))
+  const bytes = version === origin.version ? origin.bytes : encoded
+  return { bytes: bytes ?? fallback.bytes, version, dropped: [...dropped], failed: bytes === undefined, origin }
+}
+
+function findOrigin(frame: VersionedFrame, { api, side, previous }: ChangeVersionOptions): VersionChange['origin'] {
+  if (previous && sameBytes(previous.bytes, frame.bytes)) return previous.origin
+  const read = ({ bytes, version }: VersionedFrame): FrameValues | undefined =>
+    attempt(() => valueOf(decodeFrame(bytes, { side, apiKey: api.apiKey, version })) as FrameValues)
+  const edited = read(frame)
+  if (!edited || !previous?.origin.values || previous.failed) return { ...frame, values: edited }
+  const { header, body } = previous.origin.values
+  const full = { header, body: convertBody(api[side], body, previous.origin.version, frame.version) }
+  return { ...frame, values: mergeEdits(full, read(previous), edited) as FrameValues }
+}
+
+/** Broken frames have no values, and a value can be too long for an older encoding. */
+function attempt<T>(run: () => T): T | undefined {
+  try {
+    return run()
+  } catch {
+    return undefined
+  }
+}
