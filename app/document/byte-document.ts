@@ -20,7 +20,7 @@ export interface DocumentState extends Source {
   readonly was: { readonly path: string; readonly text: string } | null
   /** The last edit that did not fit its field, until one fits or the field is left; the bytes did not change. */
   readonly refusal: { readonly path: string; readonly message: string } | null
-  /** The compressed rows whose content is open beside the bytes, in the order in which they were opened. */
+  /** The compressed rows whose content is open, in the order in which they were opened. */
   readonly opened: readonly OpenedRow[]
 }
 
@@ -48,6 +48,8 @@ export interface ByteDocument {
   write(bytes: Uint8Array, run: string, path?: string): void
   /** Opens the content of the compressed row at `path`, at most `limit` bytes of it. Resolves when it is there. */
   open(path: string, limit?: number): Promise<void>
+  /** Opens the compressed rows of ordinary size. */
+  openSmall(): Promise<void>
   /** Closes it again, also while it is being opened. */
   close(path: string): void
   undo(): boolean
@@ -206,6 +208,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       show({ ...source(), bytes: isBack ? from.bytes : bytes }, { ...from, layout: base.layout }, was, 0)
     },
     open: rows.open,
+    openSmall: rows.openSmall,
     close: rows.close,
     undo: () => history.undo(),
     redo: () => history.redo(),

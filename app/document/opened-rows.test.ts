@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { encodeRecords, sameSpec, utf8Encode, type Edit } from '../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from './byte-document.ts'
-import { layoutShown, layoutWith, shownId } from './shown-bytes.ts'
+import { layoutShown, layoutWith } from './shown-bytes.ts'
 
 const BATCH = 'records.batch[0]'
 const VALUE = `${BATCH}.records[0].value`
@@ -70,6 +70,22 @@ describe('a compressed row', () => {
     expect(opened(document)[0]!.layout!.problems).toEqual([])
   })
 
+  it('opens by itself if it is small, but not after it was closed', async () => {
+    const document = await documentOf()
+    await document.openSmall()
+    expect(opened(document)[0]!.layout!.row(VALUE)).toBeGreaterThan(0)
+    document.close(compressedRow(document))
+    await document.openSmall()
+    expect(opened(document)).toEqual([])
+  })
+
+  it('waits to be asked if little decompresses to much', async () => {
+    const bytes = await encodeRecords([{ attributes: GZIP, records: [{ key: null, value: new Uint8Array(5 << 20) }] }])
+    const document = createByteDocument({ id: 'one', bytes, spec: { format: 'recordset' } })
+    await document.openSmall()
+    expect(opened(document)).toEqual([])
+  })
+
   it('does not open if the bytes are not compressed', async () => {
     const document = await documentOf(0)
     await document.open(VALUE)
@@ -91,12 +107,6 @@ describe('what is drawn', () => {
     expect(layoutWith(state, VALUE)).toBe(inner)
     expect(layoutWith(state, `${BATCH}.attributes`)).toBe(layout)
     expect(layoutWith(state, 'nothing')).toBe(layout)
-  })
-
-  it('has an id of its own for each tree', async () => {
-    const document = await documentOf()
-    expect(shownId({ document, title: '' })).toBe('one')
-    expect(shownId({ document, title: '', row: 'a.b[0].c' })).toBe('one-a-b-0-c')
   })
 })
 

@@ -13,7 +13,9 @@ export interface OpenedRow {
   /** Why it could not be opened, as a sentence. */
   readonly failed: string | null
   /** The most bytes that may come out, where it is not the codec's own limit. */
-  readonly limit?: number
+  readonly limit?: number | undefined
+  /** Whether it was opened because it is small, not because somebody asked. */
+  readonly isAutomatic?: boolean
 }
 
 interface RowsState {
@@ -24,6 +26,8 @@ interface RowsState {
 export interface RowOpener {
   /** Opens the row at `path`. Resolves when its content is there. */
   readonly open: (path: string, limit?: number) => Promise<void>
+  /** Opens the compressed rows of ordinary size, except those that were closed. */
+  readonly openSmall: () => Promise<void>
   /** Closes it, also while it is being opened. */
   readonly close: (path: string) => void
   /** Opens the rows again, because the bytes have changed. Closes rows that are no longer compressed. */
@@ -36,9 +40,34 @@ export interface RowOpener {
 const WORKER_FROM = 256 * 1024
 const WORKER_FROM_CONTENT = 4 * 1024 * 1024
 
+/** What opens by itself in one document. Every edit decompresses it again. */
+const MAX_AUTOMATIC = { rows: 200, compressedBytes: 512 * 1024, contentBytes: 32 * 1024 * 1024 }
+
+function findSmallRows(layout: Layout): string[] {
+  const paths: string[] = []
+  let budget = MAX_AUTOMATIC.compressedBytes
+  for (let row = 0; row < layout.rowCount && paths.length < MAX_AUTOMATIC.rows; row++) {
+    const { role, name, type } = layout.shape(row)
+    if ((role !== 'opaque' && name !== 'Metrics') || type === 'uncompressed') continue
+    const size = layout.end(row) - layout.start(row)
+    if (size >= WORKER_FROM || size > budget || !isCompressed(layout, row)) continue
+    budget -= size
+    paths.push(layout.path(row))
+  }
+  return paths
+}
+
+/** The rows that a link must name: those opened by hand, and the one with the selected path. */
+export const linkedRows = (opened: readonly OpenedRow[], selected = ''): OpenedRow[] =>
+  opened.filter(({ isAutomatic, layout }) => !isAutomatic || (layout?.row(selected) ?? -1) > 0)
+
+export const isOverLimit = ({ problems }: Layout): boolean => problems.some(({ code }) => code === 'stream-over-limit')
+
 /** Keeps `opened` in the store of a document. */
 export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpener {
   const running = new Map<string, { readonly stop: AbortController; readonly done: Promise<void> }>()
+  /** Rows that do not open by themselves again. */
+  const declined = new Set<string>()
   const put = (opened: readonly OpenedRow[]): void => store.setState({ opened } as Partial<T>)
   const find = (path: string): OpenedRow | undefined => store.getState().opened.find((row) => row.path === path)
   const change = (path: string, part: Partial<OpenedRow>): void =>
@@ -58,7 +87,9 @@ export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpe
             decompress: hereOrInWorker(stop.signal),
           })
         const inner = await loadCode(open, 'The compression codec')
-        if (!stop.signal.aborted) change(path, { layout: inner, opening: false })
+        if (stop.signal.aborted) return
+        if (find(path)?.isAutomatic && isOverLimit(inner)) decline(path)
+        else change(path, { layout: inner, opening: false })
       } catch (error) {
         if (!stop.signal.aborted)
           change(path, { opening: false, failed: error instanceof Error ? error.message : String(error) })
@@ -75,6 +106,12 @@ export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpe
     put(store.getState().opened.filter((row) => row.path !== path))
   }
 
+  const decline = (path: string): void => {
+    declined.add(path)
+    close(path)
+  }
+  const settled = async (): Promise<void> => void (await Promise.all([...running.values()].map(({ done }) => done)))
+
   /** Opens a row of the list, or removes it from the list if it is not compressed. */
   const open = async (path: string): Promise<void> => {
     const { layout } = store.getState()
@@ -85,16 +122,25 @@ export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpe
   return {
     async open(path, limit) {
       if (!find(path)) put([...store.getState().opened, { path, layout: null, opening: true, failed: null }])
-      if (limit !== undefined) change(path, { limit })
+      change(path, { limit, isAutomatic: false })
       await open(path)
     },
-    close,
+    openSmall() {
+      const { layout, opened } = store.getState()
+      const small = findSmallRows(layout)
+      const limit = Math.min(WORKER_FROM_CONTENT, Math.floor(MAX_AUTOMATIC.contentBytes / small.length))
+      const added = small
+        .filter((path) => !find(path) && !declined.has(path))
+        .map((path) => ({ path, layout: null, opening: true, failed: null, limit, isAutomatic: true }))
+      if (added.length > 0) put([...opened, ...added])
+      for (const { path } of added) void run(path)
+      return settled()
+    },
+    close: decline,
     follow() {
       for (const { path } of store.getState().opened) void open(path)
     },
-    async settled() {
-      await Promise.all([...running.values()].map(({ done }) => done))
-    },
+    settled,
   }
 }
 

@@ -50,7 +50,11 @@ export const createSelectionStore = () =>
     range: null,
     hovered: null,
     select: (document, path, from, focusTree = false, note) => {
-      set({ selected: { document, path, from, focusTree, ...(note !== undefined && { note }) }, range: null })
+      set({
+        selected: { document, path, from, focusTree, ...(note !== undefined && { note }) },
+        range: null,
+        hovered: null,
+      })
     },
     hover: (document, path) => {
       const { hovered } = get()

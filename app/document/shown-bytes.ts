@@ -56,7 +56,3 @@ export function layoutWith({ layout, opened }: DocumentState, path: string): Lay
   if (layout.row(path) >= 0) return layout
   return opened.find((row) => (row.layout?.row(path) ?? -1) >= 0)?.layout ?? layout
 }
-
-/** Sets the elements of different trees apart. */
-export const shownId = ({ document, row }: ShownBytes): string =>
-  row === undefined ? document.id : `${document.id}-${row.replace(/[^\w]+/g, '-')}`

@@ -12,7 +12,6 @@ import {
   valueWords,
 } from '../../codec/index.ts'
 import { describeNode, schemaPlace } from './node-place.ts'
-import { shortType } from './short-type.ts'
 
 const metadata = (errorCode: number): Layout => {
   const body = { brokers: [], topics: [{ errorCode, name: 'orders', partitions: [] }] }
@@ -20,19 +19,6 @@ const metadata = (errorCode: number): Layout => {
   return decodeFrame(encodeFrame({ ...context, header: { correlationId: 7 }, body }), context)
 }
 const TOPIC = 'body.Topics[0]'
-
-it.each([
-  ['compact_nullable_string', false, 'string?'],
-  ['compact_string', false, 'string'],
-  ['nullable_bytes', false, 'bytes?'],
-  ['compact_array', false, 'array'],
-  ['compact_records', true, 'records?'],
-  ['int32', false, 'int32'],
-  ['int32', true, 'int32?'],
-  ['[]nullable_string', true, '[]string?'],
-])('a type is short: %s, nullable %s, is %s', (type, nullable, short) => {
-  expect(shortType(type, nullable)).toBe(short)
-})
 
 it('a row is found in the schema of its own message, header or structure', () => {
   const layout = metadata(0)

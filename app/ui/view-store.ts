@@ -20,6 +20,9 @@ export interface ViewState {
   readonly errorCode: number
   /** Whether passwords and tokens are shown. */
   readonly secretsShown: boolean
+  /** Whether the descriptions in trees wrap, instead of ending in an ellipsis. */
+  readonly wrapsDescriptions: boolean
+  readonly wrapDescriptions: (wraps: boolean) => void
   readonly openDialog: (dialog: DialogName | null) => void
   readonly showSecrets: (shown: boolean) => void
   readonly setTheme: (theme: Theme) => void
@@ -43,6 +46,11 @@ function createViewStore() {
     errorCode: 0,
     dialog: null,
     secretsShown: false,
+    wrapsDescriptions: false,
+    wrapDescriptions: (wrapsDescriptions) => {
+      remember('descriptions', wrapsDescriptions ? 'wrap' : 'truncate')
+      set({ wrapsDescriptions })
+    },
     openDialog: (dialog) => set({ dialog }),
     showSecrets: (secretsShown) => set({ secretsShown }),
     setTheme: (theme) => {
@@ -68,6 +76,7 @@ function createViewStore() {
   store.setState({
     ...(isTheme(theme) && { theme }),
     ...(folded !== null && { foldedGroups: folded.split(' ').filter((id) => id !== '') }),
+    wrapsDescriptions: recall('descriptions') === 'wrap',
     railOpen: recall('rail') !== 'closed',
   })
   return store

@@ -1,5 +1,7 @@
-/** A grid with its tree, for a frame and for the content of a compressed batch. */
+/** A grid with its tree. */
 import type { ReactNode, RefObject } from 'react'
+import { ShownBytesProvider, useDocument, type ShownBytes } from '../document/shown-bytes.ts'
+import { Splitter } from '../ui/splitter.tsx'
 import { ByteGrid } from './grid/byte-grid.tsx'
 import { ObjectTree } from './tree/object-tree.tsx'
 
@@ -10,16 +12,25 @@ export interface BytesAndTreeProps {
   readonly treeTools?: ReactNode
   /** Shown in place of the tree. */
   readonly insteadOfTree?: ReactNode
+  /** What the grid shows: the document, or one of its decompressed batches. */
+  readonly inGrid: ShownBytes
   /** Gets the element that scrolls the bytes. */
   readonly grid: RefObject<HTMLDivElement | null>
 }
 
 /** Side by side where the pane is wide, else one above the other. Each scrolls by itself. */
-export function BytesAndTree({ grid, label, treeTools, insteadOfTree }: BytesAndTreeProps) {
+export function BytesAndTree({ grid, inGrid, label, treeTools, insteadOfTree }: BytesAndTreeProps) {
+  const hasContents = useDocument(inGrid.document, ({ opened }) => opened.length > 0)
   return (
     <div className="parts">
       <div className="parts-inside">
-        <ByteGrid label={label} scroller={grid} />
+        <div className={hasContents ? 'grid-part is-steady' : 'grid-part'}>
+          <ShownBytesProvider key={inGrid.row} value={inGrid}>
+            <ByteGrid label={inGrid.row === undefined ? label : `${label}, decompressed`} scroller={grid} />
+          </ShownBytesProvider>
+          <Splitter name="grid-height" label="Grid height" orientation="horizontal" />
+        </div>
+        <Splitter name="grid-width" label="Grid width" orientation="vertical" />
         {insteadOfTree}
         <ObjectTree tools={treeTools} hidden={Boolean(insteadOfTree)} />
       </div>

@@ -1,12 +1,13 @@
 /** One frame: its strip, its head, and its bytes and fields, which are always in view together. Every page that shows a frame uses it. */
-import { useRef, type ReactNode } from 'react'
-import { useDocument, useShownBytes } from '../document/shown-bytes.ts'
+import { useMemo, useRef, type ReactNode } from 'react'
+import { ShownBytesProvider, useDocument, useShownBytes } from '../document/shown-bytes.ts'
 import { BytesAndTree, type BytesAndTreeProps } from './bytes-and-tree.tsx'
+import { GridContentSwitch, useGridContent } from './grid-content.tsx'
 import { RegionStrip } from './grid/region-strip.tsx'
-import { OpenedRows } from './opened-rows.tsx'
+import { ProblemList } from './problem-list.tsx'
 import './frame-pane.css'
 
-interface FramePaneProps extends Omit<BytesAndTreeProps, 'grid'> {
+interface FramePaneProps extends Omit<BytesAndTreeProps, 'grid' | 'inGrid'> {
   /** The id of the heading in `head`. */
   readonly headId: string
   readonly head: ReactNode
@@ -16,17 +17,33 @@ interface FramePaneProps extends Omit<BytesAndTreeProps, 'grid'> {
 
 /** The pane fills the height that it gets. */
 export function FramePane({ headId, head, notes, ...parts }: FramePaneProps) {
-  const { document } = useShownBytes()
+  const shown = useShownBytes()
+  const { document } = shown
+  const [content, showContent] = useGridContent(document)
+  const inGrid = useMemo(
+    () => (content === undefined ? shown : { ...shown, row: content, cause: undefined }),
+    [shown, content],
+  )
+  const damaged = useDocument(document, ({ opened }) => opened.find(({ layout }) => layout?.problems.length)?.path)
   const side = useDocument(document, ({ spec }) => spec.side ?? 'request')
   const grid = useRef<HTMLDivElement>(null)
   return (
     <section className="pane" aria-labelledby={headId} data-side={side}>
-      <RegionStrip grid={grid} />
-      <header className="pane-head">{head}</header>
+      <ShownBytesProvider key={content} value={inGrid}>
+        <RegionStrip grid={grid} />
+      </ShownBytesProvider>
+      <header className="pane-head">
+        {head}
+        <GridContentSwitch content={content} onChange={showContent} />
+      </header>
       {notes}
+      {damaged !== undefined && (
+        <ShownBytesProvider value={{ ...shown, row: damaged, title: 'decompressed bytes' }}>
+          <ProblemList />
+        </ShownBytesProvider>
+      )}
       <div className="pane-body">
-        <BytesAndTree grid={grid} {...parts} />
-        <OpenedRows />
+        <BytesAndTree grid={grid} inGrid={inGrid} {...parts} />
       </div>
     </section>
   )

@@ -18,6 +18,6 @@ export function valueWords(layout: Layout, row: number): ValueWords | undefined 
   if (name === undefined) return undefined
   const sentences = entry?.about === undefined ? [] : [entry.about]
   if (entry !== undefined && meaningsOf(layout, row)?.table === 'errors')
-    sentences.push(entry.retriable === true ? 'Clients may try again.' : 'Clients do not try again by themselves.')
+    sentences.push(entry.retriable === true ? 'Retriable.' : 'Not retriable.')
   return { name, about: sentences.join(' ') }
 }

@@ -194,12 +194,12 @@ describe('floating-point numbers', () => {
   it.each(cases)('%d is computed from sign, exponent and fraction', (value) => {
     const view = new DataView(new ArrayBuffer(8))
     view.setFloat64(0, value)
-    expect(realNumber(new Uint8Array(view.buffer), 'highest').value).toBe(value)
+    expect(realNumber(new Uint8Array(view.buffer), 'big').value).toBe(value)
     view.setFloat64(0, value, true)
-    expect(realNumber(new Uint8Array(view.buffer), 'lowest').value).toBe(value)
+    expect(realNumber(new Uint8Array(view.buffer), 'little').value).toBe(value)
     const narrow = new DataView(new ArrayBuffer(4))
     narrow.setFloat32(0, value, true)
-    expect(realNumber(new Uint8Array(narrow.buffer), 'lowest').value).toBe(Math.fround(value))
+    expect(realNumber(new Uint8Array(narrow.buffer), 'little').value).toBe(Math.fround(value))
   })
 })
 

@@ -13,7 +13,6 @@ import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
 import { ExchangeProvider, useExchange, useVersion } from './exchange.ts'
 import { Facts } from './facts.tsx'
 import { followVersion } from './follow-version.ts'
-import { Legend } from './legend.tsx'
 import { Notice } from './notice.tsx'
 import { beginExchange, followAddress } from './follow-address.ts'
 import { shownSide } from './pane.tsx'
@@ -63,7 +62,6 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
             <Facts api={api} />
             <Panes api={api} />
             <Notice />
-            <Legend />
           </main>
           <ReadoutSlot shown={shown} />
         </div>

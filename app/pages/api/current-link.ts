@@ -1,5 +1,6 @@
 /** The address that shows the page as it is now: version, side, selection, open compressed rows, chosen formats and edited bytes. */
 import { SIDES, type Side } from '../../../codec/index.ts'
+import { linkedRows } from '../../document/opened-rows.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { encodeLink, type LinkState } from '../../shell/link/link.ts'
@@ -11,7 +12,9 @@ export function currentState(exchange: Exchange, side?: Side, showSecrets = fals
   const { selected } = selectionStore.getState()
   const shown = SIDES.find((known) => exchange[known].id === selected?.document) ?? side
   const states = SIDES.map((side) => ({ side, ...exchange[side].store.getState() }))
-  const open = states.flatMap(({ side, opened }) => opened.map(({ path }) => ({ side, path })))
+  const open = states.flatMap(({ side, opened }) =>
+    linkedRows(opened, selected?.path).map(({ path }) => ({ side, path })),
+  )
   const chosen = states.flatMap(({ side, formats }) => [...formats].map(([path, format]) => ({ side, path, format })))
   const bytesOf = (side: Side): Uint8Array | undefined =>
     exchange.isEdited(side) ? sharedBytes(exchange[side].store.getState(), showSecrets) : undefined

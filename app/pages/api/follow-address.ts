@@ -1,5 +1,6 @@
 /** Puts what the address says into the exchange, and the exchange into the address as it changes. */
 import { isMasked, SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
+import { layoutWith } from '../../document/shown-bytes.ts'
 import { onKeepNow } from '../../ui/keep-now.ts'
 import { FILLING_WORDS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -85,6 +86,7 @@ async function begin(exchange: Exchange, visit: Visit, hash: string, link?: Link
     exchange.store.setState({ notice: 'The secrets in this link are masked: asterisks have replaced their bytes.' })
   if (link && !('broken' in link))
     await Promise.all((link.open ?? []).map(({ side, path }) => exchange[side].open(path)))
+  await Promise.all(SIDES.map((side) => exchange[side].openSmall()))
   keepExchange(
     exchange,
     visit.document,
@@ -121,10 +123,9 @@ function showSelection(exchange: Exchange, link: Link): void {
   if (link.side) exchange.store.setState({ shownSide: link.side })
   if (link.at === undefined) return
   const { id, store } = exchange[link.side ?? 'request']
-  const { layout, opened } = store.getState()
   // A tagged field that is not sent has no row, nor have the fields of a structure that is null.
   let path = link.at
-  while (path !== '' && layout.row(path) < 0 && opened.length === 0) path = path.replace(/(^|\.)[^.]*$/, '')
+  while (path !== '' && layoutWith(store.getState(), path).row(path) < 0) path = path.replace(/(^|\.)[^.]*$/, '')
   const name = link.at.replace(/^.*\./, '')
   const note = path === link.at || path === '' ? undefined : `${name} is not in these bytes, because it is optional.`
   selectionStore.getState().select(id, path === '' ? link.at : path, 'link', false, note)

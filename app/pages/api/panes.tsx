@@ -2,6 +2,7 @@
 import type { KeyboardEvent } from 'react'
 import { SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
+import { Splitter } from '../../ui/splitter.tsx'
 import { ONE_SIDE, useMedia } from '../../ui/use-media.ts'
 import { useExchange, useExchangeState } from './exchange.ts'
 import { Pane, SIDE_WORDS } from './pane.tsx'
@@ -21,9 +22,9 @@ export function Panes({ api }: { api: ApiInfo }) {
         data-shown={shown}
         {...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `tab-${shown}` })}
       >
-        {SIDES.map((side) => (
-          <Pane key={side} api={api} side={side} />
-        ))}
+        <Pane api={api} side="request" />
+        <Splitter name="request" label="Request width" orientation="vertical" />
+        <Pane api={api} side="response" />
       </div>
     </>
   )

@@ -12,6 +12,7 @@ import {
 import { bytesInAddress } from '../../shell/link/bytes-in-address.ts'
 import { LoadFailure } from '../../ui/load-code.ts'
 import { FigureFields } from '../../viewer/figure/figure-fields.tsx'
+import { Legend } from '../../viewer/legend.tsx'
 import { embeddedFrame, type EmbeddedFrame } from './embedded-frame.ts'
 import './embed.css'
 
@@ -44,6 +45,7 @@ function Embed({ layout, spec, row, bytes, onDrawn }: EmbeddedFrame & EmbedProps
   return (
     <Frame title={captionFor(spec, layout, isPart ? { ...range, name } : undefined)} onDrawn={onDrawn}>
       <FigureFields layout={layout} parts={frameParts(layout, range)} hrefOf={siteHref} {...{ chosen, choose }} />
+      <Legend />
       {problem && <p className="embed-problem">{formatProblem(problem)}</p>}
     </Frame>
   )

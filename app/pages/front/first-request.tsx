@@ -2,6 +2,7 @@
 import { decodeFrame, encodeFrame, getApi, hexEncode, type Layout } from '../../../codec/index.ts'
 import { OpenLink } from '../../shell/open-link.tsx'
 import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'
+import { Legend } from '../../viewer/legend.tsx'
 
 const API = 'ApiVersions'
 const VERSION = 3
@@ -73,6 +74,7 @@ export function FirstRequest() {
           </li>
         ))}
       </ol>
+      <Legend />
       <figcaption>
         The first thing a client says on a connection: {API} at version {VERSION}, {layout.bytes.length} bytes.{' '}
         <OpenLink request={{ bytes: layout.bytes, spec: SPEC }} />

@@ -3,6 +3,7 @@ import { useMemo } from 'react'
 import { LESSONS, STORY } from '../../text/lessons.ts'
 import { OpenLink } from '../../shell/open-link.tsx'
 import { apiHref, lessonHref, type Visit } from '../../shell/router.ts'
+import { Legend } from '../../viewer/legend.tsx'
 import { chapterFrame, type Chapter } from './chapters.ts'
 import { FrameText } from './frame-text.tsx'
 import { placeText, usePlace } from './use-place.ts'
@@ -32,6 +33,7 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
       <p className="lesson-lead">{lead}</p>
       <p className="chapter-caption">{caption}</p>
       <div id={FRAME}>
+        <Legend />
         <FrameText
           frame={frame}
           title={`${frame.api} ${side}`}

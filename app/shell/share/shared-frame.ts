@@ -12,6 +12,7 @@ import {
 } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
 import { frameOf } from '../../document/examples.ts'
+import { linkedRows } from '../../document/opened-rows.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutShown, layoutWith, type ShownBytes } from '../../document/shown-bytes.ts'
@@ -55,10 +56,11 @@ export function sharedIn(shown: readonly ShownBytes[]): Shared[] {
  * one. Selected bytes are named by a field that has some of them, and by their offsets.
  */
 export function embedHref({ state, layout, part }: Shared, showSecrets: boolean): string | undefined {
-  const { opened, formats } = state
+  const { formats } = state
   const bytes = sharedBytes(state, showSecrets)
   const isField = part !== undefined && part.row >= 0
   const at = part && (isField ? layout.path(part.row) : frameParts(layout, part)[0]?.path)
+  const opened = linkedRows(state.opened, at)
   const range = part && !isField ? `&bytes=${String(part.start)}-${String(part.end)}` : ''
   if (!isWhole(state)) {
     if (bytes.length > LINK_LIMIT) return undefined

@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { literalLabel, LITERAL_LANGUAGES, overlaps } from '../../../codec/index.ts'
 import { documentHasSecrets, documentSecrets } from '../../document/secret-content.ts'
 import { useSelection } from '../../document/selection.ts'
-import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
+import { layoutShown, layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
 import type { MenuGroup, MenuSubject } from '../../ui/menu-content.tsx'
 import { MenuContent, type MenuWords } from '../../ui/menu.tsx'
@@ -19,12 +19,14 @@ const plural = (count: number): string => `${count.toLocaleString('en')} ${count
 
 export function CopyMenu(words: MenuWords) {
   const shown = useShownBytes()
-  const spec = useDocument(shown.document, (state) => state.spec)
-  const layout = useShownLayout()
+  const state = useDocument(shown.document, (now) => now)
+  const { spec } = state
   const secretsShown = useView((view) => view.secretsShown)
   const { selected, range } = useSelection((state) => state)
-  const selection = partOfFrame(layout, shown.document.id, selected, range?.row === shown.row ? range : null)
+  const selectedLayout = range ? layoutShown(state, range.row) : layoutWith(state, selected?.path ?? '')
+  const selection = partOfFrame(selectedLayout, shown.document.id, selected, range)
   const [subject, setSubject] = useState('frame')
+  const layout = subject === 'frame' ? state.layout : selectedLayout
   const part = (subject === 'selection' && selection) || { start: 0, end: layout.bytes.length, row: 0, name: '' }
 
   /** Whether the page masks a part of the bytes, which then do not leave it; says so. */
@@ -49,12 +51,11 @@ export function CopyMenu(words: MenuWords) {
     onSelect: () => void copy(form, label),
   })
   const copyLink = async (): Promise<void> => {
-    const bytesOnly = { href: bytesHref(layout.bytes), documents: [shown.document] }
+    const bytesOnly = { href: bytesHref(state.bytes), documents: [shown.document] }
     const { href, documents } = shown.link?.() ?? bytesOnly
     const hasSecret = documents.some(({ store }) => documentHasSecrets(store.getState()))
     if (!refuses('copied', hasSecret)) await copyAndSay('Link', href)
   }
-  // Records without the head of their batch say nothing to a page of their own.
   const link = {
     label: 'Link',
     hint: shown.link ? 'to this very page, edits included' : 'opens these bytes anywhere',
@@ -76,7 +77,7 @@ export function CopyMenu(words: MenuWords) {
     {
       items: [
         item('printf', 'printf | nc', 'sends the bytes to a broker from a shell'),
-        ...(shown.row === undefined ? [link] : []),
+        link,
         {
           label: 'Download',
           hint: `${plural(part.end - part.start)}, as they are`,
@@ -94,8 +95,11 @@ export function CopyMenu(words: MenuWords) {
     options: [
       {
         value: 'frame',
-        label: `${shown.row === undefined ? shown.title : 'All of these'}, ${plural(layout.bytes.length)}`,
+        label: `${shown.title}, ${plural(state.bytes.length)}`,
       },
+      ...(selectedLayout.origin
+        ? [{ value: 'content', label: `Decompressed, ${plural(selectedLayout.bytes.length)}` }]
+        : []),
       {
         value: 'selection',
         label: `${selection.name || 'Selected bytes'}, ${plural(selection.end - selection.start)}`,

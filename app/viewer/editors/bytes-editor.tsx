@@ -1,8 +1,10 @@
-/** Bytes typed as text, hexadecimal or base64. */
+/** Bytes typed as formatted JSON, text, hexadecimal or base64. */
 import { useState } from 'react'
 import { type Value, plural } from '../../../codec/index.ts'
 import { DraftField } from './draft-field.tsx'
 import { useEditorHost } from './editor-host.ts'
+import { formatJson, isJson, restoreWhitespace } from './json-text.ts'
+import type { Parsed } from './parse-text.ts'
 import { PartSteps } from './part-steps.tsx'
 import { BYTES_FORMS, bytesOfText, naturalForm, textOfBytes, type BytesForm } from './text-of-bytes.ts'
 import { useDraft } from './use-draft.ts'
@@ -19,18 +21,29 @@ export function BytesEditor({ path, label, value }: BytesEditorProps) {
   const host = useEditorHost()
   const part = usePart(value, (whole) => host.set(path, whole))
   const natural = naturalForm(part.value)
-  const [form, setForm] = useState<BytesForm>(natural)
-  const format = (bytes: Value): string => (bytes instanceof Uint8Array ? textOfBytes(form, bytes) : '')
+  const text = natural === 'text' && part.value.length === value.length ? textOfBytes('text', value) : ''
+  const [form, setForm] = useState<BytesForm | 'JSON'>(isJson(text) ? 'JSON' : natural)
+  const forms = form === 'JSON' || isJson(text) ? (['JSON', ...BYTES_FORMS] as const) : BYTES_FORMS
+  const format = (bytes: Value): string => {
+    if (!(bytes instanceof Uint8Array)) return ''
+    return form === 'JSON' ? formatJson(textOfBytes('text', bytes)) : textOfBytes(form, bytes)
+  }
+  const parse = (typed: string): Parsed => {
+    if (form !== 'JSON') return bytesOfText(form, typed)
+    // Otherwise the indentation, which only this view has, would end up in the bytes.
+    if (!isJson(typed) && typed.includes('\n')) return { message: 'not valid JSON; switch to text to write it anyway' }
+    return bytesOfText('text', restoreWhitespace(text, typed))
+  }
   const draft = useDraft({
     path,
     label,
     shown: format(part.value),
-    parse: (typed) => bytesOfText(form, typed),
+    parse,
     format,
     set: (bytes) => part.set(bytes as Uint8Array),
     setLong: (bytes) => part.set(bytes as Uint8Array).then(() => part.go(part.start)),
   })
-  const lossy = form === 'text' && natural === 'hex' && part.value.length > 0
+  const lossy = (form === 'text' || form === 'JSON') && natural === 'hex' && part.value.length > 0
   return (
     <span className="editor">
       <DraftField
@@ -40,8 +53,8 @@ export function BytesEditor({ path, label, value }: BytesEditorProps) {
         fixed={lossy ? 'These bytes are not text: edit them as hex or base64' : undefined}
         note={part.value.length === value.length ? plural(value.length, 'byte') : undefined}
       >
-        <span className="two-way" role="group" aria-label="Form of the bytes" onMouseDown={host.keepKeyboard}>
-          {BYTES_FORMS.map((choice) => (
+        <span className="two-way" role="group" aria-label="Format" onMouseDown={host.keepKeyboard}>
+          {forms.map((choice) => (
             <button
               key={choice}
               type="button"

@@ -39,6 +39,7 @@ export function Choice<T extends number | bigint | string>(props: ChoiceProps<T>
         if (chosen) onChoose(chosen.value)
       }}
       onKeyDown={(event) => {
+        if (event.key === 'Tab' && host.editNext(path, event.shiftKey ? -1 : 1)) event.preventDefault()
         if (event.key === 'Escape') host.leaveEditor()
       }}
     >

@@ -47,12 +47,7 @@ export function DraftField({ draft, label, long = false, fixed, note, children }
   return (
     <>
       {long ? (
-        <textarea
-          {...shared}
-          cols={Math.min(Math.max(text.length + 1, 12), COLUMNS)}
-          rows={linesOf(text)}
-          onChange={(event) => change(event.target.value)}
-        />
+        <textarea {...shared} rows={linesOf(text)} onChange={(event) => change(event.target.value)} />
       ) : (
         <input
           {...shared}

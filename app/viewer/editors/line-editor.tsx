@@ -10,7 +10,7 @@ import {
   type Value,
   plural,
 } from '../../../codec/index.ts'
-import { useShownLayout } from '../../document/shown-bytes.ts'
+import { layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { BitSwitches } from './bit-switches.tsx'
 import { DraftField } from './draft-field.tsx'
 import { useEditorHost } from './editor-host.ts'
@@ -50,7 +50,7 @@ const plain = (name: string): string =>
 export function LineEditor({ shape, path, label, value }: LineEditorProps) {
   const { code, field, role } = shape
   const host = useEditorHost()
-  const layout = useShownLayout()
+  const layout = useDocument(useShownBytes().document, (state) => layoutWith(state, path))
   const row = layout.row(path)
   // The names come with the words.
   const ready = row >= 0

@@ -106,7 +106,7 @@ function Form({ flat, entry }: Omit<SeveralFormProps, 'open'>) {
 
 /** What such an array looks like, from the first element that is there. */
 function exampleOf(flat: FlatTree, entry: number): string {
-  const { layout } = flat
+  const layout = flat.layoutOf(entry)
   if (flat.shape(entry).role === 'batch') return '[{"key": "a", "value": "b"}]'
   const first = layout.children(flat.row(entry)).find((child) => layout.shape(child).role === 'element')
   const json = first === undefined ? undefined : rowToKafkaJson(layout, first)

@@ -1,7 +1,7 @@
 /** The form that adds a tagged field to a struct: one that its schema knows, or any number with bytes. */
 import { useEffect, useRef, useState, type SubmitEvent } from 'react'
 import type { Layout } from '../../../codec/index.ts'
-import { shortType } from '../../text/short-type.ts'
+import { labelType } from '../../../codec/index.ts'
 import { useEditorHost } from './editor-host.ts'
 import { absentTagged } from './absent-tagged.ts'
 import { valueToShow } from './new-value.ts'
@@ -80,7 +80,7 @@ export function TagForm({ layout, path, row, onClose }: TagFormProps) {
         >
           + {field.name}{' '}
           <span>
-            {shortType(field.schema.type, field.nullable)}, tag {field.tag}
+            {labelType({ type: field.schema.type, nullable: field.nullable })}, tag {field.tag}
           </span>
         </button>
       ))}

@@ -3,24 +3,24 @@ import type { NodeShape } from '../../../codec/index.ts'
 
 /** Why a row cannot be edited; null if it can. */
 export function whyFixed(shape: NodeShape, path: string): string | null {
-  if (path === 'header.apiKey') return 'The API is picked in the list of APIs'
-  if (path === 'header.apiVersion') return 'The version is picked above'
+  if (path === 'header.apiKey') return 'Choose the API in the sidebar'
+  if (path === 'header.apiVersion') return 'Choose the version above'
   switch (shape.role) {
     case 'count':
     case 'compactCount':
-      return 'Follows from the data: counts the elements'
+      return 'Computed: the number of elements'
     case 'measure':
     case 'compactMeasure':
     case 'prefix':
-      return 'Follows from the data: counts the bytes'
+      return 'Computed: the length in bytes'
     case 'checksum':
-      return 'Follows from the data: computed over the bytes after it'
+      return 'Computed over the bytes that follow'
     case 'tagCount':
-      return 'Follows from the data: counts the tagged fields'
+      return 'Computed: the number of tagged fields'
     case 'tagNumber':
-      return 'The number is what names this field'
+      return 'The tag identifies this field'
     case 'marker':
-      return 'Follows from the data: tells null from present'
+      return 'Computed: whether the struct is null'
     default:
       return null
   }

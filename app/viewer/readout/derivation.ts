@@ -50,12 +50,12 @@ function scalar(subject: Subject): Derivation {
       return { steps, result: value }
     }
     case 'float64': {
-      const { steps, value } = realNumber(bytes, 'highest')
+      const { steps, value } = realNumber(bytes, 'big')
       return { steps, result: value }
     }
     case 'float':
     case 'double': {
-      const { steps, value } = realNumber(bytes, 'lowest')
+      const { steps, value } = realNumber(bytes, 'little')
       return { steps, result: value }
     }
     default:
@@ -77,7 +77,6 @@ function whole(subject: Subject): Derivation {
     ...(words === 'protobuf.tag' ? protobufTagSteps(value) : bitSteps(layout, row, bytes)),
     consequence(subject, value),
     sum?.step,
-    sum ? undefined : dateStep(layout, row),
     ...(checked?.steps ?? []),
   ]
   return {
@@ -108,7 +107,7 @@ function integer({ layout, row, bytes }: Subject): { steps: readonly Step[]; val
     case 'fixed32':
     case 'fixed64':
     case 'sfixed64':
-      return wholeNumber(bytes, code === 'sfixed64', 'lowest')
+      return wholeNumber(bytes, code === 'sfixed64', 'little')
     default:
       return wholeNumber(bytes, !code.startsWith('u'))
   }
@@ -119,14 +118,6 @@ type Integer = ReturnType<typeof integer>
 function then(stored: Integer, next: (stored: bigint) => Integer): Integer {
   const { steps, value } = next(stored.value)
   return { steps: [...stored.steps, ...steps], value }
-}
-
-/** The point in time that a number means. */
-function dateStep(layout: Layout, row: number): Step | undefined {
-  const date = /[-+\d]+-\d\d-\d\dT[\d:.]+Z/.exec(meaningOf(layout, row) ?? '')?.[0]
-  return date === undefined
-    ? undefined
-    : { about: 'ms', text: `Milliseconds since 1970 began in UTC: ${date.replace('T', ' ').replace('Z', '')}.` }
 }
 
 /** Text or bytes behind a length. */
@@ -148,13 +139,13 @@ function unmeasured(subject: Subject): Derivation {
   const { code, role } = layout.shape(row)
   if (role === 'nullContent') {
     const { steps } = bytes.length === 4 ? wholeNumber(bytes, true) : then(unsignedVarint(bytes, 32), zigzag)
-    return { steps: [...steps, { about: '−1', text: 'A length of −1: null, and no bytes follow.' }], result: null }
+    return { steps: [...steps, { about: 'Length', text: '−1 means null.' }], result: null }
   }
   const extent = extentStep(subject)
   const packed = role === 'opaque' ? meaningOf(layout, row) : undefined
   const steps = [
     ...(extent ? [extent] : []),
-    ...(packed === undefined ? [] : [{ about: 'compressed', text: `By the attributes before it: ${packed}.` }]),
+    ...(packed === undefined ? [] : [{ about: 'Compression', text: `${packed}.` }]),
     ...(carried(layout, row, 0) ??
       (code === 'rawText' ? textSteps(bytes, hidden) : packed === undefined ? bytesSteps(bytes, hidden) : [])),
   ]
@@ -166,7 +157,7 @@ function carried(layout: Layout, row: number, first: number): Step[] | undefined
   if (layout.isLeaf(row)) return undefined
   const { carries } = layout.shape(row)
   const parts = partsStep(layout, row, 'part', first)
-  return carries === undefined ? [parts] : [{ about: 'read as', text: `${carries}.` }, parts]
+  return carries === undefined ? [parts] : [{ about: 'Format', text: `${carries}.` }, parts]
 }
 
 /** A count and elements, or a length and record batches. */
@@ -189,7 +180,7 @@ function structure(subject: Subject): Derivation {
   if (code === 'struct' && nullable && layout.isLeaf(row) && bytes.length > 0) {
     const { steps } = layout.shape(row).field?.tag === -1 ? wholeNumber(bytes, true) : unsignedVarint(bytes, 32)
     return {
-      steps: [...steps, { about: 'marker', text: 'Below 1, the struct is null and nothing of it follows.' }],
+      steps: [...steps, { about: 'Marker', text: 'below 1 means a null struct.' }],
       result: null,
     }
   }

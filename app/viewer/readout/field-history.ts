@@ -37,7 +37,7 @@ function at(field: FieldSchema, message: MessageSchema, version: number): Pick<F
   if (tagged) parts.push(`tagged field ${String(field.tag ?? 0)}`)
   const measured = /^(string|bytes|records|\[\])/.test(field.type)
   if (measured) parts.push(flexible ? 'compact length' : field.type === 'string' ? 'int16 length' : 'int32 length')
-  if (within(version, field.nullableVersions)) parts.push('may be null')
+  if (within(version, field.nullableVersions)) parts.push('nullable')
   return { look: tagged ? 'tagged' : measured && flexible ? 'flexible' : 'plain', words: parts.join(', ') || 'sent' }
 }
 
@@ -45,7 +45,7 @@ function at(field: FieldSchema, message: MessageSchema, version: number): Pick<F
 function absentWords(field: FieldSchema, message: MessageSchema, version: number): string {
   const end = field.versions?.hi
   const instead = end === undefined || version <= end ? [] : comesInstead(field, message, end + 1)
-  return instead.length === 1 ? `not sent; ${instead[0]!} is new there` : 'not sent'
+  return instead.length === 1 ? `replaced by ${instead[0]!}` : 'not sent'
 }
 
 /** Fields beside this one that are sent for the first time where it is not sent any more: what may have come in its place. */

@@ -18,7 +18,7 @@ export function GoTo({ layout, id, row }: GoToProps) {
   const places = [
     { label: 'Previous field', icon: 'left', key: '[', to: previousLeaf(layout, row) },
     { label: 'Next field', icon: 'right', key: ']', to: nextLeaf(layout, row) },
-    { label: 'What encloses it', icon: 'out', key: 'u', to: layout.parent(row) },
+    { label: 'Parent field', icon: 'out', key: 'u', to: layout.parent(row) },
   ] as const
   const go = (to: number): void => selectionStore.getState().select(id, layout.path(to), 'readout')
   useEffect(() => {

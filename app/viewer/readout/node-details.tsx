@@ -11,14 +11,14 @@ interface NodeProps {
 }
 
 /** The columns; those with nothing to say are left out. */
-export function NodeDetails(props: NodeProps) {
+export function NodeDetails({ isExpanded = true, ...props }: NodeProps & { readonly isExpanded?: boolean }) {
   const secretsShown = useView((view) => view.secretsShown)
   const masked = !secretsShown && secretsIn(props.layout, props.row).length > 0
   return (
     <>
       <Derivation {...props} masked={masked} />
-      <NodeVersions {...props} />
-      <NodeMeaning {...props} masked={masked} />
+      <NodeMeaning {...props} masked={masked} isExpanded={isExpanded} />
+      {isExpanded && <NodeVersions {...props} />}
     </>
   )
 }
@@ -29,12 +29,11 @@ function Derivation({ layout, row, masked }: NodeProps & { readonly masked: bool
   const whole = ['none', 'struct'].includes(layout.shape(row).code)
   return (
     <section className="node-steps">
-      <h3 className="visually-hidden">{whole ? 'What these bytes consist of' : 'How these bytes become this value'}</h3>
+      <h3 className="visually-hidden">{whole ? 'Parts' : 'Encoding'}</h3>
       <ol>
         {steps.map(({ about, text }, i) => (
           <li key={i}>
-            <code>{about}</code>
-            <span>{text}</span>
+            <b>{about}</b> {text}{' '}
           </li>
         ))}
       </ol>

@@ -10,20 +10,24 @@ interface NodeMeaningProps {
   readonly row: number
   /** Whether the bytes are a secret that is not shown. */
   readonly masked: boolean
+  /** Whether the bytes are also read as other types. */
+  readonly isExpanded: boolean
 }
 
 /** The last column; nothing where there is nothing to say. */
-export function NodeMeaning({ layout, row, masked }: NodeMeaningProps) {
+export function NodeMeaning({ layout, row, masked, isExpanded }: NodeMeaningProps) {
   const words = useWords()
   const description = words === null ? undefined : describeNode(layout, row, words)
-  const value = words === null || masked ? undefined : valueWords(layout, row)
+  // The derivation has already spelt out checksums, attributes, compression and deltas.
+  const isDerived = /\.(crc|attributes|compressed|\w*[oO]ffsetDelta)$/.test(layout.shape(row).words ?? '')
+  const value = words === null || masked || isDerived ? undefined : valueWords(layout, row)
   const shape = layout.shape(row)
   const others = useMemo(
     () =>
-      layout.isLeaf(row) && !masked
+      isExpanded && layout.isLeaf(row) && !masked
         ? otherTypes(layout.bytes.subarray(layout.start(row), layout.end(row)), shape.code)
         : [],
-    [layout, row, shape, masked],
+    [layout, row, shape, masked, isExpanded],
   )
   // A time is said once.
   const dated = /\dT\d/.test(value?.name ?? '')
@@ -34,7 +38,7 @@ export function NodeMeaning({ layout, row, masked }: NodeMeaningProps) {
       <h3 className="visually-hidden">{silent ? 'The same bytes' : 'Meaning'}</h3>
       {value !== undefined && (
         <p>
-          <b>{value.name}</b> {value.about}
+          <b>{value.name}</b> {value.about}{' '}
         </p>
       )}
       {description !== undefined && <p className={value === undefined ? undefined : 'is-field'}>{description}</p>}

@@ -1,65 +1,79 @@
-/** The one readout of the one selection, at the foot of the window: where it is, its bytes, and how they are to be read. */
-import { useEffect, useRef, useState } from 'react'
-import { isCompressed, type Layout } from '../../../codec/index.ts'
-import { selectionStore, useSelection } from '../../document/selection.ts'
+/** The inspector: where the selected or hovered field is, its bytes, and how they are decoded. */
+import { useEffect, useRef } from 'react'
+import { hexDigits, labelType, plural, type Layout } from '../../../codec/index.ts'
+import { selectionStore, useSelection, type NodePlace } from '../../document/selection.ts'
 import { layoutWith, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { ReadAs } from '../read-as/read-as.tsx'
 import { readableKind } from '../read-as/readable.ts'
-import { Icon } from '../../ui/icons.tsx'
 import { GoTo } from './go-to.tsx'
 import { NodeCopies } from './node-copies.tsx'
 import { NodeBytes } from './node-bytes.tsx'
 import { NodeDetails } from './node-details.tsx'
 import './readout.css'
 
-/** Its height is fixed, so that nothing moves with the selection. What has no room scrolls, or is shown with the whole readout over the page. */
-export function Readout({ shown }: { readonly shown: readonly ShownBytes[] }) {
-  const selected = useSelection((state) => state.selected)
-  const bytes = shown.find(({ document }) => document.id === selected?.document) ?? shown[0]!
-  const layout = useDocument(bytes.document, (state) => layoutWith(state, selected?.path ?? ''))
-  const row = selected === null ? -1 : layout.row(selected.path)
-  const [open, setOpen] = useState(false)
+interface ReadoutProps {
+  readonly shown: readonly ShownBytes[]
+  readonly isExpanded: boolean
+}
 
+/** The row of a selection or hover, if one of the shown documents has it. */
+function useNode(shown: readonly ShownBytes[], place: NodePlace | null): NodeProps | undefined {
+  const bytes = shown.find(({ document }) => document.id === place?.document)
+  const layout = useDocument((bytes ?? shown[0]!).document, (state) => layoutWith(state, place?.path ?? ''))
+  const row = place === null ? -1 : layout.row(place.path)
+  return bytes && row >= 0 ? { bytes, layout, row } : undefined
+}
+
+/** Previews the field under the pointer; the buttons and their keys stay with the selection. */
+export function Readout({ shown, isExpanded }: ReadoutProps) {
+  const selection = useSelection((state) => state.selected)
+  const selected = useNode(shown, selection)
+  const node =
+    useNode(
+      shown,
+      useSelection((state) => state.hovered),
+    ) ?? selected
+  if (!node)
+    return (
+      <p className="readout-idle">
+        {selection !== null && 'The selected field is not in these bytes. '}
+        Click a <span className="row-value is-typable">boxed value</span> to edit it; Tab goes to the next. Values after
+        = are computed. Select any byte or field to see how it is encoded.
+      </p>
+    )
+  const { layout, row } = node
+  const isPreview = layout !== selected?.layout || row !== selected.row
   return (
-    <aside className="readout" aria-label="Selected field" data-open={open}>
-      {selected === null || row < 0 ? (
-        <p className="readout-empty">
-          {selected === null
-            ? 'Select a byte or a row to see what it is and how it is encoded.'
-            : 'The selected field is not in these bytes. Select a byte or a row.'}
+    <div className="readout" data-open={isExpanded}>
+      <div className="readout-head">
+        {!isPreview && selection?.note !== undefined && <p className="readout-note">{selection.note}</p>}
+        <Crumbs {...node} isPreview={isPreview} />
+        <p className="node-place">
+          {[labelType(layout.shape(row)), plural(layout.end(row) - layout.start(row), 'byte')]
+            .filter(Boolean)
+            .join(', ')}{' '}
+          at <code>{hexDigits(layout.start(row))}</code>
         </p>
-      ) : (
-        <>
-          <div className="readout-head">
-            {selected.note !== undefined && <p className="readout-note">{selected.note}</p>}
-            <Crumbs bytes={bytes} layout={layout} row={row} />
-            <Inside bytes={bytes} layout={layout} row={row} />
-            <GoTo layout={layout} id={bytes.document.id} row={row} />
-            <NodeCopies layout={layout} row={row} />
-            <button
-              type="button"
-              className="readout-fold"
-              aria-expanded={open}
-              title={open ? 'Make the readout lower' : 'Make the readout higher'}
-              onClick={() => setOpen(!open)}
-            >
-              <span className="visually-hidden">All details of the selected field</span>
-              <Icon name="down" />
-            </button>
+        {isPreview && <p className="readout-tools">Preview</p>}
+        {selected && (
+          <div className="readout-tools" hidden={isPreview}>
+            <Inside {...selected} />
+            <NodeCopies layout={selected.layout} row={selected.row} />
+            <GoTo layout={selected.layout} id={selected.bytes.document.id} row={selected.row} />
           </div>
-          <div
-            className="readout-columns"
-            data-region={layout.shape(row).region}
-            role="group"
-            aria-label="Details"
-            tabIndex={0}
-          >
-            <NodeBytes layout={layout} row={row} />
-            <NodeDetails layout={layout} row={row} />
-          </div>
-        </>
-      )}
-    </aside>
+        )}
+      </div>
+      <div
+        className="readout-columns"
+        data-region={layout.shape(row).region}
+        role="group"
+        aria-label="Details"
+        tabIndex={0}
+      >
+        <NodeBytes layout={layout} row={row} isExpanded={isExpanded} />
+        <NodeDetails layout={layout} row={row} isExpanded={isExpanded} />
+      </div>
+    </div>
   )
 }
 
@@ -69,26 +83,12 @@ interface NodeProps {
   readonly row: number
 }
 
-/** What can be done with bytes that hold something: opened where they are compressed, and read as something else. */
+/** Offers other formats for bytes that can hold one. */
 function Inside({ bytes, layout, row }: NodeProps) {
-  const { document } = bytes
-  const compressed = isCompressed(layout, row)
-  const readable = readableKind(layout, row) !== null
-  if (!compressed && !readable) return null
+  if (readableKind(layout, row) === null) return null
   return (
     <div className="readout-inside">
-      {compressed && (
-        <button
-          type="button"
-          onClick={() => {
-            const inner = layout.isLeaf(row) ? row : (layout.children(row).at(-1) ?? row)
-            void document.open(layout.path(inner))
-          }}
-        >
-          Open
-        </button>
-      )}
-      {readable && <ReadAs key={layout.path(row)} layout={layout} document={document} row={row} stop />}
+      <ReadAs key={layout.path(row)} layout={layout} document={bytes.document} row={row} stop />
     </div>
   )
 }
@@ -108,14 +108,14 @@ function crumbsOf(layout: Layout, root: string, row: number): Crumb[] {
 }
 
 /** The way from the frame down to the node, each part a button. */
-function Crumbs({ bytes, layout, row }: NodeProps) {
+function Crumbs({ bytes, layout, row, isPreview }: NodeProps & { readonly isPreview: boolean }) {
   const crumbs = crumbsOf(layout, bytes.title, row)
   const list = useRef<HTMLOListElement>(null)
   const place = layout.path(row)
   useEffect(() => {
     // Where one line is all there is, its end says what is selected. An edit does not move it.
     if (list.current) list.current.scrollLeft = list.current.scrollWidth
-  }, [place])
+  }, [place, isPreview])
   return (
     <ol ref={list} className="crumbs" tabIndex={-1}>
       {crumbs.map(({ name, path }, i) => (

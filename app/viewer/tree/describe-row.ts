@@ -17,7 +17,7 @@ export interface RowWords {
 
 /** The words of a row; only its meaning until the descriptions are loaded. */
 export function describeRow(flat: FlatTree, entry: number, words: Words | null): RowWords {
-  const { layout } = flat
+  const layout = flat.layoutOf(entry)
   const row = flat.row(entry)
   const shape = flat.shape(entry)
   // The name of the API is beside its number already.
@@ -51,5 +51,5 @@ function described(flat: FlatTree, entry: number, words: Words | null): string |
   const shape = flat.shape(entry)
   if (FAMILIAR.has(shape.role) || shape.words === 'records.length') return undefined
   if (shape.words === undefined && shape.role !== 'field') return undefined
-  return describeNode(flat.layout, flat.row(entry), words)
+  return describeNode(flat.layoutOf(entry), flat.row(entry), words)
 }

@@ -43,8 +43,7 @@ export function dragElement(
     if (Number.isNaN(over)) return
     to = over
     // A line above the row that comes after the element.
-    const parent = flat.layout.row(list)
-    const adder = parent < 0 ? null : document.getElementById(`tree-${commands.id}-${flat.adderOf(parent)}`)
+    const adder = document.getElementById(`tree-${commands.id}-${flat.adderOf(flat.parent(entry))}`)
     mark(to === from ? null : to < from ? rowOf(to) : (rowOf(to + 1) ?? adder))
   }
   const end = (isDropped: boolean): void => {

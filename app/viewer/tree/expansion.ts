@@ -1,6 +1,6 @@
 /** Which rows of a tree are open, kept by key so that it outlives edits, as paths do and rows do not. */
 import type { Layout } from '../../../codec/index.ts'
-import { keyOf } from './flatten.ts'
+import { FRAME_KEY, keyOf } from './flatten.ts'
 
 export interface Expansion {
   /** Whether rows are open that nobody has touched. */
@@ -28,22 +28,22 @@ export function withOpen(expansion: Expansion, keys: Iterable<string>, open: boo
   return touched ? { open: expansion.open, flipped } : expansion
 }
 
-/** The rows of `layout` that differ from the rule, so that walking the tape needs no paths. */
-export function openTest(expansion: Expansion, layout: Layout): (row: number) => boolean {
-  const rows = new Set<number>()
-  for (const key of expansion.flipped) {
-    const row = rowOfKey(layout, key)
-    if (row >= 0) rows.add(row)
+/** Tests by row, so that walking the tape needs no paths. */
+export function openTest({ open, flipped }: Expansion): (row: number, layout: Layout) => boolean {
+  const flippedRows = new Map<Layout, ReadonlySet<number>>()
+  return (row, layout) => {
+    let rows = flippedRows.get(layout)
+    if (!rows) flippedRows.set(layout, (rows = new Set([...flipped].map((key) => rowOfKey(layout, key)))))
+    return open !== rows.has(row)
   }
-  return rows.size === 0 ? () => expansion.open : (row) => expansion.open !== rows.has(row)
 }
 
-/** Keys of the rows above `row`, the root first. */
+/** Keys of the rows that must be open for `row` to be listed. */
 export function ancestorKeys(layout: Layout, row: number): string[] {
-  return layout
-    .lineage(row)
-    .slice(0, -1)
-    .map((at) => keyOf(layout.shape(at), layout.path(at), at === 0))
+  const keys = layout.lineage(row).map((at) => keyOf(layout.shape(at), layout.path(at), at === 0))
+  const { origin } = layout
+  const outer = origin ? [...ancestorKeys(origin.layout, origin.row), origin.layout.path(origin.row)] : []
+  return [...outer, ...(keys[1] === 'header' ? [FRAME_KEY] : []), ...keys.slice(0, -1)]
 }
 
 function rowOfKey(layout: Layout, key: string): number {

@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import {
+  decodeAs,
   decodeFrame,
   encodeFrame,
+  encodeRecords,
   getApi,
   getMessage,
+  openCompressed,
   sampleValue,
   type Layout,
   type Side,
@@ -18,7 +21,7 @@ function populated(name: string, side: Side, version: number): Layout {
   return decodeFrame(encodeFrame({ side, apiKey: api.apiKey, version, body }), { side, apiKey: api.apiKey, version })
 }
 
-const listed = (layout: Layout, expansion = ALL_OPEN) => flatten(layout, openTest(expansion, layout))
+const listed = (layout: Layout, expansion = ALL_OPEN) => flatten(layout, openTest(expansion))
 
 describe('flatten', () => {
   it('lists every row of the tape in order when all is open, with the rows that offer to add between', () => {
@@ -32,7 +35,7 @@ describe('flatten', () => {
   it('offers to add after the last element of an array and of a batch, but not to a null array', () => {
     const layout = populated('Metadata', 'request', 12)
     const flat = listed(layout)
-    const adder = flat.adderOf(layout.row('body.Topics'))
+    const adder = flat.adderOf(flat.find('body.Topics'))
     expect(flat.adds(adder)).toBe(true)
     expect(flat.parent(adder)).toBe(flat.entryOf(layout.row('body.Topics')))
     expect(flat.level(adder)).toBe(flat.level(flat.entryOf(layout.row('body.Topics[0]'))))
@@ -70,23 +73,44 @@ describe('flatten', () => {
 describe('expansion', () => {
   it('closes all but the root, and opens the way to one row', () => {
     const layout = populated('OffsetDelete', 'request', 0)
-    expect(listed(layout, ALL_CLOSED).length).toBe(4)
+    expect(listed(layout, ALL_CLOSED).length).toBe(3)
     const row = layout.row('body.Topics[0].Name')
     const open = withOpen(ALL_CLOSED, ancestorKeys(layout, row), true)
     const flat = listed(layout, open)
     expect(flat.row(flat.entryOf(row))).toBe(row)
   })
 
-  it('closes a group without a path of its own', () => {
+  it('folds size and header into one row, and unfolds them for a header field', () => {
     const layout = populated('OffsetDelete', 'request', 0)
     const flat = listed(layout)
     const frame = Array.from({ length: flat.length }, (_, i) => i).find((entry) => flat.shape(entry).label === 'Frame')!
     const closed = withOpen(ALL_OPEN, [flat.key(frame)], false)
     expect(isOpen(closed, flat.key(frame))).toBe(false)
-    expect(listed(layout, closed).length).toBe(flat.length - 1)
+    expect(listed(layout, closed).length).toBe(flat.length - 6)
+    expect(withOpen(closed, ancestorKeys(layout, layout.row('header.clientId')), true)).toEqual(ALL_OPEN)
   })
 
   it('stays itself when nothing changes', () => {
     expect(withOpen(ALL_OPEN, ['body'], true)).toBe(ALL_OPEN)
   })
+})
+
+it('lists decompressed records under their compressed rows, and finds each again', async () => {
+  const batch = {
+    attributes: 1,
+    records: [
+      { key: null, value: null },
+      { key: null, value: Uint8Array.of(1) },
+    ],
+  }
+  const layout = decodeAs(await encodeRecords([batch, batch]), { format: 'recordset' })
+  const hosts = [0, 1].map((i) => layout.row(`records.batch[${i}].compressedRecords`))
+  const contents = new Map(
+    await Promise.all(hosts.map(async (row) => [row, await openCompressed(layout, row)] as const)),
+  )
+  const flat = flatten(layout, openTest(ALL_OPEN), contents)
+  expect(flat.parent(flat.find('records.batch[1].records[1]'))).toBe(flat.entryOf(hosts[1]!))
+  const entries = Array.from({ length: flat.length }, (_, entry) => entry)
+  for (const entry of entries) if (!flat.adds(entry)) expect(flat.find(flat.path(entry))).toBe(entry)
+  expect(new Set(entries.map((entry) => flat.key(entry))).size).toBe(flat.length)
 })

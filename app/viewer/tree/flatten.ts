@@ -1,24 +1,65 @@
 /** The rows of a tree that are to be seen, as one flat list over a layout's tape: four-byte numbers, no object per row. */
 import type { Layout, NodeShape } from '../../../codec/index.ts'
 
-/** Integers an entry: tape row, entry of the parent, n of `[n]`, place among its siblings. */
-const STRIDE = 4
+/** Integers an entry: tape row, entry of the parent, n of `[n]`, place among its siblings, host row (or -1). */
+const STRIDE = 5
+
+/** Decompressed layouts by their host: the compressed row that they came from, and are listed under. */
+export type Contents = ReadonlyMap<number, Layout>
+
+/** The key of the group around the size. While it is closed, it stands for the header too. */
+export const FRAME_KEY = '/Frame'
 
 /** Whether the children of this row can be added to, and so are followed by a row that offers it. */
 export const grows = (shape: NodeShape): boolean =>
-  shape.code === 'array' || shape.code === 'compactArray' || shape.role === 'batch' || shape.words === 'opaque.content'
+  shape.code === 'array' ||
+  shape.code === 'compactArray' ||
+  shape.role === 'batch' ||
+  (shape.words === 'opaque.content' && shape.region === 'batch')
 
-/** What is to be seen of one layout. An entry is an index into this list. */
+export interface RowPlace {
+  readonly layout: Layout
+  readonly row: number
+  /** -1 for the document's own rows. */
+  readonly host: number
+}
+
+/** What is to be seen of a layout and of its decompressed content. An entry is an index into this list. */
 export class FlatTree {
   readonly #paths = new Map<number, string>()
 
   constructor(
     readonly layout: Layout,
+    readonly contents: Contents,
     readonly length: number,
     private readonly cells: Int32Array,
     /** Siblings by the entry of their parent, the last place for the root. */
     private readonly sizes: Int32Array,
   ) {}
+
+  /** The layout that the entry's row belongs to. */
+  layoutOf(entry: number): Layout {
+    return this.contents.get(this.host(entry)) ?? this.layout
+  }
+
+  /** The row of a path, whether it is listed or not. */
+  locate(path: string): RowPlace | undefined {
+    const own = this.layout.row(path)
+    if (own >= 0) return { layout: this.layout, row: own, host: -1 }
+    for (const [host, layout] of this.contents) {
+      const row = layout.row(path)
+      if (row >= 0) return { layout, row, host }
+    }
+    return undefined
+  }
+
+  /** The entry of a path; -1 if it is hidden or gone. */
+  find(path: string): number {
+    const place = this.locate(path)
+    if (!place) return -1
+    const entry = this.entryOf(place.row, place.host)
+    return this.row(entry) === place.row && this.host(entry) === place.host ? entry : -1
+  }
 
   /** The tape's row. For an entry that offers to add: the row that it adds to. */
   row(entry: number): number {
@@ -45,16 +86,16 @@ export class FlatTree {
     return entry === 0 ? 1 : this.sizes[this.parent(entry)]!
   }
   level(entry: number): number {
-    return this.layout.depth(this.row(entry)) - this.layout.depth(0) + (this.adds(entry) ? 2 : 1)
+    return entry === 0 ? 1 : this.level(this.parent(entry)) + 1
   }
   shape(entry: number): NodeShape {
-    return this.layout.shape(this.row(entry))
+    return this.layoutOf(entry).shape(this.row(entry))
   }
 
   /** The path of the entry's row; of an adding entry that of what it adds to. */
   path(entry: number): string {
     let path = this.#paths.get(entry)
-    if (path === undefined) this.#paths.set(entry, (path = this.layout.path(this.row(entry))))
+    if (path === undefined) this.#paths.set(entry, (path = this.layoutOf(entry).path(this.row(entry))))
     return path
   }
 
@@ -66,36 +107,48 @@ export class FlatTree {
 
   /** Whether the rows below are listed; undefined for a row that has none. */
   expanded(entry: number): boolean | undefined {
-    if (this.adds(entry) || this.layout.isLeaf(this.row(entry))) return undefined
+    const row = this.row(entry)
+    const isHost = this.host(entry) < 0 && this.contents.has(row)
+    if (this.adds(entry) || (this.layoutOf(entry).isLeaf(row) && !isHost)) return undefined
     return entry + 1 < this.length && this.parent(entry + 1) === entry
   }
 
-  /** The entry that offers to add to `row`, or that of the row itself where none is listed. */
-  adderOf(row: number): number {
-    const entry = this.entryOf(row)
-    for (let at = this.entryOf(this.layout.subtreeEnd(row) - 1) + 1; at < this.length && this.adds(at); at++)
-      if (this.row(at) === row) return at
-    return entry
+  /** The child of an entry that offers to add to it, or -1. */
+  adderOf(entry: number): number {
+    for (let at = entry + 1; entry >= 0 && at < this.length && this.parent(at) >= entry; at++)
+      if (this.adds(at) && this.parent(at) === entry) return at
+    return -1
   }
 
   /** The entry of a tape row, or of its nearest ancestor that is to be seen. */
-  entryOf(row: number): number {
+  entryOf(row: number, host = -1): number {
+    const wanted = sortKey(row, host)
     let low = 0
     let high = this.length - 1
     while (low < high) {
       const middle = (low + high + 1) >> 1
-      if (this.order(middle) <= row) low = middle
+      if (this.order(middle) <= wanted) low = middle
       else high = middle - 1
     }
-    while (low > 0 && (this.adds(low) || this.layout.subtreeEnd(this.row(low)) <= row)) low = this.parent(low)
+    while (low > 0 && (this.adds(low) || this.orderAfter(low) < wanted)) low = this.parent(low)
     return low
   }
 
+  private host(entry: number): number {
+    return this.cells[entry * STRIDE + 4]!
+  }
+
   private order(entry: number): number {
-    const row = this.row(entry)
-    return this.adds(entry) ? this.layout.subtreeEnd(row) - 0.5 : row
+    return this.adds(entry) ? this.orderAfter(entry) : sortKey(this.row(entry), this.host(entry))
+  }
+
+  private orderAfter(entry: number): number {
+    return sortKey(this.layoutOf(entry).subtreeEnd(this.row(entry)) - 0.5, this.host(entry))
   }
 }
+
+/** Grows along the list: decompressed rows sort as fractions right after their host. */
+const sortKey = (row: number, host: number): number => (host < 0 ? row : host + row / 2 ** 28)
 
 /** The key of a row that is not an adding entry. */
 export const keyOf = (shape: NodeShape, path: string, root: boolean): string =>
@@ -105,11 +158,15 @@ export const keyOf = (shape: NodeShape, path: string, root: boolean): string =>
 const UNREAD = new Set<string>(['opaque', 'undecoded', 'message'])
 
 /** Lists the rows of `layout` below open rows; `isOpen` is asked once for each listed row that has children. */
-export function flatten(layout: Layout, isOpen: (row: number) => boolean): FlatTree {
+export function flatten(
+  layout: Layout,
+  isOpen: (row: number, layout: Layout) => boolean,
+  contents: Contents = new Map(),
+): FlatTree {
   let cells = new Int32Array((layout.rowCount + (layout.rowCount >> 2) + 16) * STRIDE)
   let sizes = new Int32Array(cells.length / STRIDE)
   let length = 0
-  const push = (row: number, parent: number, ordinal: number, position: number): number => {
+  const push = (row: number, parent: number, ordinal: number, position: number, host: number): number => {
     if ((length + 1) * STRIDE > cells.length) {
       cells = grown(cells)
       sizes = grown(sizes)
@@ -119,28 +176,38 @@ export function flatten(layout: Layout, isOpen: (row: number) => boolean): FlatT
     cells[at + 1] = parent
     cells[at + 2] = ordinal
     cells[at + 3] = position
+    cells[at + 4] = host
     return length++
   }
-  const visit = (row: number, parent: number, ordinal: number, position: number): void => {
-    const entry = push(row, parent, ordinal, position)
-    const end = layout.subtreeEnd(row)
-    if (end === row + 1 || !isOpen(row)) return
-    const shape = layout.shape(row)
+  const hasFrame = layout.rowCount > 1 && layout.shape(1).words === 'frame'
+  const foldedHeader = hasFrame && !isOpen(1, layout) ? layout.row('header') : -1
+
+  const visit = (within: Layout, host: number, row: number, entry: number): void => {
+    const content = host < 0 ? contents.get(row) : undefined
+    if ((within.isLeaf(row) && !content) || !isOpen(row, within)) return
+    if (content) listChildren(content, row, 0, entry)
+    else listChildren(within, host, row, entry)
+  }
+
+  const listChildren = (within: Layout, host: number, row: number, entry: number): void => {
+    const end = within.subtreeEnd(row)
     let place = 0
     let role = ''
     let seen = 0
-    for (let child = row + 1; child < end; child = layout.subtreeEnd(child)) {
-      const childRole = layout.shape(child).role
+    for (let child = row + 1; child < end; child = within.subtreeEnd(child)) {
+      if (host < 0 && child === foldedHeader) continue
+      const childRole = within.shape(child).role
       // All elements follow each other, so counting the run of one role counts all of them.
       seen = childRole === role ? seen + 1 : 0
       role = childRole
-      visit(child, entry, seen, ++place)
+      visit(within, host, child, push(child, entry, seen, ++place, host))
     }
-    if (grows(shape) && layout.value(row) !== null && !UNREAD.has(role)) push(~row, entry, 0, ++place)
+    if (grows(within.shape(row)) && within.value(row) !== null && !UNREAD.has(role)) push(~row, entry, 0, ++place, host)
     sizes[entry] = place
   }
-  if (layout.rowCount > 0) visit(0, -1, 0, 1)
-  return new FlatTree(layout, length, cells, sizes)
+
+  if (layout.rowCount > 0) visit(layout, -1, 0, push(0, -1, 0, 1, -1))
+  return new FlatTree(layout, contents, length, cells, sizes)
 }
 
 function grown(cells: Int32Array): Int32Array<ArrayBuffer> {

@@ -10,17 +10,20 @@ import {
   type ReactNode,
 } from 'react'
 import type { VirtualizerHandle } from 'virtua'
-import type { Range } from '../../../codec/index.ts'
+import type { Layout } from '../../../codec/index.ts'
+import type { OpenedRow } from '../../document/opened-rows.ts'
 import { selectionStore, useSelection, type Selection } from '../../document/selection.ts'
 import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { useWords } from '../../text/use-words.ts'
 import { showRows } from '../../ui/show-rows.ts'
 import { useResized } from '../../ui/use-resized.ts'
+import { useView, viewStore } from '../../ui/view-store.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
 import { offsetDigits } from '../grid/columns.ts'
 import { AdderRow } from './adder-row.tsx'
 import { ALL_CLOSED, ALL_OPEN, ancestorKeys, openTest, withOpen } from './expansion.ts'
-import { flatten, type FlatTree } from './flatten.ts'
+import { flatten, FRAME_KEY, type Contents, type FlatTree } from './flatten.ts'
+import { useShortSpace } from './header-summary.ts'
 import { LongTree } from './long-tree.tsx'
 import { problemsByPath, touches } from './row-marks.ts'
 import { TreeCommands, TreeCommandsProvider } from './tree-commands.ts'
@@ -31,8 +34,6 @@ import './tree.css'
 
 /** Rows up to which all are in the page; beyond, the page has only those in view. */
 const MOST_ROWS = 300
-
-const NOTHING: readonly Range[] = []
 
 interface ObjectTreeProps {
   /** Further buttons for the head. */
@@ -47,26 +48,38 @@ export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
   const { id: documentId } = bytes.document
   const layout = useShownLayout()
   const was = useDocument(bytes.document, (state) => state.was)
-  const changed = useDocument(bytes.document, (state) => (bytes.row === undefined ? state.changed : NOTHING))
+  const changed = useDocument(bytes.document, (state) => state.changed)
+  const opened = useDocument(bytes.document, (state) => state.opened)
+  const wraps = useView((view) => view.wrapsDescriptions)
   const selection = useSelection(({ selected }) => (selected?.document === documentId ? selected : null))
   const words = useWords()
   const [expansion, setExpansion] = useState(ALL_OPEN)
   const [pointed, setPointed] = useState<string | null>(null)
   const [tagsAt, setTagsAt] = useState<string | null>(null)
 
+  const contents = useMemo(() => findContents(layout, opened), [layout, opened])
+  const flat = useMemo(() => flatten(layout, openTest(expansion), contents), [layout, expansion, contents])
+  const problems = useMemo(
+    () => new Map([...contents.values(), layout].flatMap((one) => [...problemsByPath(one)])),
+    [layout, contents],
+  )
+
+  // A selection inside a compressed batch is revealed once that is decompressed.
+  const place = useMemo(() => selection && flat.locate(selection.path), [flat, selection])
+  const located = place ? selection : null
   const [seen, setSeen] = useState<Selection | null>(null)
-  if (selection !== seen) {
-    setSeen(selection)
-    if (selection?.from !== 'tree') setPointed(null)
-    const row = selection === null ? -1 : layout.row(selection.path)
-    if (row > 0) setExpansion(withOpen(expansion, ancestorKeys(layout, row), true))
+  if (located !== seen) {
+    setSeen(located)
+    if (selection?.from !== 'tree') {
+      setPointed(null)
+    }
+    const isPointed = selection?.from === 'tree' && pointed !== null
+    if (place && !isPointed) setExpansion(withOpen(expansion, ancestorKeys(place.layout, place.row), true))
   }
 
-  const flat = useMemo(() => flatten(layout, openTest(expansion, layout)), [layout, expansion])
-  const problems = useMemo(() => problemsByPath(layout), [layout])
   const pointedEntry = pointed === null ? -1 : entryOfKey(flat, pointed)
-  const selectedRow = useMemo(() => (selection === null ? -1 : layout.row(selection.path)), [layout, selection])
-  const selectedEntry = pointedEntry >= 0 && !flat.adds(pointedEntry) ? pointedEntry : entryOfRow(flat, selectedRow)
+  const foundEntry = useMemo(() => (selection === null ? -1 : flat.find(selection.path)), [flat, selection])
+  const selectedEntry = pointedEntry >= 0 && !flat.adds(pointedEntry) ? pointedEntry : foundEntry
   const active = pointedEntry >= 0 ? pointedEntry : Math.max(selectedEntry, 0)
 
   const element = useRef<HTMLDivElement>(null)
@@ -97,6 +110,10 @@ export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
     })
   }, [commands, flat, active, scrollTo])
 
+  const isMeasured = useShortSpace(element, (isShort) => {
+    const needsHeader = [selection?.path ?? '', ...problems.keys()].some((path) => /^(size|header)\b/.test(path))
+    if (isShort && !needsHeader) setExpansion((now) => withOpen(now, [FRAME_KEY], false))
+  })
   const pin = usePinnedRow(element)
   const follow = useEffectEvent((to: Selection) =>
     pin.restore(() => {
@@ -108,8 +125,8 @@ export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
     }),
   )
   useEffect(() => {
-    if (selection !== null) follow(selection)
-  }, [selection])
+    if (located !== null) follow(located)
+  }, [located])
   // Something else in the pane was opened or closed.
   useResized(element, () => {
     if (selectedEntry >= 0) scrollTo(selectedEntry)
@@ -122,6 +139,7 @@ export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
     }
     const at = flat.row(entry)
     const path = flat.path(entry)
+    const isOwn = flat.layoutOf(entry) === layout
     return (
       <TreeRow
         key={flat.key(entry)}
@@ -129,16 +147,17 @@ export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
         entry={entry}
         active={entry === active}
         selected={entry === selectedEntry}
-        changed={changed.length > 0 && layout.isLeaf(at) && touches(changed, layout.start(at), layout.end(at))}
+        changed={changed.length > 0 && isOwn && layout.isLeaf(at) && touches(changed, layout.start(at), layout.end(at))}
         was={was?.path === path ? was.text : undefined}
         problem={problems.get(path)}
-        step={bytes.stepOf?.(layout, at)}
+        step={isOwn ? bytes.stepOf?.(layout, at) : undefined}
         tagsOpen={tagsAt === path}
 
         words={words}
       />
     )
   }
+  const maxLength = Math.max(...[layout, ...contents.values()].map(({ bytes }) => bytes.length))
   const long = flat.length > MOST_ROWS
   const entries = useMemo(() => Array.from({ length: flat.length }, (_, entry) => entry), [flat.length])
 
@@ -148,13 +167,24 @@ export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
         <div
           className="object-tree"
           hidden={hidden}
-          data-offset-digits={offsetDigits(layout.bytes.length)}
-          data-size-digits={String(layout.bytes.length).length}
+          data-wrap={wraps}
+          data-measured={isMeasured}
+          data-offset-digits={offsetDigits(maxLength)}
+          data-size-digits={String(maxLength).length}
         >
           <div className="tree-head">
             <span className="row-offset">offset</span>
             <span className="row-size">size</span>
             <span className="tree-head-fields">field, type, value</span>
+            <label className="tree-wrap">
+              <input
+                type="checkbox"
+                aria-label="Wrap descriptions"
+                checked={wraps}
+                onChange={() => viewStore.getState().wrapDescriptions(!wraps)}
+              />
+              Wrap<span> descriptions</span>
+            </label>
             {tools}
             <button type="button" onClick={() => setExpansion(expansion.open ? ALL_CLOSED : ALL_OPEN)}>
               {expansion.open ? 'Collapse all' : 'Expand all'}
@@ -197,20 +227,21 @@ const KEYS =
 const topIn = (tree: HTMLElement, row: HTMLElement): number =>
   row.getBoundingClientRect().top - tree.getBoundingClientRect().top - tree.clientTop + tree.scrollTop
 
-/** The entry of exactly this row; -1 where it is hidden or gone. */
-function entryOfRow(flat: FlatTree, row: number): number {
-  const entry = row < 0 ? -1 : flat.entryOf(row)
-  return entry >= 0 && flat.row(entry) === row ? entry : -1
+function findContents(layout: Layout, opened: readonly OpenedRow[]): Contents {
+  const contents = new Map<number, Layout>()
+  for (const { path, layout: content } of opened) {
+    const row = layout.row(path)
+    // A link may name the batch, whose last row is the compressed one.
+    if (content && row >= 0) contents.set(layout.subtreeEnd(row) - 1, content)
+  }
+  return contents
 }
 
 /** The entry of a key of a row that no path names: the adding row of a list, or a group without a segment. */
 function entryOfKey(flat: FlatTree, key: string): number {
-  const row = flat.layout.row(key.replace(/\+$|\/[^/]*$/, ''))
-  if (row < 0) return -1
-  if (key.endsWith('+')) {
-    const entry = flat.adderOf(row)
-    return flat.adds(entry) ? entry : -1
-  }
-  const group = flat.layout.children(row).find((child) => flat.layout.shape(child).name === '')
-  return entryOfRow(flat, group ?? -1)
+  if (key.endsWith('+')) return flat.adderOf(flat.find(key.slice(0, -1)))
+  const parent = flat.find(key.replace(/\/[^/]*$/, ''))
+  for (let entry = parent + 1; parent >= 0 && entry < flat.length && flat.parent(entry) >= parent; entry++)
+    if (flat.parent(entry) === parent && flat.key(entry) === key) return entry
+  return -1
 }

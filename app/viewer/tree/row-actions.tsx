@@ -1,6 +1,5 @@
-/** What can be done to the row under the pointer or the keyboard: elements are duplicated, moved, removed; lists and tags grow; bytes are opened and read. */
+/** What can be done to the row under the pointer or the keyboard: elements are duplicated, moved, removed; lists and tags grow; bytes are decoded in another format. */
 import type { ReactNode } from 'react'
-import { isCompressed } from '../../../codec/index.ts'
 import { ReadAs } from '../read-as/read-as.tsx'
 import { readableKind } from '../read-as/readable.ts'
 import { dragElement } from './drag-element.ts'
@@ -9,8 +8,6 @@ import { addedNoun, listPath } from './growth.ts'
 import { useTreeCommands } from './tree-commands.ts'
 
 const ELEMENTS = new Set<string>(['element', 'batch', 'message', 'record', 'recordHeader'])
-
-const OPEN = 'Open what is compressed (Enter)'
 
 interface RowActionsProps {
   readonly flat: FlatTree
@@ -38,7 +35,7 @@ export function RowActions({ flat, entry }: RowActionsProps) {
       {label}
     </button>
   )
-  const { layout } = flat
+  const layout = flat.layoutOf(entry)
   const row = flat.row(entry)
   const buttons: ReactNode[] = []
   if (shape.role === 'tagCount')
@@ -48,12 +45,11 @@ export function RowActions({ flat, entry }: RowActionsProps) {
     buttons.push(action(`+ Add ${noun}`, `Add a ${noun} (Insert)`, () => commands.add(entry)))
   } else if (shape.role === 'tag' || (shape.role === 'field' && shape.field !== undefined && shape.field.tag >= 0))
     buttons.push(action('Remove', 'Remove (Delete)', () => commands.remove(entry)))
-  if (isCompressed(layout, row)) buttons.push(action('Open', OPEN, () => commands.openInside(entry)))
   if (readableKind(layout, row) === 'bytes')
     buttons.push(<ReadAs key="read-as" layout={layout} document={commands.bytes.document} row={row} />)
   if (ELEMENTS.has(shape.role)) {
     const next = layout.subtreeEnd(row)
-    const hasNext = next < layout.subtreeEnd(flat.row(flat.parent(entry))) && layout.shape(next).role === shape.role
+    const hasNext = next < layout.subtreeEnd(layout.parent(row)) && layout.shape(next).role === shape.role
     if (flat.ordinal(entry) > 0) buttons.push(action('↑', 'Move up (Alt+Up)', () => commands.move(entry, -1)))
     if (hasNext) buttons.push(action('↓', 'Move down (Alt+Down)', () => commands.move(entry, 1)))
     if (flat.ordinal(entry) > 0 || hasNext)
@@ -61,7 +57,7 @@ export function RowActions({ flat, entry }: RowActionsProps) {
         <span
           key="drag"
           className="row-handle"
-          title="Drag to another place"
+          title="Drag to reorder"
           aria-hidden="true"
           onPointerDown={(event) => dragElement(event, flat, entry, commands)}
           // The click that ends a drag would select the element that is now in this row.
@@ -83,5 +79,5 @@ function growsByButton(flat: FlatTree, entry: number): boolean {
   const shape = flat.shape(entry)
   const { words, code } = shape
   if (words !== 'record.headerCount' && code !== 'records' && code !== 'compactRecords') return false
-  return flat.layout.value(flat.row(entry)) !== null && listPath(shape, flat.path(entry)) !== null
+  return flat.layoutOf(entry).value(flat.row(entry)) !== null && listPath(shape, flat.path(entry)) !== null
 }

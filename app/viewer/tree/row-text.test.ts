@@ -1,22 +1,7 @@
 import { bytesText } from '../../../codec/index.ts'
 import { describe, expect, it } from 'vitest'
 import { elementNoun } from './element-noun.ts'
-import { shortType } from '../../text/short-type.ts'
 import { typeAhead } from './type-ahead.ts'
-
-describe('shortType', () => {
-  it.each([
-    ['int32', false, 'int32'],
-    ['compact_string', false, 'string'],
-    ['nullable_string', true, 'string?'],
-    ['compact_nullable_bytes', true, 'bytes?'],
-    ['compact_nullable_records', false, 'records?'],
-    ['[]TopicData', true, '[]TopicData?'],
-    ['message v9', undefined, 'message v9'],
-  ])('%s, nullable %s, is %s', (type, nullable, short) => {
-    expect(shortType(type, nullable)).toBe(short)
-  })
-})
 
 describe('elementNoun', () => {
   it.each([

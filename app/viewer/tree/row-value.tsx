@@ -1,6 +1,6 @@
 /** What a row holds: its value as text, and in place of it the editor while the row is selected. */
 import type { MouseEvent, SyntheticEvent } from 'react'
-import { getApi, type ShownValue } from '../../../codec/index.ts'
+import { getApi, type ValueLabel } from '../../../codec/index.ts'
 import { contentWord, editKind, holdsApiKey } from '../editors/edit-kind.ts'
 import { FieldEditor } from '../editors/field-editor.tsx'
 import { NullSwitch } from '../editors/null-switch.tsx'
@@ -11,7 +11,7 @@ import { useTreeCommands } from './tree-commands.ts'
 interface RowValueProps {
   readonly flat: FlatTree
   readonly entry: number
-  readonly shown: ShownValue
+  readonly shown: ValueLabel
   /** Whether it is a secret that is not shown. */
   readonly masked: boolean
   /** Why it cannot be edited, if it cannot. */
@@ -25,7 +25,7 @@ const keep = (event: SyntheticEvent): void => event.stopPropagation()
 /** A click on a value that can be typed in puts the keyboard there. */
 export function RowValue({ flat, entry, shown, masked, fixed, editing }: RowValueProps) {
   const commands = useTreeCommands()
-  const { layout } = flat
+  const layout = flat.layoutOf(entry)
   const row = flat.row(entry)
   const shape = layout.shape(row)
   const path = flat.path(entry)
@@ -42,7 +42,7 @@ export function RowValue({ flat, entry, shown, masked, fixed, editing }: RowValu
   const typable = kind !== null && kind !== 'null' && !masked
   const text = (
     <span
-      className={`row-value is-${shown.look}${typable ? ' is-typable' : ''}`}
+      className={`row-value is-${shown.look}${typable ? ' is-typable' : fixed === undefined ? '' : ' is-computed'}`}
       title={fixed}
       onClick={typable ? edit : undefined}
     >
@@ -74,6 +74,7 @@ export function RowValue({ flat, entry, shown, masked, fixed, editing }: RowValu
         </span>
       )}
       {shown.look !== 'none' && !isNull && (!editing || kind === 'null') && text}
+      {shown.encoding !== undefined && <span className="row-encoding"> ({shown.encoding})</span>}
     </>
   )
 }

@@ -21,7 +21,7 @@ function treeOf(apiKey: number, version: number) {
   const state = { expansion: ALL_OPEN, pointed: null as string | null, tags: null as string | null }
   const layout = () => document.store.getState().layout
   const draw = () => {
-    const flat = flatten(layout(), openTest(state.expansion, layout()))
+    const flat = flatten(layout(), openTest(state.expansion))
     commands.see({
       flat,
       active: 0,

@@ -2,7 +2,7 @@
 import { createContext, useContext, type MouseEvent } from 'react'
 import type { Edit, Value } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { layoutShown, shownId, type ShownBytes } from '../../document/shown-bytes.ts'
+import { layoutWith, type ShownBytes } from '../../document/shown-bytes.ts'
 import { keepKeys } from '../../ui/keep-keys.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
 import { editKind } from '../editors/edit-kind.ts'
@@ -34,7 +34,7 @@ export class TreeCommands implements EditorHost {
   readonly id: string
 
   constructor(readonly bytes: ShownBytes) {
-    this.id = shownId(bytes)
+    this.id = bytes.document.id
   }
 
   /** Takes in how the tree looks after it was drawn. */
@@ -56,7 +56,7 @@ export class TreeCommands implements EditorHost {
       flat.adds(entry) || (entry > 0 && flat.shape(entry).name === '' && flat.shape(entry).role === 'group')
     point(nameless ? flat.key(entry) : null)
     // Of such a group the selection is its first row, which covers the same bytes.
-    if (nameless && !flat.adds(entry)) this.select(flat.layout.path(flat.row(entry) + 1))
+    if (nameless && !flat.adds(entry)) this.select(flat.layoutOf(entry).path(flat.row(entry) + 1))
     else if (!nameless) this.select(flat.path(entry))
     if (scroll) scrollTo(entry)
   }
@@ -88,12 +88,12 @@ export class TreeCommands implements EditorHost {
     const shape = flat.shape(entry)
     const path = flat.path(entry)
     const kind = editKind(shape, path)
-    const value = flat.layout.value(flat.row(entry))
+    const value = flat.layoutOf(entry).value(flat.row(entry))
     if (shape.role === 'tagCount') openTags(path)
     else if (kind !== null && value === null) void this.setNull(entry, false)
     else if (kind === 'bool') keepKeys(this.set(path, value !== true))
     else if (kind !== null && kind !== 'null') this.focusEditor(entry)
-    else if (shape.role === 'opaque') void this.openInside(entry)
+    else if (shape.role === 'opaque' && flat.expanded(entry) === undefined) void this.bytes.document.open(path)
     else this.toggle(entry)
   }
 
@@ -142,24 +142,15 @@ export class TreeCommands implements EditorHost {
   /** The next row (or the one before, with -1) that has an editor to type in; false at the end. */
   editNext(from: string, by: 1 | -1): boolean {
     const { flat } = this.look()
-    const row = flat.layout.row(from)
-    for (let entry = flat.entryOf(row) + by; row >= 0 && entry >= 0 && entry < flat.length; entry += by) {
+    const start = flat.find(from)
+    for (let entry = start + by; start >= 0 && entry >= 0 && entry < flat.length; entry += by) {
       if (flat.adds(entry)) continue
       const kind = editKind(flat.shape(entry), flat.path(entry))
-      if (kind === null || kind === 'null' || flat.layout.value(flat.row(entry)) === null) continue
+      if (kind === null || kind === 'null' || flat.layoutOf(entry).value(flat.row(entry)) === null) continue
       this.focusEditor(entry)
       return true
     }
     return false
-  }
-
-  /** Opens what the row, or the one below it, holds compressed, as rows of their own. */
-  async openInside(entry: number): Promise<void> {
-    const { flat } = this.look()
-    const { layout } = flat
-    const row = flat.row(entry)
-    const inner = layout.isLeaf(row) ? row : layout.children(row).at(-1)!
-    await this.bytes.document.open(layout.path(inner))
   }
 
   set(path: string, value: Value): Promise<void> {
@@ -168,14 +159,14 @@ export class TreeCommands implements EditorHost {
 
   /** Makes an edit, and then selects a path that it brought. */
   async edit(edit: Edit, thenSelect?: string): Promise<void> {
-    const { document, row } = this.bytes
+    const { document } = this.bytes
     await document.edit(edit)
-    if (thenSelect === undefined || layoutShown(document.store.getState(), row).row(thenSelect) < 0) return
+    if (thenSelect === undefined || layoutWith(document.store.getState(), thenSelect).row(thenSelect) < 0) return
     this.look().point(null)
     this.select(thenSelect)
     requestAnimationFrame(() => {
       const { flat, scrollTo } = this.look()
-      scrollTo(flat.entryOf(flat.layout.row(thenSelect)))
+      scrollTo(flat.find(thenSelect))
     })
   }
 

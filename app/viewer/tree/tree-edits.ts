@@ -33,7 +33,7 @@ export async function add(maker: EditMaker, flat: FlatTree, entry: number): Prom
   if (list === undefined) return
   // For an element that is not a list itself, the new element comes right after it.
   const after = place !== null && list === place.list
-  const index = after ? place.index + 1 : countOf(flat.layout, list)
+  const index = after ? place.index + 1 : countOf(flat.layoutOf(entry), list)
   const value = list.endsWith('.batch') ? await emptyBatch() : undefined
   await maker.edit(addElement(list, value, index), `${list}[${index}]`)
 }
@@ -47,10 +47,10 @@ export async function addSeveral(
 ): Promise<void> {
   const list = listPath(flat.shape(entry), flat.path(entry)) ?? elementPlace(flat.path(entry))?.list
   if (list === undefined) return
-  const index = countOf(flat.layout, list)
+  const index = countOf(flat.layoutOf(entry), list)
   const values =
     typeof what === 'string'
-      ? elementsFromJson(flat.layout, list, what)
+      ? elementsFromJson(flat.layoutOf(entry), list, what)
       : Array.from({ length: what }, (): undefined => undefined)
   await maker.edit({ op: 'insert', path: list, index, values }, `${list}[${index}]`)
 }
@@ -58,7 +58,7 @@ export async function addSeveral(
 /** A copy of an element right after it. */
 export async function duplicate(maker: EditMaker, flat: FlatTree, entry: number): Promise<void> {
   const path = flat.path(entry)
-  const edit = duplicateElement(flat.layout, flat.row(entry), path)
+  const edit = duplicateElement(flat.layoutOf(entry), flat.row(entry), path)
   const place = elementPlace(path)
   if (edit !== null && place !== null) await maker.edit(edit, siblingPath(path, place.index + 1))
 }
@@ -67,7 +67,7 @@ export async function duplicate(maker: EditMaker, flat: FlatTree, entry: number)
 export async function move(maker: EditMaker, flat: FlatTree, entry: number, by: -1 | 1): Promise<void> {
   const path = flat.path(entry)
   const place = elementPlace(path)
-  const edit = place === null ? null : moveElement(path, by, countOf(flat.layout, place.list))
+  const edit = place === null ? null : moveElement(path, by, countOf(flat.layoutOf(entry), place.list))
   if (edit !== null && place !== null) await maker.edit(edit, siblingPath(path, place.index + by))
 }
 
@@ -84,7 +84,7 @@ export async function remove(maker: EditMaker, flat: FlatTree, entry: number): P
   const shape = flat.shape(entry)
   const place = elementPlace(path)
   if (place !== null) {
-    const left = countOf(flat.layout, place.list) - 1
+    const left = countOf(flat.layoutOf(entry), place.list) - 1
     const next = left === 0 ? place.list : siblingPath(path, Math.min(place.index, left - 1))
     await maker.edit(removeElement(path), next)
   } else if (shape.field !== undefined && shape.field.tag >= 0) await maker.edit(removeElement(path))

@@ -1,18 +1,19 @@
 /** One row of the tree: where its bytes are, what they are called, and what they hold. */
 import { memo, useMemo, useState } from 'react'
-import { hexDigits, type Problem, type Words, formatValue } from '../../../codec/index.ts'
+import { hexDigits, isCompressed, labelType, labelValue, type Problem, type Words } from '../../../codec/index.ts'
 import { editKind } from '../editors/edit-kind.ts'
 import { useSelection } from '../../document/selection.ts'
 import type { RowStep } from '../../document/shown-bytes.ts'
 import { useView } from '../../ui/view-store.ts'
 import { Twist } from '../../ui/icons.tsx'
 import { TagForm } from '../editors/tag-form.tsx'
-import type { FlatTree } from './flatten.ts'
+import { CompressedStatus } from './compressed-status.tsx'
+import { FRAME_KEY, type FlatTree } from './flatten.ts'
+import { summarizeHeader } from './header-summary.ts'
 import { RowActions } from './row-actions.tsx'
 import { rowName } from './row-name.ts'
 import { RowProblem } from './row-problem.tsx'
 import { RowValue } from './row-value.tsx'
-import { shortType } from '../../text/short-type.ts'
 import { describeRow, type RowWords as RowTexts } from './describe-row.ts'
 import { useTreeCommands } from './tree-commands.ts'
 
@@ -38,7 +39,7 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
   const { flat, entry, active, selected, changed, was, problem, step, tagsOpen, words } = props
   const commands = useTreeCommands()
   const { id } = commands.bytes.document
-  const { layout } = flat
+  const layout = flat.layoutOf(entry)
   const row = flat.row(entry)
   const shape = layout.shape(row)
   const path = flat.path(entry)
@@ -46,19 +47,22 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
 
   const name = rowName(flat, entry)
   const secretsShown = useView((view) => view.secretsShown)
-  const shown = formatValue(layout, row, secretsShown)
+  const shown = labelValue(layout, row, secretsShown)
   const kind = editKind(shape, path)
   const expanded = flat.expanded(entry)
   const offset = hexDigits(layout.start(row))
-  const size = layout.end(row) - layout.start(row)
-  const undecoded = ['undecoded', 'opaque', 'opaqueMessage', 'padding'].includes(shape.role)
+  const summary = flat.key(entry) === FRAME_KEY ? summarizeHeader(layout) : undefined
+  const isSummary = summary !== undefined && expanded === false
+  const size = layout.end(isSummary ? Math.max(layout.row('header'), row) : row) - layout.start(row)
+  const compressed = layout === flat.layout && layout.isLeaf(row) && isCompressed(layout, row)
+  const undecoded = !compressed && ['undecoded', 'opaque', 'opaqueMessage', 'padding'].includes(shape.role)
   const group =
     shape.role === 'root' ||
     shape.role === 'group' ||
     shape.role === 'batch' ||
     shape.role === 'message' ||
     shape.role === 'record'
-  const plainType = shape.words === 'frame' && shape.type === '' ? 'size prefix' : shortType(shape.type, shape.nullable)
+  const plainType = shape.words === 'frame' && shape.type === '' ? 'size prefix' : labelType(shape)
   const type = shape.carries === undefined ? plainType : `${plainType}, ${shape.carries}`
   const texts = useMemo(() => describeRow(flat, entry, words), [flat, entry, words])
   const masked = shape.secret === true && !secretsShown
@@ -70,6 +74,8 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
   const look = [
     'tree-row',
     group && 'is-group',
+    summary !== undefined && 'has-summary',
+    layout !== flat.layout && 'is-decompressed',
     hovered && 'is-hovered',
     selected && 'is-selected',
     active && 'is-active',
@@ -86,15 +92,19 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
       className={look.filter(Boolean).join(' ')}
       data-path={path}
       data-region={shape.role === 'root' ? undefined : shape.region}
-      aria-label={`${name} ${type} ${shown.text}`.replace(/ +/g, ' ').trim()}
+      aria-label={isSummary ? summary : `${name} ${type} ${shown.text}`.replace(/ +/g, ' ').trim()}
       aria-level={flat.level(entry)}
       aria-setsize={flat.siblings(entry)}
       aria-posinset={flat.position(entry)}
       aria-expanded={expanded}
       aria-selected={selected}
-      onClick={() => commands.go(entry, false)}
+      onClick={() => {
+        commands.go(entry, false)
+        if (isSummary) commands.toggle(entry)
+      }}
       onDoubleClick={() => commands.toggle(entry)}
-      onMouseEnter={() => commands.hover(entry)}
+      // Not on entering: rows that scroll under a resting pointer must not take over the inspector.
+      onMouseMove={() => commands.hover(entry)}
     >
       <RowMargin offset={offset} size={size} level={flat.level(entry)} />
       {expanded === undefined ? (
@@ -113,6 +123,7 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
         </span>
       )}
       <span className="row-main">
+        {summary !== undefined && <span className="row-summary">{summary}</span>}
         <span className="row-field">
           <span className="row-name">{name}</span>
           <span
@@ -145,16 +156,17 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
           </span>
         )}
         {step && <span className={`row-step is-${step.kind}`}>{step.words}</span>}
+        {compressed && <CompressedStatus layout={layout} row={row} />}
         {problem !== undefined ? (
           <RowProblem problem={problem} path={path} />
         ) : (
-          <RowWords meaning={texts.meaning} about={(selected && texts.fixed) || texts.about} />
+          <RowWords meaning={compressed ? '' : texts.meaning} about={(selected && texts.fixed) || texts.about} />
         )}
         {tagsOpen && (
           <TagForm
             layout={layout}
             path={path.replace(/\.?_tags$/, '')}
-            row={flat.row(flat.parent(entry))}
+            row={layout.parent(row)}
             onClose={() => commands.closeTags()}
           />
         )}
@@ -164,7 +176,7 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
   )
 })
 
-/** The meaning first, then the description; each only where there is room for all of it. */
+/** The meaning first, then the description. */
 const RowWords = memo(function RowWords({ meaning = '', about = '' }: Partial<RowTexts>) {
   if (meaning === '' && about === '') return null
   return (

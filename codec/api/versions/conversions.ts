@@ -47,7 +47,7 @@ const wrapped = (old: string, array: string, key: string, added: Fields = {}): C
       return toStruct({ ...added, ...same, [key]: value })
     }),
   }),
-  down: (struct) => ({ [old]: elementsOf(struct[array]).map((element) => fieldsOf(element)[key] ?? null) }),
+  down: (struct) => ({ [old]: elementsOf(struct[array]).map((element) => (fieldsOf(element)[key] ?? null) as Value) }),
 })
 
 /** Applies a conversion to each element of an array. */

@@ -26,10 +26,11 @@ export function SchemaPanel({ side, onClose }: SchemaPanelProps) {
           {count} {count === 1 ? 'field' : 'fields'}, {versions}
         </span>
         <button type="button" autoFocus onClick={onClose}>
-          Fields of these bytes
+          Back to the tree
         </button>
       </div>
 
+      <p className="schema-note">Fields and versions are Kafka’s; the “about” texts are Wirescope’s.</p>
       <SchemaSource key={schema.name} schema={schema} side={side} />
     </section>
   )

@@ -10,8 +10,8 @@ interface Checked {
 
 /** The stored number. Only the digits of a checksum matter. */
 export const checksumStored = (bytes: Uint8Array): Step => ({
-  about: hexText(bytes),
-  text: `highest byte first, and without a sign: 0x${hexText(bytes).replaceAll(' ', '')}.`,
+  about: 'Big-endian',
+  text: `unsigned 0x${hexText(bytes).replaceAll(' ', '')}.`,
 })
 
 /** The range, and whether its checksum is the `stored` one. */
@@ -21,18 +21,18 @@ export function checksumSteps(layout: Layout, row: number, stored: bigint): Chec
   const end = layout.end(layout.parent(row))
   const sum = ofBatch ? 'CRC-32C' : 'CRC-32'
   const fields = ofBatch ? 'attributes to the last record' : 'magic to the value'
-  const range = `${sum} of what follows, ${fields}: ${count(end - from, 'byte')} from ${hexDigits(from)} to before ${hexDigits(end)}.`
+  const range = `from ${fields}: ${count(end - from, 'byte')}, ${hexDigits(from)} to ${hexDigits(end - 1)}.`
   const said = meaningOf(layout, row) ?? ''
   const other = /0x([0-9a-f]+)$/.exec(said)?.[1]
   const steps: Step[] = [{ about: sum, text: range }]
   if (said.endsWith('matches')) {
-    steps.push({ about: 'computed', text: 'The same number: the bytes are as they were written.' })
+    steps.push({ about: 'Matches', text: 'the computed checksum.' })
     return { steps, leads: stored }
   }
   if (other === undefined) {
-    steps.push({ about: 'incomplete', text: 'Not all of these bytes are there, so nothing is computed.' })
+    steps.push({ about: 'Not checked', text: 'because the batch is truncated.' })
     return { steps, leads: undefined }
   }
-  steps.push({ about: `0x${other}`, text: 'computed: another number than the one stored.' })
+  steps.push({ about: 'Mismatch', text: `with the computed 0x${other}.` })
   return { steps, leads: BigInt(`0x${other}`) }
 }

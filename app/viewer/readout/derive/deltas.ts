@@ -1,6 +1,6 @@
 /** Numbers that count from another: offsets and times of records from those of their batch. */
 import type { Layout } from '../../../../codec/index.ts'
-import { count, signed, type Step } from './step.ts'
+import { signed, type Step } from './step.ts'
 
 interface Sum {
   readonly step: Step
@@ -49,7 +49,7 @@ function offset(batch: Place | undefined, name: string, value: bigint): Sum | un
   const base = batch && numberIn(batch, name)
   if (base === undefined) return undefined
   const leads = base + value
-  return { step: { about: 'base offset', text: `${plus(base, value)} = offset ${signed(leads)}.` }, leads }
+  return { step: { about: 'Base offset', text: `${plus(base, value)} = offset ${signed(leads)}.` }, leads }
 }
 
 function time(batch: Place | undefined, value: bigint): Sum | undefined {
@@ -61,13 +61,16 @@ function time(batch: Place | undefined, value: bigint): Sum | undefined {
   if (appended)
     return {
       step: {
-        about: 'append time',
-        text: `The batch has log-append time, so the delta does not count: its max timestamp ${signed(base)}.`,
+        about: 'LogAppendTime',
+        text: `ignores the delta and uses the batch’s maxTimestamp, ${signed(base)}.`,
       },
       leads: base,
     }
   const leads = base + value
-  return { step: { about: 'base time', text: `${plus(base, value)} = ${signed(leads)} ms since 1970 began.` }, leads }
+  return {
+    step: { about: 'Base timestamp', text: `${plus(base, value)} = ${signed(leads)} ms since the epoch.` },
+    leads,
+  }
 }
 
 /** Messages in a wrapper of magic 1 count from the first of them, and the wrapper has the offset of the last. */
@@ -80,6 +83,6 @@ function wrapped(layout: Layout, value: bigint): Sum | undefined {
   const inner = last === undefined ? undefined : numberIn({ layout, row: last }, 'offset')
   if (numberIn(wrapper, 'magic') !== 1n || outer === undefined || inner === undefined) return undefined
   const leads = outer - inner + value
-  const text = `The wrapper has offset ${signed(outer)} of the last of ${count(inner + 1n, 'place')}: ${signed(outer)} − ${signed(inner)} + ${signed(value)} = offset ${signed(leads)}.`
-  return { step: { about: 'wrapper', text }, leads }
+  const text = `has the offset of its last message: ${signed(outer)} − ${signed(inner)} + ${signed(value)} = offset ${signed(leads)}.`
+  return { step: { about: 'Wrapper', text }, leads }
 }

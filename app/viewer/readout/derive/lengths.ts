@@ -7,13 +7,13 @@ import { wholeNumber } from './numbers.ts'
 /** The last step for a number about other rows: what it means for them. */
 export function consequence({ layout, row }: Subject, value: bigint): Step | undefined {
   const { role, words } = layout.shape(row)
-  const about = String(value)
+  const about = role === 'marker' ? 'Marker' : role === 'prefix' ? 'Length' : 'Count'
   switch (role) {
     case 'count':
     case 'compactCount':
-      if (value < 0n) return { about: 'below 0', text: 'There is no array: null.' }
+      if (value < 0n) return role === 'count' ? { about, text: '−1 means a null array.' } : undefined
       if (value === 0n && isIndexCount(layout, row))
-        return { about, text: 'No index follows: the first message of the schema is meant.' }
+        return { about, text: '0 is short for [0], the schema’s first message.' }
       return role === 'compactCount' ? undefined : { about, text: follows(value, counted(layout, row)) }
     case 'tagCount':
       return { about, text: value === 0n ? 'No tagged field follows.' : follows(value, 'tagged field') }
@@ -25,9 +25,9 @@ export function consequence({ layout, row }: Subject, value: bigint): Step | und
     case 'compactMeasure':
       return measured(layout, row, value)
     case 'marker':
-      return { about, text: value > 0n ? 'The struct is there, and its fields follow.' : 'The struct is null.' }
+      return { about, text: value > 0n ? 'The struct is present.' : 'The struct is null.' }
     case 'tagNumber':
-      return words === 'protobuf.tag' ? undefined : { about: `tag ${about}`, text: tagText(layout, row) }
+      return words === 'protobuf.tag' ? undefined : { about: `Tag ${value}`, text: tagText(layout, row) }
     default:
       return undefined
   }
@@ -53,21 +53,19 @@ function measuredBy(layout: Layout, row: number): number {
 
 /** Bytes that were measured, held against those that are there. */
 function measured(layout: Layout, row: number, value: bigint): Step {
-  if (value < 0n) return { about: 'below 0', text: 'Nothing is there: null.' }
+  if (value < 0n) return { about: 'Length', text: '−1 means null.' }
   const owner = measuredBy(layout, row)
   const there = BigInt(layout.end(owner) - layout.end(row))
   const { label, name, role } = layout.shape(owner)
-  const what = role === 'root' ? 'everything' : (label ?? name)
+  const what = role === 'root' ? 'the frame' : (label ?? name)
   const text = `${count(value, 'byte')} follow${value === 1n ? 's' : ''}, to the end of ${what}`
-  return { about: String(value), text: there === value ? `${text}.` : `${text}, where there are ${String(there)}.` }
+  return { about: 'Length', text: there === value ? `${text}.` : `${text}, but ${String(there)} are present.` }
 }
 
 function tagText(layout: Layout, row: number): string {
   const parent = layout.parent(row)
   const known = layout.children(parent).find((child) => layout.shape(child).role === 'field')
-  return known === undefined
-    ? 'A field that the schema of this version does not know.'
-    : `The schema calls it ${layout.name(known)}.`
+  return known === undefined ? 'is unknown at this version.' : `is ${layout.name(known)}.`
 }
 
 /** The length in front of text or bytes, and where the content begins; -1 for null. */
@@ -83,10 +81,10 @@ export function prefixSteps({ layout, row, bytes }: Subject): { steps: Step[]; c
   const { steps, value } = wholeNumber(prefix, true)
   const meant =
     value < 0n
-      ? { about: String(value).replace('-', '−'), text: 'A length below 0: null, and no bytes follow.' }
+      ? { about: 'Length', text: '−1 means null.' }
       : {
-          about: String(value),
-          text: `The length: ${follows(value, 'byte')}${nullable ? ' −1 would mean null.' : ''}`,
+          about: 'Length',
+          text: `${follows(value, 'byte')}${nullable ? ' −1 would mean null.' : ''}`,
         }
   return { steps: [...steps, meant], content }
 }

@@ -7,16 +7,13 @@ const MOST_NAMED = 6
 /** What a row consists of, in order, with the bytes of each part. The `first` parts, which are explained already, are left out. */
 export function partsStep(layout: Layout, row: number, noun = 'part', first = 0): Step {
   const parts = layout.children(row).slice(first)
-  const start = parts[0] === undefined ? layout.end(row) : layout.start(parts[0])
-  const size = count(layout.end(row) - start, 'byte')
-  if (parts.length === 0) return { about: size, text: first === 0 ? 'There is nothing in it.' : 'Nothing follows.' }
+  if (parts.length === 0) return { about: 'Empty', text: `with no ${noun}.` }
   const named = parts
     .slice(0, MOST_NAMED)
     .map((part) => `${partName(layout, part)} ${String(layout.end(part) - layout.start(part))}`)
   const rest = parts.length - named.length
   const list = rest > 0 ? `${named.join(', ')}, and ${String(rest)} more` : named.join(', ')
-  const order = parts.length === 1 ? '' : ', one after the other'
-  return { about: size, text: `${count(parts.length, noun)}${order}, in bytes: ${list}.` }
+  return { about: count(parts.length, noun), text: `with sizes in bytes: ${list}.` }
 }
 
 /** For an element: only its number. */
@@ -44,6 +41,6 @@ export function openedStep({ origin, bytes }: Layout): Step | undefined {
   const codec = layout.shape(row).type
   return {
     about: isCodec(codec) ? codec : 'opened',
-    text: `${count(packed, 'byte')} decompressed to ${count(bytes.length, 'byte')}; offsets count from the first of these.`,
+    text: `${count(packed, 'byte')} decompressed to ${count(bytes.length, 'byte')}; offsets count from the first decompressed byte.`,
   }
 }

@@ -1,7 +1,7 @@
 /** What a derivation consists of, and how its figures are written. */
 import { type Layout, type Value, hexText } from '../../../../codec/index.ts'
 
-/** One step: the bytes or figure that it is about, and what happens to them. */
+/** One step: the rule that applies, and its result here. */
 export interface Step {
   readonly about: string
   readonly text: string
