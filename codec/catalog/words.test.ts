@@ -71,7 +71,7 @@ describe('the words of the catalog', () => {
     const throttled = listMessages().filter(({ name }) => getMessage(name).fields.some(isThrottle))
     expect(throttled.length).toBeGreaterThan(70)
     expect(new Set(throttled.map(({ name }) => words.field(name, ['ThrottleTimeMs'])))).toEqual(
-      new Set(['How long, in ms, the client must wait because it exceeded a quota; 0 if it need not.']),
+      new Set(['Throttle time in ms: how long the client must back off after exceeding a quota.']),
     )
   })
 
