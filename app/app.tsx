@@ -45,7 +45,7 @@ export function App({ onDrawn }: AppProps) {
           document.getElementById('main')?.focus()
         }}
       >
-        Skip to the page
+        Skip to content
       </a>
       <TopBar current={current} />
       <MessageArea />

@@ -19,7 +19,7 @@ export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PagePr
     lesson: lazyPart(async () => (await import('./pages/lesson/lesson-page.tsx')).default, 'This lesson', asPage),
     paste: lazyPart(
       async () => (await import('./pages/conversation/conversation-page.tsx')).default,
-      'The page of pasted bytes',
+      'The decoder',
       asPage,
     ),
     unknown: UnknownPage,

@@ -47,7 +47,7 @@ export function toInteger(text: string, what: string, least: number, most: numbe
   const digits = /^v?(-?\d{1,16})$/.exec(text)?.[1]
   const value = Number(digits)
   if (digits === undefined || value < least || value > most)
-    throw new UsageError(`${what} has to be a whole number from ${least} to ${most}, not "${text}"`)
+    throw new UsageError(`${what} must be an integer from ${least} to ${most}, not "${text}"`)
   return value
 }
 

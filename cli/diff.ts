@@ -30,7 +30,7 @@ Examples:
 
 export const DIFF: Command = {
   name: 'diff',
-  summary: 'what changed between two versions of an API or a message',
+  summary: 'show what changed between two versions of an API or a message',
   help: HELP,
   options: { side: { type: 'string' }, format: { type: 'string', short: 'f' } },
   run: diff,
@@ -82,7 +82,7 @@ function compare(schema: MessageSchema, texts: readonly [string, string]): Compa
 
 function textOf({ name, from, to, headerFrom, headerTo, changes }: Comparison): string {
   const lines = changes.map((change) => `  ${sentenceOf(change)}${change.wire ? '' : ' (the bytes do not change)'}`)
-  if (headerFrom !== headerTo) lines.unshift(`  the header before it: v${headerFrom ?? 0} to v${headerTo ?? 0}`)
+  if (headerFrom !== headerTo) lines.unshift(`  header: v${headerFrom ?? 0} to v${headerTo ?? 0}`)
   return `${name} v${from} to v${to}\n${lines.length === 0 ? '  nothing' : lines.join('\n')}\n`
 }
 

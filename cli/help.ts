@@ -19,11 +19,11 @@ ${columns(commands.map(({ name, summary }) => [name, summary]))}
 
 Options:
 ${columns([
-  ['-h, --help', 'this text, or after a command its own help'],
+  ['-h, --help', 'show this help, or the help of a command'],
   ['--version', 'the version of wirescope'],
 ])}
 
-Exit status: 0 decoded, remarks and warnings included; 1 incomplete bytes or an error in them; 2 wrong usage.
+Exit status: 0 decoded, remarks and warnings included; 1 truncated or malformed input; 2 usage error.
 
 Examples:
   echo '0000000f 0012 0000 00000001 0005 68656c6c6f' | wirescope decode

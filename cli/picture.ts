@@ -38,18 +38,18 @@ ${columns([
   ],
   ['--to PATH', 'with --at: all fields from there to this one'],
   ['--look LOOK', 'fields (default): names above the bytes, values below them;\ndiagram: rows of 32 bits'],
-  ['--theme THEME', 'light (default), dark, or both: then the system of the reader chooses'],
+  ['--theme THEME', 'light (default), dark, or both, which follows the system theme'],
   [
     '--caption TEXT',
-    'the text below the picture, instead of the name and size of what it shows;\nan empty text leaves it out',
+    'the text below the picture, instead of the name and size of what it shows;\nan empty string omits it',
   ],
   ['--width N', `in pixels, from ${LEAST_WIDTH} to ${MOST_WIDTH}; the height follows`],
   ['--show-secrets', 'show passwords and tokens; by default they are masked'],
   ...READ_HELP,
 ])}
 
-Exit status: 0 drawn; 1 incomplete bytes or an error in them, which the picture shows, or no Kafka frame and no picture;
-2 wrong usage.
+Exit status: 0 drawn; 1 truncated or malformed input, which the picture shows, or no Kafka frame and no picture;
+2 usage error.
 
 Examples:
   wirescope picture dump.txt > frame.svg
@@ -61,7 +61,7 @@ Examples:
 
 export const PICTURE: Command = {
   name: 'picture',
-  summary: 'a frame, or one field of it, as an SVG for documentation',
+  summary: 'draw a frame or a field as an SVG',
   help: HELP,
   options: {
     ...READ_OPTIONS,

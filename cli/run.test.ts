@@ -35,7 +35,7 @@ describe('wirescope', () => {
     [['decode', '--api', 'Fech'], 'there is no API "Fech"'],
     [['decode', '--api', 'Offset'], 'Did you mean'],
     [['decode', '--api', 'Fetch', '--version', '99'], '0 to 18, not 99'],
-    [['decode', '--version', 'x'], '--version has to be a whole number'],
+    [['decode', '--version', 'x'], '--version must be an integer'],
     [['decode', '--side', 'left'], 'request, response'],
     [['decode', '--layout', 'value:Nonsense'], 'no layout "value:Nonsense"'],
     [['decode', '--limit', 'much'], 'a number of bytes'],
@@ -52,8 +52,8 @@ describe('wirescope', () => {
     [['schema', 'Fetch', '--sample', 'smallest'], 'needs a --version'],
     [['schema', '--version', '3'], 'NAME is missing'],
     [['picture', '--look', 'grid'], 'not one of: fields, diagram'],
-    [['picture', '--width', '10'], '--width has to be a whole number from 320 to'],
-    [['picture', '--frame', '0'], '--frame has to be a whole number from 1'],
+    [['picture', '--width', '10'], '--width must be an integer from 320 to'],
+    [['picture', '--frame', '0'], '--frame must be an integer from 1'],
   ])('says what is wrong with %j, and ends with 2', async (args, said) => {
     const { status, out, notes } = await runWith(args, '{}')
     expect({ status, out }).toEqual({ status: 2, out: '' })

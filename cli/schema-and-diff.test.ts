@@ -6,7 +6,7 @@ describe('diff', () => {
   it('says what changed in both messages of an API', async () => {
     const { status, out } = await runWith(['diff', 'Fetch', '11', '12'])
     expect(status).toBe(0)
-    expect(out).toContain('FetchRequest v11 to v12\n  the header before it: v1 to v2\n  ~ the message becomes flexible')
+    expect(out).toContain('FetchRequest v11 to v12\n  header: v1 to v2\n  ~ the message becomes flexible')
     expect(out).toContain('  + Topics.Partitions.LastFetchedEpoch is new, int32')
     expect(out).toContain('FetchResponse v11 to v12')
   })

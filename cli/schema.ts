@@ -32,7 +32,7 @@ Options:
 ${columns([
   ['--version N', 'only the fields of that version'],
   ['--side SIDE', 'only the request or only the response of an API'],
-  ['--explain', 'add what each field is for'],
+  ['--explain', 'add field descriptions'],
   [
     '--sample KIND',
     `instead of the schema, print a value of that version as Kafka JSON, for editing\nand encoding: ${SAMPLES.join(', ')}`,
@@ -48,7 +48,7 @@ Examples:
 
 export const SCHEMA: Command = {
   name: 'schema',
-  summary: 'the schema of a message, a sample of its JSON, or the list of all',
+  summary: 'print a message schema or a JSON sample, or list all messages',
   help: HELP,
   options: {
     version: { type: 'string' },

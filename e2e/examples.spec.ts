@@ -64,7 +64,7 @@ test('the examples on the front page open with values', async ({ page }) => {
 
 test('the figure of the front page opens with its own values', async ({ page }) => {
   await page.goto('')
-  await page.getByRole('figure').getByRole('link', { name: 'Open it and change it' }).click()
+  await page.getByRole('figure').getByRole('link', { name: 'Open in editor' }).click()
   await expect(page).toHaveURL(/api\/ApiVersions\//)
   await expectValue(page, 'request', 'header.clientId', '"lab"')
 })

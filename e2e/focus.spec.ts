@@ -160,7 +160,7 @@ test('after each button of the readout that goes to another row', async ({ page 
     expect(await onBody(page), name).toBe(false)
   }
   // Up to the frame, which nothing encloses.
-  const up = readout.getByRole('button', { name: 'What encloses it' })
+  const up = readout.getByRole('button', { name: 'Parent field' })
   await start.click()
   await up.focus()
   for (let steps = 0; steps < 6; steps++) await page.keyboard.press('Enter')

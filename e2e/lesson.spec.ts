@@ -70,7 +70,7 @@ test('exchanges stay open when the reader comes back', async ({ page }) => {
   await page.getByRole('link', { name: 'Run it yourself' }).click()
   await expect(page.getByRole('heading', { name: 'Run it yourself' })).toBeInViewport()
   await expect(open).toHaveCount(7)
-  await page.getByRole('listitem').filter({ hasText: 'Please store' }).getByText('Open it and change it').click()
+  await page.getByRole('listitem').filter({ hasText: 'Please store' }).getByText('Open in editor').click()
   await expect(page).toHaveURL(/api\/Produce\//)
   await page.goBack()
   await expect(open).toHaveCount(7)
@@ -86,7 +86,7 @@ test('all exchanges open and close together', async ({ page }) => {
 
 test('an exchange opens in the workbench, where its bytes can be changed', async ({ page }) => {
   await page.goto('learn/')
-  await page.getByRole('listitem').filter({ hasText: 'Please store' }).getByText('Open it and change it').click()
+  await page.getByRole('listitem').filter({ hasText: 'Please store' }).getByText('Open in editor').click()
   await expect(page).toHaveURL(/api\/Produce\//)
   expect(await hex(page, 'request')).toContain('70696e67')
   await expect(page.getByText('does not decode')).toHaveCount(0)

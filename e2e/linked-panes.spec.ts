@@ -48,7 +48,7 @@ test('a field of the schema leads to its row, and fields of other versions are m
   await expect(lineOf('MaxWaitMs')).not.toContainText('not in v4')
   await region.getByText('"MaxWaitMs"').click()
   await expect(grid(page, 'request').locator('.byte-marks')).toContainText('MaxWaitMs')
-  await region.getByRole('button', { name: 'Fields of these bytes' }).click()
+  await region.getByRole('button', { name: 'Back to the tree' }).click()
   await expect(row(page, 'request', 'body.MaxWaitMs')).toHaveAttribute('aria-selected', 'true')
   await expect(row(page, 'request', 'body.MaxWaitMs')).toBeVisible()
 })

@@ -131,7 +131,7 @@ test('a page that broke can be drawn again, with its edits and their undo', asyn
   await row(page, 'request', 'body.GroupId').getByRole('textbox').first().fill('shops')
   await expect(page.getByRole('heading', { name: 'This page stopped working' })).toBeVisible()
   await page.evaluate(() => dispatchEvent(new Event('fixed')))
-  await page.getByRole('button', { name: 'Draw it again' }).click()
+  await page.getByRole('button', { name: 'Try again' }).click()
   await expectHex(page, 'request', '0000001f 002f 0000 00000000 0000 000573686f7073 00000001 0000 00000001 00000000')
   await page.getByRole('button', { name: 'Undo' }).click()
   await expectHex(page, 'request', '0000001a 002f 0000 00000000 0000 0000 00000001 0000 00000001 00000000')

@@ -53,7 +53,7 @@ test('versions tell where a field ends and what is new there', async ({ page }) 
   await expect(readout(page).locator('.version-spans li')).toHaveText([
     '0 to 8, int16 length',
     '9 to 12, compact length',
-    '13, not sent; TopicId is new there',
+    '13, replaced by TopicId',
   ])
 })
 
@@ -71,7 +71,7 @@ test('previous, next and what encloses are one button or key away', async ({ pag
   await expect(readout(page).locator('.crumbs b')).toHaveText('TimeoutMs')
   await page.keyboard.press('[')
   await expect(readout(page).locator('.crumbs b')).toHaveText('Acks')
-  await readout(page).getByRole('button', { name: 'What encloses it' }).click()
+  await readout(page).getByRole('button', { name: 'Parent field' }).click()
   await expect(readout(page).locator('.crumbs b')).toHaveText('ProduceRequest')
   await page.keyboard.press('u')
   await expect(readout(page).locator('.crumbs')).toHaveText('Request')
@@ -100,7 +100,7 @@ test('of a password that is masked neither steps nor buttons give anything away'
   await bytes.getByRole('button', { name: 'hex', exact: true }).click()
   await bytes.getByRole('textbox').fill('00 61 6c 69 63 65 00 73 33 63 72 33 74')
   await row(page, 'request', 'body.AuthBytes.password').locator('.row-name').click()
-  await expect(steps(page).last()).toContainText('hidden until secrets are shown')
+  await expect(steps(page).last()).toContainText('masked until secrets are shown')
   await expect(readout(page)).not.toContainText('73 33')
   await expect(readout(page).getByRole('button', { name: 'Copy the value' })).toHaveCount(0)
 })

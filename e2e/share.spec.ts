@@ -121,7 +121,7 @@ test('bytes that any program put into an address are embedded too, and a wrong a
 
 test('a picture has the chosen look, theme and caption, as SVG and as PNG', async ({ page }) => {
   await openApi(page, 'ApiVersions', '?v=3&values=example')
-  await share(page, 'Picture', 'Response', '32 bits a row', 'Dark')
+  await share(page, 'Picture', 'Response', '32 bits per row', 'Dark')
   await dialog(page).getByRole('textbox', { name: 'Caption' }).fill('What a broker <can> do')
   const svg = await saved(page, 'Save SVG')
   expect(svg.name).toBe('ApiVersions-v3-response.svg')
@@ -161,7 +161,7 @@ test('a pasted frame is shared in the same ways', async ({ page }) => {
 async function embedded(page: Page): Promise<string> {
   const [embed] = await Promise.all([
     page.waitForEvent('popup'),
-    dialog(page).getByRole('link', { name: 'Look at it' }).click(),
+    dialog(page).getByRole('link', { name: 'Preview' }).click(),
   ])
   const text = await embed.locator('main.embed').innerText()
   await embed.close()
@@ -258,7 +258,7 @@ test('bytes that are too large for a link are offered as a file, and an embed sa
     await expect(dialog(page)).toContainText('more than a link can carry')
     await expect(dialog(page).getByRole('button', { name: 'Save as a file' })).toBeVisible()
     await dialog(page).getByRole('button', { name: 'Embed', exact: true }).click()
-    await expect(dialog(page)).toContainText('more than an address can carry')
+    await expect(dialog(page)).toContainText('too large for a URL')
     await page.keyboard.press('Escape')
   }
   await check()

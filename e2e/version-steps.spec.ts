@@ -34,8 +34,8 @@ test('rows that are new, gone or written in another way are marked until the nex
 
   await openApi(page, 'Fetch', '?v=11')
   await step(page, 12)
-  await expect(mark(page, 'body.Topics')).toHaveText('written differently in v12')
-  await expect(mark(page, 'body.Topics[0].Topic')).toHaveText('written differently in v12')
+  await expect(mark(page, 'body.Topics')).toHaveText('encoded differently in v12')
+  await expect(mark(page, 'body.Topics[0].Topic')).toHaveText('encoded differently in v12')
 })
 
 test('where the selected field is gone, what came in its place is selected, and the readout says so', async ({

@@ -31,7 +31,9 @@ test('the stepper goes by keyboard and marks what each version is', async ({ pag
   const versions = page.getByRole('radiogroup', { name: 'Version' })
   await expect(versions.getByRole('radio', { name: /^Version 9\b/ })).toHaveAccessibleName(/flexible/)
   await expect(versions.getByRole('radio', { name: /^Version 8\b/ })).not.toHaveAccessibleName(/flexible/)
-  await expect(versions.getByRole('radio', { name: /^Version 0\b/ })).toHaveAccessibleName(/no longer in brokers/)
+  await expect(versions.getByRole('radio', { name: /^Version 0\b/ })).toHaveAccessibleName(
+    /removed from current brokers/,
+  )
   await versions.getByRole('radio', { name: /^Version 9\b/ }).focus()
   await page.keyboard.press('ArrowRight')
   await expect(page).toHaveURL(/v=10/)

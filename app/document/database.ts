@@ -19,7 +19,7 @@ export function createDatabaseShelf(name: string): Shelf {
     const asked = ask(transaction.objectStore(INFOS), transaction.objectStore(CONTENTS))
     return new Promise<T>((resolve, reject) => {
       transaction.oncomplete = () => resolve(asked)
-      transaction.onabort = () => reject(transaction.error ?? new Error('The browser gave up'))
+      transaction.onabort = () => reject(transaction.error ?? new Error('The storage transaction was aborted'))
       // Otherwise it would wait for another request, and a page that is left takes it along.
       transaction.commit()
     })
@@ -65,10 +65,10 @@ function openDatabase(name: string, onClose: () => void): Promise<IDBDatabase> {
       }
       resolve(database)
     }
-    opening.onerror = () => reject(opening.error ?? new Error('The browser keeps nothing'))
+    opening.onerror = () => reject(opening.error ?? new Error('Browser storage is unavailable'))
     setTimeout(() => {
       isLate = true
-      reject(new Error('The browser does not answer'))
+      reject(new Error('Browser storage timed out'))
     }, PATIENCE)
   })
 }

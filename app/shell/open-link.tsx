@@ -27,7 +27,7 @@ export function OpenLink({ request, response }: OpenLinkProps) {
         openExchange(frame, partner)
       }}
     >
-      Open it and change it
+      Open in editor
     </a>
   )
 }

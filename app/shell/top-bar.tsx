@@ -10,7 +10,7 @@ import './top-bar.css'
 const THEMES: readonly SegmentedOption<Theme>[] = [
   { value: 'light', label: 'Light', icon: 'sun' },
   { value: 'dark', label: 'Dark', icon: 'moon' },
-  { value: 'system', label: 'Like the system', icon: 'system' },
+  { value: 'system', label: 'System', icon: 'system' },
 ]
 
 interface TopBarProps {

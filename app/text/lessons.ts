@@ -22,14 +22,14 @@ export const lessonsFor = (api: string): readonly LessonInfo[] => [
 export const STORY = {
   id: undefined,
   title: 'The illustrated Kafka connection',
-  about: 'One program stores a word, another one reads it: every message between them, with every byte explained.',
+  about: 'A producer sends a record, a consumer fetches it: every message between them, with every byte explained.',
 } as const
 
 export const LESSONS: readonly LessonInfo[] = [
   {
     id: 'versions',
-    title: 'How versions are agreed',
-    about: 'A broker answers a question that it does not know.',
+    title: 'Version negotiation',
+    about: 'How a broker responds to a request that is too new for it.',
     apis: ['ApiVersions'],
   },
   {
@@ -47,7 +47,7 @@ export const LESSONS: readonly LessonInfo[] = [
   {
     id: 'tags',
     title: 'Tagged fields',
-    about: 'Fields that a reader can skip.',
+    about: 'Optional fields that a decoder can skip.',
     apis: ['ApiVersions', 'Fetch', 'Vote'],
   },
   {
@@ -74,7 +74,7 @@ export const LESSONS: readonly LessonInfo[] = [
   {
     id: 'transaction',
     title: 'A transaction',
-    about: 'A marker behind the records says whether they are valid.',
+    about: 'A marker after the records commits or aborts them.',
     apis: ['InitProducerId', 'AddPartitionsToTxn', 'EndTxn', 'TxnOffsetCommit', 'AddOffsetsToTxn', 'WriteTxnMarkers'],
   },
 ]

@@ -46,13 +46,12 @@ function BrokenPage({ error, home, onAgain }: BrokenPageProps) {
     <main id="main" className="broke">
       <h1>This page stopped working</h1>
       <p>
-        Something in Wirescope went wrong while it drew the page. Your edits are still here, and nothing has left this
-        browser. This is what it said:
+        Wirescope failed to render this page. Your edits are still here, and nothing has left this browser. The error:
       </p>
       <pre>{error.message}</pre>
       <div className="broke-acts">
         <Button look="solid" onClick={onAgain}>
-          Draw it again
+          Try again
         </Button>
         <Button look="line" onClick={() => void reloadPage()}>
           Reload with the edits

@@ -94,7 +94,7 @@ export function adviceOn(
 ): { readonly text: string; readonly actions: readonly MessageAction[] } {
   const reload = { label: 'Reload', run: () => void reloadPage() }
   if (site === 'newer')
-    return { text: 'There is a newer Wirescope. Reload to go on; your edits are kept.', actions: [reload] }
+    return { text: 'There is a newer Wirescope. Reload to continue; your edits are kept.', actions: [reload] }
   const again = { label: 'Try again', run: retry }
   return { text: `${what} could not be loaded.`, actions: site === 'same' && tries > 1 ? [again, reload] : [again] }
 }

@@ -11,7 +11,8 @@ export interface DecompressedFile {
 
 /** The browser can move blobs to disk, so only this much has to be in memory. */
 const PART_BYTES = 16 << 20
-const NO_ROOM = 'The browser has no room for the decompressed file. Decompress it first, or use wirescope frames.'
+const NO_ROOM =
+  'The decompressed file does not fit in the browser’s memory. Decompress it first, or use wirescope frames.'
 
 /** Tells the page which share of the file is done. */
 const report = wrap<(share: number) => void>(self as Endpoint)

@@ -12,7 +12,7 @@ const wrapped = (names: readonly string[]): string =>
 
 /** The options that say how to read the input. */
 export const READ_HELP: readonly (readonly [option: string, meaning: string])[] = [
-  ['--form NAME', `the form of the text:\n${wrapped(listInputForms().map(({ form }) => form))}`],
+  ['--form NAME', `the input format:\n${wrapped(listInputForms().map(({ form }) => form))}`],
   ['--api NAME|KEY', 'the API: Fetch, 1, FetchResponse'],
   ['--version N', 'its version'],
   ['--side SIDE', 'request or response'],
@@ -28,22 +28,22 @@ export const READ_HELP: readonly (readonly [option: string, meaning: string])[] 
 export const DECODE_HELP = `Usage: wirescope decode [OPTIONS] [FILE]
 
 Decodes Kafka frames, record batches and values from FILE or from standard input. The input can be raw bytes, or text
-in nearly any form: hexadecimal, dumps, literals of programming languages, base64, log lines. The command finds the
-form, and the API, version and side of each frame. Options override this.
+in nearly any format: hex, dumps, source code literals, base64, log lines. It detects the format, and the
+API, version and side of each frame. Options override this.
 
 Options:
 ${columns([
   ...READ_HELP,
   [
     '-f, --format FORMAT',
-    'tree (default), json, jsonl (one frame in each line), hex (bytes with their fields),\nmarkdown (a table of the fields)',
+    'tree (default), json, jsonl (one frame per line), hex (bytes with their fields),\nmarkdown (a table of the fields)',
   ],
-  ['--explain', 'show in the tree what each field is for'],
+  ['--explain', 'add field descriptions to the tree'],
   ['--show-secrets', 'show passwords and tokens; by default they are masked'],
   ['--color WHEN', 'auto (on a terminal, unless NO_COLOR is set), always, never'],
 ])}
 
-Exit status: 0 decoded, remarks and warnings included; 1 incomplete bytes or an error in them; 2 wrong usage.
+Exit status: 0 decoded, remarks and warnings included; 1 truncated or malformed input; 2 usage error.
 
 Examples:
   echo '0000000f 0012 0000 00000001 0005 68656c6c6f' | wirescope decode

@@ -18,7 +18,7 @@ import { type InputSummary, READ_OPTIONS, readFrames } from './read-frames.ts'
 
 export const DECODE: Command = {
   name: 'decode',
-  summary: 'bytes in any form to fields, and what is wrong with them',
+  summary: 'decode bytes in any format, and diagnose errors',
   help: DECODE_HELP,
   options: {
     ...READ_OPTIONS,

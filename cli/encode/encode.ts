@@ -46,7 +46,7 @@ ${columns([
   ['--correlation-id N', 'the correlation id in the header'],
 ])}
 
-Exit status: 0 encoded; 1 a value does not fit (with its path); 2 wrong usage.
+Exit status: 0 encoded; 1 a value does not fit (with its path); 2 usage error.
 
 Examples:
   wirescope schema ApiVersions --version 3 --side request --sample smallest |
@@ -57,7 +57,7 @@ Examples:
 
 export const ENCODE: Command = {
   name: 'encode',
-  summary: 'Kafka JSON to bytes: hexadecimal, raw, base64 or a literal of a language',
+  summary: 'encode Kafka JSON as hex, raw bytes, base64 or a source code literal',
   help: HELP,
   options: {
     api: { type: 'string' },

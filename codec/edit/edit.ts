@@ -224,7 +224,7 @@ function move(layout: Layout, path: string, to: number, patches: Patches): numbe
   const from = rows.indexOf(row)
   if (from < 0) throw new EncodeError(path, 'an element', layout.shape(row).type)
   if (!Number.isInteger(to) || to < 0 || to >= rows.length)
-    throw new EncodeError(path, `a place from 0 to ${String(rows.length - 1)}`, String(to))
+    throw new EncodeError(path, `an index from 0 to ${String(rows.length - 1)}`, String(to))
   const order = rows.map((_, i) => i)
   order.splice(to, 0, ...order.splice(from, 1))
   if (layout.shape(parent).joinElements)

@@ -46,7 +46,7 @@ export function encodeNewElement(shape: NodeShape, value: Value | undefined, pat
 
 /** A key, value or name with its length before it, -1 for null. */
 function encodeContent({ name, nullable, lengthCode }: NodeShape, value: Value): Uint8Array {
-  if (value === null && !nullable) throw new EncodeError(name, 'text, which cannot be null here', 'null')
+  if (value === null && !nullable) throw new EncodeError(name, 'a string, which cannot be null here', 'null')
   const bytes = typeof value === 'string' ? utf8Encode(value) : value
   if (bytes !== null && !(bytes instanceof Uint8Array)) throw new EncodeError(name, 'bytes, text or null', typeof value)
   return lengthCode === 'int32' ? encodeInt32Bytes(bytes) : encodeNullable(bytes)

@@ -18,7 +18,7 @@ export function arrangeRecords(
 ): void {
   const rows = recordRows(layout, batch)
   const count = fieldRow(layout, batch, 'recordCount')
-  if (count < 0) throw new EncodeError(layout.path(batch), 'a batch with its whole head', 'one that is cut off before')
+  if (count < 0) throw new EncodeError(layout.path(batch), 'a complete batch header', 'a truncated one')
   const start = layout.end(count)
   const end = rows.length > 0 ? layout.end(rows.at(-1)!) : start
   const deltas = rows.map((row) => Number(layout.value(fieldRow(layout, row, 'offsetDelta'))))

@@ -215,7 +215,7 @@ function valueWriter(type: ResolvedType, field: ResolvedField): Write {
         if (typeof value !== 'string') throw new EncodeError('', 'text', describe(value))
         const bytes = utf8Encode(value)
         if (bytes.length > 32767)
-          throw new EncodeError('', 'text of at most 32767 bytes', `${String(bytes.length)} bytes`)
+          throw new EncodeError('', 'a string of at most 32767 bytes', `${String(bytes.length)} bytes`)
         if (field.compact) writer.uvarint(bytes.length + 1)
         else writer.int16(bytes.length)
         writer.raw(bytes)

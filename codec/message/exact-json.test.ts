@@ -11,7 +11,7 @@ it.each([
   ["{'a': 1}", "a name in double quotes or } at column 2 of the JSON text, but found '"],
   ['{"a" 1}', 'a colon at column 6 of the JSON text, but found 1'],
   ['[12345678901234567890, None]', 'a value at column 24 of the JSON text, but found None'],
-  ['["a\\x"]', 'a value or ] at column 2 of the JSON text, but found a text without its end or with a wrong character'],
+  ['["a\\x"]', 'a value or ] at column 2 of the JSON text, but found an unterminated or invalid string'],
   ['{"a":', 'a value at column 6 of the JSON text, but found its end'],
   ['{} {}', 'nothing more at column 4 of the JSON text, but found {'],
 ])('says what is wrong in %s, and where', (text, said) => {

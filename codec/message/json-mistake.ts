@@ -59,6 +59,6 @@ function placeOf(text: string, at: number): string {
 
 function foundAt(text: string, at: number, token: string): string {
   if (at === text.length) return 'its end'
-  if (token === '' && text[at] === '"') return 'a text without its end or with a wrong character'
+  if (token === '' && text[at] === '"') return 'an unterminated or invalid string'
   return /^(?:[\w.+-]{1,20}|[^])/u.exec(text.slice(at, at + 20))![0]
 }

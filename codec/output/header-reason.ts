@@ -27,7 +27,7 @@ export function headerReason({
     if (api.apiKey === API_VERSIONS)
       return {
         brief: 'always, so that every client can read it',
-        text: `An ApiVersions response always has header v0, in flexible versions too: the client does not know yet which versions the broker speaks, so it must be able to read any answer (KIP-511).`,
+        text: `An ApiVersions response always has header v0, in flexible versions too: the client does not know yet which versions the broker supports, so it must be able to decode any response (KIP-511).`,
       }
     return flexible
       ? {
@@ -36,7 +36,7 @@ export function headerReason({
         }
       : {
           brief: 'because this version is not flexible',
-          text: `Header v0, because ${what} is not flexible: the correlation id is all of it.`,
+          text: `Header v0, because ${what} is not flexible: it has only the correlation id.`,
         }
   }
   if (usual === 0)

@@ -27,7 +27,7 @@ const OFFSET_ENTRY = entry('OffsetIndexEntry', {
 })
 
 const TIME_ENTRY = entry('TimeIndexEntry', {
-  Timestamp: ['int64', 'Latest timestamp in the segment up to here, in ms since 1970.'],
+  Timestamp: ['int64', 'Latest timestamp in the segment up to here, in Unix ms.'],
   RelativeOffset: ['int32', `Offset of the record that has it, or of the last one in its batch, ${RELATIVE}`],
 })
 

@@ -6,7 +6,7 @@ it('reads a login with PLAIN and the empty answer behind it', () => {
   const bytes = fromText('\0\0\0\x0a\0bob\0pa55w\0\0\0\0')
   expect(SASL_FRAME.fits(bytes)).toBe(true)
   const { layout, label } = readPayload(SASL_FRAME, bytes)
-  expect(label).toBe('SASL PLAIN and an empty answer')
+  expect(label).toBe('SASL PLAIN and an empty response')
   expect(leavesOf(layout).slice(-2)).toEqual(['password = "pa55w"', 'answer = 0'])
   expect(layout.shape(layout.row('password')).secret).toBe(true)
   expect(layout.problems).toEqual([])

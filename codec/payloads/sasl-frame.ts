@@ -72,7 +72,7 @@ export const SASL_FRAME: NestedFormat = {
       tape.leaf(shapes, start, start + 4)
       const found = SASL.read(tape, start + 4, end - 4, region, around)
       tape.leaf(shapes + 1, end - 4, end)
-      return { ...found, label: `${found.label} and an empty answer` }
+      return { ...found, label: `${found.label} and an empty response` }
     }
     const rest = end - start - 4
     const width = stated === rest ? undefined : oddWidth(bytes)

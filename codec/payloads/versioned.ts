@@ -63,7 +63,7 @@ function readStructure(
       actual: end - at,
     })
     rest()
-    return { label: `${name}, cut short` }
+    return { label: `${name}, truncated` }
   }
   const chosen = structure.choose(values, tape.bytes.subarray(at, end))
   if ('code' in chosen) {

@@ -18,7 +18,7 @@ export function checkBatch(batch: RecordBatch, path: string): void {
       throw new EncodeError(`${path}.${name}`, 'a bigint', describe(batch[name]))
   for (const name of NUMBERS)
     if (batch[name] !== undefined && !Number.isInteger(batch[name]))
-      throw new EncodeError(`${path}.${name}`, 'a whole number', describe(batch[name]))
+      throw new EncodeError(`${path}.${name}`, 'an integer', describe(batch[name]))
 }
 
 /**

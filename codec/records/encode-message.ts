@@ -78,7 +78,7 @@ function checkRecord(record: RecordValue, path: string): void {
       Array.isArray(headers) ? String(headers.length) : describe(headers),
     )
   if (!Number.isSafeInteger(offsetDelta))
-    throw new EncodeError(`${path}.offsetDelta`, 'a whole number', describe(offsetDelta))
+    throw new EncodeError(`${path}.offsetDelta`, 'an integer', describe(offsetDelta))
   if (typeof timestampDelta !== 'bigint')
     throw new EncodeError(`${path}.timestampDelta`, 'a bigint', describe(timestampDelta))
   for (const [name, content] of Object.entries({ key, value }))

@@ -113,7 +113,7 @@ function checkRecord(record: RecordValue, path: () => string): void {
 function checkHeader(header: RecordHeader, path: () => string): void {
   checkObject(header, path, 'a header with key and value')
   if (typeof header.key !== 'string')
-    throw new EncodeError(`${path()}.key`, 'text, which cannot be null here', describe(header.key))
+    throw new EncodeError(`${path()}.key`, 'a string, which cannot be null here', describe(header.key))
   checkContent(header.value, path, 'value')
 }
 

@@ -211,6 +211,6 @@ it('reveals nothing of a secret', () => {
   const said = Array.from({ length: layout.rowCount }, (_, row) =>
     JSON.stringify(derivation(layout, row, layout.shape(row).secret === true).steps),
   ).join()
-  expect(said).toContain('hidden until secrets are shown')
+  expect(said).toContain('masked until secrets are shown')
   expect(said).not.toMatch(/pa55|70…64/)
 })

@@ -18,7 +18,7 @@ interface AboutPanelProps {
 export function AboutPanel({ api, onClose }: AboutPanelProps) {
   const words = useWords()
   const version = useVersion()
-  const changes = changeWords(api, version).join('. ') || 'Laid out as before'
+  const changes = changeWords(api, version).join('. ') || 'Same wire format'
   useFocusAfter('[aria-controls=about]')
   const close = useEffectEvent(onClose)
   useEffect(() => {
@@ -59,7 +59,7 @@ function ValueWords({ api }: { readonly api: ApiInfo }) {
   if (request) return `The request has your own values; the response is ${other}.`
   if (response) return `The response has your own values; the request is ${other}.`
   if (filling === 'example')
-    return 'Both sides show an example: what a client of a small shop and its cluster would say to each other.'
+    return 'Both sides show an example: typical traffic between a small shop’s client and its cluster.'
   const records = SIDES.some((side) => encodingRules(getMessage(api[side]), version).records)
   const batch = records ? ', and an empty batch for records' : ''
   return `Both sides show the smallest legal message: zeros, empty strings, one element in every array${batch}.`

@@ -14,9 +14,9 @@ const KINDS: Readonly<Record<Change['kind'], readonly [before: string, after: st
   'not-nullable': ['', ' cannot be null any more'],
   tagged: ['', ' as a tagged field'],
   untagged: ['', ' no longer tagged'],
-  type: ['another type for ', ''],
-  moved: ['another order of ', ''],
-  default: ['another default of ', ''],
+  type: ['changes the type of ', ''],
+  moved: ['reorders ', ''],
+  default: ['changes the default of ', ''],
 }
 
 /** One sentence for each message that changes: `Request: adds Topics.TopicId`. Empty if neither changes. */
@@ -79,5 +79,5 @@ function named(paths: readonly string[]): string {
 /** What a version changes, in sentences. */
 export function changeSummary(api: ApiInfo, version: number): string {
   const changes = changeWords(api, version)
-  return changes.length === 0 ? 'Laid out as before.' : `${changes.join('. ')}.`
+  return changes.length === 0 ? 'Same wire format.' : `${changes.join('. ')}.`
 }

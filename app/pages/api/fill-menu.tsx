@@ -6,9 +6,9 @@ import { announce } from '../../ui/messages.ts'
 import { useExchange } from './exchange.ts'
 
 const KINDS: readonly { readonly kind: SampleKind; readonly label: string; readonly hint: string }[] = [
-  { kind: 'smallest', label: 'Smallest', hint: 'zeros, empty strings, one element an array' },
+  { kind: 'smallest', label: 'Smallest', hint: 'zeros, empty strings, one element per array' },
   { kind: 'example', label: 'Example', hint: 'what an ordinary client or broker sends' },
-  { kind: 'defaults', label: 'Kafka’s defaults', hint: 'what a field holds when nobody sets it' },
+  { kind: 'defaults', label: 'Kafka’s defaults', hint: 'the default values from Kafka’s schema' },
   { kind: 'nulls', label: 'Nulls', hint: 'null wherever this version allows it' },
 ]
 

@@ -18,7 +18,7 @@ const WAIT = 300
 
 /** The exchange that a page begins with: the one that was there, or of the frames handed to it, or what the address asks for. */
 export function beginExchange({ route, document, handover }: Visit): Exchange {
-  if (route.page !== 'api') throw new RangeError('This address does not name an API')
+  if (route.page !== 'api') throw new RangeError('This URL does not name an API')
   const known = openExchanges.get(document)
   if (known) return known
   const { api } = route

@@ -29,7 +29,7 @@ export function versionWords({ version, differs, flexible, gone }: VersionMark):
   const words = [`Version ${version}`]
   if (flexible) words.push('flexible')
   if (differs) words.push(`differs from version ${version - 1}`)
-  if (gone) words.push('no longer in brokers')
+  if (gone) words.push('removed from current brokers')
   return words.join(', ')
 }
 

@@ -116,5 +116,5 @@ function cellClass(mark: VersionMark, before: VersionMark | undefined): string {
 /** What a version changes, in a few words for each change. */
 function shortWords(api: ApiInfo, version: number): readonly string[] {
   const changes = changesInShort(api, version)
-  return changes.length === 0 ? ['laid out as before'] : changes
+  return changes.length === 0 ? ['same wire format'] : changes
 }

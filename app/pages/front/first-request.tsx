@@ -38,7 +38,7 @@ const MEANINGS: Readonly<Record<string, readonly [name: string, meaning: (value:
   'header.correlationId': ['correlation id', (value) => `${String(value)}, echoed back`],
   'header.clientId': ['client id', (value) => `“${String(value)}”`],
   'header._tags': ['tags', () => 'none'],
-  'body.ClientSoftwareName': ['software name', (value) => `“${String(value)}”, length plus one`],
+  'body.ClientSoftwareName': ['software name', (value) => `“${String(value)}”, length as N+1`],
   'body.ClientSoftwareVersion': ['software version', (value) => `“${String(value)}”`],
   'body._tags': ['tags', () => 'none'],
 }
@@ -76,7 +76,7 @@ export function FirstRequest() {
       </ol>
       <Legend />
       <figcaption>
-        The first thing a client says on a connection: {API} at version {VERSION}, {layout.bytes.length} bytes.{' '}
+        A client’s first request on every connection: {API} at version {VERSION}, {layout.bytes.length} bytes.{' '}
         <OpenLink request={{ bytes: layout.bytes, spec: SPEC }} />
       </figcaption>
     </figure>

@@ -37,7 +37,7 @@ const BEGINNINGS: readonly {
     name: 'ApiVersions',
     search: '?v=3&values=example',
     title: 'ApiVersions v3',
-    why: 'How a client and a broker agree on versions that both of them know.',
+    why: 'How a client and a broker negotiate API versions.',
   },
 ]
 
@@ -58,7 +58,7 @@ export default function FrontPage() {
       <p className="front-learn">
         <a href={lessonHref()}>
           <b>New to the protocol? Read the illustrated Kafka connection.</b>{' '}
-          <span>One program stores a word, another one reads it, and every byte between them is explained.</span>
+          <span>A producer sends a record, a consumer fetches it, and every byte between them is explained.</span>
         </a>
       </p>
       <FirstRequest />
@@ -79,7 +79,7 @@ export default function FrontPage() {
           ))}
           <li>
             <b>Your own</b>
-            <span>Drop a capture (pcap, pcapng) or files of a broker’s log anywhere on this page.</span>
+            <span>Drop a capture (pcap, pcapng) or log segments anywhere on this page.</span>
           </li>
         </ul>
       </section>

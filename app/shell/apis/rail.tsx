@@ -27,7 +27,7 @@ export function Rail({ current }: { current: string }) {
         {open && <span>APIs</span>}
         <IconButton
           icon={open ? 'left' : 'right'}
-          label={open ? 'Put the list of APIs aside' : 'Show the list of APIs'}
+          label={open ? 'Hide sidebar' : 'Show sidebar'}
           aria-expanded={open}
           onClick={() => setOpen(!open)}
         />

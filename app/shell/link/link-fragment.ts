@@ -59,17 +59,17 @@ export function decodeFragment(fragment: string): EditedSides | string {
   const format = dot < 0 ? '' : fragment.slice(0, dot)
   if (!/^\d{1,3}$/.test(format)) return 'The part of this link after # is not an edited document.'
   if (format !== FORMAT)
-    return `This link is of format ${format}, which this page does not know; a newer Wirescope may open it.`
+    return `This link has format ${format}, which this page does not know; a newer Wirescope may open it.`
   const packed = base64Decode(fragment.slice(dot + 1))
-  if (packed === null) return 'This link was damaged on its way: its letters are not base64url.'
+  if (packed === null) return 'This link is damaged: it is not valid base64url.'
   const plain = inflateBounded(packed)
   if (typeof plain === 'string') return plain
   if (HAS_CHECKSUM.every((byte, i) => packed[i] === byte)) {
     const end = packed.length - CHECKSUM_SIZE
     if (new DataView(packed.buffer).getUint32(end) !== crc32c(plain))
-      return 'This link was damaged on its way: its bytes do not fit its checksum.'
+      return 'This link is damaged: its checksum does not match.'
   }
-  return sidesIn(plain) ?? 'This link was damaged on its way: what it holds is not a request or a response.'
+  return sidesIn(plain) ?? 'This link is damaged: it holds no request or response.'
 }
 
 /** The frames in the blocks; undefined where these are not one or two whole blocks of different sides. */
@@ -99,10 +99,10 @@ function inflateBounded(packed: Uint8Array): Uint8Array | string {
   try {
     inflate.push(packed, true)
   } catch (error) {
-    if (error === tooLong) return 'This link unpacks to more than 1 MiB, which is more than a link may hold.'
-    return 'This link was damaged on its way: it does not unpack.'
+    if (error === tooLong) return 'This link decompresses to more than 1 MiB, which is more than a link may hold.'
+    return 'This link is damaged: it does not decompress.'
   }
-  if (inflate.err !== 0 || !inflate.ended) return 'This link was cut short or damaged on its way: it does not unpack.'
+  if (inflate.err !== 0 || !inflate.ended) return 'This link is truncated or damaged: it does not decompress.'
   const plain = new Uint8Array(length)
   let at = 0
   for (const chunk of chunks) {

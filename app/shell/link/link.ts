@@ -91,7 +91,7 @@ export function decodeLink(location: {
   const name = decodePart(/\/api\/([^/]+)(?:\/(?:index\.html)?)?$/.exec(location.pathname)?.[1] ?? '')
   const api = name === '' ? undefined : getApi(name)
   if (api === undefined)
-    return { broken: name === '' ? 'This address names no API.' : `Kafka has no API named ${visibleText(name)}.` }
+    return { broken: name === '' ? 'This URL names no API.' : `Kafka has no API named ${visibleText(name)}.` }
   const query = new URLSearchParams(location.search)
   const { lo, hi } = api.versions
   const stated = query.get('v')

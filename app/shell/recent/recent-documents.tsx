@@ -53,7 +53,7 @@ export function RecentDocuments() {
           Show all {kept.length}
         </Button>
       )}
-      <p className="recent-note">Kept only in this browser, for 30 days after the last change.</p>
+      <p className="recent-note">Stored only in this browser, for 30 days after the last change.</p>
     </section>
   )
 }

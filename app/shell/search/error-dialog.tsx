@@ -27,12 +27,10 @@ export function ErrorDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog title={`${String(code)} ${meaning.name}`} onClose={onClose}>
       <div className="error-code">
         <p>{meaning.about}</p>
-        {code !== 0 && (
-          <p>{meaning.retriable ? 'The same request can succeed later.' : 'The same request will fail again.'}</p>
-        )}
+        {code !== 0 && <p>{meaning.retriable ? 'Retriable.' : 'Not retriable.'}</p>}
         {code !== 0 && (
           <p>
-            Java programs call it <code>{exceptionOf(meaning)}</code>.
+            The Java exception is <code>{exceptionOf(meaning)}</code>.
             {meaning.formerly !== undefined && (
               <>
                 {' '}

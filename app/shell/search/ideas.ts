@@ -24,7 +24,7 @@ export const IDEAS: readonly Idea[] = [
   {
     name: 'Frame size',
     terms: 'length prefix framing',
-    about: 'Four bytes before each message say how many follow.',
+    about: 'A big-endian int32 before each message gives its length.',
     ...PRODUCE,
     path: 'size',
   },
@@ -46,7 +46,7 @@ export const IDEAS: readonly Idea[] = [
   {
     name: 'Correlation id',
     terms: 'correlation_id',
-    about: 'The response repeats this number of its request.',
+    about: 'Matches a response to its request.',
     ...PRODUCE,
     path: 'header.correlationId',
   },
@@ -67,7 +67,7 @@ export const IDEAS: readonly Idea[] = [
   {
     name: 'Tagged fields',
     terms: 'tag buffer flexible version kip-482',
-    about: 'Optional fields at the end of a structure, each with its number and size.',
+    about: 'Optional fields at the end of a structure, each with its tag and size.',
     api: 'ApiVersions',
     version: 3,
     side: 'response',
@@ -84,14 +84,14 @@ export const IDEAS: readonly Idea[] = [
   {
     name: 'Unsigned varint',
     terms: 'uvarint leb128 variable length',
-    about: 'Seven bits in each byte, the lowest first; the top bit says that another byte follows.',
+    about: 'Seven bits per byte, least significant first; the top bit is the continuation bit.',
     ...PRODUCE,
     path: `${PARTITION}.Records.length`,
   },
   {
     name: 'Varint',
     terms: 'zigzag signed varlong',
-    about: 'A varint whose lowest bit is the sign, so that small negative numbers are short.',
+    about: 'A zigzag-encoded varint: the lowest bit is the sign, so that small negative numbers are short.',
     ...PRODUCE,
     path: `${RECORD}.length`,
   },
@@ -112,7 +112,7 @@ export const IDEAS: readonly Idea[] = [
   {
     name: 'String',
     terms: 'text utf-8 int16 length',
-    about: 'A length in bytes, then the text in UTF-8.',
+    about: 'A length in bytes, then the string in UTF-8.',
     api: 'Produce',
     version: 3,
     path: 'body.TopicData[0].Name',
@@ -120,7 +120,7 @@ export const IDEAS: readonly Idea[] = [
   {
     name: 'UUID',
     terms: 'topic id guid kip-516',
-    about: 'Sixteen bytes; Kafka writes them as 22 letters of base64.',
+    about: 'Sixteen bytes; Kafka writes them as 22 base64url characters.',
     api: 'Produce',
     version: 13,
     path: 'body.TopicData[0].TopicId',
@@ -136,14 +136,14 @@ export const IDEAS: readonly Idea[] = [
   {
     name: 'Unsigned integer',
     terms: 'uint16 uint32 big-endian port',
-    about: 'Two or four bytes without a sign, the highest first.',
+    about: 'Two or four bytes, unsigned and big-endian.',
     ...PRODUCE,
     path: `${BATCH}.crc`,
   },
   {
     name: 'Floating-point number',
     terms: 'float64 double decimal ieee 754',
-    about: 'Eight bytes as in IEEE 754, the highest first.',
+    about: 'Eight bytes as in IEEE 754, big-endian.',
     api: 'AlterClientQuotas',
     version: 1,
     path: 'body.Entries[0].Ops[0].Value',
@@ -151,7 +151,7 @@ export const IDEAS: readonly Idea[] = [
   {
     name: 'Integer',
     terms: 'int8 int16 int32 int64 big-endian byte order',
-    about: 'One, two, four or eight bytes, the highest first.',
+    about: 'One, two, four or eight bytes, big-endian, in two’s complement.',
     ...PRODUCE,
     path: 'body.TimeoutMs',
   },
@@ -167,7 +167,7 @@ export const IDEAS: readonly Idea[] = [
   {
     name: 'Leader epoch',
     terms: 'election fencing kip-320',
-    about: 'Grows with each election, so that old leaders and readers are noticed.',
+    about: 'Bumped by each election, to fence stale leaders and clients.',
     api: 'Metadata',
     version: 12,
     side: 'response',
@@ -184,7 +184,7 @@ export const IDEAS: readonly Idea[] = [
   {
     name: 'Throttle time',
     terms: 'quota throttled throttletimems',
-    about: 'How long the client should wait, because it used more than its quota.',
+    about: 'How long the client should wait, because it exceeded its quota.',
     ...PRODUCE,
     side: 'response',
     path: 'body.ThrottleTimeMs',

@@ -12,7 +12,7 @@ export const RECORD_IDEAS: readonly Idea[] = [
   {
     name: 'Record',
     terms: 'key value message',
-    about: 'One key and value; time and offset are differences to the batch.',
+    about: 'One key and value; timestamp and offset are deltas from the batch’s.',
     ...PRODUCE,
     path: RECORD,
   },
@@ -61,7 +61,7 @@ export const RECORD_IDEAS: readonly Idea[] = [
   {
     name: 'Idempotence',
     terms: 'idempotent producer exactly once duplicates enable.idempotence kip-98 kip-679',
-    about: 'The producer numbers its records, so that the log has each of them once, also if it was sent twice.',
+    about: 'Sequence numbers let the broker drop the duplicates that retries cause.',
     ...PRODUCE,
     path: `${BATCH}.baseSequence`,
   },

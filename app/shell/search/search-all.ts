@@ -25,7 +25,7 @@ export interface Match {
 export const KINDS: Readonly<Record<Match['kind'], string>> = {
   api: 'APIs',
   error: 'Error codes',
-  idea: 'Types and ideas',
+  idea: 'Types and concepts',
   lesson: 'Lessons',
   field: 'Fields',
   kip: 'KIPs',
@@ -174,7 +174,7 @@ function fieldsFor(query: string, { fields }: SearchIndex): Ranked[] {
     if (!fit || seen.has(key)) return []
     seen.add(key)
     const search = `?v=${String(version)}&values=example&side=${side}&at=${path}`
-    const about = `${type.replace('[]', 'list of ')} in ${api.name} ${side}`
+    const about = `${type.replace('[]', 'array of ')} in ${api.name} ${side}`
     return [{ kind: 'field', name, about, href: apiHref(api.name, search), ...fit }]
   })
 }

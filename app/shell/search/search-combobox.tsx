@@ -120,8 +120,8 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
       </ul>
       {combobox.isOpen && matches.length === 0 && (
         <p className="search-list search-none" role="status">
-          No API, field, error code or idea fits “{visibleText(text)}”. Try a part of a name, the initials of its words
-          (<b>dtp</b> finds DescribeTopicPartitions), a number such as <b>35</b>, or a KIP.
+          No API, field, error code or concept matches “{visibleText(text)}”. Try a part of a name, the initials of its
+          words (<b>dtp</b> finds DescribeTopicPartitions), a number such as <b>35</b>, or a KIP.
         </p>
       )}
     </>

@@ -22,9 +22,7 @@ export function CopyField({ label, text, frames, showSecrets }: CopyFieldProps) 
   const field = useRef<HTMLTextAreaElement>(null)
   const copy = async (): Promise<void> => {
     const copied = await copyText(text)
-    setOutcome(
-      copied ? 'Copied' : 'The browser keeps the clipboard to itself: the text is selected, copy it with the keyboard.',
-    )
+    setOutcome(copied ? 'Copied' : 'The browser denied clipboard access. The text is selected: press Ctrl+C.')
     if (!copied) field.current?.select()
   }
   return (
@@ -46,8 +44,7 @@ export function CopyField({ label, text, frames, showSecrets }: CopyFieldProps) 
       </div>
       {showSecrets && text.includes('#') && frames.some(({ state }) => documentHasSecrets(state)) && (
         <p className="share-warning">
-          The bytes in this address hold a password or a token, also where the page hides it. Everybody who gets the
-          address can read it.
+          The bytes in this URL hold a password or a token, even if the page masks it. Anyone with the URL can read it.
         </p>
       )}
     </>

@@ -16,9 +16,7 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared;
   const { layout, part, caption } = subject
   const href = embedHref(subject, showSecrets)
   if (href === undefined)
-    return (
-      <p>This frame is more than an address can carry (1 MiB). A picture can show its beginning, or a part of it.</p>
-    )
+    return <p>This frame is too large for a URL (1 MiB). A picture can show its beginning, or a part of it.</p>
   const { height } = framePicture(layout, { width: WIDTH, ...(part && { range: part }) })
   const isField = part !== undefined && part.row >= 0 && layout.isLeaf(part.row)
   const size = Math.min(MOST_HEIGHT, Math.ceil(height * ROWS) + FOOT + (isField ? EXPLANATION : 0))
@@ -28,7 +26,7 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared;
       <p className="share-what">
         It shows {caption} without the site around it, in the reader’s theme.{' '}
         <a href={href} target="_blank" rel="noopener">
-          Look at it
+          Preview
         </a>
       </p>
       <CopyField
@@ -38,9 +36,7 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared;
         text={`<iframe src="${escaped(href)}" title="${escaped(caption)}" width="100%" height="${String(size)}" loading="lazy"></iframe>`}
       />
       {href.length > MOST_CHARACTERS && (
-        <p className="share-note">
-          Some programs cut addresses of more than 8,000 characters. A picture is safe from that.
-        </p>
+        <p className="share-note">Some programs truncate URLs of more than 8,000 characters. Use a picture there.</p>
       )}
     </>
   )

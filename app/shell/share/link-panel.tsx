@@ -34,8 +34,8 @@ export function LinkPanel({ link: { href, what, omitted }, frames, showSecrets }
       {isLong && (
         <div className="share-file">
           <p>
-            {omitted === undefined && 'Many programs cut links of more than 8,000 characters. '}A file has all bytes:
-            drop it on any page of Wirescope to open it again.
+            {omitted === undefined && 'Many programs truncate links of more than 8,000 characters. '}A file has all
+            bytes: drop it on any page of Wirescope to open it again.
           </p>
           <Button
             look="line"

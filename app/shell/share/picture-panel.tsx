@@ -21,7 +21,7 @@ import type { Shared } from './shared-frame.ts'
 
 const LOOKS = [
   { value: 'fields', label: 'Fields' },
-  { value: 'diagram', label: '32 bits a row' },
+  { value: 'diagram', label: '32 bits per row' },
 ] as const
 const THEMES = [
   { value: 'light', label: 'Light' },
@@ -67,7 +67,7 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
     <>
       <div className="share-choices">
         <Segmented label="Look" options={LOOKS} value={look} onChange={setLook} />
-        <Segmented label="Theme of the picture" options={THEMES} value={theme} onChange={setTheme} />
+        <Segmented label="Picture theme" options={THEMES} value={theme} onChange={setTheme} />
       </div>
       <div className="share-preview" tabIndex={0} role="region" aria-label="Preview">
         <Preview {...picture} />

@@ -58,7 +58,7 @@ export function CopyMenu(words: MenuWords) {
   }
   const link = {
     label: 'Link',
-    hint: shown.link ? 'to this very page, edits included' : 'opens these bytes anywhere',
+    hint: shown.link ? 'to this page, edits included' : 'opens these bytes anywhere',
     onSelect: () => void copyLink(),
   }
   const groups: readonly MenuGroup[] = [

@@ -13,10 +13,14 @@ interface BitsEditorProps {
 }
 
 const BITS = [
-  { bit: 3, name: 'append time', about: 'Timestamps are those of the append to the log, not those of the producer' },
+  { bit: 3, name: 'append time', about: 'LogAppendTime: the broker sets the timestamps, not the producer' },
   { bit: 4, name: 'transactional', about: 'The batch belongs to a transaction' },
   { bit: 5, name: 'control', about: 'The batch holds transaction markers, not data' },
-  { bit: 6, name: 'delete horizon', about: 'The base timestamp is the time from which tombstones may go' },
+  {
+    bit: 6,
+    name: 'delete horizon',
+    about: 'The base timestamp is the time after which compaction may remove tombstones',
+  },
 ]
 
 /** One choice, and one switch a bit; the other bits stay as they are. Choosing a compression compresses the records again. */

@@ -39,9 +39,9 @@ describe('parseText', () => {
   it.each([
     ['int16', '70000', 'int16 holds \u221232768 to 32767'],
     ['int8', '', 'a number is needed: int8 holds \u2212128 to 127'],
-    ['int32', '1.5', 'not a whole number: int32 holds \u22122147483648 to 2147483647'],
+    ['int32', '1.5', 'not an integer: int32 holds \u22122147483648 to 2147483647'],
     ['int64', '9223372036854775808', 'int64 holds \u22129223372036854775808 to 9223372036854775807'],
-    ['int32', '0x', 'not a whole number: int32 holds \u22122147483648 to 2147483647'],
+    ['int32', '0x', 'not an integer: int32 holds \u22122147483648 to 2147483647'],
     ['uuid', 'abc', 'a uuid is 22 characters of base64 or 32 hexadecimal digits'],
     ['bool', 'yes', 'true or false'],
   ] as const)('says why %s cannot be %j', (code, text, message) => {

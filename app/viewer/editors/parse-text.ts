@@ -50,9 +50,9 @@ function parseWhole([name, lowest, highest]: readonly [string, bigint, bigint], 
   const holds = `${name} holds ${withMinus(lowest)} to ${withMinus(highest)}`
   const match = /^([-+\u2212]?)(0x[0-9a-f_]+|[0-9_]+)$/i.exec(text.trim())
   if (match === null)
-    return { message: text.trim() === '' ? `a number is needed: ${holds}` : `not a whole number: ${holds}` }
+    return { message: text.trim() === '' ? `a number is needed: ${holds}` : `not an integer: ${holds}` }
   const digits = match[2]!.replaceAll('_', '')
-  if (digits === '' || /^0x$/i.test(digits)) return { message: `not a whole number: ${holds}` }
+  if (digits === '' || /^0x$/i.test(digits)) return { message: `not an integer: ${holds}` }
   const size = BigInt(digits)
   const value = match[1] === '-' || match[1] === '\u2212' ? -size : size
   if (value < lowest || value > highest) return { message: holds }

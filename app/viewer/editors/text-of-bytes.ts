@@ -55,7 +55,7 @@ export function bytesOfText(form: BytesForm, text: string): { value: Uint8Array 
     const value = hexDecode(digits)
     if (value) return { value }
     const half = /^[0-9a-f]*$/i.test(digits)
-    return { message: half ? 'half a byte: hex needs two digits a byte' : 'hex has the digits 0 to 9 and a to f' }
+    return { message: half ? 'half a byte: hex needs two digits per byte' : 'hex has the digits 0 to 9 and a to f' }
   }
   const value = base64Decode(text.replace(/\s/g, ''))
   return value ? { value } : { message: 'not base64: groups of four letters of A to Z, a to z, 0 to 9, + and /' }

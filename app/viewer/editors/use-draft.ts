@@ -101,7 +101,7 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
     text: draft ?? shown,
     message,
     /** Said while a value waits for Enter. */
-    hint: waiting ? 'the default is left out: Enter takes the field away' : undefined,
+    hint: waiting ? 'a default is not sent: Enter removes the field' : undefined,
     change,
     /** Shows the document's value again. */
     reset: () => setDraft(null),

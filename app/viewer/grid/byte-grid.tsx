@@ -157,7 +157,7 @@ export function ByteGrid({ label, scroller }: ByteGridProps) {
       {tools && <tools.GridFoot editor={tools.editor} layout={layout} length={length} />}
       {length < bytes.length && (
         <p className="byte-rest">
-          The first {length.toLocaleString('en')} of {bytes.length.toLocaleString('en')} bytes are drawn.
+          The first {length.toLocaleString('en')} of {bytes.length.toLocaleString('en')} bytes are shown.
         </p>
       )}
     </div>

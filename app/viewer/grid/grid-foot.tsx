@@ -101,7 +101,7 @@ function WritingBar({ editor, writer }: { readonly editor: GridEditor; readonly 
           {action(writing.lengths ? 'Leave them as they were' : 'Leave it as it was', () => writer.choose('leave'))}
         </span>
       )}
-      {isLeft && <span>{action('Let lengths and checksums follow', () => writer.choose('follow'))}</span>}
+      {isLeft && <span>{action('Update lengths and checksums', () => writer.choose('follow'))}</span>}
       {mended && !isLeft && (
         <span>A length or checksum is as you typed it. {action('Fix lengths and checksums', () => writer.mend())}</span>
       )}

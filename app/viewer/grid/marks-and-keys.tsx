@@ -31,8 +31,8 @@ interface MarksAndKeysProps extends MarkArea {
 
 /** Screen readers say it when the grid gets the keyboard. */
 const KEYS =
-  'Arrow keys go by byte and row, [ and ] by field, Enter goes to the tree. Hexadecimal digits write over the bytes. ' +
-  'I inserts bytes, T writes text, G goes to an offset, Control F finds, Escape takes back what was written.'
+  'Arrow keys go by byte and row, [ and ] by field, Enter goes to the tree. Hexadecimal digits overwrite the bytes. ' +
+  'I inserts bytes, T writes text, G goes to an offset, Control F finds, Escape reverts.'
 
 export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady, ...area }: MarksAndKeysProps) {
   const shown = useShownBytes()

@@ -67,7 +67,7 @@ export function ReadAs({ layout, document, row, stop = false }: ReadAsProps) {
           document.replace({ formats: next })
         }}
       >
-        <option value="">{chosen === '' ? 'Read as' : 'As found'}</option>
+        <option value="">{chosen === '' ? 'Read as' : 'Automatic'}</option>
         {kind === 'bytes' && <option value="bytes">Bytes</option>}
         {!known && chosen !== '' && chosen !== 'bytes' && <option value={chosen}>{labelOf(chosen)}</option>}
         {groups.map((group) => (
@@ -109,7 +109,7 @@ function groupsFor(bytes: Uint8Array): ReadingGroup[] {
     else groups.set(format.group, [format])
   }
   const rest = [...groups].map(([group, formats]) => ({ name: GROUP_WORDS[group] ?? group, formats }))
-  return fitting.length === 0 ? rest : [{ name: 'What these bytes look like', formats: fitting }, ...rest]
+  return fitting.length === 0 ? rest : [{ name: 'Detect the format', formats: fitting }, ...rest]
 }
 
 const topicGroups = (): ReadingGroup[] => [
