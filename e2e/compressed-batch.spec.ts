@@ -4,9 +4,9 @@ import { expectHex, grid, hex, openApi, row, tree } from './support/workbench.ts
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const RECORDS = `${BATCH}.compressedRecords`
 
-const space = (page: Page) => page.locator(`[data-space="${RECORDS}"]`)
-/** A row of the tree of the decompressed bytes. */
-const inside = (page: Page, path: string) => space(page).locator(`[data-path="${path}"]`)
+const compressed = (page: Page) => row(page, 'request', RECORDS)
+const inside = (page: Page, path: string) => row(page, 'request', path)
+const gridSwitch = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 
 /** A Produce request of two records, compressed by choosing so in the attributes. */
 async function openCompressed(page: Page, codec: string): Promise<void> {
@@ -16,32 +16,31 @@ async function openCompressed(page: Page, codec: string): Promise<void> {
   await expect(row(page, 'request', `${BATCH}.records[1].value`)).toContainText('teapot')
   await row(page, 'request', `${BATCH}.attributes`).click()
   await row(page, 'request', `${BATCH}.attributes`).getByRole('combobox', { name: 'Compression' }).selectOption(codec)
-  await expect(row(page, 'request', RECORDS)).toBeVisible()
+  await expect(compressed(page)).toHaveAttribute('aria-expanded', 'true')
 }
 
-async function openSpace(page: Page): Promise<void> {
-  await row(page, 'request', RECORDS).click()
-  await row(page, 'request', RECORDS).getByRole('button', { name: /^Open/ }).click()
-  await expect(space(page).getByRole('grid')).toBeVisible()
-}
-
-test('a zstd batch opens beside its compressed bytes, with both sizes', async ({ page }) => {
+test('a zstd batch opens by itself in the same tree, and the grid follows the selection', async ({ page }) => {
   await openCompressed(page, 'zstd')
   await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('matches')
-  await openSpace(page)
-  await expect(space(page)).toContainText(/zstd: \d+ → 138 bytes/)
+  await expect(compressed(page)).toContainText(/zstd\d+ bytes→ 138 bytes/)
   await expect(inside(page, `${BATCH}.records[0].value`)).toContainText('kettle')
   await expect(inside(page, `${BATCH}.records[1].value`)).toContainText('teapot')
   // Offsets count from the first decompressed byte.
   await expect(inside(page, `${BATCH}.records[0].length`)).toContainText('0000')
+  const [wire, box] = [await hex(page, 'request'), await tree(page, 'request').boundingBox()]
+  await inside(page, `${BATCH}.records[0].length`).click()
+  await expect(gridSwitch(page, 'Decompressed')).toHaveAttribute('aria-pressed', 'true')
+  expect(await hex(page, 'request')).toHaveLength(2 * 138)
+  expect(await tree(page, 'request').boundingBox()).toEqual(box)
+  await gridSwitch(page, 'Wire').click()
+  await expectHex(page, 'request', wire)
 })
 
 test('what is selected in a compressed batch is copied like all other bytes', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openCompressed(page, 'gzip')
-  await openSpace(page)
   await inside(page, `${BATCH}.records[1].key`).locator('.row-name').click()
-  await space(page).getByRole('button', { name: 'Copy the decompressed bytes as' }).click()
+  await page.getByRole('button', { name: 'Copy the request as' }).click()
   await page.getByRole('menuitemradio', { name: /^key, 10 bytes/ }).click()
   await page.getByRole('menuitem', { name: 'Python', exact: true }).click()
   await expect
@@ -57,7 +56,6 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
   browser,
 }) => {
   await openCompressed(page, 'zstd')
-  await openSpace(page)
   const before = await hex(page, 'request')
   const crc = await row(page, 'request', `${BATCH}.crc`).locator('.row-value').textContent()
   const value = `${BATCH}.records[0].value`
@@ -65,9 +63,10 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
   await expect(page).toHaveURL(/open=.*compressedRecords/)
   await expect(page).toHaveURL(/at=.*records\[0\]\.value/)
   const address = page.url()
+  await gridSwitch(page, 'Wire').click()
   const text = inside(page, value).getByRole('textbox')
   await text.fill('{"item":"samovar","quantity":100}')
-  await expect(space(page)).toContainText(/zstd: \d+ → 141 bytes/)
+  await expect(compressed(page)).toContainText(/zstd\d+ bytes→ 141 bytes/)
   await expect(grid(page, 'request').locator('.mark-changed').first()).toBeVisible()
   await expect(row(page, 'request', `${BATCH}.crc`)).not.toContainText(crc ?? '')
   await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('matches')
@@ -79,20 +78,20 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
   const context = await browser.newContext()
   const other = await context.newPage()
   await other.goto(page.url())
-  await expectHex(other, 'request', after)
   await expect(inside(other, value)).toHaveAttribute('aria-selected', 'true')
-  await expect(space(other)).toContainText(/zstd: \d+ → 141 bytes/)
+  await expect(compressed(other)).toContainText(/zstd\d+ bytes→ 141 bytes/)
+  await gridSwitch(other, 'Wire').click()
+  await expectHex(other, 'request', after)
   await context.close()
 
   await page.getByRole('button', { name: 'Undo' }).click()
   await expectHex(page, 'request', before)
-  await expect(space(page)).toContainText('→ 138 bytes')
+  await expect(compressed(page)).toContainText('→ 138 bytes')
   await expect(inside(page, value)).toContainText('kettle')
 })
 
 test('records are added, duplicated and removed inside', async ({ page }) => {
   await openCompressed(page, 'gzip')
-  await openSpace(page)
   await inside(page, `${BATCH}.records[1]`).click()
   await page.keyboard.press('Control+d')
   await expect(inside(page, `${BATCH}.records[2].value`)).toContainText('teapot')
@@ -105,17 +104,16 @@ test('records are added, duplicated and removed inside', async ({ page }) => {
   await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('matches')
 })
 
-test('a space is opened by key, closed by its button, and goes with its batch', async ({ page }) => {
+test('decompressed records fold by key, and go with their batch', async ({ page }) => {
   await openCompressed(page, 'snappy')
   await row(page, 'request', RECORDS).click()
   await tree(page, 'request').first().focus()
   await page.keyboard.press('Enter')
-  await expect(space(page).getByRole('grid')).toBeVisible()
-  await space(page).getByRole('button', { name: 'Close the decompressed bytes' }).click()
-  await expect(space(page)).toHaveCount(0)
-  await openSpace(page)
+  await expect(inside(page, `${BATCH}.records[0]`)).toHaveCount(0)
+  await page.keyboard.press('Enter')
+  await inside(page, `${BATCH}.records[0]`).click()
   await page.getByRole('button', { name: 'Reset' }).click()
-  await expect(space(page)).toHaveCount(0)
+  await expect(gridSwitch(page, 'Wire')).toHaveCount(0)
 })
 
 test('compression and magic are chosen by name, and the records go along', async ({ page }) => {
@@ -137,9 +135,9 @@ test('compression and magic are chosen by name, and the records go along', async
 test('in a low window, a byte inside and its row are in view together', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 600 })
   await openCompressed(page, 'gzip')
-  await openSpace(page)
-  const selected = space(page).locator('.tree-row.is-selected')
-  for (const run of [space(page).locator('.run').first(), space(page).locator('.run').last()]) {
+  await gridSwitch(page, 'Decompressed').click()
+  const selected = page.locator('.tree-row.is-selected')
+  for (const run of [grid(page, 'request').locator('.run').first(), grid(page, 'request').locator('.run').last()]) {
     await run.click()
     await expect(selected).toBeInViewport({ ratio: 1 })
     // Nothing covers it.

@@ -22,11 +22,10 @@ async function linkTo(value: Uint8Array): Promise<string> {
   return `?v=9${linkedRequest(encodeFrame({ side: 'request', apiKey: PRODUCE, version: 9, body }))}`
 }
 
-const space = (page: Page) => page.locator(`[data-space="${RECORDS}"]`)
+const compressed = (page: Page) => row(page, 'request', RECORDS)
 
 async function open(page: Page): Promise<void> {
-  await row(page, 'request', RECORDS).click()
-  await row(page, 'request', RECORDS).getByRole('button', { name: /^Open/ }).click()
+  await row(page, 'request', RECORDS).getByRole('button', { name: 'Decompress' }).click()
 }
 
 test('a batch of some hundred kilobytes is taken apart by a worker', async ({ page }) => {
@@ -37,8 +36,8 @@ test('a batch of some hundred kilobytes is taken apart by a worker', async ({ pa
   const worker = page.waitForEvent('worker')
   await open(page)
   expect((await worker).url()).toContain('decompress-worker')
-  await expect(space(page).locator(`[data-path="${BATCH}.records[0].value"]`)).toBeVisible()
-  await expect(space(page)).toContainText('400,0')
+  await expect(page.locator(`[data-path="${BATCH}.records[0].value"]`)).toBeVisible()
+  await expect(compressed(page)).toContainText('400,0')
 })
 
 test('little that comes to much is taken apart by a worker too', async ({ page }) => {
@@ -46,16 +45,16 @@ test('little that comes to much is taken apart by a worker too', async ({ page }
   const worker = page.waitForEvent('worker')
   await open(page)
   expect((await worker).url()).toContain('decompress-worker')
-  await expect(space(page)).toContainText(/8,388,6\d\d bytes/)
+  await expect(compressed(page)).toContainText(/8,388,6\d\d bytes/)
 })
 
 test('what is over the limit is said, and read further when asked for', async ({ page }) => {
   await openApi(page, 'Produce', await linkTo(new Uint8Array(65 * MIB)))
   await open(page)
-  await expect(space(page)).toContainText('67,108,864 bytes')
-  const more = space(page).getByRole('button', { name: 'Read up to 256 MiB' })
+  await expect(page.locator('.problems')).toContainText('67,108,864 bytes')
+  const more = compressed(page).getByRole('button', { name: 'Read up to 256 MiB' })
   await more.click()
-  await expect(space(page)).toContainText(/68,157,4\d\d bytes/)
+  await expect(compressed(page)).toContainText(/68,157,4\d\d bytes/)
   await expect(more).toHaveCount(0)
 })
 
@@ -69,14 +68,14 @@ test('the records of a very large batch are laid out when somebody opens them, a
   const frame = encodeFrame({ side: 'request', apiKey: PRODUCE, version: 9, body })
   await openApi(page, 'Produce', `?v=9${linkedRequest(frame)}`)
   const closed = `${BATCH}.records`
-  await row(page, 'request', closed).click()
-  await row(page, 'request', closed).getByRole('button', { name: /^Open/ }).click()
-  const opened = page.locator(`[data-space="${closed}"]`)
+  await row(page, 'request', closed).getByRole('button', { name: 'Show records' }).click()
+  const opened = page.getByRole('tree').first()
   await expect(opened).toContainText('Record[0]')
   const delta = opened.locator(`[data-path="${BATCH}.records[0].offsetDelta"]`)
   await delta.click()
   await delta.getByRole('textbox').fill('9')
   await delta.getByRole('textbox').press('Enter')
   await expect(delta).toContainText('9')
+  await page.keyboard.press('PageUp')
   await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('matches')
 })

@@ -17,7 +17,7 @@ test('a compact string is taken apart: length, one less, text', async ({ page })
   await openProduce(page, 'body.TopicData[0].Name')
   await expect(readout(page).locator('.crumbs')).toHaveText('RequestTopicData[0]Name')
   await expect(readout(page).locator('.run-big')).toHaveText(['07', '6f 72 64 65 72 73'])
-  await expect(steps(page)).toHaveText([/07.*00000111.*unsigned 7/, /7 − 1.*6 bytes/, /6f…73.*UTF-8/])
+  await expect(steps(page)).toHaveText([/Varint 00000111 = 7/, /7 − 1.*6 bytes/, /UTF-8/])
 })
 
 test('the steps follow what is typed', async ({ page }) => {
@@ -34,22 +34,23 @@ test('a negative number is shown in two’s complement', async ({ page }) => {
 
 test('a checksum names the bytes that it covers and whether it holds', async ({ page }) => {
   await openProduce(page, `${BATCH}.crc`)
-  await expect(steps(page)).toHaveText([/highest byte first/, /CRC-32C of what follows.*from 0040/, /The same number/])
+  await expect(steps(page)).toHaveText([/Big-endian/, /CRC-32C from attributes.*0040 to/, /Matches/])
 })
 
 test('a delta is added to the base of its batch', async ({ page }) => {
   await openProduce(page, `${BATCH}.records[1].offsetDelta`)
-  await expect(steps(page)).toHaveText([/00000010/, /zigzag.*2 is even.*= 1/, /base offset.*0 \+ 1 = offset 1/])
+  await expect(steps(page)).toHaveText([/00000010/, /Zigzag.*2 is even.*= 1/, /Base offset.*0 \+ 1 = offset 1/])
 })
 
 test('a group says what it consists of', async ({ page }) => {
   await openProduce(page, 'header')
-  await expect(readout(page).getByRole('heading', { name: 'What these bytes consist of' })).toBeVisible()
-  await expect(steps(page)).toContainText('5 parts, one after the other, in bytes: request_api_key 2')
+  await expect(readout(page).getByRole('heading', { name: 'Parts' })).toBeVisible()
+  await expect(steps(page)).toContainText('5 parts with sizes in bytes: request_api_key 2')
 })
 
 test('versions tell where a field ends and what is new there', async ({ page }) => {
   await openProduce(page, 'body.TopicData[0].Name')
+  await page.getByRole('button', { name: 'More details' }).click()
   await expect(readout(page).locator('.version-spans li')).toHaveText([
     '0 to 8, int16 length',
     '9 to 12, compact length',
@@ -61,6 +62,7 @@ test('a structure inside a bytes field has versions and words of its own', async
   await openApi(page, 'SyncGroup', '?v=5')
   await fill(page, 'response')
   await row(page, 'response', 'body.Assignment.AssignedPartitions[0].Topic').locator('.row-name').click()
+  await page.getByRole('button', { name: 'More details' }).click()
   await expect(readout(page)).toContainText('Versions of ConsumerProtocolAssignment')
   await expect(readout(page).locator('.node-meaning p')).not.toBeEmpty()
 })
