@@ -98,7 +98,7 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   },
   'the whole readout': async (page) => {
     await select(page)
-    await press(page, 'All details')
+    await press(page, 'More details')
   },
   'an open menu': async (page) => {
     await openApi(page, 'OffsetDelete')

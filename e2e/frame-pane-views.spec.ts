@@ -5,7 +5,7 @@ import { linkedRequest } from './support/link.ts'
 import { fill, grid, openApi, row, tree } from './support/workbench.ts'
 
 const readout = (page: Page): Locator => page.getByRole('complementary', { name: 'Selected field' })
-const details = (page: Page): Locator => readout(page).getByRole('button', { name: 'All details' })
+const details = (page: Page): Locator => readout(page).getByRole('button', { name: 'More details' })
 
 /** Lays out the page as a browser does before it prints. */
 async function print(page: Page): Promise<void> {

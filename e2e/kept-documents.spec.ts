@@ -43,7 +43,7 @@ test('a link that only names an API shows the edits that this tab has there; a n
   await openApi(page, 'OffsetDelete')
   await editGroup(page, 'shop')
   await goHome(page)
-  const link = page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0 Thirty bytes' })
+  const link = page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0 A short request' })
   await link.click()
   await expectHex(page, 'request', SHOP)
   await goHome(page)
@@ -65,7 +65,7 @@ test('a link that is clicked before the scripts are there leads to the edits of 
   await page.route('**/assets/*.js', (route) => route.abort())
   await page.reload()
   await page.unroute('**/assets/*.js')
-  await page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0 Thirty bytes' }).click()
+  await page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0 A short request' }).click()
   await expectHex(page, 'request', SHOP)
 })
 

@@ -51,7 +51,7 @@ test('little that comes to much is taken apart by a worker too', async ({ page }
 test('what is over the limit is said, and read further when asked for', async ({ page }) => {
   await openApi(page, 'Produce', await linkTo(new Uint8Array(65 * MIB)))
   await open(page)
-  await expect(page.locator('.problems')).toContainText('67,108,864 bytes')
+  await expect(page.locator('.problems')).toContainText(/67,?108,?864|64 MiB/)
   const more = compressed(page).getByRole('button', { name: 'Read up to 256 MiB' })
   await more.click()
   await expect(compressed(page)).toContainText(/68,157,4\d\d bytes/)

@@ -18,7 +18,7 @@ test('an error code has its name and sentence, and beside it what the field is f
   await openApi(page, 'Heartbeat', '?v=4')
   await type(page, 'response', 'body.ErrorCode', '27')
   await expect(readout(page).locator('.node-meaning')).toContainText('REBALANCE_IN_PROGRESS')
-  await expect(readout(page).locator('.node-meaning')).toContainText(/try again/)
+  await expect(readout(page).locator('.node-meaning')).toContainText('Not retriable.')
   await expect(readout(page).locator('.node-meaning .is-field')).not.toBeEmpty()
   await row(page, 'response', 'body.ThrottleTimeMs').locator('.row-name').click()
   const words = row(page, 'response', 'body.ErrorCode').locator('.row-words')
@@ -49,7 +49,7 @@ test('authorized operations are switches', async ({ page }) => {
   await operations.locator('.row-name').click()
   await operations.getByRole('button', { name: 'ALTER', exact: true }).click()
   await expect(readout(page).locator('.node-value')).toHaveText(/^128\b/)
-  await expect(readout(page).locator('.node-steps')).toContainText('bit 7')
+  await expect(readout(page).locator('.node-steps')).toContainText('Bit 7')
 })
 
 test('"About" tells what the API is for, since when it exists, and why its headers have their versions', async ({

@@ -48,7 +48,7 @@ for (const [name, query] of SMALL)
       await expect(grid(page, side).locator('.byte-row').last()).toBeVisible()
       await expect(tree(page, side).locator('.tree-row:not(.is-adder)').last()).toBeVisible()
     }
-    await expect(page.getByRole('list', { name: 'Colours of the seven regions' })).toBeVisible()
+    await expect(page.getByRole('list', { name: 'Legend' })).toBeVisible()
     await expect(page.getByRole('button')).toHaveCount(0)
     expect(await cut(page)).toEqual([])
   })

@@ -71,16 +71,14 @@ test('a request log becomes frames, and says where an empty batch replaces what 
   ).toHaveAttribute('aria-selected', 'true')
 })
 
-test('a compressed batch of a record set opens beside it', async ({ page }) => {
+test('a compressed batch of a record set opens in its tree', async ({ page }) => {
   // Two records, packed with gzip.
   await paste(
     page,
     'AAAAAAAAAAAAAABbAAAAAAKYthKHAAEAAAABAAABkeBa+BgAAAGR4Fr4GP//////////////////AAAAAh+LCAAAAAAAAgOTYmBgYMrmSa9SyM9LZZACciC8kvJ8BgCGmtsfHAAAAA==',
   )
   await page.getByRole('tree').getByRole('treeitem').filter({ hasText: 'compressed records' }).click()
-  await page.getByRole('complementary', { name: 'Selected field' }).getByRole('button', { name: 'Open' }).click()
-  const opened = page.getByRole('region', { name: /^Decompressed/ })
-  await expect(opened.getByRole('tree').locator('[data-path="records.batch[0].records[1].value"]')).toBeVisible()
+  await expect(page.getByRole('tree').locator('[data-path="records.batch[0].records[1].value"]')).toBeVisible()
 })
 
 test('reading a text is shown and can be stopped', async ({ page }) => {

@@ -45,7 +45,7 @@ test('a delta is added to the base of its batch', async ({ page }) => {
 test('a group says what it consists of', async ({ page }) => {
   await openProduce(page, 'header')
   await expect(readout(page).getByRole('heading', { name: 'Parts' })).toBeVisible()
-  await expect(steps(page)).toContainText('5 parts with sizes in bytes: request_api_key 2')
+  await expect(steps(page)).toContainText('5 parts: request_api_key 2')
 })
 
 test('versions tell where a field ends and what is new there', async ({ page }) => {

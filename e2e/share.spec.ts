@@ -39,7 +39,7 @@ test('a long link offers a file, and the page opens it again', async ({ page }) 
   await mechanism.getByRole('textbox').fill(noise)
   await page.keyboard.press('Enter')
   await share(page)
-  await expect(dialog(page)).toContainText('cut links')
+  await expect(dialog(page)).toContainText('truncate links')
   const [, edited] = (await link.inputValue()).split('#')
   const { name, bytes } = await saved(page, 'Save as a file')
   expect(name).toBe('SaslHandshake-v1.jsonl')
@@ -67,7 +67,7 @@ async function withArticle(body: string, use: (address: string) => Promise<void>
 
 for (const [what, query, parts] of [
   ['a frame', '', ['correlation_id', '"orders"']],
-  ['one field', '&side=request&at=body.Acks', ['-1, all in-sync replicas', 'The leader answers']],
+  ['one field', '&side=request&at=body.Acks', ['-1, all in-sync replicas', 'The leader responds']],
 ] as const)
   test(`the code of an embed shows ${what} in another page with a strict policy`, async ({ page }) => {
     await openApi(page, 'Produce', `?v=9&values=example${query}`)
@@ -104,7 +104,7 @@ test('the code of an embed has the height of what it shows', async ({ page }) =>
     await withArticle(code, async (address) => {
       await page.goto(address)
       const main = page.frameLocator('iframe').locator('main.embed')
-      if (part.endsWith('Acks')) await expect(main).toContainText('The leader answers')
+      if (part.endsWith('Acks')) await expect(main).toContainText('The leader responds')
       const shown = await main.evaluate((element) => element.getBoundingClientRect().height)
       expect(shown, part).toBeLessThanOrEqual(height)
       expect(shown, part).toBeGreaterThan(height - 90)
@@ -189,7 +189,6 @@ test('a field in compressed records of a pasted record set is embedded, and so a
   const records = [{ key: null, value: utf8Encode('inner word') }]
   await paste(page, hexEncode(await encodeRecords([{ attributes: 4, records }])))
   await page.locator('[data-path$=compressedRecords]').last().click()
-  await page.getByRole('button', { name: 'Open', exact: true }).first().click()
   await page.locator('[data-path$="records[0].value"]').first().click()
   await share(page, 'Embed')
   expect(await embedded(page)).toContain('"inner word"')

@@ -83,7 +83,7 @@ test('a checksum follows, or stays as it was; one that is written over stays unt
   await expect(crc).not.toContainText('matches')
   await bar(page).getByRole('button', { name: 'Fix lengths and checksums' }).click()
   await expect(crc).toContainText('matches')
-  await expectValue(page, 'request', `${BATCH}.records[0].value`, '[\\"item')
+  await expectValue(page, 'request', `${BATCH}.records[0].value`, '["item')
 })
 
 test('where the bytes no longer decode, the tree keeps what is before the break', async ({ page }) => {

@@ -47,9 +47,9 @@ it('an error code is named, with whether clients try again', () => {
     return valueWords(layout, layout.row(`${TOPIC}.ErrorCode`))
   }
   expect(wordsOf(5)).toMatchObject({ name: 'LEADER_NOT_AVAILABLE' })
-  expect(wordsOf(5)?.about).toMatch(/\. Clients may try again\.$/)
+  expect(wordsOf(5)?.about).toMatch(/\. Retriable\.$/)
   expect(wordsOf(29)).toMatchObject({ name: 'TOPIC_AUTHORIZATION_FAILED' })
-  expect(wordsOf(29)?.about).toMatch(/\. Clients do not try again by themselves\.$/)
+  expect(wordsOf(29)?.about).toMatch(/\. Not retriable\.$/)
   const layout = metadata(5)
   expect(valueWords(layout, layout.row(`${TOPIC}.Name`))).toBeUndefined()
 })

@@ -39,7 +39,7 @@ const CLAIMS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<st
     },
     'no key and no headers': {
       [`${PRODUCED}.records[0].key`]: 'null',
-      [`${PRODUCED}.records[0].headerCount`]: '0',
+      [`${PRODUCED}.records[0].headerCount`]: '0 (zigzag)',
     },
     'which is zero': {
       'body.TopicData[0].PartitionData[0]._tags': '0',
@@ -63,16 +63,16 @@ const CLAIMS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<st
   batch: {
     'two records': { [`${PRODUCED}.recordCount`]: '2' },
     'The first has a header': {
-      [`${PRODUCED}.records[0].headerCount`]: '1',
-      [`${PRODUCED}.records[1].headerCount`]: '0',
+      [`${PRODUCED}.records[0].headerCount`]: '1 (zigzag)',
+      [`${PRODUCED}.records[1].headerCount`]: '0 (zigzag)',
     },
     'has the next offset': {
-      [`${PRODUCED}.records[0].offsetDelta`]: '0, offset 0',
-      [`${PRODUCED}.records[1].offsetDelta`]: '1, offset 1',
+      [`${PRODUCED}.records[0].offsetDelta`]: '0 (zigzag), offset 0',
+      [`${PRODUCED}.records[1].offsetDelta`]: '1 (zigzag), offset 1',
     },
   },
   compression: { 'twenty times': { [`${PRODUCED}.recordCount`]: '20' } },
-  group: { 'a group with one member': { 'body.Assignments.length': '1' } },
+  group: { 'a group with one member': { 'body.Assignments.length': '1 element (stored as N+1)' } },
   transaction: {
     'takes an offset': { [`${FETCHED}.batch[0].baseOffset`]: '23', [`${FETCHED}.batch[1].baseOffset`]: '24' },
     'was committed': { [`${FETCHED}.batch[1].records[0].key.Type`]: '1, COMMIT' },

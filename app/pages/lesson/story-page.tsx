@@ -3,6 +3,7 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import { listApis } from '../../../codec/index.ts'
 import { apiHref, lessonHref, PASTE_HREF, type Visit } from '../../shell/router.ts'
 import { LESSONS, STORY as LESSON } from '../../text/lessons.ts'
+import { Legend } from '../../viewer/legend.tsx'
 import { Exchange } from './exchange.tsx'
 import { fillText } from './fill-text.ts'
 import { layoutOf } from './frame-text.tsx'
@@ -98,6 +99,7 @@ export function StoryPage({ visit }: { readonly visit: Visit }) {
         <span>broker</span>
         <span>reader</span>
       </p>
+      <Legend />
       <ol className="story">
         {STORY.map((exchange, i) => (
           <Exchange

@@ -66,15 +66,19 @@ describe('a link', () => {
     ['a fragment of another site', () => follow('#top'), /not an edited document/],
     ['a format of the future', () => follow('#7.abc'), /format 7/],
     ['letters that are not base64url', () => follow('#1.ab*d'), /base64url/],
-    ['a stream that is cut short', () => follow(packed(new Uint8Array(900).fill(3)).slice(0, -3)), /cut short|unpack/],
+    [
+      'a stream that is cut short',
+      () => follow(packed(new Uint8Array(900).fill(3)).slice(0, -3)),
+      /truncated|decompress/,
+    ],
     ['a bomb', () => follow(packed(new Uint8Array(LINK_LIMIT * 8))), /1 MiB/],
-    ['a block of no side', () => follow(packed(Uint8Array.of(9, 0, 0, 0, 0))), /not a request/],
+    ['a block of no side', () => follow(packed(Uint8Array.of(9, 0, 0, 0, 0))), /no request or response/],
     [
       'a block longer than what is there',
       () => follow(packed(Uint8Array.of(0, 0xff, 0xff, 0xff, 0xff, 1))),
-      /not a request/,
+      /no request or response/,
     ],
-    ['one side twice', () => follow(packed(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 0))), /not a request/],
+    ['one side twice', () => follow(packed(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 0))), /no request or response/],
   ])('with %s is broken, and says how', (_, followed, sentence) => {
     expect(followed()).toMatchObject({ broken: expect.stringMatching(sentence) as string })
   })

@@ -20,19 +20,19 @@ const steps = (path: string): string[] =>
 describe('the derivation of a value', () => {
   test('takes a compact string apart', () => {
     expect(steps('body.TopicData[0].Name')).toEqual([
-      '07: is 00000111. The top bit is 0, so the varint ends here: unsigned 7.',
-      '7 − 1: Written is the number plus one: 6 bytes.',
-      '6f…73: The text in UTF-8, one byte a character.',
+      'Varint: 00000111 = 7; a top bit of 0 ends it.',
+      'Stored as N+1: 7 − 1 = 6 bytes.',
+      'UTF-8: one byte per character.',
     ])
   })
   test('says why a null is null', () => {
     expect(steps('body.TransactionalId')).toEqual([
-      '00: is 00000000. The top bit is 0, so the varint ends here: unsigned 0.',
-      '0: Written is the number plus one, so that 0 can mean null.',
+      'Varint: 00000000 = 0; a top bit of 0 ends it.',
+      'Stored as N+1: 0 means null.',
     ])
   })
   test('reads numbers from the highest byte on', () => {
-    expect(steps('body.TimeoutMs')).toEqual(['00 00 75 30: highest byte first: 117 × 256 + 48 = 30000.'])
+    expect(steps('body.TimeoutMs')).toEqual(['Big-endian: 117 × 256 + 48 = 30000.'])
     expect(steps('body.Acks')[1]).toBe('top bit 1: negative, in two’s complement: 65535 − 2¹⁶ = −1.')
   })
 })
@@ -82,10 +82,10 @@ describe('where a row is', () => {
       'frame.size',
     ]
     expect(formats.map((words) => recordFormat({ ...sync.shape(0), role: 'field', words })?.slice(0, 14))).toEqual([
-      'In record batc',
-      'In record batc',
-      'In messages of',
-      'In messages of',
+      'Record batches',
+      'Record batches',
+      'Message format',
+      'Message format',
       undefined,
       undefined,
     ])

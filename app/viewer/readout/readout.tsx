@@ -42,6 +42,7 @@ export function Readout({ shown, isExpanded }: ReadoutProps) {
       </p>
     )
   const { layout, row } = node
+  const type = labelType(layout.shape(row))
   const isPreview = layout !== selected?.layout || row !== selected.row
   return (
     <div className="readout" data-open={isExpanded}>
@@ -49,10 +50,8 @@ export function Readout({ shown, isExpanded }: ReadoutProps) {
         {!isPreview && selection?.note !== undefined && <p className="readout-note">{selection.note}</p>}
         <Crumbs {...node} isPreview={isPreview} />
         <p className="node-place">
-          {[labelType(layout.shape(row)), plural(layout.end(row) - layout.start(row), 'byte')]
-            .filter(Boolean)
-            .join(', ')}{' '}
-          at <code>{hexDigits(layout.start(row))}</code>
+          {type !== '' && <span className="node-type">{type}, </span>}
+          {plural(layout.end(row) - layout.start(row), 'byte')} at <code>{hexDigits(layout.start(row))}</code>
         </p>
         {isPreview && <p className="readout-tools">Preview</p>}
         {selected && (

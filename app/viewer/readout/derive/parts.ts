@@ -7,13 +7,14 @@ const MOST_NAMED = 6
 /** What a row consists of, in order, with the bytes of each part. The `first` parts, which are explained already, are left out. */
 export function partsStep(layout: Layout, row: number, noun = 'part', first = 0): Step {
   const parts = layout.children(row).slice(first)
-  if (parts.length === 0) return { about: 'Empty', text: `with no ${noun}.` }
+  const size = count(parts[0] === undefined ? 0 : layout.end(row) - layout.start(parts[0]), 'byte')
+  if (parts.length === 0) return { about: size, text: first === 0 ? 'of content.' : 'follow.' }
   const named = parts
     .slice(0, MOST_NAMED)
     .map((part) => `${partName(layout, part)} ${String(layout.end(part) - layout.start(part))}`)
   const rest = parts.length - named.length
   const list = rest > 0 ? `${named.join(', ')}, and ${String(rest)} more` : named.join(', ')
-  return { about: count(parts.length, noun), text: `with sizes in bytes: ${list}.` }
+  return { about: size, text: `in ${count(parts.length, noun)}: ${list}.` }
 }
 
 /** For an element: only its number. */
