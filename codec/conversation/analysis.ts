@@ -94,7 +94,7 @@ export class ConversationAnalysis {
   }
 
   exchangeAt(first: number): Exchange {
-    return Object.assign(this.inspection.exchangeAt(first), { isAwaited: () => this.isAwaited(first) })
+    return this.inspection.exchangeAt(first, this.isLive ? () => this.isAwaited(first) : undefined)
   }
 
   /** Undefined until the search has come to the frame. */

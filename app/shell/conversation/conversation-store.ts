@@ -89,6 +89,7 @@ export class Conversation {
   /** Reads files in place of what is open. */
   open(files: readonly File[], { filter, selected, tab = 'overview' }: FirstView): void {
     this.#begin({ files, filter, tab }, selected)
+    if (tab === 'overview') this.watchOverview(true)
     this.#send((reader) => reader.open(files, filter))
   }
 

@@ -15,6 +15,8 @@ import { pause, TURN } from './turns.ts'
 import type { Overview } from './types.ts'
 
 const INTERVALS = 120
+/** The first overview has only these, so that it appears at once. */
+const FIRST_ROWS = 200
 /** In microseconds. Time ranges are whole milliseconds. */
 const MIN_STEP = 1000
 /** While input arrives, the worker rests this many times as long as a run took. */
@@ -22,6 +24,7 @@ const REST_FACTOR = 4
 
 export class OverviewRun {
   #isWatched = false
+  #hasShown = false
   #isRunning = false
   #isStale = false
   #isUrgent = false
@@ -45,13 +48,14 @@ export class OverviewRun {
   update(isUrgent = this.isFinal()): void {
     this.#isStale = true
     this.#isUrgent ||= isUrgent
-    if (this.#isWatched && !this.#isRunning && (this.#isUrgent || this.#rest === undefined)) void this.#run()
+    if (this.#isWatched && !this.#isRunning && (this.#isUrgent || !this.#hasShown || this.#rest === undefined))
+      void this.#run()
   }
 
   async #run(): Promise<void> {
     clearTimeout(this.#rest)
     this.#isRunning = true
-    await pause()
+    await (this.#hasShown ? pause() : Promise.resolve())
     this.#isStale = this.#isUrgent = false
     const started = performance.now()
     const overview = await this.#compute()
@@ -69,7 +73,9 @@ export class OverviewRun {
     const isFinal = this.isFinal()
     const { scale, totals } = this.#countByTime()
     const traffic = new Traffic(inspection, scale)
-    const frames = shown.rows.firstFrames()
+    const frames = shown.rows.firstFrames(0, this.#hasShown || isFinal ? Infinity : FIRST_ROWS)
+    this.#isStale ||= !this.#hasShown && frames.length > 0
+    this.#hasShown ||= frames.length > 0
     const groups = new Set<string>()
     for (let i = 0, end = performance.now() + TURN; i < frames.length; i++) {
       if (frames[i]! >= inspection.list.first) traffic.add(frames[i]!)

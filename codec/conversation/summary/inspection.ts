@@ -17,6 +17,7 @@ type FrameHook = (frame: SeenFrame) => void
 const BLOCK_BITS = 12
 const BLOCK_SIZE = 1 << BLOCK_BITS
 
+const never = (): boolean => false
 const noBytes = (): readonly Uint8Array[] => []
 
 /** Compression ratios and the keys in compressed batches need `loadCodecs` first. */
@@ -102,7 +103,7 @@ export class Inspection {
   }
 
   /** The exchange that begins with this frame, without its bytes. */
-  exchangeAt(first: number): Exchange {
+  exchangeAt(first: number, isAwaited = never): Exchange {
     const { list } = this
     const request = list.isResponse(first) ? -1 : first
     const response = request < 0 ? first : list.partner(first)
@@ -110,7 +111,16 @@ export class Inspection {
     const other = request < 0 ? undefined : this.factsOf(response)
     const facts = !own ? [] : other ? [own, other] : [own]
     const isLost = (): boolean => this.lost.has(first)
-    return { list, request, response, facts: () => facts, notes: () => this.notes.of(first), isLost, bytes: noBytes }
+    return {
+      list,
+      request,
+      response,
+      facts: () => facts,
+      notes: () => this.notes.of(first),
+      isAwaited,
+      isLost,
+      bytes: noBytes,
+    }
   }
 
   dropBefore(frame: number): void {
