@@ -72,11 +72,10 @@ export {
 export { canHoldRecords, type RecordFrame, RecordReader, toRecordFrame } from './conversation/records/record-reader.ts'
 export type { RecordExchange, RecordOrigin } from './conversation/records/record-scan.ts'
 export { createRecordTest, mayHaveRecords, RecordOrigins, RecordScan } from './conversation/records/record-scan.ts'
+export { RecordWriter } from './output/record-writer.ts'
 export { searchRecords } from './conversation/records/record-terms.ts'
 export {
-  CSV_HEADER,
   describeSchema,
-  formatRecord,
   formatTimestamp,
   headersToText,
   listMarks,

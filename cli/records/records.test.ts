@@ -68,6 +68,14 @@ it('says how to supply a missing schema, and finds imports beside a file', async
   expect(rows).toMatchObject(expectedRows('protobuf').map((row) => ({ ...row, valueMatch: 'fits' })))
 })
 
+it('reports the bytes that an older schema leaves over', async () => {
+  const { rows } = await list([capturePath('avro'), '--schemas', `${SCHEMA_FOLDER}/order-v1.avsc`])
+  expect(rows.slice(3, 5)).toMatchObject([
+    { valueMatch: 'fits', keyProblem: { code: 'schema-missing' } },
+    { value: { id: 1004 }, valueProblem: { code: 'bytes-left-over' } },
+  ])
+})
+
 it.each([
   ['key:1003', [3]],
   ['value:PAID', [1, 4, 7]],

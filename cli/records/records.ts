@@ -1,23 +1,22 @@
 /** `wirescope records`: one line for each record in captures, log segments and dumps. */
 import {
   createRecordTest,
-  CSV_HEADER,
   describeUnnamedTopics,
-  type Filter,
-  formatRecord,
   formatSkipped,
   FrameList,
   hasUnreadableInput,
   loadCodecs,
   RECORD_FORMATS,
-  type RecordExchange,
-  type RecordFormat,
   RecordNotes,
-  type RecordOrigin,
   RecordOrigins,
   RecordReader,
   RecordScan,
+  RecordWriter,
   toRecordFrame,
+  type Filter,
+  type RecordExchange,
+  type RecordFormat,
+  type RecordOrigin,
 } from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
 import { type Arguments, type Command, EXIT } from '../command.ts'
@@ -65,7 +64,7 @@ export const RECORDS: Command = {
 
 /** How much of a pipe waits for the end of a transaction. */
 const MAX_HELD_BYTES = 32 << 20
-const MAX_BUFFERED_TEXT = 1 << 16
+const MAX_BUFFERED_BYTES = 1 << 16
 
 async function records(args: Arguments, io: Io): Promise<number> {
   const names = args.positionals
@@ -124,7 +123,7 @@ class RecordPrinter {
   readonly #notes = new RecordNotes()
   readonly #origins: RecordOrigins
   readonly #unnamedIds = new Set<string>()
-  #text: string
+  readonly #writer: RecordWriter
   #isEmpty = true
 
   constructor(
@@ -132,12 +131,12 @@ class RecordPrinter {
     readonly options: PrinterOptions,
   ) {
     this.#origins = new RecordOrigins(scan.list)
-    this.#text = options.format === 'csv' ? CSV_HEADER : ''
+    this.#writer = new RecordWriter(options.format)
   }
 
   async print(exchanges: readonly RecordExchange[]): Promise<void> {
     const { reader } = this.scan
-    const { format, filter, supply } = this.options
+    const { filter, supply } = this.options
     reader.schemas = await supply.fetchFor(exchanges.flatMap(({ frames }) => frames))
     for (const exchange of exchanges) {
       const matches = createRecordTest(exchange, filter, this.#notes)
@@ -147,12 +146,12 @@ class RecordPrinter {
         if (topic === null && topicId !== undefined) this.#unnamedIds.add(topicId)
         if (!matches(record)) continue
         this.#isEmpty = false
-        this.#text += formatRecord(record, format, (origin ??= this.#origins.of(frame)))
-        this.#notes.addDecoded(record)
-        if (this.#text.length > MAX_BUFFERED_TEXT) await this.#flush()
+        this.#writer.write(record, (origin ??= this.#origins.of(frame)))
+        if (record.isDecoded) this.#notes.addDecoded(record)
+        if (this.#writer.length > MAX_BUFFERED_BYTES) await this.#flush()
       }
     }
-    if (this.#text !== '') await this.#flush()
+    if (this.#writer.length > 0) await this.#flush()
   }
 
   listNotes(): string[] {
@@ -165,9 +164,7 @@ class RecordPrinter {
   }
 
   #flush(): Promise<void> {
-    const text = this.#text
-    this.#text = ''
     this.options.progress.clear()
-    return this.options.io.write(text)
+    return this.options.io.write(this.#writer.output())
   }
 }

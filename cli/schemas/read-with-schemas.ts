@@ -8,7 +8,7 @@ export async function readWithSchemas(
   ...[names, list, io, options]: Parameters<typeof readInputs>
 ): Promise<void> {
   if (!supply.registry) return readInputs(names, list, io, options)
-  const { sink, onClose, follow = (chunks) => chunks } = options
+  const { sink, onClose, follow } = options
   const frames: RecordFrame[] = []
   const deferred: (() => void)[] = []
   const release = async (): Promise<void> => {
@@ -23,7 +23,7 @@ export async function readWithSchemas(
       deferred.push(() => sink?.(index, copy, gaps))
     },
     onClose: (connection) => deferred.push(() => onClose?.(connection)),
-    follow: (chunks) => afterEach(release)(follow(chunks)),
+    follow: (chunks) => afterEach(release)(follow?.(chunks) ?? chunks),
   })
   await release()
 }

@@ -57,7 +57,7 @@ export class Registry {
   async fetchSchema(id: number | string): Promise<SchemaFile[]> {
     const key = typeof id === 'number' ? 'id' : 'guid'
     const root = await this.#get(`schemas/${key}s/${id}`)
-    const responses = new Map([[`${key}-${id}`, { ...root, [key]: id } as SchemaResponse]])
+    const responses = new Map<string, SchemaResponse>([[`${key}-${id}`, { ...root, [key]: id }]])
     for (const { references } of responses.values())
       for (const { subject, version } of references ?? []) {
         const path = `subjects/${encodeURIComponent(subject)}/versions/${version}`

@@ -1,6 +1,11 @@
 /** Records as text, JSON Lines or CSV. Programs depend on the names, which docs/records.md lists. */
 import { visibleJsonText, visibleText } from '../bytes/visible-text.ts'
-import { decodeHeaderValue, type DecodedPart, type ListedRecord } from '../conversation/records/listed-record.ts'
+import {
+  decodeHeaderValue,
+  type BatchContext,
+  type DecodedPart,
+  type ListedRecord,
+} from '../conversation/records/listed-record.ts'
 import { describePartProblem } from '../conversation/records/record-notes.ts'
 import type { RecordOrigin } from '../conversation/records/record-scan.ts'
 import { controlTypeOf } from '../conversation/records/transactions.ts'
@@ -17,7 +22,7 @@ export const CSV_HEADER =
 export function formatRecord(record: ListedRecord, format: RecordFormat, origin: RecordOrigin): string {
   if (format === 'csv') return `${toCsv(record, origin)}\r\n`
   if (format === 'jsonl') return `${visibleJsonText(toJson(record, origin))}\n`
-  return `${origin.apiName === 'RecordBatch' ? '' : origin.apiName.padEnd(7) + ' '}${recordToText(record)}\n`
+  return `${recordToText(record, origin.apiName)}\n`
 }
 
 export function listMarks({ batch, raw }: ListedRecord): string[] {
@@ -73,13 +78,22 @@ function withSchema(part: DecodedPart | null): string {
   return schema === '' ? partToText(part) : `${partToText(part)} (${schema})`
 }
 
-export function recordToText(record: ListedRecord): string {
-  const { topic, topicId, partition } = record.batch
-  const place = partition === null ? '' : `${topic ?? topicId ?? '?'}[${partition}] `
-  let line = `${place}offset=${record.offset ?? '?'} ${formatTimestamp(record.timestamp) || '-'} key=${withSchema(record.key)} value=${withSchema(record.value)}`
-  if (record.raw.headers.length > 0) line += ` headers={${headersToText(record)}}`
-  for (const mark of listMarks(record)) line += ` [${mark}]`
-  return visibleText(line)
+/** Up to the number of the offset. */
+export function formatLineStart({ topic, topicId, partition }: BatchContext, apiName?: string): string {
+  const api = apiName === undefined || apiName === 'RecordBatch' ? '' : `${apiName.padEnd(7)} `
+  return `${api}${partition === null ? '' : `${visibleText(topic ?? topicId ?? '?')}[${partition}] `}offset=`
+}
+
+/** What follows the value. */
+export function formatLineEnd(record: ListedRecord): string {
+  let text = record.raw.headers.length === 0 ? '' : ` headers={${visibleText(headersToText(record))}}`
+  for (const mark of listMarks(record)) text += ` [${mark}]`
+  return text
+}
+
+export function recordToText(record: ListedRecord, apiName?: string): string {
+  const start = `${formatLineStart(record.batch, apiName)}${record.offset ?? '?'} ${formatTimestamp(record.timestamp) || '-'}`
+  return `${start} key=${visibleText(withSchema(record.key))} value=${visibleText(withSchema(record.value))}${formatLineEnd(record)}`
 }
 
 const longToJson = (value: Long | null): string => (typeof value === 'bigint' ? `"${value}"` : String(value))

@@ -5,6 +5,7 @@ import { utf8Decode } from '../bytes/utf8.ts'
 import { unzigzag32, uvarintAt, varintEnd } from '../bytes/varint.ts'
 import { indexEnds } from '../payloads/schema-registry.ts'
 import type { RecordHeader } from '../records/value.ts'
+import { isJsonDocument } from './is-json.ts'
 import type { MessageSelector, RecordPart, Schemas } from './types.ts'
 
 export const FRAMING_NAMES = {
@@ -67,13 +68,14 @@ export function detectPrefix(bytes: Uint8Array, { bound }: Schemas): Framing | u
 /** Timestamps in ms since October 2024 read as this id or more. Confluent Cloud's ids start just below, at 100,001. */
 const RECENT_TIMESTAMP_ID = 103_000
 
-function isPlausible({ name, id }: Framing, bytes: Uint8Array): boolean {
+function isPlausible({ name, id, length }: Framing, bytes: Uint8Array): boolean {
   if (name === 'confluent-guid') return looksLikeGuid(bytes.subarray(1, 17))
   if (typeof id === 'string') return true
-  // An int64 such as a timestamp starts with 00 too, and so does one UUID in 256.
+  // An int64 such as a timestamp starts with 00 too.
   if (bytes.length === 8 && id >= 2 ** 16)
     return id < RECENT_TIMESTAMP_ID && (varintEnd(bytes, 5, 8, 3) === 8 || bytes[5] === 4)
-  return id > 0 && (bytes.length !== 16 || id < 2 ** 24)
+  // Registries count up from small numbers, whereas other binary data gives any id.
+  return id > 0 && (id < 2 ** 24 || isJsonDocument(bytes.subarray(length)))
 }
 
 /** A UUID with its version and variant bits, or a hash, which has neither many zeros nor mostly letters. */

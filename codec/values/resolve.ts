@@ -87,10 +87,10 @@ export function resolvePayload(
   if (text !== undefined) return { format: 'json', text, framing, type: JSON_TYPE }
   const guess = findFit(bytes, start, schemas.unbound, framing)
   if (guess) return toResolved(guess, framing, 'fits')
+  const nearest = attempt ?? findNearest(bytes, start, schemas.unbound, framing)
   // Schemas without any ids were given for this very value.
-  const isMeant = context.isAlone === true && schemas.unbound.length === schemas.all.length
-  const nearest = attempt ?? (isMeant ? findNearest(bytes, start, schemas.unbound, framing) : undefined)
-  if (nearest)
+  const isMeant = attempt !== undefined || (context.isAlone === true && schemas.unbound.length === schemas.all.length)
+  if (nearest && (isMeant || readsMost(nearest, bytes)))
     return { ...toResolved(nearest, framing), problem: explainMisfit(bytes, start, nearest, framing, schemas) }
   const problem =
     findWrongWidth(bytes, framing, schemas) ?? remark('schema-missing', schemas.unbound.length, framing.id)
@@ -164,18 +164,31 @@ function decodeOrFail(type: ValueType, bytes: Uint8Array, start: number): Decode
   }
 }
 
+/** JSON needs no schema, and Avro's `bytes` would fit everything. */
+const listGuessable = (schemas: readonly ValueSchema[]): ValueSchema[] =>
+  schemas
+    .slice(0, MAX_GUESSES)
+    .filter(({ kind, select }) => kind === 'protobuf' || (kind === 'avro' && select({})[0]?.name !== 'bytes'))
+
 function findFit(
   bytes: Uint8Array,
   start: number,
   among: readonly ValueSchema[],
   framing?: Framing,
 ): Attempt | undefined {
-  for (const schema of among.slice(0, MAX_GUESSES)) {
-    const attempt = schema.kind === 'json' ? undefined : tryDecode(bytes, start, schema, framing)
-    if (attempt?.isExact === true && attempt.type.name !== 'bytes') return attempt
+  for (const schema of listGuessable(among)) {
+    const attempt = tryDecode(bytes, start, schema, framing)
+    if (attempt?.isExact === true) return attempt
   }
   return undefined
 }
+
+/** As an older version of the right schema does. */
+const readsMost = ({ result, prefix }: Attempt, bytes: Uint8Array): boolean =>
+  !(result instanceof ValueError) &&
+  result.end - prefix.end > bytes.length - result.end &&
+  result.json.length > bytes.length / 2 &&
+  result.json !== '{}'
 
 /** The reading that gets furthest. */
 function findNearest(
@@ -186,8 +199,7 @@ function findNearest(
 ): Attempt | undefined {
   const reach = ({ result }: Attempt): number =>
     result instanceof ValueError ? result.offset - bytes.length / 2 : result.end - (result.unknownFields?.length ?? 0)
-  return among
-    .slice(0, MAX_GUESSES)
+  return listGuessable(among)
     .flatMap((schema) => tryDecode(bytes, start, schema, framing) ?? [])
     .sort((a, b) => reach(b) - reach(a))[0]
 }

@@ -167,7 +167,8 @@ function addPayloadRows(
   const carries = type ? describeType(type) : prefix && 'fits Protobuf'
   const createShape = (): NodeShape => ({
     ...PAYLOAD,
-    ...(carries !== undefined && { carries, format: RECORD_VALUE }),
+    // Top-level Avro bytes have no rows below them, and are edited as they are.
+    ...(carries !== undefined && type?.name !== 'bytes' && { carries, format: RECORD_VALUE }),
     schemaUse: {
       target,
       files: type?.files ?? [],

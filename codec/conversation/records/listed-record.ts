@@ -1,7 +1,8 @@
 /** One occurrence of a record in a conversation. Its key and value are decoded on first use, with secrets masked. */
+import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { uint16At } from '../../bytes/numbers.ts'
-import { utf8Decode } from '../../bytes/utf8.ts'
+import { utf8Decode, utf8Encode } from '../../bytes/utf8.ts'
 import { valueOf } from '../../frame/value-of.ts'
 import { opened } from '../../inside/nested-formats.ts'
 import { isBroken } from '../../layout/problem.ts'
@@ -13,6 +14,7 @@ import type { NestedFormat } from '../../payloads/nested-format.ts'
 import { hasSecretProperty } from '../../payloads/secret-records.ts'
 import { METADATA_RECORD } from '../../payloads/versioned.ts'
 import type { Long, PlainRecord } from '../../records/walk-records.ts'
+import { detectHeader } from '../../values/framing.ts'
 import { readText } from '../../values/json.ts'
 import { type ResolvedValue, resolveValue } from '../../values/resolve.ts'
 import type { RecordPart, Schemas } from '../../values/types.ts'
@@ -49,6 +51,11 @@ export interface DecodedPart extends Omit<ResolvedValue, 'format' | 'text'> {
 
 const MASKED: DecodedPart = { format: 'masked', text: MASK, hasSecrets: true }
 
+/** How Connect's configurations start. */
+const PROPERTIES = utf8Encode('{"properties":')
+const hasProperties = (bytes: Uint8Array): boolean =>
+  bytes[2] === PROPERTIES[2] && sameBytes(bytes.subarray(0, PROPERTIES.length), PROPERTIES)
+
 export class ListedRecord {
   #key: DecodedPart | null | undefined
   #value: DecodedPart | null | undefined
@@ -62,6 +69,15 @@ export class ListedRecord {
     readonly offset: Long | null,
     readonly timestamp: Long | null,
   ) {}
+
+  /** Whether a key or value that is text needs no decoding: nothing gives it a schema, a problem or a mask. */
+  get isPlain(): boolean {
+    const { schemas, formats, framedParts, isSecretTopic } = this.batch
+    const { value, headers } = this.raw
+    if (formats || isSecretTopic || schemas.all.length > 0 || framedParts.size > 0 || (value && hasProperties(value)))
+      return false
+    return !detectHeader(headers, 'key') && !detectHeader(headers, 'value')
+  }
 
   get isDecoded(): boolean {
     return this.#key !== undefined || this.#value !== undefined
@@ -90,8 +106,7 @@ export class ListedRecord {
     if (own) return own
     const value = this.#resolve(bytes, 'value')
     if (showSecrets) return value
-    const isConfig =
-      isSecretTopic || (value.text.startsWith('{"properties":') && key && /connector-|task-/.test(utf8Decode(key)))
+    const isConfig = isSecretTopic || (hasProperties(bytes) && key && /connector-|task-/.test(utf8Decode(key)))
     return isConfig && (value.format === 'bytes' || hasSecretProperty(bytes, 0, bytes.length)) ? MASKED : value
   }
 

@@ -165,7 +165,10 @@ export class RecordReader {
       partition: data.partition,
       isControl: batch.isControl,
       isAborted: this.#isAborted(frame, data, batch, offset) === true,
-      error: errorCode === 0 ? undefined : (MEANINGS.table('errors')?.values[errorCode]?.name ?? `error ${errorCode}`),
+      error:
+        errorCode === 0
+          ? undefined
+          : (MEANINGS.table('errors')?.values[String(errorCode)]?.name ?? `error ${errorCode}`),
       formats: batch.isControl
         ? recordFormats('control')
         : name?.startsWith('__') === true

@@ -63,7 +63,7 @@ export function parseJson(file: SchemaFile): Node {
     if (++depth > MAX_JSON_DEPTH)
       failAt(file, { offset }, `The JSON is nested more than ${MAX_JSON_DEPTH} levels deep.`)
   }
-  const leave = (): void => void depth--
+  const leave = (): number => depth--
   const onError = (code: ParseError['error'], offset: number): never =>
     failAt(file, { offset }, `Invalid JSON:${printParseErrorCode(code).replace(/[A-Z]/g, ' $&').toLowerCase()}.`)
   visit(file.text, { onObjectBegin: enter, onArrayBegin: enter, onObjectEnd: leave, onArrayEnd: leave, onError })
