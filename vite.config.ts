@@ -10,6 +10,14 @@ export default defineConfig({
   base: './',
   plugins: [react(), contentSecurityPolicy(), staticPages(apis)],
   resolve: { alias: LIBRARY_ALIASES },
+  // Otherwise each worker would contain the schema parsers, and not load them on demand.
+  // No chunk may import a worker's entry, which WebKit would run a second time.
+  worker: {
+    format: 'es',
+    rolldownOptions: {
+      output: { codeSplitting: { groups: [{ name: 'codec', tags: ['$initial'], test: /[\\/]codec[\\/]/ }] } },
+    },
+  },
   build: {
     target: 'es2022',
     // The editor is one script; scripts/built/budget.test.ts limits its size.

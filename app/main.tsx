@@ -1,6 +1,7 @@
 /** Starts the page: takes over the HTML that the build wrote, or draws what the address names instead. */
 import { StrictMode } from 'react'
 import { createRoot, hydrateRoot } from 'react-dom/client'
+import { startSchemas } from './shell/schemas/start-schemas.ts'
 import { provideSummary } from './text/use-words.ts'
 import { ErrorBoundary } from './ui/error-boundary.tsx'
 import { keepKeys } from './ui/keep-keys.ts'
@@ -34,6 +35,7 @@ if (!document.querySelector('base')) {
   document.head.append(base)
 }
 
+const schemas = startSchemas()
 const { route } = beginVisits()
 if (route.page === 'api') provideSummary(route.api, place.querySelector('.title-summary')?.textContent ?? '')
 
@@ -71,4 +73,6 @@ const site = (
 )
 if (place.firstElementChild && !('other' in document.documentElement.dataset))
   void Promise.resolve(PAGES[route.page].preload?.()).then(() => hydrateRoot(place, site))
+// A link can select a field that only its schema gives.
+else if (schemas) void schemas.finally(() => createRoot(place).render(site))
 else createRoot(place).render(site)

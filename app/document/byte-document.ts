@@ -2,10 +2,12 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { applyEdit, sameBytes, sameSpec, type Edit, type Layout, type Range, formatValue } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
+import type { KnownTopics } from '../workers/paste-types.ts'
 import { changedRanges } from './changed-ranges.ts'
 import { createEditQueue } from './edit-queue.ts'
 import { createHistory, type History } from './history.ts'
 import { createRowOpener, type OpenedRow } from './opened-rows.ts'
+import { schemaStore } from './schema-store.ts'
 import { layoutOf, NO_FORMATS, type Source } from './source.ts'
 
 /** How long the marks of the last edit stay, in milliseconds. */
@@ -28,6 +30,7 @@ export interface ByteDocument {
   /** Names the document in selection, focus and ids of elements; unique in the page. */
   readonly id: string
   readonly store: StoreApi<DocumentState>
+  readonly topics: KnownTopics | undefined
   /** Its undo and redo, which several documents can share. */
   readonly history: History
   /**
@@ -52,12 +55,15 @@ export interface ByteDocument {
   openSmall(): Promise<void>
   /** Closes it again, also while it is being opened. */
   close(path: string): void
+  /** Decodes keys and values again if the schemas have changed. It is no edit. */
+  applySchemas(): void
   undo(): boolean
   redo(): boolean
 }
 
 /** What a document begins with; formats may be left out. */
-export type NewDocument = Omit<Source, 'formats'> & Partial<Pick<Source, 'formats'>> & { readonly id: string }
+export type NewDocument = Omit<Source, 'formats'> &
+  Partial<Pick<Source, 'formats'>> & { readonly id: string; readonly topics?: KnownTopics | undefined }
 
 interface DocumentParts {
   /** A history to share. The default is a new one. */
@@ -80,8 +86,14 @@ const UNMARKED = { changed: [], was: null, refusal: null } as const
 export function createByteDocument(first: NewDocument, parts: DocumentParts = {}): ByteDocument {
   const { history = createHistory(), applyEdit: splice = editBytes } = parts
   const begin: Source = { bytes: first.bytes, spec: first.spec, formats: first.formats ?? NO_FORMATS }
-  const store = createStore<DocumentState>()(() => ({ ...begin, layout: layoutOf(begin), ...UNMARKED, opened: [] }))
+  const store = createStore<DocumentState>()(() => ({
+    ...begin,
+    layout: layoutOf(begin, first.topics?.names),
+    ...UNMARKED,
+    opened: [],
+  }))
   const rows = createRowOpener(store)
+  let { schemas } = schemaStore.getState()
   /** Increases when the bytes are replaced, so that edits that were started before are dropped. */
   let epoch = 0
   let unmarking: ReturnType<typeof setTimeout> | undefined
@@ -102,7 +114,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     was: DocumentState['was'],
     mostMarked = Infinity,
   ): void => {
-    const layout = layoutOf(next)
+    const layout = layoutOf(next, first.topics?.names)
     const comparable = next.bytes !== before.bytes && sameSpec(next.spec, before.spec)
     const changed = comparable ? changedRanges(before.layout, layout) : []
     store.setState({
@@ -171,6 +183,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
 
   const document: ByteDocument & { readonly source: typeof source; readonly restore: typeof restore } = {
     id: first.id,
+    topics: first.topics,
     store,
     history,
     source,
@@ -206,6 +219,12 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       if (isBack) history.drop()
       const was = isBack || path === undefined ? null : wasAt(base.layout, { op: 'null', path })
       show({ ...source(), bytes: isBack ? from.bytes : bytes }, { ...from, layout: base.layout }, was, 0)
+    },
+    applySchemas() {
+      if (schemas === schemaStore.getState().schemas) return
+      schemas = schemaStore.getState().schemas
+      store.setState({ layout: layoutOf(source(), first.topics?.names) })
+      rows.follow()
     },
     open: rows.open,
     openSmall: rows.openSmall,

@@ -1,5 +1,6 @@
 /** What a document is made from: bytes, how they are read, and the formats that somebody chose for bytes inside. */
-import { decodeAs, openedAs, type FrameSpec, type Layout } from '../../codec/index.ts'
+import { decodeAs, openedAs, openValues, type FrameSpec, type Layout } from '../../codec/index.ts'
+import { schemaStore } from './schema-store.ts'
 
 /** Nested formats chosen by hand, by path. */
 export type Formats = ReadonlyMap<string, string>
@@ -14,8 +15,12 @@ export interface Source {
   readonly formats: Formats
 }
 
-/** The rows over the bytes of a source, with its nested formats open. */
-export function layoutOf({ bytes, spec, formats }: Source): Layout {
+/** Every keystroke lays them out again. */
+const MAX_VALUE_ROWS = 2 ** 20
+
+/** The rows over the bytes of a source, with its nested formats, keys and values open. */
+export function layoutOf({ bytes, spec, formats }: Source, topicNames?: ReadonlyMap<string, string>): Layout {
   const layout = decodeAs(bytes, spec)
-  return formats.size === 0 ? layout : openedAs(layout, formats)
+  const options = { schemas: schemaStore.getState().schemas, topicNames, maxRows: MAX_VALUE_ROWS }
+  return openValues(formats.size === 0 ? layout : openedAs(layout, formats), options)
 }

@@ -5,6 +5,7 @@ import { keepNow } from '../ui/keep-now.ts'
 import type { Source } from '../document/source.ts'
 import { rootUrl } from './root-url.ts'
 import { asksForExample, routeOf, type Route } from './route-of.ts'
+import { returnBorrowedSchemas, takeLinkedSchemas } from './schemas/start-schemas.ts'
 
 /** Frames that the next page shows instead of what its address says. */
 export type Handover = Partial<Readonly<Record<Side, Source>>>
@@ -111,6 +112,7 @@ function routeNow(): Visit['route'] {
 
 function arrive(handover: Handover = {}): void {
   current = { id: current.id + 1, ...documentNow(true), route: routeNow(), handover }
+  if (current.route.page === 'front') void returnBorrowedSchemas()
   for (const listener of listeners) listener()
 }
 
@@ -167,6 +169,8 @@ export function followLinks(): () => void {
     navigate(url.href)
   }
   const onPop = (): void => {
+    const schemas = takeLinkedSchemas()
+    if (schemas) return void schemas.finally(onPop)
     const entry = history.state as HistoryEntry | null
     arrive()
     // A link to a place of the same page has made a new entry, and the page goes there itself.

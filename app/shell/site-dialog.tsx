@@ -3,6 +3,7 @@ import { Dialog } from '../ui/dialog.tsx'
 import type { DialogName } from '../ui/view-store.ts'
 import { ApiDrawer } from './apis/api-drawer.tsx'
 import { PasteBox } from './paste/paste-box.tsx'
+import { SchemaDialog } from './schemas/schema-dialog.tsx'
 import { ErrorDialog } from './search/error-dialog.tsx'
 import { ShortcutsDialog } from './shortcuts-dialog.tsx'
 
@@ -20,6 +21,8 @@ export function SiteDialog({ name, current, onClose }: SiteDialogProps) {
       return <ApiDrawer current={current} onClose={onClose} />
     case 'error':
       return <ErrorDialog onClose={onClose} />
+    case 'schemas':
+      return <SchemaDialog onClose={onClose} />
     case 'help':
       return <ShortcutsDialog onClose={onClose} />
     case 'paste':

@@ -8,7 +8,7 @@ import './dialog.css'
 interface DialogProps {
   readonly title: string
   /** `drawer` is at the left edge and has the full height. */
-  readonly shape?: 'box' | 'drawer'
+  readonly shape?: 'box' | 'drawer' | 'wide'
   readonly onClose: () => void
   readonly children: ReactNode
 }

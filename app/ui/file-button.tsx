@@ -6,12 +6,13 @@ interface FileButtonProps {
   readonly look: 'line' | 'solid'
   /** Names the field for screen readers. */
   readonly label: string
+  readonly isFolder?: boolean
   /** Called with at least one file. */
   readonly onFiles: (files: readonly File[]) => void
   readonly children: ReactNode
 }
 
-export function FileButton({ look, label, onFiles, children }: FileButtonProps) {
+export function FileButton({ look, label, isFolder = false, onFiles, children }: FileButtonProps) {
   const field = useRef<HTMLInputElement>(null)
   return (
     <>
@@ -22,6 +23,7 @@ export function FileButton({ look, label, onFiles, children }: FileButtonProps) 
         ref={field}
         type="file"
         multiple
+        {...(isFolder && { webkitdirectory: '' })}
         hidden
         tabIndex={-1}
         aria-label={label}

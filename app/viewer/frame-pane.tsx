@@ -1,10 +1,12 @@
 /** One frame: its strip, its head, and its bytes and fields, which are always in view together. Every page that shows a frame uses it. */
 import { useMemo, useRef, type ReactNode } from 'react'
+import { isValueProblem } from '../../codec/index.ts'
 import { ShownBytesProvider, useDocument, useShownBytes } from '../document/shown-bytes.ts'
 import { BytesAndTree, type BytesAndTreeProps } from './bytes-and-tree.tsx'
 import { GridContentSwitch, useGridContent } from './grid-content.tsx'
 import { RegionStrip } from './grid/region-strip.tsx'
 import { ProblemList } from './problem-list.tsx'
+import { ValueNotes } from './values/value-notes.tsx'
 import './frame-pane.css'
 
 interface FramePaneProps extends Omit<BytesAndTreeProps, 'grid' | 'inGrid'> {
@@ -24,7 +26,10 @@ export function FramePane({ headId, head, notes, ...parts }: FramePaneProps) {
     () => (content === undefined ? shown : { ...shown, row: content, cause: undefined }),
     [shown, content],
   )
-  const damaged = useDocument(document, ({ opened }) => opened.find(({ layout }) => layout?.problems.length)?.path)
+  const damaged = useDocument(
+    document,
+    ({ opened }) => opened.find(({ layout }) => layout?.problems.every(isValueProblem) === false)?.path,
+  )
   const side = useDocument(document, ({ spec }) => spec.side ?? 'request')
   const grid = useRef<HTMLDivElement>(null)
   return (
@@ -37,6 +42,7 @@ export function FramePane({ headId, head, notes, ...parts }: FramePaneProps) {
         <GridContentSwitch content={content} onChange={showContent} />
       </header>
       {notes}
+      <ValueNotes />
       {damaged !== undefined && (
         <ShownBytesProvider value={{ ...shown, row: damaged, title: 'decompressed bytes' }}>
           <ProblemList />

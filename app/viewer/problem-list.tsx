@@ -1,5 +1,5 @@
 /** What is wrong or odd with the bytes of a side, the worst first; a click selects the place. */
-import { bySeverity, formatProblem, isBroken, type Edit, type Problem } from '../../codec/index.ts'
+import { bySeverity, formatProblem, isBroken, isValueProblem, type Edit, type Problem } from '../../codec/index.ts'
 import { selectionStore } from '../document/selection.ts'
 import { useShownBytes, useShownLayout } from '../document/shown-bytes.ts'
 import { Button } from '../ui/button.tsx'
@@ -10,11 +10,12 @@ const SHOWN = 3
 /** Writes the checksum that was computed. */
 const rightCrc = ({ path, expected }: Problem): Edit => ({ op: 'set', path, value: Number(expected) })
 
-/** The problems; there has to be one. */
+/** ValueNotes shows those of keys and values. */
 export function ProblemList() {
   const { document, title } = useShownBytes()
   const layout = useShownLayout()
-  const problems = [...layout.problems].sort(bySeverity)
+  const problems = layout.problems.filter((problem) => !isValueProblem(problem)).sort(bySeverity)
+  if (problems.length === 0) return null
   return (
     <ul className="problems" aria-label={`Problems of the ${title.toLowerCase()}`}>
       {problems.slice(0, SHOWN).map((problem) => (

@@ -7,12 +7,14 @@ import {
   formatDamagedLine,
   formatInputProblem,
   isInputProblem,
+  loadSchemas,
   spliced,
   textHasSecrets,
   TextLines,
   type FoundFrame as FrameWithRows,
   type FrameSpec,
   type InputForm,
+  type SchemaSources,
 } from '../../codec/index.ts'
 import { type FoundFrame, MAX_MARKED_TEXT, type ReadText, type ToldDiagnosis } from './paste-types.ts'
 
@@ -24,6 +26,7 @@ export async function readText(
   input: string | Uint8Array,
   form: InputForm | undefined,
   step: (words: string) => void,
+  sources: SchemaSources = { files: [] },
 ): Promise<ReadText> {
   const isSecretText = typeof input === 'string' && textHasSecrets(input)
   const unit = typeof input === 'string' ? 'characters' : 'bytes'
@@ -32,7 +35,7 @@ export async function readText(
     input: answer,
     refused,
     frames: found,
-  } = await findFrames(input, { form, spans: input.length <= MAX_MARKED_TEXT })
+  } = await findFrames(input, { form, schemas: await loadSchemas(sources), spans: input.length <= MAX_MARKED_TEXT })
   if (isInputProblem(answer)) return { answer, frames: [], refused: [], hasSecrets: isSecretText }
   const length = answer.chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)
   step(`Finding the frames in ${length.toLocaleString('en')} bytes`)

@@ -10,8 +10,17 @@ import type {
 /** In longer texts, the page neither highlights nor dims characters. */
 export const MAX_MARKED_TEXT = 200_000
 
+/** What other frames, or the folder of a segment, say about the topics of a frame. */
+export interface KnownTopics {
+  /** By topic id. */
+  readonly names: ReadonlyMap<string, string>
+  readonly partitionCounts: ReadonlyMap<string, number>
+  /** Of a segment. */
+  readonly partition?: number | undefined
+}
+
 /** A frame as the worker found it; its rows stay there. */
-export type FoundFrame = Omit<FrameWithRows, 'layout'>
+export type FoundFrame = Omit<FrameWithRows, 'layout'> & { readonly topics?: KnownTopics }
 
 /** What an input was recognised as. Its bytes are in the frames. */
 export interface RecognisedInput extends Omit<ParsedInput, 'chunks'> {

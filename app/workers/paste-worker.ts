@@ -1,14 +1,14 @@
 /** Reads pasted text and diagnoses frames away from the page, so that neither holds it up. */
 import { expose, wrap, type Endpoint } from 'comlink'
-import type { InputForm } from '../../codec/index.ts'
+import type { InputForm, SchemaSources } from '../../codec/index.ts'
 import { diagnoseFrame, readBytes, readText } from './engine.ts'
 import type { ReadText } from './paste-types.ts'
 
 const emitStep = wrap<(step: string) => void>(self as Endpoint)
 
-async function read(input: string | Blob, form: InputForm | undefined): Promise<ReadText> {
+async function read(input: string | Blob, form: InputForm | undefined, schemas?: SchemaSources): Promise<ReadText> {
   const content = typeof input === 'string' ? input : new Uint8Array(await input.arrayBuffer())
-  return readText(content, form, (step) => void emitStep(step))
+  return readText(content, form, (step) => void emitStep(step), schemas)
 }
 
 const api = { read, readBytes, diagnoseFrame }

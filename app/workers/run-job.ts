@@ -1,6 +1,6 @@
 /** Single jobs for workers. Each rejects with Stopped when its signal ends it. */
 import type { Remote } from 'comlink'
-import type { Decompress, FrameSpec, InputForm } from '../../codec/index.ts'
+import type { Decompress, FrameSpec, InputForm, SchemaSources } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
 import type { DecompressApi, DecompressedFile } from './decompress-worker.ts'
 import type { ReadText, ToldDiagnosis } from './paste-types.ts'
@@ -30,8 +30,12 @@ async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onSt
 }
 
 /** The frames in a text or a file. */
-export const readInWorker = (input: string | Blob, form: InputForm | undefined, watch: Watch): Promise<ReadText> =>
-  loadCode(() => run((api) => api.read(input, form), watch), 'The part that reads text')
+export const readInWorker = (
+  input: string | Blob,
+  form: InputForm | undefined,
+  watch: Watch & { readonly schemas?: SchemaSources },
+): Promise<ReadText> =>
+  loadCode(() => run((api) => api.read(input, form, watch.schemas), watch), 'The part that reads text')
 
 /** All bytes of a text in any form. Rejects with a sentence if the text has no bytes. */
 export const bytesInWorker = (input: string, watch: Watch): Promise<Uint8Array> =>

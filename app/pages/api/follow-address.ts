@@ -11,7 +11,7 @@ import { currentState } from './current-link.ts'
 import { createExchange, type Exchange } from './exchange.ts'
 import { keepExchange, openExchanges, showKept } from './keep-exchange.ts'
 import { decodeLink, encodeLink, type BrokenLink, type LinkParts, type LinkState } from '../../shell/link/link.ts'
-import { ADDRESS_LIMIT } from '../../shell/link/link-fragment.ts'
+import { ADDRESS_LIMIT } from '../../document/link-fragment.ts'
 
 /** How long the address waits for the next change before it is written, in milliseconds. */
 const WAIT = 300

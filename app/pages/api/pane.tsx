@@ -2,6 +2,7 @@
 import { Suspense, useMemo, useState } from 'react'
 import { hasSecrets, isBroken, SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+import { RecordsButton } from '../../shell/records/records-button.tsx'
 import { IconButton } from '../../ui/button.tsx'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { Menu } from '../../ui/menu.tsx'
@@ -56,9 +57,12 @@ export function Pane({ api, side }: PaneProps) {
         }
         label={`Bytes of the ${side}`}
         treeTools={
-          <button type="button" aria-expanded={schema} onClick={() => setSchema(true)}>
-            Schema
-          </button>
+          <>
+            <RecordsButton document={exchange[side]} partner={exchange[side === 'request' ? 'response' : 'request']} />
+            <button type="button" aria-expanded={schema} onClick={() => setSchema(true)}>
+              Schema
+            </button>
+          </>
         }
         insteadOfTree={schema && <SchemaPanel side={side} onClose={() => setSchema(false)} />}
       />

@@ -33,10 +33,11 @@ export function documentOf(frame: FoundFrame): ByteDocument {
   const { bytes, spec } = frame
   // A log segment's folder names the topic, by which the secrets of Kafka's own topics are known.
   const formats = 'topic' in spec ? new Map([['', `topic:${String(spec.topic)}`]]) : NO_FORMATS
-  const made = createByteDocument({ id: `frame-${String(++opened)}`, bytes, spec, formats })
+  const made = createByteDocument({ id: `frame-${String(++opened)}`, bytes, spec, formats, topics: frame.topics })
   documents.set(frame, made)
   made.store.subscribe((now, before) => {
-    if (now.layout !== before.layout) for (const listener of listeners) listener(made)
+    if (now.bytes !== before.bytes || now.spec !== before.spec || now.formats !== before.formats)
+      for (const listener of listeners) listener(made)
   })
   return made
 }

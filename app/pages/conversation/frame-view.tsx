@@ -104,7 +104,9 @@ function DiagnosedFrame({ frame, plain, partner }: DiagnosedFrameProps) {
       {frame.leftOut.length > 0 && <LeftOut paths={frame.leftOut} />}
     </>
   )
-  return <PastedFrame shown={shown} isGuess={isGuess} partner={partner} notes={notes} />
+  // A value alone is no frame, and the pane itself names its problems.
+  const isValue = spec.format === 'reading:record-value'
+  return <PastedFrame shown={shown} isGuess={isGuess} partner={partner} notes={!isValue && notes} />
 }
 
 /** The bytes that caused the error, if they are before the place where reading stops. */

@@ -4,6 +4,7 @@ import { useStore } from 'zustand'
 import { hasSecrets, isFramed, specTitle, type Layout } from '../../../codec/index.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { isWhole, openExchange } from '../../shell/open-exchange.ts'
+import { RecordsButton } from '../../shell/records/records-button.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { Menu } from '../../ui/menu.tsx'
 import { viewStore } from '../../ui/view-store.ts'
@@ -33,6 +34,7 @@ export function PastedFrame({ shown, isGuess, partner, notes, isListed = false }
         headId={id}
         head={<FrameHead {...{ id, shown, isGuess, partner, isListed }} />}
         notes={notes}
+        treeTools={!isListed && <RecordsButton document={document} partner={partner?.document} />}
         label={`Bytes of ${title}`}
       />
     </ShownBytesProvider>

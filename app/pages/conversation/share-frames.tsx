@@ -1,7 +1,7 @@
 /** Shares the frames that are shown of a conversation. */
 import { sharedBytes } from '../../document/secret-content.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
-import { LINK_LIMIT } from '../../shell/link/link-fragment.ts'
+import { LINK_LIMIT } from '../../document/link-fragment.ts'
 import { ShareDialog } from '../../shell/share/share-dialog.tsx'
 import { bytesHref } from '../../viewer/copy/copy-forms.ts'
 

@@ -4,9 +4,11 @@ import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import type { FilterNames } from '../../../codec/index.ts'
+import { schemaStore } from '../../document/schema-store.ts'
 import { warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
 import type { TapAddress } from '../../workers/conversation/live-reading.ts'
+import type { RecordList, RecordPlace, RecordsState } from '../../workers/conversation/record-list.ts'
 import type {
   ConversationReply,
   ConversationRow,
@@ -18,15 +20,20 @@ import type {
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { Stopped, WorkerClient } from '../../workers/worker-client.ts'
 
-export const CAPTURE_TABS = ['overview', 'exchanges'] as const
+export const CAPTURE_TABS = ['overview', 'exchanges', 'records'] as const
 export type CaptureTab = (typeof CAPTURE_TABS)[number]
 
 export interface OpenConversation {
   readonly tab: CaptureTab
   /** Null until it has been computed. */
   readonly overview: Overview | null
+  readonly records: RecordsState | null
   /** Where the selected exchange opens, if not at its error or body. */
-  readonly field: { readonly isResponse: boolean; readonly path: string | undefined } | null
+  readonly field: {
+    readonly isResponse: boolean
+    readonly path: string | undefined
+    readonly record?: RecordPlace
+  } | null
   /** Empty for live traffic and for a paste. */
   readonly files: readonly File[]
   readonly isLive: boolean
@@ -51,7 +58,7 @@ export interface OpenConversation {
 
 const NOTHING: OpenConversation = {
   ...{ files: [], isLive: false, state: null, failure: '', filter: '', from: 0, rows: [], map: new Uint8Array(0) },
-  ...{ selected: null, exchange: null, wanted: null, tab: 'overview', overview: null, field: null },
+  ...{ selected: null, exchange: null, wanted: null, tab: 'overview', overview: null, records: null, field: null },
 }
 
 /** What is shown of a conversation at first. */
@@ -74,6 +81,7 @@ export class Conversation {
   readonly #seen = new Map<number, ReadExchange>()
   #client: Client | undefined
   #isOpen = false
+  #stopSchemas: (() => void) | undefined
   /** Once anything was selected, the exchange of the URL no longer is. */
   #hasSelected = false
   #steps = Promise.resolve()
@@ -113,6 +121,7 @@ export class Conversation {
   /** Ends the worker and forgets what it read. */
   close(): void {
     this.#isOpen = false
+    this.#stopSchemas?.()
     this.#client?.close()
     this.#seen.clear()
     this.store.setState(NOTHING)
@@ -230,6 +239,11 @@ export class Conversation {
     return this.#call((reader) => reader.export(...options))
   }
 
+  callRecords<T>(call: (records: Remote<RecordList>) => Promise<T>): Promise<T> {
+    // Comlink forwards calls on a property too, though its types say that the property is copied.
+    return this.#call((reader) => call(reader.records as unknown as Remote<RecordList>))
+  }
+
   #call<T>(call: Call<T>): Promise<T> {
     return this.#client && this.#isOpen ? this.#client.call(call) : Promise.reject(new Stopped('Nothing is open'))
   }
@@ -248,10 +262,14 @@ export class Conversation {
     this.#hasSelected = false
     this.store.setState({ ...NOTHING, ...what })
     this.prepare().onUpdate = (update) => {
+      if ('warning' in update) return warn(update.warning)
       this.store.setState(update)
       if ('rows' in update) this.#showResponse(update.rows)
       if ('state' in update && first !== null) this.#selectIfListed(first)
     }
+    const sendSchemas = (): void => this.#send((reader) => reader.setSchemas(schemaStore.getState().sources))
+    if (schemaStore.getState().sources.files.length > 0) sendSchemas()
+    this.#stopSchemas = schemaStore.subscribe((now, before) => now.sources === before.sources || sendSchemas())
   }
 
   /** Reads the selected exchange again once its response has arrived. */

@@ -2,7 +2,7 @@
 import { storedKind } from '../../../codec/index.ts'
 import { navigate } from '../router.ts'
 import { CAPTURE_TABS, captureConversation, type CaptureTab, type FirstView } from './conversation-store.ts'
-import { captureHref } from './samples.ts'
+import { captureHref, sampleCalled } from './samples.ts'
 
 /** Files that the next visit shows. */
 let coming: readonly File[] | undefined
@@ -16,7 +16,11 @@ export function takeFiles(): readonly File[] | undefined {
 
 /** The tab of a URL that names none. One with a filter or an exchange has always shown the list, and so do log segments. */
 export const defaultTab = (search: URLSearchParams): CaptureTab =>
-  search.has('filter') || search.has('exchange') || storedKind(search.get('capture') ?? '') ? 'exchanges' : 'overview'
+  search.has('filter') || search.has('exchange') || storedKind(search.get('capture') ?? '')
+    ? 'exchanges'
+    : sampleCalled(search.get('capture') ?? '')?.hasSchemas === true
+      ? 'records'
+      : 'overview'
 
 /** The tab, filter and selected exchange in the URL. */
 export function addressedView(search = new URLSearchParams(location.search)): Required<FirstView> {

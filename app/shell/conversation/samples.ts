@@ -4,6 +4,8 @@ export interface Sample {
   readonly name: string
   readonly title: string
   readonly why: string
+  /** Whether `NAME.schemas.json` is beside it. It then opens at its records. */
+  readonly hasSchemas?: boolean
 }
 
 export const SAMPLES: readonly Sample[] = [
@@ -21,6 +23,12 @@ export const SAMPLES: readonly Sample[] = [
     name: 'missing-records',
     title: 'Where are the records?',
     why: 'A consumer gets nothing, although the topic has records. Find out why.',
+  },
+  {
+    name: 'avro-protobuf',
+    title: 'Avro and Protobuf',
+    why: 'Orders and shipments with their schemas: every field on its bytes.',
+    hasSchemas: true,
   },
 ]
 

@@ -3,7 +3,7 @@ import { deflateRaw } from 'pako'
 import { describe, expect, test } from 'vitest'
 import { runs, someOf } from '../../../codec/testdata/runs.ts'
 import { decodeLink, encodeLink } from './link.ts'
-import { LINK_LIMIT } from './link-fragment.ts'
+import { LINK_LIMIT } from '../../document/link-fragment.ts'
 
 const follow = (hash: string, search = '?v=9', pathname = '/sub/api/Produce/') => decodeLink({ pathname, search, hash })
 const packed = (bytes: Uint8Array): string => `#1.${Buffer.from(deflateRaw(bytes)).toString('base64url')}`

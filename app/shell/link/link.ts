@@ -4,7 +4,7 @@
  */
 import { getApi, SIDES, visibleText, type Side } from '../../../codec/index.ts'
 import { defaultVersion } from '../route-of.ts'
-import { decodeFragment, encodeFragment, type EditedSides } from './link-fragment.ts'
+import { decodeFragment, encodeFragment, type EditedSides } from '../../document/link-fragment.ts'
 
 /** What a link shows. Only edited sides have bytes. */
 export interface LinkState extends EditedSides {

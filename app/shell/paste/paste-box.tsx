@@ -1,6 +1,6 @@
 /** The box for bytes on pages other than the paste page. It leads there as soon as frames are pasted into it. */
 import { type ComponentProps, type KeyboardEvent, useLayoutEffect, useRef } from 'react'
-import { visibleText } from '../../../codec/index.ts'
+import { looksLikeSchema, visibleText } from '../../../codec/index.ts'
 import { navigate, PASTE_HREF } from '../router.ts'
 import { Button } from '../../ui/button.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
@@ -42,6 +42,13 @@ export function PasteField(props: ComponentProps<'textarea'>) {
       onChange={({ target }) => {
         setText(target.value, replacesAll.current)
         replacesAll.current = false
+      }}
+      onPasteCapture={(event) => {
+        const pasted = event.clipboardData.getData('text/plain')
+        if (!looksLikeSchema(pasted)) return
+        event.preventDefault()
+        event.stopPropagation()
+        void take(pasted)
       }}
       {...props}
     />

@@ -2,6 +2,7 @@
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import { type InputForm, isBroken } from '../../../codec/index.ts'
+import { schemaStore } from '../../document/schema-store.ts'
 import type { FoundFrame, ReadText } from '../../workers/paste-types.ts'
 import { readInWorker } from '../../workers/run-job.ts'
 
@@ -88,6 +89,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
         isBriefRead = !file && text.length <= MAX_SHORT_TEXT
         const found = await readInWorker(file ?? text, form ?? undefined, {
           signal: stop.signal,
+          schemas: schemaStore.getState().sources,
           onStep: (step) => set({ step }),
         })
         if (stop.signal.aborted) return
@@ -107,6 +109,18 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     running = { stop, done }
     return done
   }
+
+  // Bytes that were not recognised can be a value of a new schema.
+  schemaStore.subscribe((now, before) => {
+    const { found, isEdited, text } = get()
+    if (
+      now.sources !== before.sources &&
+      !isEdited &&
+      text !== '' &&
+      found?.frames.every(({ sure, foreign }) => !sure || foreign)
+    )
+      void read()
+  })
 
   const halt = (): void => {
     isBriefRead = false

@@ -5,16 +5,19 @@ import {
   detectCompression,
   hexText,
   InputError,
+  looksLikeSchema,
   openContent,
+  plural,
   readBytes,
   storedKind,
   textInBytes,
 } from '../../../codec/index.ts'
-import { showProgress, warn } from '../../ui/messages.ts'
+import { say, showProgress, warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { decompressFileInWorker } from '../../workers/run-job.ts'
 import { Stopped } from '../../workers/worker-client.ts'
 import { openFiles } from '../conversation/open-files.ts'
+import { addPastedSchema, takeSchemaFiles } from '../schemas/take-schemas.ts'
 import { pasteStore } from './paste-store.ts'
 
 /** Larger files are refused, except those that are read where they are. */
@@ -47,6 +50,11 @@ export function takeFrames(frames: readonly Uint8Array[]): void {
  * page of conversations, by `open`. False if they were; otherwise the paste box has them.
  */
 export async function take(from: string | readonly File[], open = openFiles): Promise<boolean> {
+  if (typeof from === 'string' && looksLikeSchema(from)) {
+    const refusal = await addPastedSchema(from)
+    if (refusal !== undefined) warn(refusal)
+    return false
+  }
   if (typeof from === 'string') {
     pasteStore.getState().setText(withLineFeeds(from), true)
     return true
@@ -57,7 +65,12 @@ export async function take(from: string | readonly File[], open = openFiles): Pr
       const content = await decompress(file)
       if (content) files.push(content)
     }
-    return await takeFiles(files, open)
+    const rest = await takeSchemaFiles(files)
+    // What else lies in a folder of schemas, such as a README, must not replace what is open.
+    const isInFolder = rest.length < files.length && rest.every(({ name }) => name.includes('/'))
+    if (!isInFolder || (await Promise.all(rest.map(isConversation))).includes(true)) return await takeFiles(rest, open)
+    if (rest.length > 0) say(`Added the schemas, and skipped ${plural(rest.length, 'other file')}`)
+    return false
   } catch (error) {
     if (error instanceof InputError || error instanceof DOMException) warn(`${from[0]!.name}: ${error.message}`)
     else if (!(error instanceof Stopped)) throw error

@@ -1,5 +1,6 @@
 /** The code that shows a frame or a field inside another page. */
 import { framePicture } from '../../../codec/index.ts'
+import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
 import { CopyField, MOST_CHARACTERS } from './copy-field.tsx'
 import { embedHref, type Shared } from './shared-frame.ts'
 
@@ -14,7 +15,8 @@ const MOST_HEIGHT = 600
 
 export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared; readonly showSecrets: boolean }) {
   const { layout, part, caption } = subject
-  const href = embedHref(subject, showSecrets)
+  const plain = embedHref(subject, showSecrets)
+  const href = plain && withSchemas(plain, linkSchemas([subject.state]))
   if (href === undefined)
     return <p>This frame is too large for a URL (1 MiB). A picture can show its beginning, or a part of it.</p>
   const { height } = framePicture(layout, { width: WIDTH, ...(part && { range: part }) })

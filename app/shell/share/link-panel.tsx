@@ -1,6 +1,8 @@
 /** A link to what the page shows, how long it is, and a file in its place if it is too long. */
+import { visibleText } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
 import { save } from '../../ui/save-bytes.ts'
+import { linkSchemas, withSchemas, type LinkedSchemas } from '../../document/schema-link.ts'
 import { CopyField, MOST_CHARACTERS } from './copy-field.tsx'
 import { fileOf, type Shared } from './shared-frame.ts'
 
@@ -20,13 +22,25 @@ interface LinkPanelProps {
   readonly showSecrets: boolean
 }
 
-export function LinkPanel({ link: { href, what, omitted }, frames, showSecrets }: LinkPanelProps) {
+function describeSchemas({ files, fragment }: LinkedSchemas): string {
+  if (fragment === null) return ' Its schemas are too large for a link (1 MiB); send their files too.'
+  return files.length === 0
+    ? ''
+    : ` It includes the ${files.length === 1 ? 'schema' : 'schemas'} ${visibleText(files.join(', '))}.`
+}
+
+export function LinkPanel({ link: { href: plain, what, omitted }, frames, showSecrets }: LinkPanelProps) {
+  const schemas = linkSchemas(frames.map(({ state }) => state))
+  const href = plain && withSchemas(plain, schemas)
   const isLong = omitted !== undefined || (href ?? '').length > MOST_CHARACTERS
   return (
     <>
       {href !== undefined && (
         <>
-          <p className="share-what">{what}</p>
+          <p className="share-what">
+            {what}
+            {describeSchemas(schemas)}
+          </p>
           <CopyField label="Link" text={href} frames={frames} showSecrets={showSecrets} />
         </>
       )}

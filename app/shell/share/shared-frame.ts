@@ -18,7 +18,7 @@ import { selectionStore } from '../../document/selection.ts'
 import { layoutShown, layoutWith, type ShownBytes } from '../../document/shown-bytes.ts'
 import { bytesHref, fileNameOf, partOfFrame, type SelectedPart } from '../../viewer/copy/copy-forms.ts'
 import { encodeLink } from '../link/link.ts'
-import { LINK_LIMIT } from '../link/link-fragment.ts'
+import { LINK_LIMIT } from '../../document/link-fragment.ts'
 import { isWhole } from '../open-exchange.ts'
 import { apiHref, wholeAddress } from '../router.ts'
 

@@ -1,4 +1,5 @@
 /** The menu that copies a frame, or what is selected of it, in the forms that people and programs take; and saves its bytes. */
+import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
 import { save } from '../../ui/save-bytes.ts'
 import { useState } from 'react'
 import { literalLabel, LITERAL_LANGUAGES, overlaps } from '../../../codec/index.ts'
@@ -54,7 +55,8 @@ export function CopyMenu(words: MenuWords) {
     const bytesOnly = { href: bytesHref(state.bytes), documents: [shown.document] }
     const { href, documents } = shown.link?.() ?? bytesOnly
     const hasSecret = documents.some(({ store }) => documentHasSecrets(store.getState()))
-    if (!refuses('copied', hasSecret)) await copyAndSay('Link', href)
+    if (!refuses('copied', hasSecret))
+      await copyAndSay('Link', withSchemas(href, linkSchemas(documents.map(({ store }) => store.getState()))))
   }
   const link = {
     label: 'Link',

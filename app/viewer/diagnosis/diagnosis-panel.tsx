@@ -5,6 +5,7 @@ import {
   formatRemark,
   formatRootCause,
   isBroken,
+  isValueProblem,
   specWords,
   type FrameSpec,
   type Layout,
@@ -121,7 +122,7 @@ function headline({ rootCause, explanations, remarks, severity, spec, sure }: To
   if (rootCause) return formatRootCause(rootCause, explanations[0])
   if (isBroken(severity)) return 'The bytes do not decode, and no fix was found.'
   if (!sure) return `Could be ${specWords(spec)}.`
-  const warning = layout.problems.find((problem) => problem.severity === 'warning')
+  const warning = layout.problems.find((problem) => problem.severity === 'warning' && !isValueProblem(problem))
   const remark = remarks.find((one) => one.severity === 'warning')
   return warning ? formatProblem(warning) : remark ? formatRemark(remark) : `${specWords(spec)}: no problems.`
 }

@@ -12,6 +12,8 @@ const PICKED = new Set(['header.apiKey', 'header.apiVersion'])
 export function editKind(shape: NodeShape, path: string): EditKind | null {
   if (!EDITABLE.has(shape.role) || PICKED.has(path)) return null
   // What was opened is edited inside.
+  // A key or value opens by itself, also while it is being typed, so it keeps its editor.
+  if (shape.format === 'record-value' && shape.nullable === true) return 'bytes'
   if (shape.carries !== undefined) return shape.nullable === true ? 'null' : null
   const { code, words } = shape
   if (code === 'none') return null

@@ -17,6 +17,7 @@ const RANGES: Partial<Record<ValueCode, readonly [name: string, lowest: bigint, 
   uvarlong: ['unsigned varint', 0n, 2n ** 64n - 1n],
   signedVarlong: ['varint', -(2n ** 63n), 2n ** 63n - 1n],
   fixed32: ['fixed32', 0n, 2n ** 32n - 1n],
+  sfixed32: ['sfixed32', -(2n ** 31n), 2n ** 31n - 1n],
   fixed64: ['fixed64', 0n, 2n ** 64n - 1n],
   sfixed64: ['sfixed64', -(2n ** 63n), 2n ** 63n - 1n],
 }

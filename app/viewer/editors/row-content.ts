@@ -6,6 +6,8 @@ type Content = { [key: string]: Value }
 /** The value of `row`: of a struct by its fields' keys, of a record or its header by the names of its rows, of a batch its bytes. */
 export function rowContent(layout: Layout, row: number): Value {
   const shape = layout.shape(row)
+  if (shape.role === 'element' && layout.shape(layout.parent(row)).joinElements)
+    return layout.bytes.slice(layout.start(row), layout.end(row))
   switch (shape.role) {
     case 'batch':
     case 'message':

@@ -1,14 +1,14 @@
 /** Below the bytes: what is being written, the search, the way to an offset, and the words for screen readers. */
-import { useEffect, useRef, useState, type ReactNode } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { hexDigits, MOST_MATCHES, type Layout, type SearchForm, hexText } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { useView } from '../../ui/view-store.ts'
 import type { ByteWriter } from './byte-writer.ts'
-import { foundPlaces } from './found-places.ts'
 import type { GridEditor } from './grid-editor.ts'
 import { leafAt } from './leaves.ts'
+import { handedSearches, useSearch } from './use-search.ts'
 
 interface GridFootProps {
   readonly editor: GridEditor
@@ -24,6 +24,9 @@ export function GridFoot({ editor, layout, length }: GridFootProps) {
   const secretsShown = useView((view) => view.secretsShown)
   const bar = useStore(editor.mode, (mode) => mode.bar)
   const foot = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    if (handedSearches.has(editor.shown.document)) editor.open('find')
+  }, [editor])
   useEffect(() => {
     let before = 0
     const observer = new ResizeObserver(([entry]) => {
@@ -43,7 +46,7 @@ export function GridFoot({ editor, layout, length }: GridFootProps) {
         aria-expanded={bar === 'find'}
         onClick={() => (bar === 'find' ? editor.close() : editor.open('find'))}
       />
-      {bar === 'find' && <FindBar editor={editor} layout={layout} />}
+      {bar === 'find' && <FindBar editor={editor} />}
       {bar === 'go' && <GoBar editor={editor} />}
       {editor.writer && <WritingBar editor={editor} writer={editor.writer} />}
       <p className="visually-hidden" aria-live="polite">
@@ -117,25 +120,12 @@ const FORMS: readonly (readonly [form: SearchForm, label: string])[] = [
 ]
 
 /** Finds hexadecimal digits, a text, or a number in the encodings that Kafka uses. */
-function FindBar({ editor, layout }: { readonly editor: GridEditor; readonly layout: Layout }) {
-  const [text, setText] = useState('')
-  const [form, setForm] = useState<SearchForm>('any')
-  const found = useStore(editor.mode, (mode) => mode.found)
+function FindBar({ editor }: { readonly editor: GridEditor }) {
+  const { query, setQuery, match: shown, index, count, step, isReady, skipped } = useSearch(editor)
+  const { text, form } = query
   const input = useRef<HTMLInputElement>(null)
-  const from = useRef(editor.caret())
-  useEffect(() => input.current?.focus(), [])
-  useEffect(() => {
-    const matches = foundPlaces(layout, text, form)
-    const next = matches.findIndex(({ start }) => start >= from.current)
-    editor.showMatch(matches, Math.max(0, next))
-  }, [editor, layout, text, form])
-  const step = (by: number): void => {
-    if (!found?.matches.length) return
-    editor.showMatch(found.matches, (found.shown + by + found.matches.length) % found.matches.length)
-  }
-  const count = found?.matches.length ?? 0
-  const shown = found?.matches[found.shown]
-  const number = (found?.shown ?? 0) + 1
+  useLayoutEffect(() => input.current?.focus(), [])
+  const number = index + 1
   return (
     <div className="grid-bar" role="search" aria-label="Find in the bytes" onKeyDown={leaveOnEscape(editor)}>
       <label>
@@ -146,7 +136,7 @@ function FindBar({ editor, layout }: { readonly editor: GridEditor; readonly lay
           placeholder="0a 1b, orders or 9092"
           spellCheck={false}
           autoComplete="off"
-          onChange={(event) => setText(event.target.value)}
+          onChange={(event) => setQuery({ text: event.target.value, form })}
           onKeyDown={(event) => {
             if (event.key !== 'Enter' && event.key !== 'F3') return
             event.preventDefault()
@@ -156,7 +146,7 @@ function FindBar({ editor, layout }: { readonly editor: GridEditor; readonly lay
       </label>
       <label>
         as
-        <select value={form} onChange={(event) => setForm(event.target.value as SearchForm)}>
+        <select value={form} onChange={(event) => setQuery({ text, form: event.target.value as SearchForm })}>
           {FORMS.map(([value, label]) => (
             <option key={value} value={value}>
               {label}
@@ -166,8 +156,9 @@ function FindBar({ editor, layout }: { readonly editor: GridEditor; readonly lay
       </label>
       <span role="status">
         {shown
-          ? `${number.toLocaleString('en')} of ${count === MOST_MATCHES ? 'more than ' : ''}${count.toLocaleString('en')}: ${shown.as} at ${hexDigits(shown.start)}`
-          : text.trim() !== '' && 'Not found'}
+          ? `${number.toLocaleString('en')} of ${count === MOST_MATCHES ? 'more than ' : ''}${count.toLocaleString('en')}: ${shown.as} at ${hexDigits(shown.start)}${shown.holder === undefined ? '' : ', decompressed'}`
+          : text.trim() !== '' && (isReady ? 'Not found' : 'Decompressing…')}
+        {text.trim() !== '' && skipped !== '' && `. ${skipped}`}
       </span>
       <IconButton icon="up" label="Previous match (Shift+Enter)" disabled={count === 0} onClick={() => step(-1)} />
       <IconButton icon="down" label="Next match (Enter)" disabled={count === 0} onClick={() => step(1)} />

@@ -106,8 +106,9 @@ function integer({ layout, row, bytes }: Subject): { steps: readonly Step[]; val
       return then(unsignedVarint(bytes, 64), twosComplement64)
     case 'fixed32':
     case 'fixed64':
+    case 'sfixed32':
     case 'sfixed64':
-      return wholeNumber(bytes, code === 'sfixed64', 'little')
+      return wholeNumber(bytes, code.startsWith('s'), 'little')
     default:
       return wholeNumber(bytes, !code.startsWith('u'))
   }
@@ -163,6 +164,7 @@ function carried(layout: Layout, row: number, first: number): Step[] | undefined
 /** A count and elements, or a length and record batches. */
 function listed({ layout, row, bytes }: Subject): Derivation {
   if (layout.isLeaf(row)) return { steps: [], result: undefined }
+  if (layout.shape(row).joinElements) return { steps: [partsStep(layout, row)], result: layout.value(row) }
   const lead = derivation(layout, row + 1)
   const stated = Number(lead.result)
   const steps = [...lead.steps]

@@ -5,6 +5,7 @@ import { selectionStore, useSelection, type NodePlace } from '../../document/sel
 import { layoutWith, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { ReadAs } from '../read-as/read-as.tsx'
 import { readableKind } from '../read-as/readable.ts'
+import { ValueTools } from '../values/value-tools.tsx'
 import { GoTo } from './go-to.tsx'
 import { NodeCopies } from './node-copies.tsx'
 import { NodeBytes } from './node-bytes.tsx'
@@ -56,6 +57,7 @@ export function Readout({ shown, isExpanded }: ReadoutProps) {
         {isPreview && <p className="readout-tools">Preview</p>}
         {selected && (
           <div className="readout-tools" hidden={isPreview}>
+            <ValueTools document={selected.bytes.document} layout={selected.layout} row={selected.row} />
             <Inside {...selected} />
             <NodeCopies layout={selected.layout} row={selected.row} />
             <GoTo layout={selected.layout} id={selected.bytes.document.id} row={selected.row} />

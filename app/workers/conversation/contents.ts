@@ -3,12 +3,15 @@ import {
   ConversationAnalysis,
   ConversationNotes,
   framesOf,
-  sidesOf,
   hasFailed,
   lacksResponse,
+  RecordReader,
+  sidesOf,
+  toRecordFrame,
   type Connection,
   type Exchange,
   type FrameFacts,
+  type Gap,
   type StoredConversation,
 } from '../../../codec/index.ts'
 import { MARKS } from './types.ts'
@@ -27,6 +30,7 @@ interface Seen {
 export class Contents extends ConversationAnalysis {
   /** Kafka connections that were closed, in that order. */
   readonly closes: Connection[] = []
+  readonly records = new RecordReader()
   readonly #stored: StoredConversation
   /** For what somebody looks at before the search comes to it. */
   readonly #early: ConversationNotes
@@ -38,7 +42,13 @@ export class Contents extends ConversationAnalysis {
     this.#early = new ConversationNotes(stored.list)
   }
 
+  override search(index: number, bytes: Uint8Array, gaps: readonly Gap[]): void {
+    super.search(index, bytes, gaps)
+    this.records.learn(toRecordFrame(this.list, index, bytes, gaps))
+  }
+
   override dropBefore(frame: number): void {
+    this.records.dropBefore(frame)
     super.dropBefore(frame)
     for (const first of this.#seen.keys()) if (first < frame) this.#seen.delete(first)
   }

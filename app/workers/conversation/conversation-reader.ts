@@ -2,7 +2,16 @@
  * A conversation in files or in live traffic, read for the page. Rows, filters and single exchanges can be asked for at any
  * time. The worker runs it; it needs nothing of a browser but files and streams.
  */
-import { type FilterNames, formatSkipped, framesOf, StoredConversation } from '../../../codec/index.ts'
+import {
+  describeLostTopicNames,
+  formatSkipped,
+  framesOf,
+  loadSchemas,
+  RecordReader,
+  StoredConversation,
+  type FilterNames,
+  type SchemaSources,
+} from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
 import { Contents, MOST_SEEN } from './contents.ts'
 import { exportFrames } from './export-frames.ts'
@@ -12,6 +21,7 @@ import { OverviewRun } from './overview-run.ts'
 import { Participants } from './participants.ts'
 import { readExchange } from './read-exchange.ts'
 import type { Reading, ReadingParts } from './reading.ts'
+import { RecordList } from './record-list.ts'
 import { ShownList } from './shown-list.ts'
 import { pause } from './turns.ts'
 import type { ConversationReply, ConversationState, ExportForm, FoundRow, ReadExchange, SentRows } from './types.ts'
@@ -22,6 +32,7 @@ const TELL = 100
 const MOST_REMARKS = 20
 
 export class ConversationReader {
+  readonly records: RecordList
   readonly #tell: (reply: ConversationReply) => void
   readonly #stored = new StoredConversation()
   readonly #contents = new Contents(this.#stored)
@@ -33,6 +44,7 @@ export class ConversationReader {
   readonly #remarks: string[] = []
   #reading: Reading | undefined
   #live: LiveReading | undefined
+  #sources: SchemaSources | undefined
   /** What takes long for many exchanges is done less often. */
   #nextRebuild = 0
   #nextMap = 0
@@ -65,6 +77,11 @@ export class ConversationReader {
     })
     const isFinal = (): boolean => ['done', 'stopped'].includes(this.#phase) && !this.#shown.isFiltering
     this.#overview = new OverviewRun(this.#contents.inspection, this.#shown, (overview) => tell({ overview }), isFinal)
+    this.records = new RecordList({
+      ...common,
+      reading: () => this.#reading?.state,
+      emit: (records) => tell({ records }),
+    })
     this.#parts = { ...common, shown: this.#shown, remark: this.#remark, progress }
   }
 
@@ -119,6 +136,7 @@ export class ConversationReader {
   /** Shows only exchanges that match. */
   filter(text: string): void {
     this.#shown.setFilter(text)
+    this.records.restart(this.#shown.filter)
     this.#overview.update(true)
     this.#progress(true)
   }
@@ -126,6 +144,16 @@ export class ConversationReader {
   /** Sends the overview, now and when it changes; or no longer. */
   watchOverview(isWatched: boolean): void {
     this.#overview.watch(isWatched)
+  }
+
+  /** Decodes keys and values with these schemas from now on. */
+  async setSchemas(sources: SchemaSources): Promise<void> {
+    this.#sources = sources
+    const schemas = await loadSchemas(sources)
+    if (this.#sources !== sources) return
+    this.#contents.records.schemas = schemas
+    if (this.#shown.filter.terms.length > 0) this.filter(this.#shown.filter.text)
+    else this.records.update()
   }
 
   names(): FilterNames {
@@ -166,12 +194,15 @@ export class ConversationReader {
     const { list } = this.#stored
     const exchanges = frame === undefined ? rows.firstFrames() : [frame]
     const failures = rows.failures === 0 || frame !== undefined ? [] : list.connections
-    return exportFrames(
+    const saved = new RecordReader({ ignoresTransactions: true })
+    const blob = await exportFrames(
       this.#stored,
-      { format, showSecrets, factsOf: (index) => this.#contents.factsOf(index) },
+      { format, showSecrets, saved, factsOf: (index) => this.#contents.factsOf(index) },
       exchanges.flatMap((first) => framesOf(list, first)),
       failures.filter(({ failure }) => failure !== undefined),
     )
+    for (const warning of describeLostTopicNames(this.#contents.records, saved)) this.#tell({ warning })
+    return blob
   }
 
   get #phase(): ConversationState['phase'] {
@@ -217,6 +248,7 @@ export class ConversationReader {
     this.#tell({ state: this.#state(), ...this.#sentRows() })
     void this.#readVisible()
     this.#overview.update()
+    this.records.update()
     if (atOnce || now > this.#nextMap) this.#sendMap()
   }
 
@@ -240,7 +272,13 @@ export class ConversationReader {
         unanswered: counts.unanswered + all.failures,
         'is:no-response': counts['is:no-response'] + all.failures,
       },
-      ...{ filter: filter.text, problem: filter.problem, hint: filter.hint, filtered },
+      ...{
+        filter: filter.text,
+        problem: filter.problem,
+        hint: filter.hint,
+        searchNotes: this.#shown.searchNotes,
+        filtered,
+      },
       // Live traffic never ends, so it is enough that the filter keeps up with it.
       isFiltering: this.#shown.isFiltering && (this.#phase !== 'live' || filtered < 1),
       ...{ matches: rows.exchanges, failures: rows.failures, rows: rows.length, moved },

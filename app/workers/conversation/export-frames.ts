@@ -1,9 +1,11 @@
 /** Reads frames of a conversation again, and writes them to a blob. */
 import {
   ConversationWriter,
+  toRecordFrame,
   type Connection,
   type FrameFacts,
   type Gap,
+  type RecordReader,
   type StoredConversation,
 } from '../../../codec/index.ts'
 import type { ExportForm } from './types.ts'
@@ -17,6 +19,8 @@ export async function exportFrames(
   options: {
     readonly format: ExportForm
     readonly showSecrets: boolean
+    /** Learns the frames that are written. */
+    readonly saved: RecordReader
     readonly factsOf: (frame: number) => FrameFacts | undefined
   },
   frames: readonly number[],
@@ -38,7 +42,10 @@ export async function exportFrames(
     await stored.readFrames(batch, (index, bytes, gaps) => found.set(index, [bytes.slice(), gaps]))
     for (const index of batch) {
       const frame = found.get(index)
-      if (frame) writer.take(index, ...frame)
+      if (frame) {
+        writer.take(index, ...frame)
+        options.saved.learn(toRecordFrame(list, index, ...frame))
+      }
       if (lastFrames.get(list.connection(index)) === index) writer.close(list.connections[list.connection(index)]!)
     }
     flush()

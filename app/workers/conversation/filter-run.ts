@@ -1,5 +1,15 @@
 /** Finds the exchanges that match a filter, in turns of a few milliseconds, as far as their contents are known. */
-import { framesOf, matchesFilter, type Filter, type Ints, type StoredConversation } from '../../../codec/index.ts'
+import {
+  framesOf,
+  matchesFilter,
+  RecordNotes,
+  searchRecords,
+  toRecordFrame,
+  type Filter,
+  type Ints,
+  type RecordFrame,
+  type StoredConversation,
+} from '../../../codec/index.ts'
 import type { Contents } from './contents.ts'
 import { pause, TURN } from './turns.ts'
 
@@ -25,6 +35,8 @@ export class FilterRun {
   looked = 0
   /** Somebody wants another filter. */
   isStopped = false
+  /** What could not be searched. */
+  readonly notes = new RecordNotes()
   readonly #filter: Filter
   readonly #parts: FilterParts
   readonly #needsFacts: boolean
@@ -101,13 +113,22 @@ export class FilterRun {
     if (exchanges.length === 0) return new Set()
     const { stored, contents } = this.#parts
     const bytes = new Map<number, Uint8Array>()
+    const frames = new Map<number, RecordFrame>()
     const wanted = exchanges.flatMap((first) => framesOf(stored.list, first))
-    await stored.readFrames(wanted, (index, found) => bytes.set(index, found))
+    await stored.readFrames(wanted, (index, found, gaps) => {
+      bytes.set(index, found)
+      frames.set(index, toRecordFrame(stored.list, index, found, gaps))
+    })
     const matching = exchanges.filter((first) =>
       matchesFilter(this.#filter, {
         ...contents.exchangeAt(first),
         // An answer can have come meanwhile.
         bytes: () => framesOf(stored.list, first).flatMap((index) => bytes.get(index) ?? []),
+        someRecord: searchRecords(
+          contents.records,
+          () => framesOf(stored.list, first).flatMap((index) => frames.get(index) ?? []),
+          this.notes,
+        ),
       }),
     )
     return new Set(matching)

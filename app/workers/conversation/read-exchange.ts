@@ -7,6 +7,7 @@ import {
   isFirst,
   sidesOf,
   specOf,
+  toRecordFrame,
   worstOf,
   type FrameList,
   type Gap,
@@ -27,9 +28,11 @@ export async function readExchange(
   const first = isFirst(list, frame) ? frame : list.partner(frame)
   if (first < list.first) return null
   const found = new Map<number, FoundFrame>()
-  await stored.readFrames(framesOf(list, first), (index, bytes, gaps) =>
-    found.set(index, foundFrame(list, index, bytes, gaps)),
-  )
+  await stored.readFrames(framesOf(list, first), (index, bytes, gaps) => {
+    const { topicNames: names, partitionCounts } = visible.contents.records
+    const { partition } = toRecordFrame(list, index, bytes).spec
+    found.set(index, { ...foundFrame(list, index, bytes, gaps), topics: { names, partitionCounts, partition } })
+  })
   const { request, response } = sidesOf(list, first)
   const [asked, answered] = [found.get(request), found.get(response)]
   const { client, broker } = endpointsOf(list.connections[list.connection(first)]!)

@@ -1,7 +1,16 @@
 /** The list that the page shows: all exchanges or those that match a filter, and the part of it that is in view. */
-import { Ints, isFirst, parseFilter, type Filter, type StoredConversation } from '../../../codec/index.ts'
+import {
+  describeBareWord,
+  describeUnnamedTopics,
+  Ints,
+  isFirst,
+  parseFilter,
+  type Filter,
+  type StoredConversation,
+} from '../../../codec/index.ts'
 import type { Contents } from './contents.ts'
 import { FilterRun, type FilterParts } from './filter-run.ts'
+import { SCHEMA_ADVICE } from './record-list.ts'
 import { RowList, type RowKind } from './row-list.ts'
 
 const ALL: readonly RowKind[] = ['exchange', 'idle', 'rebalance', 'failure', 'close']
@@ -76,6 +85,16 @@ export class ShownList {
     const { length } = this.exchanges
     return !this.#matches || length === 0 ? 1 : this.#matches.run.looked / length
   }
+  /** What the filter could not search, a sentence each. */
+  get searchNotes(): string[] {
+    const { filter } = this
+    return [
+      ...(this.#matches?.run.notes.format('searched', SCHEMA_ADVICE) ?? []),
+      ...describeUnnamedTopics(filter.usesTopics === true ? [...this.#contents.records.unnamedIds] : []),
+      ...(this.rows.exchanges === 0 && !this.isFiltering ? describeBareWord(filter) : []),
+    ]
+  }
+
   get isFiltering(): boolean {
     return this.#matches?.isDone === false
   }

@@ -10,6 +10,7 @@ import type {
   TrafficTables,
 } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
+import type { RecordsState } from './record-list.ts'
 
 /** Filters that are counted for everybody, by the words of the filter. */
 export type Counted = (typeof COUNTED)[number]
@@ -40,6 +41,8 @@ export interface ConversationState {
   /** Why the filter means nothing, as a sentence. */
   readonly problem: string | undefined
   readonly hint: string | undefined
+  /** What the filter could not search, a sentence each. */
+  readonly searchNotes: readonly string[]
   /** Exchanges that match. */
   readonly matches: number
   /** Rows about connections that failed. */
@@ -171,6 +174,8 @@ export type ConversationReply =
   | (SentRows & { readonly state: ConversationState })
   | SentRows
   | { readonly overview: Overview }
+  | { readonly records: RecordsState | null }
+  | { readonly warning: string }
   /** For each line: 0, or what the gravest exchange there is (`MARKS`). */
   | { readonly map: Uint8Array }
 

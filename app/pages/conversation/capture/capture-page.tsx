@@ -21,6 +21,7 @@ import { MissingFile } from './missing-file.tsx'
 import { FileHead } from './file-head.tsx'
 import { FILTER_FIELD } from './filter-field.tsx'
 import { Overview } from './overview/overview.tsx'
+import { RecordsTab } from './records-tab.tsx'
 import { Tabs } from './tabs.tsx'
 import { LiveHead } from '../live/live-head.tsx'
 import { NoTap } from '../live/no-tap.tsx'
@@ -33,18 +34,20 @@ const ONE_PART = '(max-width: 1023px)'
 
 interface Tab {
   readonly title: string
-  readonly count?: (state: ConversationState) => number | undefined
+  readonly count?: (state: ConversationState, records: number | undefined) => number | undefined
   readonly Panel: (props: TabProps) => ReactNode
 }
 
 const TABS: Readonly<Record<CaptureTab, Tab>> = {
   overview: { title: 'Overview', Panel: Overview },
   exchanges: { title: 'Exchanges', count: ({ matches }) => matches, Panel: ConversationList },
+  records: { title: 'Records', count: (_, records) => records, Panel: RecordsTab },
 }
 
 export function CapturePage({ visit }: { readonly visit: Visit }) {
   const state = useConversationState((open) => open.state)
   const failure = useConversationState((open) => open.failure)
+  const records = useConversationState((open) => open.records?.count)
   const tab = useConversationState((open) => open.tab)
   const exchange = useConversationState((open) => (open.tab === 'overview' ? null : open.exchange))
   const [isMissing, setMissing] = useState(false)
@@ -103,6 +106,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
         className="conversation"
         tabIndex={-1}
         data-page="conversation"
+        data-tab={tab}
         data-view={isOpen && exchange ? 'exchange' : 'list'}
       >
         {failure !== '' && !state && <p className="bad-news">{failure}</p>}
@@ -116,10 +120,20 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
                   panel="capture-panel"
                   value={tab}
                   onChange={(next) => captureConversation.showTab(next)}
-                  tabs={CAPTURE_TABS.map((id) => ({ id, title: TABS[id].title, count: TABS[id].count?.(state) }))}
+                  tabs={CAPTURE_TABS.map((id) => ({
+                    id,
+                    title: TABS[id].title,
+                    count: TABS[id].count?.(state, records),
+                  }))}
                 />
                 <Chips state={state} />
               </div>
+              {tab !== 'records' &&
+                state.searchNotes.map((note) => (
+                  <p key={note} className="list-note">
+                    {note}
+                  </p>
+                ))}
             </div>
             <div className="capture-body">
               <div id="capture-panel" className="capture-panel" role="tabpanel" aria-label={title}>

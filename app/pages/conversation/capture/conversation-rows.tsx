@@ -2,11 +2,11 @@
 import { memo, useEffect, useEffectEvent, useLayoutEffect, useRef, type KeyboardEvent } from 'react'
 import { formatDuration, formatSize, OUTCOME_LABELS, visibleText } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { useRowScroller } from '../../../ui/use-row-scroller.ts'
 import type { ConversationRow, ExchangeRow, TapState } from '../../../workers/conversation/types.ts'
 import { NewRows } from '../live/new-rows.tsx'
 import { useFollowing } from '../live/use-following.ts'
 import { timeText } from './row-words.ts'
-import { useRowScroller } from './use-row-scroller.ts'
 
 export const ROW_HEIGHT = 26
 /** Rows above and below the visible ones that are there already. */
@@ -111,7 +111,7 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen }
 }
 
 /** Gives the keyboard to the list. */
-export const focusList = (): void => document.querySelector<HTMLElement>('.exchange-rows')?.focus()
+export const focusList = (): void => document.querySelector<HTMLElement>('.exchange-rows, .record-table')?.focus()
 
 const idOf = (frame: number): string => `exchange-${String(frame)}`
 

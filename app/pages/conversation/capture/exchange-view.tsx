@@ -6,6 +6,7 @@ import {
   findField,
   formatDuration,
   isBroken,
+  isValueProblem,
   OUTCOME_LABELS,
   specWords,
   visibleText,
@@ -25,6 +26,7 @@ import { useView, viewStore } from '../../../ui/view-store.ts'
 import { DiagnosisPanel } from '../../../viewer/diagnosis/diagnosis-panel.tsx'
 import { useDiagnosis } from '../../../viewer/diagnosis/use-diagnosis.ts'
 import { ReadoutSlot } from '../../../viewer/readout-slot.tsx'
+import { revealRecord } from '../../../viewer/values/reveal-record.ts'
 import type { ReadExchange } from '../../../workers/conversation/types.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { documentOf } from '../frame-documents.ts'
@@ -50,7 +52,7 @@ function findStart({ request, response, row }: ReadExchange, field: OpenConversa
   // The rows of records are made later.
   const isThere = field?.path !== undefined && layout.row(field.path.replace(/\.records\[.*/, '')) >= 0
   const path = isThere ? field.path : error >= 0 ? layout.path(error) : layout.row('body') >= 0 ? 'body' : undefined
-  return { side: frame === request ? 'request' : 'response', document: document.id, path } as const
+  return { side: frame === request ? 'request' : 'response', document, path, record: field?.record } as const
 }
 
 /** The view. */
@@ -68,7 +70,8 @@ export function ExchangeView({ exchange, onBack }: ExchangeViewProps) {
   const isSharing = useView((view) => view.dialog === 'share')
   useLayoutEffect(() => {
     selectionStore.getState().clear()
-    if (start?.path !== undefined) selectionStore.getState().select(start.document, start.path, 'link')
+    if (start?.record) void revealRecord(start.document, start.record)
+    else if (start?.path !== undefined) selectionStore.getState().select(start.document.id, start.path, 'link')
   }, [start])
   const [first] = shown
   usePageCommands(
@@ -181,7 +184,7 @@ interface ListedFrameProps {
 function ListedFrame({ shown, frame, partner }: ListedFrameProps) {
   const { document } = shown
   const { spec, layout, bytes } = useDocument(document, (state) => state)
-  const isSuspect = isBroken(frame.worst) || layout.problems.length > 0
+  const isSuspect = isBroken(frame.worst) || !layout.problems.every(isValueProblem)
   const state = useDiagnosis(isSuspect ? bytes : null, spec)
   const notes = isSuspect ? (
     <ShownBytesProvider value={shown}>

@@ -1,6 +1,7 @@
 /** What an address with a capture shows where the file is not there: it stays on the machine of the person who opened it. */
 import { visibleText } from '../../../../codec/index.ts'
 import { openFiles } from '../../../shell/conversation/open-files.ts'
+import { take } from '../../../shell/paste/take.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 
 export function MissingFile() {
@@ -12,7 +13,11 @@ export function MissingFile() {
         The URL has the filter and the selected exchange, but not the file: files stay on the machine where they are
         opened. Choose the file again, or drop it here.
       </p>
-      <FileButton look="solid" label="The file of the conversation" onFiles={openFiles}>
+      <FileButton
+        look="solid"
+        label="The file of the conversation"
+        onFiles={(files) => void take(files).then((isPaste) => isPaste && openFiles(files))}
+      >
         Choose the file
       </FileButton>
     </main>

@@ -5,6 +5,8 @@ import { addressedView } from '../../../shell/conversation/open-files.ts'
 import { sampleCalled } from '../../../shell/conversation/samples.ts'
 import { rootUrl } from '../../../shell/root-url.ts'
 import type { Visit } from '../../../shell/router.ts'
+import { loadSchemaLibrary, returnBorrowedSchemas } from '../../../shell/schemas/start-schemas.ts'
+import { EMPTY_SET, parseSchemaSet } from '../../../shell/schemas/stored-schemas.ts'
 import { loadCode } from '../../../ui/load-code.ts'
 import { connect, isLiveAddress } from '../live/connect.ts'
 
@@ -16,6 +18,7 @@ export async function openAddressed({ document }: Visit): Promise<boolean> {
     connect(filter, tab)
     return true
   }
+  await (sampleCalled(name)?.hasSchemas === true ? borrowSampleSchemas(name) : returnBorrowedSchemas())
   const open = captureConversation.store.getState()
   const files = (await filesOf(document)) ?? (await loadSample(name))
   if (!files) return false
@@ -30,6 +33,14 @@ export async function openAddressed({ document }: Visit): Promise<boolean> {
   rememberFiles(document, files)
   captureConversation.open(files, { filter, selected, tab })
   return true
+}
+
+async function borrowSampleSchemas(name: string): Promise<void> {
+  const [library, response] = await Promise.all([
+    loadSchemaLibrary(),
+    fetch(new URL(`captures/samples/${name}.schemas.json`, rootUrl)),
+  ])
+  await library.borrow({ ...(parseSchemaSet(await response.text()) ?? EMPTY_SET), origin: 'sample' })
 }
 
 async function loadSample(name: string): Promise<readonly File[] | undefined> {

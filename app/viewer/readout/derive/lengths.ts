@@ -1,5 +1,5 @@
 /** What a length, a count, a marker or a tag number says about the bytes around it. */
-import { contentStart, type Layout } from '../../../../codec/index.ts'
+import { contentStart, type Layout, type NodeShape } from '../../../../codec/index.ts'
 import { count, type Step, type Subject } from './step.ts'
 import { lessOne, unsignedVarint } from './varints.ts'
 import { wholeNumber } from './numbers.ts'
@@ -7,6 +7,7 @@ import { wholeNumber } from './numbers.ts'
 /** The last step for a number about other rows: what it means for them. */
 export function consequence({ layout, row }: Subject, value: bigint): Step | undefined {
   const { role, words } = layout.shape(row)
+  if (words?.startsWith('avro.') === true && role !== 'prefix') return avroStep(layout.shape(row), value)
   const about = role === 'marker' ? 'Marker' : role === 'prefix' ? 'Length' : 'Count'
   switch (role) {
     case 'count':
@@ -31,6 +32,16 @@ export function consequence({ layout, row }: Subject, value: bigint): Step | und
     default:
       return undefined
   }
+}
+
+function avroStep({ words, names }: NodeShape, value: bigint): Step | undefined {
+  const name = names?.[Number(value)]
+  if (name !== undefined)
+    return { about: words === 'avro.enum' ? 'Enum index' : 'Union index', text: `${value} selects ${name}.` }
+  if (words === 'avro.size') return { about: 'Block size', text: `the items take ${count(value, 'byte')}.` }
+  if (words !== 'avro.count') return undefined
+  const negative = `negative, so the size of the block follows, then ${count(-value, 'item')}.`
+  return { about: 'Block count', text: value === 0n ? '0 is the end.' : value < 0n ? negative : follows(value, 'item') }
 }
 
 const follows = (value: bigint, noun: string): string =>

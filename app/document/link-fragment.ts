@@ -8,7 +8,7 @@
  * it is used.
  */
 import { deflateRaw, Inflate } from 'pako'
-import { base64Decode, base64UrlEncode, crc32c, SIDES, type Side } from '../../../codec/index.ts'
+import { base64Decode, base64UrlEncode, crc32c, SIDES, type Side } from '../../codec/index.ts'
 
 /** The most bytes that a link carries, inflated. */
 export const LINK_LIMIT = 1 << 20

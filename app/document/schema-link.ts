@@ -1,0 +1,28 @@
+/** Schemas in a link: `&schemas=` at the end of the fragment, then their JSON in the versioned format of edited bytes. */
+import { utf8Encode } from '../../codec/index.ts'
+import { listSchemaUses, schemaStore, type WithLayouts } from './schema-store.ts'
+import { encodeFragment } from './link-fragment.ts'
+
+export const SCHEMA_MARK = '&schemas='
+
+export interface LinkedSchemas {
+  readonly files: readonly string[]
+  /** Null if they are too large for a link. */
+  readonly fragment: string | null
+}
+
+/** Only what these documents use: other schemas of the user stay private. */
+export function linkSchemas(states: readonly WithLayouts[]): LinkedSchemas {
+  const { sources } = schemaStore.getState()
+  const uses = states.flatMap(listSchemaUses).filter(({ files }) => files.length > 0)
+  const names = new Set(uses.flatMap(({ files }) => files.map((name) => name.replace(/#\d+$/, ''))))
+  const files = sources.files.filter(({ name }) => names.has(name))
+  const chosen = uses.filter(({ isChosen }) => isChosen)
+  const bindings = new Map(chosen.map(({ target, files: [file], message }) => [target, { target, file, message }]))
+  const json = JSON.stringify({ files, bindings: [...bindings.values()] })
+  return { files: [...names], fragment: files.length === 0 ? '' : encodeFragment({ request: utf8Encode(json) }) }
+}
+
+export function withSchemas(href: string, { fragment }: LinkedSchemas): string {
+  return fragment ? `${href}${href.includes('#') ? '' : '#'}${SCHEMA_MARK}${fragment}` : href
+}

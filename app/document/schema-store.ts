@@ -1,0 +1,37 @@
+/** The schemas with which all documents decode keys and values. app/shell/schemas/ fills it. */
+import { createStore } from 'zustand/vanilla'
+import { NO_SCHEMAS, type Layout, type Schemas, type SchemaSources } from '../../codec/index.ts'
+import { viewStore } from '../ui/view-store.ts'
+
+interface SchemaState {
+  readonly sources: Required<SchemaSources>
+  /** Compiled from `sources`. */
+  readonly schemas: Schemas
+  /** The ids and topics that the dialog offers a choice for, such as `id:12` and `value:orders`. */
+  readonly targets: readonly string[]
+}
+
+export const schemaStore = createStore<SchemaState>()(() => ({
+  sources: { files: [], bindings: [] },
+  schemas: NO_SCHEMAS,
+  targets: [],
+}))
+
+export function showSchemaDialog(targets: readonly string[] = []): void {
+  schemaStore.setState({ targets })
+  viewStore.getState().openDialog('schemas')
+}
+
+export interface WithLayouts {
+  readonly layout: Layout
+  readonly opened: readonly { readonly layout: Layout | null }[]
+}
+
+export const listLayouts = ({ layout, opened }: WithLayouts): Layout[] => [
+  layout,
+  ...opened.flatMap((row) => row.layout ?? []),
+]
+
+/** The schemas that the keys and values of a document name or fit. */
+export const listSchemaUses = (state: WithLayouts) =>
+  listLayouts(state).flatMap(({ tape }) => tape.shapes.flatMap(({ schemaUse }) => schemaUse ?? []))

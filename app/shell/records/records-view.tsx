@@ -1,0 +1,155 @@
+/** The records of the conversation around it: their table, progress, what could not be read, and the exports. */
+import { useEffect, useRef, useState } from 'react'
+import type { RecordFormat } from '../../../codec/index.ts'
+import { showSchemaDialog } from '../../document/schema-store.ts'
+import { Button } from '../../ui/button.tsx'
+import { Menu, MenuContent, type MenuWords } from '../../ui/menu.tsx'
+import { showProgress, warn } from '../../ui/messages.ts'
+import { numberText } from '../../ui/number-text.ts'
+import { saveBlob } from '../../ui/save-bytes.ts'
+import type { RecordRow, RecordsState } from '../../workers/conversation/record-list.ts'
+import { Stopped } from '../../workers/worker-client.ts'
+import { type Conversation, useConversation, useConversationState } from '../conversation/conversation-store.ts'
+import { RecordTable } from './record-table.tsx'
+import './records.css'
+
+const NOT_STARTED: RecordsState = {
+  run: -1,
+  revision: 0,
+  first: 0,
+  count: 0,
+  progress: 0,
+  status: 'listing',
+  notes: [],
+}
+const EXPORT_ROWS = 20_000
+
+interface RecordsViewProps {
+  readonly onPreview?: ((row: RecordRow) => void) | undefined
+  readonly onOpen: (row: RecordRow) => void
+}
+
+function report(error: unknown): void {
+  if (!(error instanceof Stopped)) warn(`The records cannot be read: ${(error as Error).message}`)
+}
+
+export function RecordsView(props: RecordsViewProps) {
+  const conversation = useConversation()
+  const state = useConversationState(({ records }) => records) ?? NOT_STARTED
+  const isLive = useConversationState((open) => open.isLive)
+  const filter = useConversationState((open) => open.state?.filter ?? '')
+  const [rows, onView] = useRows(state)
+  useEffect(() => {
+    conversation.callRecords((records) => records.watch(true)).catch(report)
+    return () => void conversation.callRecords((records) => records.watch(false)).catch(report)
+  }, [conversation])
+
+  const { count, status, notes } = state
+  const cells = rows.flatMap(({ key, value }) => [key, value])
+  const missing = [...new Set(cells.flatMap(({ missingId }) => missingId ?? []))]
+  const isListing = status === 'listing'
+  return (
+    <div className="records">
+      <div className="records-bar">
+        <p role="status" aria-busy={isListing}>
+          <b>{numberText(count)}</b> {count === 1 ? 'record' : 'records'}
+          {isListing ? ' so far' : status === 'cancelled' && ', cancelled'}
+        </p>
+        {isListing && <progress value={state.progress} aria-label="Listing records" />}
+        {status !== 'done' && (
+          <Button
+            onClick={() =>
+              conversation.callRecords((records) => (isListing ? records.cancel() : records.restart())).catch(report)
+            }
+          >
+            {isListing ? 'Cancel listing' : 'List all'}
+          </Button>
+        )}
+        <p className="records-missing">
+          {missing.length > 0 && `Drop .avsc or .proto files here to decode schema id ${missing.join(', ')}`}
+        </p>
+        <Button
+          look={missing.length > 0 ? 'line' : 'quiet'}
+          aria-haspopup="dialog"
+          onClick={() => showSchemaDialog([...new Set(cells.flatMap(({ targets }) => targets))].sort())}
+        >
+          Schemas
+        </Button>
+        <Menu label="Export" name="Export records" Open={ExportMenu} />
+      </div>
+      {notes.map((note) => (
+        <p key={note} className="records-note">
+          {note}
+        </p>
+      ))}
+      <RecordTable key={filter} {...props} {...{ state, rows, isLive, onView }} />
+      {count === 0 && status === 'done' && (
+        <p className="records-empty">
+          {filter === ''
+            ? 'No records. They travel in Produce requests and Fetch responses.'
+            : 'No record matches this filter.'}
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** The rows in view. One request runs at a time, and those that scrolling has overtaken are not sent. */
+function useRows({ revision, first, count }: RecordsState): [readonly RecordRow[], (from: number, to: number) => void] {
+  const conversation = useConversation()
+  const [{ from, to }, setRange] = useState({ from: 0, to: 0 })
+  const [rows, setRows] = useState<readonly RecordRow[]>([])
+  const queue = useRef(Promise.resolve())
+  useEffect(() => {
+    let isCurrent = true
+    const read = async (): Promise<void> => {
+      if (isCurrent) setRows(await conversation.callRecords((records) => records.rows(from, to)))
+    }
+    queue.current = queue.current.then(read).catch(report)
+    return () => void (isCurrent = false)
+  }, [conversation, from, to, revision])
+  return [
+    rows.filter(({ row }) => row >= first && row < first + count),
+    (start, end) => setRange((old) => (old.from === start && old.to === end ? old : { from: start, to: end })),
+  ]
+}
+
+const FORMATS = [
+  { format: 'jsonl', label: 'JSON Lines', hint: 'one record per line, decoded' },
+  { format: 'csv', label: 'CSV', hint: 'for spreadsheets' },
+  { format: 'text', label: 'Text', hint: 'as wirescope records prints it' },
+] as const
+
+function ExportMenu(words: MenuWords) {
+  const conversation = useConversation()
+  const { count, status } = useConversationState(({ records }) => records) ?? NOT_STARTED
+  const items = FORMATS.map(({ format, ...item }) => ({
+    ...item,
+    onSelect: () => void saveRecords(conversation, format).catch(report),
+  }))
+  return (
+    <MenuContent
+      {...words}
+      groups={[{ title: `Records in the table${status === 'done' ? '' : ' so far'}: ${numberText(count)}`, items }]}
+    />
+  )
+}
+
+async function saveRecords(conversation: Conversation, format: RecordFormat): Promise<void> {
+  const { records, state } = conversation.store.getState()
+  const { run, first, count } = records ?? NOT_STARTED
+  const stop = new AbortController()
+  const progress = showProgress('Exporting records', () => stop.abort())
+  const parts: Blob[] = []
+  try {
+    for (let done = 0; done < Math.max(1, count) && !stop.signal.aborted; done += EXPORT_ROWS) {
+      progress.update(done / Math.max(1, count))
+      const end = first + Math.min(count, done + EXPORT_ROWS)
+      parts.push(await conversation.callRecords((list) => list.export(run, first + done, end, format, done === 0)))
+    }
+  } finally {
+    progress.close()
+  }
+  const name = (state?.name ?? 'kafka').replace(/\.\w+$/, '')
+  if (!stop.signal.aborted) saveBlob(new Blob(parts), `${name}-records.${format === 'text' ? 'txt' : format}`)
+}

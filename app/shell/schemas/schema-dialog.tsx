@@ -1,0 +1,159 @@
+/** The dialog in which schemas are added, chosen for an id or a topic, and removed. */
+import { useId, useRef, useState } from 'react'
+import { useStore } from 'zustand'
+import { formatSchemaProblem, isSchemaFileName, KIND_NAMES, type Schemas, visibleText } from '../../../codec/index.ts'
+import { schemaStore } from '../../document/schema-store.ts'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { Dialog } from '../../ui/dialog.tsx'
+import { FileButton } from '../../ui/file-button.tsx'
+import { choose, isOfFile, originOf, removeFiles } from './schema-library.ts'
+import { addPastedSchema, addSchemaFiles } from './take-schemas.ts'
+import './schema-dialog.css'
+
+export function SchemaDialog({ onClose }: { readonly onClose: () => void }) {
+  return (
+    <Dialog title="Schemas" onClose={onClose}>
+      <div className="schemas">
+        <p>
+          Drop <code>.avsc</code> or <code>.proto</code> files, a registry’s JSON response, or a folder anywhere on the
+          page. They stay in this browser, and no registry is called.
+        </p>
+        <AddForm />
+        <Choices />
+        <Files />
+      </div>
+    </Dialog>
+  )
+}
+
+function AddForm() {
+  const [text, setText] = useState('')
+  const [error, setError] = useState<string>()
+  const errorId = useId()
+  const add = async (): Promise<void> => {
+    const refusal = text.trim() === '' ? 'Paste a schema first.' : await addPastedSchema(text)
+    setError(refusal)
+    if (refusal === undefined) setText('')
+  }
+  return (
+    <>
+      <textarea
+        aria-label="Schema text"
+        aria-invalid={error !== undefined}
+        aria-describedby={errorId}
+        placeholder="Or paste a schema here"
+        rows={text === '' ? 2 : 8}
+        spellCheck={false}
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+      />
+      <p id={errorId} className="is-error" role="alert">
+        {error}
+      </p>
+      <div className="schemas-buttons">
+        <FileButton look="line" label="Schema files" onFiles={(files) => void addSchemaFiles(files)}>
+          Choose files
+        </FileButton>
+        <FileButton
+          look="line"
+          label="Schema folder"
+          isFolder
+          onFiles={(files) => void addSchemaFiles(files.filter(({ name }) => isSchemaFileName(name)))}
+        >
+          Choose folder
+        </FileButton>
+        <Button look={text === '' ? 'line' : 'solid'} onClick={add}>
+          Add pasted schema
+        </Button>
+      </div>
+    </>
+  )
+}
+
+function describeTarget(target: string): string {
+  const [, kind, name = ''] = /^(\w+):(.*)$/s.exec(target) ?? []
+  if (kind === 'id') return visibleText(`Schema id ${name}`)
+  return visibleText(`${kind === 'key' ? 'Keys' : 'Values'} ${name === '' ? 'without a topic' : `of ${name}`}`)
+}
+
+/** A prefix names its Protobuf message, so only a topic needs one chosen. */
+const listOptions = ({ all }: Schemas, target: string): { file: string; message?: string }[] =>
+  all.flatMap(({ kind, file, select }) =>
+    kind === 'protobuf' && !target.startsWith('id:')
+      ? select({}).map(({ name }) => ({ file, message: name }))
+      : [{ file }],
+  )
+
+function Choices() {
+  const { sources, schemas, targets } = useStore(schemaStore)
+  // A choice that is removed keeps its row, and so the focus.
+  const [earlier] = useState(() => sources.bindings.map(({ target }) => target))
+  const all = [...new Set([...targets, ...earlier])]
+  if (all.length === 0) return null
+  return (
+    <section>
+      <h3>Choices</h3>
+      {all.map((target) => {
+        const options = listOptions(schemas, target)
+        const chosen = sources.bindings.findLast((binding) => binding.target === target)
+        const index = options.findIndex(
+          ({ file, message }) => file === chosen?.file && (message === undefined || message === chosen.message),
+        )
+        const automatic = (!chosen && schemas.bound.get(target)?.file) || 'the first schema that fits'
+        return (
+          <label key={target} className="schemas-choice">
+            <span>{describeTarget(target)}</span>
+            <select value={index} onChange={(event) => void choose(target, options[Number(event.target.value)])}>
+              <option value={-1}>
+                {options.length === 0 ? 'No schema yet' : visibleText(`Automatic: ${automatic}`)}
+              </option>
+              {options.map(({ file, message }, i) => (
+                <option key={i} value={i}>
+                  {visibleText(message === undefined ? file : `${message} (${file})`)}
+                </option>
+              ))}
+            </select>
+          </label>
+        )
+      })}
+    </section>
+  )
+}
+
+function Files() {
+  const { sources, schemas } = useStore(schemaStore)
+  const title = useRef<HTMLHeadingElement>(null)
+  const names = sources.files.map(({ name }) => name)
+  const remove = (removed: readonly string[]): void => {
+    title.current?.focus()
+    void removeFiles(removed)
+  }
+  return (
+    <section>
+      <header>
+        <h3 ref={title} tabIndex={-1}>
+          {names.length === 0 ? 'No files yet' : 'Files'}
+        </h3>
+        {names.length > 1 && <Button onClick={() => remove(names)}>Remove all</Button>}
+      </header>
+      {schemas.problems.map((problem, i) => (
+        <p key={i} className={problem.severity === 'error' ? 'is-error' : undefined}>
+          {formatSchemaProblem(problem)}
+        </p>
+      ))}
+      <ul>
+        {names.map((name) => {
+          const kind = schemas.all.find(({ file }) => isOfFile(file, name))?.kind
+          const origin = originOf(name)
+          return (
+            <li key={name}>
+              <code>{visibleText(name)}</code>
+              <span>{[kind && KIND_NAMES[kind], origin && `from the ${origin}`].filter(Boolean).join(', ')}</span>
+              <IconButton icon="close" label={`Remove ${visibleText(name)}`} onClick={() => remove([name])} />
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}

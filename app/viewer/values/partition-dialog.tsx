@@ -1,0 +1,103 @@
+/** "Why this partition?": where the default partitioners of three clients put a key. */
+import { useState } from 'react'
+import { findTopic, type Layout, partitionKey, plural, visibleText } from '../../../codec/index.ts'
+import { Dialog } from '../../ui/dialog.tsx'
+import type { KnownTopics } from '../../workers/paste-types.ts'
+import './partition-dialog.css'
+
+const MAX_PARTITIONS = 2 ** 31 - 1
+/** Only to have something to show while the real count is unknown. */
+const EXAMPLE_COUNT = 12
+
+interface PartitionDialogProps {
+  readonly topics: KnownTopics | undefined
+  readonly layout: Layout
+  /** Of the key. */
+  readonly row: number
+  readonly onClose: () => void
+}
+
+function findPartition(layout: Layout, row: number): number | undefined {
+  if (layout.origin) return findPartition(layout.origin.layout, layout.origin.row)
+  const data = /^(.*)\.Records\./.exec(layout.path(row))?.[1] ?? ''
+  const index = Math.max(layout.row(`${data}.Index`), layout.row(`${data}.PartitionIndex`))
+  return index < 0 ? undefined : Number(layout.value(index))
+}
+
+export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialogProps) {
+  const key = layout.content(row)!
+  const topic = findTopic(layout, row)
+  const actual = findPartition(layout, row) ?? topics?.partition
+  const known = topics?.partitionCounts.get(topic ?? '')
+  const [typed, setTyped] = useState<string>()
+  const text = typed ?? String(known ?? Math.max(EXAMPLE_COUNT, (actual ?? 0) + 1))
+  const count = Number(text)
+  const isValid = Number.isInteger(count) && count >= 1 && count <= MAX_PARTITIONS
+  const isReal = isValid && (typed ?? known) !== undefined
+  const results = partitionKey(key, isValid ? count : 1)
+  return (
+    <Dialog title="Why this partition?" onClose={onClose}>
+      <div className="partitions">
+        <p>
+          {actual !== undefined && (
+            <>
+              This record is in <b>partition {actual}</b>
+              {topic !== undefined && ` of ${visibleText(topic)}`}.{' '}
+            </>
+          )}
+          The producer hashes the key’s {plural(key.length, 'byte')}, any schema id included, modulo the partition
+          count. Clients differ in their default hash.
+        </p>
+        <label>
+          Partition count
+          <input
+            type="number"
+            min={1}
+            value={text}
+            aria-invalid={!isValid}
+            onChange={(event) => setTyped(event.target.value)}
+          />
+          <span>
+            {!isValid
+              ? 'Enter a whole number from 1.'
+              : !isReal
+                ? 'An example: enter the topic’s count.'
+                : count === known && 'From Metadata.'}
+          </span>
+        </label>
+        <table>
+          <thead>
+            <tr>
+              {['Client', 'Algorithm', 'Hash', 'Partition'].map((title) => (
+                <th key={title} scope="col">
+                  {title}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {results.map(({ client, algorithm, hash, partition }) => (
+              <tr key={client}>
+                <th scope="row">{client}</th>
+                <td>{algorithm}</td>
+                <td>
+                  <code>{hash}</code>
+                </td>
+                <td>
+                  <code>{isValid && (partition ?? 'random')}</code>{' '}
+                  {isReal && actual !== undefined && partition === actual && <b>(this record’s)</b>}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+        {isReal && actual !== undefined && results.every(({ partition }) => partition !== actual) && (
+          <p>
+            None matches. Likely causes: an explicit partition, a custom partitioner, or another partition count at the
+            time.
+          </p>
+        )}
+      </div>
+    </Dialog>
+  )
+}

@@ -1,0 +1,60 @@
+/** Above the bytes: the schema that keys and values lack, or what is wrong with them. */
+import { useEffect } from 'react'
+import { useStore } from 'zustand'
+import { bySeverity, describeProblem, isValueProblem, type Problem, visibleText } from '../../../codec/index.ts'
+import { listLayouts, listSchemaUses, schemaStore, showSchemaDialog } from '../../document/schema-store.ts'
+import { selectionStore } from '../../document/selection.ts'
+import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
+import { Button } from '../../ui/button.tsx'
+import '../problem-list.css'
+
+const MAX_NOTES = 2
+const MAX_IDS = 4
+
+/** Also keeps the document in step with the schemas. */
+export function ValueNotes() {
+  const { document } = useShownBytes()
+  const schemas = useStore(schemaStore, (state) => state.schemas)
+  useEffect(() => document.applySchemas(), [document, schemas])
+  const layout = useDocument(document, (state) => state.layout)
+  const opened = useDocument(document, (state) => state.opened)
+  const problems = listLayouts({ layout, opened })
+    .flatMap((one) => one.problems.filter(isValueProblem))
+    .sort(bySeverity)
+  if (problems.length === 0) return null
+  const codes = [...new Set(problems.map(({ code }) => code))].slice(0, MAX_NOTES)
+  const listTargets = () => [...new Set(listSchemaUses({ layout, opened }).map(({ target }) => target))]
+  return (
+    <ul className="problems" aria-label="Problems of keys and values">
+      {codes.map((code, i) => {
+        const same = problems.filter((problem) => problem.code === code)
+        return (
+          <li key={code} className={same[0]!.severity === 'info' ? undefined : 'is-bad'}>
+            <button
+              type="button"
+              onClick={() => selectionStore.getState().select(document.id, same[0]!.path, 'readout')}
+            >
+              {visibleText(describeAll(same))}
+            </button>
+            {i === 0 && (
+              <Button look="line" aria-haspopup="dialog" onClick={() => showSchemaDialog(listTargets())}>
+                {code === 'schema-missing' ? 'Add schema' : 'Choose schema'}
+              </Button>
+            )}
+          </li>
+        )
+      })}
+    </ul>
+  )
+}
+
+/** Problems with the same code, in one sentence. */
+function describeAll(problems: readonly Problem[]): string {
+  const first = problems[0]!
+  if (first.code === 'schema-missing') {
+    const ids = [...new Set(problems.map(({ actual }) => actual))]
+    return `No schema for id ${ids.slice(0, MAX_IDS).join(', ')}${ids.length > MAX_IDS ? ' and others' : ''}. Drop or paste its .avsc or .proto file.`
+  }
+  const subject = /\w+\[\d+\]\.(?:key|value)/.exec(first.path)?.[0] ?? 'The value'
+  return `${subject}${problems.length > 1 ? `, like ${problems.length - 1} more,` : ''} ${describeProblem(first)}.`
+}

@@ -1,0 +1,50 @@
+/** The worker's list of records: the same as the CLI's, with filters, notes and cancelling. */
+import { expect, it } from 'vitest'
+import { runWith } from '../../../cli/fake-io.ts'
+import { encodeRecords, RECORD_FORMATS, utf8Encode } from '../../../codec/index.ts'
+import { readCapture, schemaFiles } from '../../../codec/testdata/values.ts'
+import { ConversationReader } from './conversation-reader.ts'
+import type { RecordsState } from './record-list.ts'
+import type { ConversationState } from './types.ts'
+
+async function open(bytes: Uint8Array, name = 'a.pcap') {
+  const seen: { records?: RecordsState | null; state?: ConversationState; warning?: string } = {}
+  const reader = new ConversationReader((reply) => Object.assign(seen, reply))
+  const listed = (count: number) => expect.poll(() => seen.records).toMatchObject({ status: 'done', count })
+  await reader.open([new File([new Uint8Array(bytes)], name)], '')
+  return { reader, seen, listed }
+}
+
+it.each(RECORD_FORMATS)('exports the same %s as the CLI', async (format) => {
+  const { reader, seen, listed } = await open(readCapture('protobuf'))
+  await listed(14)
+  const blob = await reader.records.export(seen.records!.run, 0, 14, format, true)
+  expect(await blob.text()).toBe((await runWith(['records', '-f', format], readCapture('protobuf'))).out)
+})
+
+it('filters again when schemas arrive, and warns when a saved part loses topic names', async () => {
+  const { reader, seen, listed } = await open(readCapture('protobuf'))
+  reader.filter('Fetch value:PACKED')
+  await expect.poll(() => seen.state?.searchNotes.join()).toContain('No schema for id 15')
+  await reader.setSchemas({ files: schemaFiles() })
+  await listed(2)
+  expect(await reader.records.rows(0, 9)).toMatchObject([{ offset: '1', key: { text: 'ship-1' } }, { offset: '4' }])
+  await expect.poll(() => seen.state?.matches).toBe(1)
+  await reader.export('pcapng')
+  expect(seen.warning).toMatch(/lose topic names.*shipments-proto/)
+})
+
+it('reads any rows of a segment, and can be cancelled', async () => {
+  const records = Array.from({ length: 100 }, (_, i) => ({ key: null, value: utf8Encode(`v${i}`) }))
+  const batches = Array.from({ length: 30 }, (_, i) => ({ baseOffset: BigInt(100 * i), records }))
+  const { reader, seen, listed } = await open(await encodeRecords(batches), 'orders-2/00000000000000000000.log')
+  reader.records.restart()
+  reader.records.cancel()
+  expect(seen.records).toMatchObject({ status: 'cancelled', count: 0 })
+  reader.records.restart()
+  await listed(3000)
+  expect(await reader.records.rows(1999, 2001)).toMatchObject([
+    { topic: 'orders', partition: 2, offset: '1999', index: 99 },
+    { offset: '2000', value: { text: 'v0' } },
+  ])
+})

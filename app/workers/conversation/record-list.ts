@@ -1,0 +1,222 @@
+/** The Records view in the worker: keeps an index for the current filter, and gives rows and exports. */
+import {
+  describePartProblem,
+  describeSchema,
+  describeUnnamedTopics,
+  formatTimestamp,
+  getApi,
+  headersToText,
+  listMarks,
+  RecordOrigins,
+  RecordWriter,
+  visibleText,
+  type DecodedPart,
+  type Filter,
+  type ListedRecord,
+  type RecordFormat,
+  type RecordPart,
+  type StoredConversation,
+} from '../../../codec/index.ts'
+import type { Contents } from './contents.ts'
+import type { ReadingState } from './reading.ts'
+import { RecordRun } from './record-run.ts'
+
+export interface RecordsState {
+  /** Another number for each filter. */
+  readonly run: number
+  /** Another number whenever rows can have changed. */
+  readonly revision: number
+  /** The number of the first row; above 0 when live traffic has dropped some. */
+  readonly first: number
+  readonly count: number
+  /** From 0 to 1. */
+  readonly progress: number
+  readonly status: 'listing' | 'done' | 'cancelled'
+  readonly notes: readonly string[]
+}
+
+export interface RecordCell {
+  /** Null for a missing key or value. */
+  readonly text: string | null
+  readonly schema: string
+  readonly problem?: string | undefined
+  readonly missingId?: string | number | undefined
+  /** What a schema can be chosen for. */
+  readonly targets: readonly string[]
+}
+
+/** Where the bytes of a record are. */
+export interface RecordPlace {
+  readonly isResponse: boolean
+  /** The offset of its batch in the frame, and its position in the batch. */
+  readonly batchStart: number
+  readonly index: number
+}
+
+export interface RecordRow extends RecordPlace, Readonly<Record<RecordPart, RecordCell>> {
+  readonly row: number
+  readonly exchange: number
+  readonly api: string
+  readonly topic: string
+  readonly partition: number | null
+  readonly offset: string
+  readonly timestamp: string
+  readonly headers: string
+  readonly marks: readonly string[]
+}
+
+interface RecordListParts {
+  readonly stored: StoredConversation
+  readonly contents: Contents
+  readonly reading: () => ReadingState | undefined
+  readonly emit: (records: RecordsState | null) => void
+  readonly onFailure: (error: unknown) => void
+}
+
+/** Up to this size, records are counted for the tab before anybody opens it. */
+const MAX_EAGER_BYTES = 8 << 20
+const EMIT_MS = 100
+const MAX_CELL_LENGTH = 500
+
+export class RecordList {
+  readonly #origins: RecordOrigins
+  #filter: Filter = { terms: [] }
+  #run: RecordRun | undefined
+  #advancing: RecordRun | undefined
+  #runs = 0
+  #revision = 0
+  #emittedAt = 0
+  #isWatched = false
+
+  constructor(readonly parts: RecordListParts) {
+    this.#origins = new RecordOrigins(parts.stored.list)
+  }
+
+  /** Without a filter, it starts again with the current one. */
+  restart(filter = this.#filter): void {
+    if (this.#run) {
+      this.#run.isStopped = true
+      if (!this.#isWanted()) this.parts.emit(null)
+    }
+    this.#filter = filter
+    this.#run = undefined
+    this.#runs++
+    this.update()
+  }
+
+  watch(isWatched: boolean): void {
+    this.#isWatched = isWatched
+    this.update()
+  }
+
+  cancel(): void {
+    if (!this.#run) return
+    this.#run.isStopped = true
+    this.#emit(this.#run)
+  }
+
+  /** To be called when more frames are known. */
+  update(): void {
+    const { stored, contents, onFailure, reading } = this.parts
+    if (!this.#run && !this.#isWanted()) return
+    const run = (this.#run ??= new RecordRun(stored, contents, this.#filter))
+    if (this.#advancing === run) return
+    if (run.isStopped || (reading()?.tap?.isPaused === true && run.next > 0)) return this.#emit(run)
+    this.#advancing = run
+    void run
+      .advance(() => {
+        if (performance.now() > this.#emittedAt + EMIT_MS) this.#emit(run)
+      })
+      .catch((error: unknown) => {
+        run.isStopped = true
+        onFailure(error)
+      })
+      .then(() => {
+        if (this.#advancing === run) this.#advancing = undefined
+        this.#emit(run)
+      })
+  }
+
+  async rows(from: number, to: number): Promise<RecordRow[]> {
+    const rows: RecordRow[] = []
+    await this.#run?.forEach(from, to, (...found) => rows.push(this.#toRow(...found)))
+    return rows
+  }
+
+  /** One part of a file. Rejects if the filter has changed since `run`. */
+  async export(run: number, from: number, to: number, format: RecordFormat, isFirst: boolean): Promise<Blob> {
+    if (run !== this.#runs) throw new Error('The filter changed while the records were being saved. Save them again.')
+    const writer = new RecordWriter(format, isFirst)
+    await this.#run?.forEach(from, to, (record) => writer.write(record, this.#origins.of(record.batch.frame)))
+    return new Blob([writer.output()])
+  }
+
+  #isWanted(): boolean {
+    const state = this.parts.reading()
+    return state !== undefined && (this.#isWatched || (!state.tap && state.size > 0 && state.size < MAX_EAGER_BYTES))
+  }
+
+  #emit(run: RecordRun): void {
+    if (run !== this.#run) return
+    const { stored, reading, emit } = this.parts
+    const phase = reading()?.phase
+    const isListing =
+      phase === 'reading' ||
+      phase === 'searching' ||
+      (this.#advancing === run && (phase !== 'live' || run.next < stored.list.length))
+    const verb = this.#filter.terms.length > 0 ? 'searched' : 'listed'
+    run.dropOld()
+    this.#emittedAt = performance.now()
+    emit({
+      run: this.#runs,
+      revision: ++this.#revision,
+      first: run.dropped,
+      count: run.count,
+      progress: run.next / Math.max(1, stored.list.length),
+      status: run.isStopped ? 'cancelled' : isListing ? 'listing' : 'done',
+      notes: [
+        ...run.notes.format(verb, SCHEMA_ADVICE),
+        ...describeUnnamedTopics(this.#filter.usesTopics === true ? [...run.unnamedIds] : []),
+      ],
+    })
+  }
+
+  #toRow(record: ListedRecord, row: number, exchange: number): RecordRow {
+    const { list } = this.parts.stored
+    const { frame, start, topic, topicId, partition } = record.batch
+    const name = topic ?? topicId ?? ''
+    return {
+      row,
+      exchange,
+      isResponse: list.isResponse(frame),
+      batchStart: start,
+      index: record.index,
+      api: getApi(list.apiKey(frame))?.name ?? 'Log',
+      topic: shorten(name),
+      partition,
+      offset: String(record.offset ?? ''),
+      timestamp: formatTimestamp(record.timestamp),
+      key: toCell('key', record.key, name),
+      value: toCell('value', record.value, name),
+      headers: shorten(headersToText(record)),
+      marks: listMarks(record),
+    }
+  }
+}
+
+export const SCHEMA_ADVICE = 'Drop their .avsc or .proto files on the page.'
+
+const shorten = (text: string): string =>
+  visibleText(text.length > MAX_CELL_LENGTH ? `${text.slice(0, MAX_CELL_LENGTH)}…` : text)
+
+function toCell(part: RecordPart, decoded: DecodedPart | null, topic: string): RecordCell {
+  if (!decoded) return { text: null, schema: '', targets: [] }
+  const { format, text, framing, problem, type } = decoded
+  return {
+    text: shorten(format === 'bytes' ? `0x${text}` : text),
+    schema: describeSchema(decoded),
+    problem: describePartProblem(part, decoded),
+    missingId: problem?.code === 'schema-missing' ? problem.actual : undefined,
+    targets: [...(framing ? [`id:${framing.id}`] : []), ...(type || format === 'bytes' ? [`${part}:${topic}`] : [])],
+  }
+}

@@ -1,0 +1,158 @@
+/** Indexes the records that match a filter, in time slices. A record takes 8 bytes; its content is read again for display. */
+import {
+  createRecordTest,
+  type Filter,
+  framesOf,
+  Ints,
+  isFirst,
+  type ListedRecord,
+  matchesFilter,
+  mayHaveRecords,
+  type RecordFrame,
+  RecordNotes,
+  type StoredConversation,
+  toRecordFrame,
+} from '../../../codec/index.ts'
+import type { Contents } from './contents.ts'
+import { pause, TURN } from './turns.ts'
+
+/** What is read from the file at once. */
+const MAX_GROUP = { exchanges: 2000, bytes: 4 << 20 }
+/** Records between two looks at the clock. */
+const CLOCK_STEP = 512
+
+export class RecordRun {
+  readonly notes = new RecordNotes()
+  readonly unnamedIds = new Set<string>()
+  /** Rows that went with the oldest frames of live traffic. Row numbers count them too. */
+  dropped = 0
+  /** The next frame to look at. */
+  next = 0
+  isStopped = false
+  /** For each row: the first frame of its exchange, and its position among the records there. */
+  readonly #exchanges = new Ints()
+  readonly #ordinals = new Ints()
+  /** Live requests whose response can still come. */
+  readonly #awaited = new Set<number>()
+
+  constructor(
+    readonly stored: StoredConversation,
+    readonly contents: Contents,
+    readonly filter: Filter,
+  ) {}
+
+  get count(): number {
+    return this.#ordinals.length
+  }
+
+  /** Indexes the frames whose contents are known. */
+  async advance(onProgress: () => void): Promise<void> {
+    let sliceEnd = 0
+    let seen = 0
+    for (let group = this.#nextGroup(); group.length > 0 && !this.isStopped; group = this.#nextGroup())
+      for (const [first, frames] of await this.#read(group)) {
+        const matches = createRecordTest({ exchange: this.contents.exchangeAt(first), frames }, this.filter, this.notes)
+        let ordinal = 0
+        for (const record of this.contents.records.read(frames, this.notes.addFault)) {
+          if (++seen % CLOCK_STEP === 0 && performance.now() > sliceEnd) {
+            onProgress()
+            if (await this.#pause()) return
+            sliceEnd = performance.now() + TURN
+          }
+          if (record.batch.topic === null && record.batch.topicId !== undefined)
+            this.unnamedIds.add(record.batch.topicId)
+          if (matches(record)) {
+            this.#exchanges.push(first)
+            this.#ordinals.push(ordinal)
+          }
+          ordinal++
+        }
+      }
+  }
+
+  /** Calls `visit` for the rows from `from` to before `to` that are still there. */
+  async forEach(
+    from: number,
+    to: number,
+    visit: (record: ListedRecord, row: number, exchange: number) => void,
+  ): Promise<void> {
+    const wanted = new Map<number, Map<number, number>>()
+    for (let row = Math.max(from, this.dropped); row < Math.min(to, this.dropped + this.count); row++) {
+      const exchange = this.#exchanges.at(row - this.dropped)
+      wanted.set(
+        exchange,
+        (wanted.get(exchange) ?? new Map<number, number>()).set(this.#ordinals.at(row - this.dropped), row),
+      )
+    }
+    for (const pending = [...wanted.keys()]; pending.length > 0;)
+      for (const [exchange, frames] of await this.#read(this.#takeGroup(() => pending.shift()))) {
+        const rows = wanted.get(exchange)!
+        let ordinal = 0
+        for (const record of this.contents.records.read(frames)) {
+          const row = rows.get(ordinal)
+          if (row !== undefined) visit(record, row, exchange)
+          if (rows.delete(ordinal++) && rows.size === 0) break
+        }
+      }
+  }
+
+  /** Drops the rows up to the last one whose frames are gone. */
+  dropOld(): void {
+    const { first } = this.stored.list
+    let count = 0
+    while (count < this.count && this.#exchanges.at(count) < first) count++
+    this.#exchanges.drop(count)
+    this.#ordinals.drop(count)
+    this.dropped += count
+  }
+
+  /** Resolves to whether the run was stopped meanwhile. */
+  async #pause(): Promise<boolean> {
+    await pause()
+    return this.isStopped
+  }
+
+  /** Exchanges in the order in which they were complete, as in the CLI. */
+  #nextGroup(): number[] {
+    const { contents } = this
+    const { list } = contents
+    const quick = { terms: this.filter.terms.filter(({ needs }) => needs === 'list') }
+    const ended = [...this.#awaited].filter((request) => !contents.isAwaited(request))
+    this.next = Math.max(this.next, list.first)
+    return this.#takeGroup(() => {
+      while (ended.length > 0 || this.next < contents.searched) {
+        const frame = ended.shift() ?? this.next++
+        this.#awaited.delete(frame)
+        if (!mayHaveRecords(list, frame) || (!list.isResponse(frame) && list.partner(frame) >= 0)) continue
+        const first = isFirst(list, frame) ? frame : list.partner(frame)
+        if (contents.isAwaited(frame)) this.#awaited.add(frame)
+        else if (first >= list.first && matchesFilter(quick, contents.exchangeAt(first))) return first
+      }
+      return undefined
+    })
+  }
+
+  #takeGroup(next: () => number | undefined): number[] {
+    const { list } = this.stored
+    const group: number[] = []
+    for (let bytes = 0; bytes < MAX_GROUP.bytes && group.length < MAX_GROUP.exchanges;) {
+      const first = next()
+      if (first === undefined) break
+      group.push(first)
+      for (const frame of framesOf(list, first)) bytes += list.size(frame)
+    }
+    return group
+  }
+
+  async #read(exchanges: readonly number[]): Promise<[number, RecordFrame[]][]> {
+    const { list } = this.stored
+    const found = new Map<number, RecordFrame>()
+    const wanted = exchanges.flatMap((first) => framesOf(list, first))
+    await this.stored.readFrames(wanted, (index, bytes, gaps) =>
+      found.set(index, toRecordFrame(list, index, bytes, gaps)),
+    )
+    return exchanges
+      .filter((first) => first >= list.first)
+      .map((first) => [first, framesOf(list, first).flatMap((index) => found.get(index) ?? [])])
+  }
+}

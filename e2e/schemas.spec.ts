@@ -1,0 +1,80 @@
+/** Records and their schemas: from a capture to a field's bytes, an edit, a link, and a value alone. */
+import { readFile } from 'node:fs/promises'
+import { expect, type Page, test } from '@playwright/test'
+
+const FOLDER = 'codec/testdata/values'
+const table = (page: Page) => page.getByRole('grid', { name: 'Records' })
+const tree = (page: Page) => page.getByRole('tree').first()
+
+test('decodes a capture with added schemas, edits a field, and shares it', async ({ page, browser }) => {
+  await page.goto('./?capture=avro.pcap&tab=records')
+  await page.locator('input[type=file]').setInputFiles(`${FOLDER}/avro.pcap.gz`)
+  await expect(table(page)).toContainText('id 12, schema missing')
+  await page.getByRole('button', { name: 'Schemas' }).click()
+  await page.getByLabel('Schema text').fill('{"type": "record",\n"name": "A", "fields": 1}')
+  await page.getByRole('button', { name: 'Add pasted schema' }).click()
+  await expect(page.getByRole('dialog')).toContainText('line 2: "fields" must be an array')
+  await page
+    .getByLabel('Schema files')
+    .setInputFiles(['order-v1.avsc', 'money.proto'].map((name) => `${FOLDER}/schemas/${name}`))
+  await page.getByLabel('Schema id 12').selectOption('order-v1.avsc')
+  await page.keyboard.press('Escape')
+  await page
+    .getByLabel(/^Filter/)
+    .first()
+    .fill('Produce value:PAID offset:<4')
+  await expect(table(page).getByRole('row')).toHaveCount(2)
+
+  await page.getByRole('button', { name: 'Export records' }).click()
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('menuitem', { name: /JSON Lines/ }).click(),
+  ])
+  expect(JSON.parse(await readFile(await download.path(), 'utf8'))).toMatchObject({
+    offset: 1,
+    valueMatch: 'id',
+    value: { coupon: 'SPRING' },
+  })
+
+  await table(page).getByText('buyer1@').click()
+  await tree(page).getByText('"buyer1@shop.example"').click()
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.type('me@example.org')
+  await expect(tree(page).getByRole('treeitem', { name: /^email\.length.* 14\b/ })).toBeVisible()
+  await page.getByRole('button', { name: /^Share Produce.*request/ }).click()
+  await expect(page.getByRole('dialog')).toContainText('It includes the schema order-v1.avsc.')
+  const other = await browser.newPage()
+  await other.goto(await page.getByRole('textbox', { name: 'Link' }).inputValue())
+  await other.getByRole('button', { name: 'Record table' }).click()
+  await expect(table(other).getByRole('row', { name: /me@example\.org/ })).toContainText('avro, id 12')
+  await other.close()
+
+  // The schema is remembered, until it is removed.
+  await page.goto('./?paste#hex=d00f266275796572304073686f702e6578616d706c65000004f831f4aba894956700000000feff00')
+  await expect(page.getByLabel('Problems of keys and values')).toContainText('the registry prefix is missing')
+  await expect(tree(page)).toContainText('fits Avro shop.Order')
+  await page.getByRole('button', { name: 'Choose schema' }).click()
+  await page.getByRole('button', { name: 'Remove all' }).click()
+  await page.keyboard.press('Escape')
+  await expect(tree(page)).not.toContainText('shop.Order')
+})
+
+test('finds a key in a compressed batch of the sample, and explains its partition', async ({ page }) => {
+  await page.goto('./')
+  await page.getByRole('link', { name: /Avro and Protobuf/ }).click()
+  await expect(table(page)).toContainText('"sent_at":"2026-03-02T08:30:00.500Z"')
+  await table(page).getByText('ship-0').first().click()
+  await page.getByRole('button', { name: 'Wire', exact: true }).first().click()
+  await page
+    .getByRole('button', { name: /^Find in the bytes/ })
+    .first()
+    .click()
+  await page.keyboard.type('ship-3')
+  await expect(page.getByRole('search', { name: 'Find in the bytes' })).toContainText(
+    /1 of 1: text at \w+, decompressed/,
+  )
+  await page.getByRole('button', { name: 'Why this partition?' }).click()
+  await expect(page.getByRole('dialog')).toContainText('partition 0 of shipments-proto')
+  await expect(page.getByLabel('Partition count')).toHaveValue('1')
+  await expect(page.getByRole('row', { name: /murmur2/ })).toContainText('0 (this record’s)')
+})
