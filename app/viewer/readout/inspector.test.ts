@@ -33,7 +33,7 @@ describe('the derivation of a value', () => {
   })
   test('reads numbers from the highest byte on', () => {
     expect(steps('body.TimeoutMs')).toEqual(['Big-endian: 117 × 256 + 48 = 30000.'])
-    expect(steps('body.Acks')[1]).toBe('top bit 1: negative, in two’s complement: 65535 − 2¹⁶ = −1.')
+    expect(steps('body.Acks')[1]).toBe('Two’s complement: 65535 − 2¹⁶ = −1.')
   })
 })
 
