@@ -14,6 +14,9 @@ export interface ShownBytes {
   readonly row?: string
   /** The bytes that most likely caused the error after them. */
   readonly cause?: Range
+  /** In a conversation: the names of topics by id, and the action that filters by a row's value, if there is one. */
+  readonly topicNames?: ReadonlyMap<string, string>
+  readonly filterBy?: (layout: Layout, row: number) => (() => void) | undefined
   /** What the last version step did to a row, if anything. */
   readonly stepOf?: (layout: Layout, row: number) => RowStep | undefined
 }

@@ -13,6 +13,7 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
   { keys: ['M'], does: 'Maximise or restore a pane' },
   { keys: ['J', 'K'], does: 'In a capture and in the lesson: next or previous exchange' },
   { keys: ['F'], does: 'In a capture: filter the exchanges' },
+  { keys: ['='], does: 'In the tree of a capture: filter by this value' },
   { keys: ['P'], does: 'In live traffic: pause or resume' },
   { keys: ['Ctrl Z'], does: 'Undo the last edit' },
   { keys: ['Ctrl Shift Z', 'Ctrl Y'], does: 'Redo' },

@@ -38,6 +38,17 @@ export function RowActions({ flat, entry }: RowActionsProps) {
   const layout = flat.layoutOf(entry)
   const row = flat.row(entry)
   const buttons: ReactNode[] = []
+  const filter = commands.bytes.filterBy?.(layout, row)
+  if (filter)
+    buttons.push(
+      action(
+        <>
+          Filter<span className="row-filter-words"> by this value</span>
+        </>,
+        'Filter by this value (=)',
+        filter,
+      ),
+    )
   if (shape.role === 'tagCount')
     buttons.push(action('+ Add tagged field', 'Add a tagged field (Enter)', () => commands.activate(entry)))
   else if (growsByButton(flat, entry)) {

@@ -1,6 +1,6 @@
 /** What a row holds: its value as text, and in place of it the editor while the row is selected. */
 import type { MouseEvent, SyntheticEvent } from 'react'
-import { getApi, type ValueLabel } from '../../../codec/index.ts'
+import { getApi, visibleText, type ValueLabel } from '../../../codec/index.ts'
 import { contentWord, editKind, holdsApiKey } from '../editors/edit-kind.ts'
 import { FieldEditor } from '../editors/field-editor.tsx'
 import { NullSwitch } from '../editors/null-switch.tsx'
@@ -35,6 +35,7 @@ export function RowValue({ flat, entry, shown, masked, fixed, editing }: RowValu
   const label = rowName(flat, entry)
   const isNull = value === null && kind !== null && shape.nullable === true
   const api = holdsApiKey(shape) || path === 'header.apiKey' ? getApi(Number(value)) : undefined
+  const topic = shape.code === 'uuid' ? commands.bytes.topicNames?.get(layout.value(row) as string) : undefined
   const edit = (event: MouseEvent): void => {
     event.stopPropagation()
     commands.focusEditor(entry, false)
@@ -52,6 +53,7 @@ export function RowValue({ flat, entry, shown, masked, fixed, editing }: RowValu
   )
   return (
     <>
+      {topic !== undefined && <b className="row-topic">{visibleText(topic)}</b>}
       {(editing || isNull) && (
         <span className="row-editor" onClick={keep} onDoubleClick={keep}>
           {editing && kind !== null ? (

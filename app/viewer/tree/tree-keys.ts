@@ -62,6 +62,8 @@ function actionOf(
     case 'Delete':
     case 'Backspace':
       return () => commands.remove(active)
+    case '=':
+      return commands.bytes.filterBy?.(flat.layoutOf(active), flat.row(active))
     case 'Insert':
     case '+':
       return () => commands.add(active)

@@ -3,7 +3,9 @@ import { numberText } from '../../../ui/number-text.ts'
 import { Fragment, useLayoutEffect, useMemo, useState } from 'react'
 import {
   API,
+  filterForRow,
   findField,
+  narrowFilter,
   formatDuration,
   isBroken,
   isValueProblem,
@@ -57,12 +59,23 @@ function findStart({ request, response, row }: ReadExchange, field: OpenConversa
 
 /** The view. */
 export function ExchangeView({ exchange, onBack }: ExchangeViewProps) {
-  const { request, response } = exchange
+  const conversation = useConversation()
+  const { request, response, topicNames } = exchange
   const frames = useMemo(() => [request, response].filter((frame) => frame !== undefined), [request, response])
-  const shown = useMemo(
-    () => frames.map((frame): ShownBytes => ({ document: documentOf(frame), title: specWords(frame.spec) })),
-    [frames],
-  )
+  const shown = useMemo(() => {
+    const filterBy: ShownBytes['filterBy'] = (layout, row) => {
+      const term = filterForRow(layout, row)
+      return term === undefined
+        ? undefined
+        : () => conversation.filter(narrowFilter(conversation.store.getState().filter, term))
+    }
+    return frames.map((frame): ShownBytes => ({
+      document: documentOf(frame),
+      title: specWords(frame.spec),
+      topicNames,
+      filterBy,
+    }))
+  }, [conversation, frames, topicNames])
   const field = useConversationState((open) => open.field)
   const start = useMemo(() => findStart(exchange, field), [exchange, field])
   const [choice, setChoice] = useState<{ readonly start: typeof start; readonly side: string }>()
