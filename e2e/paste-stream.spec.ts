@@ -53,13 +53,13 @@ test('request and response of a stream open side by side in the workbench, and t
 })
 
 test('a paste has the filter, the notes and the Save menu of a capture', async ({ page }) => {
-  const refused = RESPONSE.replace('00000007 0000', '00000007 0023')
+  const refused = RESPONSE.replace('00000007 0000', '00000007 002a')
   await paste(page, [LATER, REQUEST, refused].join('\n'))
   const frames = page.getByRole('region', { name: 'Frames' }).getByRole('button')
   await page.getByRole('button', { name: 'Errors 1' }).click()
   await expect(frames).toHaveText([/ApiVersions.*request/, /ApiVersions.*response/])
   await frames.last().click()
-  await expect(page.getByRole('group', { name: 'Notes on the exchange' })).toContainText('UNSUPPORTED_VERSION')
+  await expect(page.getByRole('group', { name: 'Notes on the exchange' })).toContainText('INVALID_REQUEST')
 
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save exchanges' }).click()

@@ -62,7 +62,7 @@ export function findings({ diagnosis, spaces, found }: DecodedFrame, paint: Pain
   const lines = [...problems, ...inside].map(({ severity }, i) => line(severity, said[i]!))
   const independent = lines.filter((_, i) => !consequences.includes(i))
   const folded = foldConsequences(
-    consequences.map((i) => lines[i]!),
+    consequences.filter((i) => isBroken(problems[i]!.severity)).map((i) => lines[i]!),
     paint,
   )
   return [
@@ -77,7 +77,7 @@ export function findings({ diagnosis, spaces, found }: DecodedFrame, paint: Pain
 
 const MAX_CONSEQUENCES = 2
 
-/** The problems that only follow from the cause, indented below it. */
+/** The errors that only follow from the cause, indented below it. */
 function foldConsequences(lines: readonly string[], paint: Paint): string[] {
   const more = lines.length - MAX_CONSEQUENCES
   const shown = lines.slice(0, MAX_CONSEQUENCES).map((text) => `  ${paint('dim', 'resulting')} ${text}`)

@@ -1,6 +1,15 @@
 /** The goals of the diagnosis on generated mistakes, and which of several fixes comes first. */
 import { describe, expect, it } from 'vitest'
-import { decodeRecords, diagnose, encodeRecords, formatProblem, hexEncode, openCompressed, spliced } from '../index.ts'
+import {
+  decodeRecords,
+  diagnose,
+  encodeFrame,
+  encodeRecords,
+  formatProblem,
+  hexEncode,
+  openCompressed,
+  spliced,
+} from '../index.ts'
 import {
   exampleFrames,
   generateTrials,
@@ -113,6 +122,15 @@ describe('a batch', () => {
     const batch = await encodeRecords([{ attributes, records }])
     for (let end = 62; end < batch.length; end++)
       expect(await problemsInside(batch.subarray(0, end)), `${end} bytes`).toEqual([])
+  })
+
+  it('confirms the length of Records although its own records cannot be repaired', async () => {
+    const batch = (await encodeRecords([{ records }])).fill(0xff, 70, 90)
+    const body = { topicData: [{ name: 'orders', partitionData: [{ index: 0, records: batch }] }] }
+    const frame = encodeFrame({ side: 'request', apiKey: 0, version: 7, header: { clientId: 'shop' }, body })
+    const offset = frame.length - batch.length - 4
+    frame.set([0, 0, 0, 1], offset)
+    expect(diagnose(frame).rootCause).toMatchObject({ code: 'records-length', offset })
   })
 
   it('remarks on a little-endian xerial header', async () => {

@@ -182,7 +182,10 @@ function repair(probe: Probe, attempt: Attempt, spec: FrameSpec, isFollowUp: boo
     changes = composeChanges(changes, next.fix.changes, fixed)
     layout = probe.read(fixed, spec)
   }
-  return decodesCleanly(layout) ? { fixed, layout, fix: fixOf(bytes, fixed, changes), also: causes, cost } : undefined
+  // The batches confirm the length of their field, whatever is wrong inside them.
+  const isConfirmed =
+    decodesCleanly(layout) || (attempt.code === 'records-length' && isFrameSound && !attempt.also?.length)
+  return isConfirmed ? { fixed, layout, fix: fixOf(bytes, fixed, changes), also: causes, cost } : undefined
 }
 
 const countLeftovers = ({ problems }: Layout): number =>
