@@ -83,7 +83,7 @@ test('a worker whose script could not be loaded reads the text when it is tried 
   const bringBack = await lose(page, 'paste-worker')
   await page.goto('')
   await box(page).fill(EDITED)
-  await expect(message(page)).toContainText('The part that reads text could not be loaded.')
+  await expect(message(page)).toContainText('The text parser could not be loaded.')
   await bringBack()
   await message(page).getByRole('button', { name: 'Try again' }).click()
   await expect(page.locator('#paste-found')).toContainText('34 bytes')

@@ -35,11 +35,11 @@ export const readInWorker = (
   form: InputForm | undefined,
   watch: Watch & { readonly schemas?: SchemaSources },
 ): Promise<ReadText> =>
-  loadCode(() => run((api) => api.read(input, form, watch.schemas), watch), 'The part that reads text')
+  loadCode(() => run((api) => api.read(input, form, watch.schemas), watch), 'The text parser')
 
 /** All bytes of a text in any form. Rejects with a sentence if the text has no bytes. */
 export const bytesInWorker = (input: string, watch: Watch): Promise<Uint8Array> =>
-  loadCode(() => run((api) => api.readBytes(input), watch), 'The part that reads text')
+  loadCode(() => run((api) => api.readBytes(input), watch), 'The text parser')
 
 export const diagnoseInWorker = (
   bytes: Uint8Array,

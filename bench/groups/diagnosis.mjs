@@ -7,7 +7,7 @@ import { cpuTime } from '../measure.mjs'
 /** For each source of frames and each number of mistakes. */
 const TRIALS = 1000
 const TIMED_TRIALS = 100
-const SEED = 20261225
+const SEED = 20270101
 
 const generator = fileURLToPath(new URL('../../codec/testdata/diagnosis-trials.ts', import.meta.url))
 const { exampleFrames, recordedFrames, generateTrials, isIdentified, isRestored } = (await runnerImport(generator))

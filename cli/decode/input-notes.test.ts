@@ -13,5 +13,5 @@ it('does not list the header of a logged message as skipped, because it was read
 
 it('says in hexadecimal where the text leaves out bytes', async () => {
   const { notes } = await runWith(['decode'], '00 00 00 0f 00 12 00 00 00 00 00 01 ... 68 65 6c 6c 6f')
-  expect(notes).toContain('The text leaves out bytes before 0x000c.')
+  expect(notes).toContain('The text omits bytes before 0x000c.')
 })

@@ -36,14 +36,14 @@ const holesIn = (chunks: readonly InputChunk[]): string[] =>
   chunks.flatMap(({ holes }, chunk) =>
     holes.map(({ at, length }) => {
       const where = chunks.length === 1 ? '' : ` of chunk ${chunk + 1}`
-      return `The text leaves out ${length === undefined ? 'bytes' : `${length} bytes`} before 0x${hexDigits(at)}${where}.`
+      return `The text omits ${length === undefined ? 'bytes' : `${length} bytes`} before 0x${hexDigits(at)}${where}.`
     }),
   )
 
 function recordsLeftOut([first, ...others]: readonly string[]): string[] {
   if (first === undefined) return []
   const more = others.length === 0 ? '' : ` and in ${others.length} more places`
-  return [`Request logs leave records out: an empty batch is in their place at ${first}${more}.`]
+  return [`Request logs omit records: an empty batch is in their place at ${first}${more}.`]
 }
 
 const MOST_SKIPS = 20

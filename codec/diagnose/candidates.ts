@@ -115,6 +115,7 @@ export function candidatesFor(
   chosen: Chosen,
   meter: Meter,
   seen: readonly FrameSpec[] = [],
+  repairs = true,
 ): Candidate[] {
   const context = { bytes, meter, extent: extentOf(bytes) }
   if (chosen.format !== undefined && !isFrame({ format: chosen.format }))
@@ -136,7 +137,8 @@ export function candidatesFor(
   }
   if (known || !candidates.some(({ clean, spec, score }) => hasSize(spec) && (clean || score > FRAMED)))
     candidates.push(...fitting(context, openSpecs(chosen, BARE), known))
-  const ranked = withRepaired(context, candidates.sort(byWorth), chosen).sort(byWorth)
+  candidates.sort(byWorth)
+  const ranked = repairs ? withRepaired(context, candidates, chosen).sort(byWorth) : candidates
   // Beside a request with a client id, a response that has less to show is chance.
   return ranked[0]?.named ? ranked.filter((one) => one.named) : ranked.slice(0, MOST_CANDIDATES)
 }
@@ -153,6 +155,10 @@ function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen)
   const [best] = candidates
   if (best?.named || (best?.clean && hasSize(best.spec) && best.score >= CONVINCING)) return candidates
   const isKnown = chosen.apiKey !== undefined && chosen.version !== undefined
+  // With the API known and the size right, only an exact fit of another part of a frame could compete.
+  const sized = candidates.filter(({ spec }) => hasSize(spec))
+  const isFramed = isKnown && (extent === 'whole' || hasSwappedSize(bytes)) && !candidates.some(({ clean }) => clean)
+  if (isFramed && sized.length === 1 && candidates.length > 1) return sized
   // Bytes that fit as they are outweigh a fix that needs another size too.
   const isSizeDoubtful =
     isKnown &&
@@ -203,6 +209,12 @@ export const isSure = ([best, next]: readonly Candidate[]): boolean =>
   (best.clean || best.named === true) &&
   best.score > 0 &&
   (next === undefined || worth(best) - worth(next) > AHEAD)
+
+/** A response does not name its API. With less evidence, it can as well be another response with one mistake. */
+const MIN_SURE_RESPONSE = 56
+
+export const mayBeOtherResponse = ({ spec, score }: Candidate): boolean =>
+  spec.side === 'response' && hasHeader(spec) && score - (hasSize(spec) ? FRAMED : 0) < MIN_SURE_RESPONSE
 
 /** Whether bytes that read to their end without a size may as well be a frame that is cut off, or whose size is wrong. */
 export const mayBeCut = ([best, ...others]: readonly Candidate[]): boolean =>

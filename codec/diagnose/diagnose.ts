@@ -159,7 +159,7 @@ function otherExplanations(probe: Probe, known: readonly Candidate[], chosen: Ch
   const { side, headerVersion: _, ...rest } = chosen
   // One of very many frames is compared only with what it was taken for.
   const open = (rest.apiKey !== undefined || rest.format !== undefined) && probe.meter.most.reads === MOST_TRIED
-  const candidates = open ? candidatesFor(probe.bytes, side === undefined ? {} : { side }, all) : known
+  const candidates = open ? candidatesFor(probe.bytes, side === undefined ? {} : { side }, all, [], false) : known
   probe.meter.add(all)
   return candidates
     .filter(({ clean, score }) => clean && score > LEAST_SCORE)

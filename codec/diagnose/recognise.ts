@@ -6,7 +6,7 @@ import { CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from '../records/value.ts'
 import { SASL_FRAME } from '../payloads/sasl-frame.ts'
 import type { Candidate } from './candidates.ts'
 import type { Chosen } from './possible-specs.ts'
-import { candidatesFor, isSure, mayBeCut } from './candidates.ts'
+import { candidatesFor, isSure, mayBeCut, mayBeOtherResponse } from './candidates.ts'
 import type { Foreign } from './diagnosis.ts'
 import { foreignProtocol } from './foreign.ts'
 import { isOfNewerApi, mayBeBrokenRequest, requestAt } from './possible-specs.ts'
@@ -62,7 +62,10 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, { fra
   const isLikely = best && (known || best.score > leastScore(best.spec, sizeIsRight(bytes)))
   const believed = (isLikely ? best : candidates.find(({ named }) => named))?.spec
   const spec = { ...chosen, ...(believed ?? nearest(bytes, chosen)) }
-  const doubtful = odd !== undefined || (believed && chosen.side === undefined && mayBeBrokenRequest(bytes, believed))
+  const doubtful =
+    odd !== undefined ||
+    (chosen.apiKey === undefined && best !== undefined && mayBeOtherResponse(best)) ||
+    (believed && chosen.side === undefined && mayBeBrokenRequest(bytes, believed))
   const sure =
     (known && chosen.side !== undefined && !mayBeCut(candidates)) ||
     (believed !== undefined && !doubtful && isSure(candidates))

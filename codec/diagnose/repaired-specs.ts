@@ -10,17 +10,23 @@ import { Probe } from './probe.ts'
 import { type SearchLimits, searchRepairs, worthOf } from './repair/search.ts'
 import { tryHypotheses } from './try-attempts.ts'
 
+/** Only the candidate that wins gets a full search. */
+const MAX_READS = 120
+
 /** The plausibility after the best fix, minus the cost of its mistakes; -Infinity without a fix. */
 export function scoreRepaired(bytes: Uint8Array, spec: FrameSpec, meter: Meter): number {
   if (!meter.mayTry) return -Infinity
-  const probe = new Probe(bytes, spec, meter.count(decodePlain(bytes, spec)), meter)
+  const own = meter.part(MAX_READS)
+  const probe = new Probe(bytes, spec, own.count(decodePlain(bytes, spec)), own)
   const explanations = tryHypotheses(probe, [wrongSize, onlyErrorCode, valueVersion, wrongEncoding])
+  meter.use(own)
   return explanations.find(({ format }) => format === spec.format)?.score ?? -Infinity
 }
 
 /** Hundreds of specs are searched, so each gets one common mistake and few implausible values. */
 const QUICK: SearchLimits = { maxSteps: 12_000, maxMistakes: 1, maxCost: 12, maxPenalty: 14 }
 const MAX_REPAIRABLE = 3
+const CONCLUSIVE = 250
 
 /** The specs that the bytes fit best with one mistake. */
 export function findRepairable(
@@ -30,8 +36,9 @@ export function findRepairable(
   meter: Meter,
 ): FrameSpec[] {
   const found: { spec: FrameSpec; worth: number }[] = []
-  for (const spec of specs) {
-    if (!meter.mayTry) break
+  // Common APIs first: a conclusive fit ends the search after the other versions of its API.
+  for (const spec of [...specs].sort((a, b) => priorOf(b) - priorOf(a))) {
+    if (!meter.mayTry || found.some((one) => one.worth > CONCLUSIVE && one.spec.apiKey !== spec.apiKey)) break
     const { walks, steps } = searchRepairs(bytes, spec, QUICK)
     meter.countSearch(steps)
     if (walks[0]) found.push({ spec, worth: worthOf(walks[0]) + priorOf(spec) })

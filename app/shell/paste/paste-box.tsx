@@ -72,7 +72,10 @@ export function PasteBox({ onRead, autoFocus = false }: PasteBoxProps) {
     const hasFrames = await pasteStore.getState().settled()
     // The user may have left meanwhile.
     if (!box.current) return
-    if (!hasFrames) return showPasteBox()
+    if (!hasFrames) {
+      showPasteBox()
+      return
+    }
     onRead?.()
     navigate(PASTE_HREF)
   }

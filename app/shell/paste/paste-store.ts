@@ -94,7 +94,10 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
         })
         if (stop.signal.aborted) return
         isBriefRead = false
-        if (get().text !== text) return await work()
+        if (get().text !== text) {
+          await work()
+          return
+        }
         const { length } = found.frames
         const selected = length === 0 || length === frameCount ? get().selected : firstFaulty(found.frames)
         frameCount = length || frameCount

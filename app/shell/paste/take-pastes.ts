@@ -53,7 +53,10 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
 /** Text opens as a new paste. A file waits in the box, unless the paste page is open. */
 async function takeAndShow(from: string | readonly File[]): Promise<void> {
   if (!(await take(from))) return
-  if (isOverlayOpen() || (typeof from !== 'string' && !/[?&]paste\b/.test(location.search))) return showPasteBox()
+  if (isOverlayOpen() || (typeof from !== 'string' && !/[?&]paste\b/.test(location.search))) {
+    showPasteBox()
+    return
+  }
   pasteStore.setState({ found: null })
   navigate(PASTE_HREF)
 }

@@ -13,7 +13,7 @@ import type { Correction } from '../repair/walk.ts'
 import { identified } from './header.ts'
 
 /** The best repairs, which the decoder then verifies and scores. */
-const MAX_VERIFIED = 24
+const MAX_VERIFIED = 12
 /** In fewer bytes nearly any mistake fits. */
 const MIN_BYTES = 8
 /** Missing fields and other integer widths cost more. Without a right size, they cannot be told from truncation. */

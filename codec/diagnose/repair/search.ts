@@ -8,7 +8,7 @@ import { type Correction, type Subject, Walk } from './walk.ts'
 export interface SearchLimits {
   readonly maxSteps: number
   readonly maxMistakes: 1 | 2
-  /** Local mistakes that cost more are not tried. */
+  /** Mistakes that cost more are not tried. */
   readonly maxCost: number
   readonly maxPenalty: number
 }
@@ -21,6 +21,8 @@ const MAX_COMMON_COST = 10
 const LOOK_BACK = 40
 /** Points against a pair, besides the cost of each mistake. */
 const PAIR_COST = 3
+/** Once a walk is complete, others end when their values are this much less plausible. */
+const PENALTY_MARGIN = 40
 
 export const worthOf = ({ score, cost }: Walk): number => score - cost
 
@@ -73,7 +75,9 @@ class Search {
       const end = this.#run(start.fork())
       if (start.cost <= MAX_PAIRED_COST) this.#leads.push({ start, end })
     }
-    for (const mistake of SYSTEMATIC) if (this.subject.steps < this.limits.maxSteps / 2) tryLead(this.#begin([mistake]))
+    for (const mistake of SYSTEMATIC)
+      if (this.subject.steps < this.limits.maxSteps / 2 && mistake.cost <= this.limits.maxCost)
+        tryLead(this.#begin([mistake]))
     this.#branch(this.#begin([]), Infinity, this.limits.maxCost, tryLead)
   }
 
@@ -100,7 +104,10 @@ class Search {
   }
 
   #run(walk: Walk): Walk {
-    if (walk.finish() && walk.systematic.every((mistake) => isShownBy(walk, mistake))) this.complete.push(walk)
+    if (walk.finish() && walk.systematic.every((mistake) => isShownBy(walk, mistake))) {
+      this.complete.push(walk)
+      this.subject.maxPenalty = Math.min(this.subject.maxPenalty, walk.penalty + PENALTY_MARGIN)
+    }
     return walk
   }
 

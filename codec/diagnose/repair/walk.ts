@@ -32,7 +32,7 @@ export interface Subject {
   readonly bytes: Uint8Array
   readonly spec: FrameSpec
   /** A walk ends when implausible values have cost more than this. */
-  readonly maxPenalty: number
+  maxPenalty: number
   steps: number
 }
 
