@@ -32,7 +32,7 @@ async function search(page: Page, ...texts: readonly string[]): Promise<void> {
 async function select(page: Page): Promise<void> {
   await openApi(page, 'OffsetDelete')
   await row(page, 'request', 'body.GroupId').locator('.row-name').click()
-  await expect(page.getByRole('group', { name: 'Details' })).toBeVisible()
+  await expect(page.getByRole('group', { name: 'Details', exact: true })).toBeVisible()
   await expect(row(page, 'request', 'body.GroupId').getByRole('textbox')).toBeVisible()
 }
 

@@ -27,7 +27,7 @@ test('a broken frame says what is wrong, and its fix shows the bytes it changes 
 
 test('the place of the mistake selects its bytes', async ({ page }) => {
   await paste(page, BROKEN)
-  await page.getByRole('button', { name: 'Details' }).click()
+  await page.getByRole('button', { name: 'Details', exact: true }).click()
   await page.getByRole('button', { name: '0x000a body.ApiKeys' }).first().click()
   await expect(page.getByRole('tree').locator('[data-path="body.ApiKeys"]')).toHaveAttribute('aria-selected', 'true')
   await expect(page.getByRole('complementary', { name: 'Selected field' })).toContainText('ApiKeys')

@@ -17,7 +17,7 @@ export const pastedGrid = (page: Page, title: string | RegExp): Locator =>
 
 /** Opens the line that says what is wrong. */
 export async function showFix(inside: Page | Locator): Promise<void> {
-  await inside.getByRole('button', { name: 'Details' }).first().click()
+  await inside.getByRole('button', { name: 'Details', exact: true }).first().click()
   await expect(inside.getByRole('button', { name: 'Close', exact: true })).toBeVisible()
 }
 
