@@ -66,6 +66,7 @@ export class LiveTap {
     const server = createServer((request, response) => {
       if (!request.url!.startsWith('/live/')) files.emit('request', request, response)
       else if (request.headers['x-wirescope-secret'] !== this.secret) response.writeHead(403).end()
+      else if (request.url === '/live/schemas') response.end('{"files":[]}')
       else if (request.method === 'POST') {
         this.#first = this.#sent
         response.writeHead(204).end()
