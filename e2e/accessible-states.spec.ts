@@ -45,7 +45,7 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'a capture with a selected exchange': async (page) => {
     await page.goto('')
     await drop(page, 'kcat-group-sll.pcap')
-    await exchanges(page).filter({ hasText: 'error 35' }).first().click()
+    await exchanges(page).filter({ hasText: 'UNSUPPORTED_VERSION' }).first().click()
     await expect(frame(page, 'Response').getByRole('tree')).toBeVisible()
   },
   'the filters of a capture': async (page) => {

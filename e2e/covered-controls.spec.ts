@@ -68,7 +68,7 @@ for (const [font, serve] of Object.entries({
       await page.goto('?capture=missing-records&filter=colour:red')
       await expect(page.locator('.list-filter .is-bad')).toBeVisible()
       await expectUncovered(page, 'invalid filter')
-      await page.getByRole('button', { name: /^Records \d/ }).click()
+      await page.getByRole('button', { name: /^With records \d/ }).click()
       await exchanges(page).first().click()
       await expect(page.getByRole('grid').first()).toBeVisible()
       await expectUncovered(page, 'exchange')
