@@ -4,6 +4,7 @@ import packageJson from '../package.json' with { type: 'json' }
 import { flagOption, readArguments } from './arguments.ts'
 import type { Command } from './command.ts'
 import { EXIT } from './command.ts'
+import { COMPARE } from './compare.ts'
 import { DECODE } from './decode/decode.ts'
 import { DIFF } from './diff.ts'
 import { ENCODE } from './encode/encode.ts'
@@ -18,8 +19,22 @@ import { SERVE } from './serve/serve.ts'
 import { SUMMARY } from './summary.ts'
 import { TAP } from './tap/tap.ts'
 import { UsageError } from './usage-error.ts'
+import { VERSIONS } from './versions.ts'
 
-const COMMANDS: readonly Command[] = [DECODE, FRAMES, SUMMARY, RECORDS, TAP, SERVE, ENCODE, DIFF, SCHEMA, PICTURE]
+const COMMANDS: readonly Command[] = [
+  DECODE,
+  FRAMES,
+  SUMMARY,
+  RECORDS,
+  TAP,
+  SERVE,
+  ENCODE,
+  COMPARE,
+  DIFF,
+  VERSIONS,
+  SCHEMA,
+  PICTURE,
+]
 
 /** Runs `wirescope` with these arguments and resolves to its exit status. */
 export async function run(args: readonly string[], world: Io): Promise<number> {

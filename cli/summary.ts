@@ -50,10 +50,8 @@ async function printSummary(args: Arguments, io: Io): Promise<number> {
   const format = choiceOption(args, 'format', ['text', 'json', 'markdown']) ?? 'text'
   const failOn = choiceOption(args, 'fail-on', ['error', 'warning'])
   const paint = painter(choiceOption(args, 'color', COLOUR_CHOICES) ?? 'auto', io)
-  const list = new FrameList()
-  const inspection = new Inspection(list)
-  await loadCodecs()
-  await readInputs(args.positionals, list, io, { sink: inspection.take, progress: new Progress(io) })
+  const inspection = await inspectInputs(args.positionals, io)
+  const { list } = inspection
   const summary = summarise(inspection)
   await io.write(format === 'json' ? `${visibleJson(summary, 2)}\n` : formatSummary(summary, format, paint))
   const hasFailed =
@@ -61,4 +59,12 @@ async function printSummary(args: Arguments, io: Io): Promise<number> {
   // A capture without Kafka traffic has a summary, but an empty file or a text without frames is a mistake.
   const isWrongFile = list.connections.length === 0 && ('text-line' in list.skipped || 'empty-file' in list.skipped)
   return hasFailed || isWrongFile || hasUnreadableInput(list.skipped) ? EXIT.broken : EXIT.decoded
+}
+
+export async function inspectInputs(files: Arguments['positionals'], io: Io): Promise<Inspection> {
+  const list = new FrameList()
+  const inspection = new Inspection(list)
+  await loadCodecs()
+  await readInputs(files, list, io, { sink: inspection.take, progress: new Progress(io) })
+  return inspection
 }

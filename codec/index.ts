@@ -2,6 +2,21 @@
 export * from './public/released.ts'
 export { changeVersion, type VersionChange } from './api/versions/change-version.ts'
 export { labelType, labelValue, type ValueLabel } from './output/labels.ts'
+export { alignFrames, type DifferenceKind, type Pair } from './compare/align.ts'
+export {
+  compareOpened,
+  DIFFERENCE_LABELS,
+  formatDeparture,
+  findDeparture,
+  borrowSpec,
+  type Difference,
+} from './compare/compare.ts'
+export type { Node as ComparedNode } from './compare/nodes.ts'
+export { compareClients, type ClientProfile } from './conversation/summary/client-profiles.ts'
+export { openAllCompressed } from './inside/open-compressed.ts'
+export { nodeValue } from './output/shown-value.ts'
+export { findRefusals, formatRefusal, guessRelease, NEGOTIATION_NOTE } from './releases/checks.ts'
+export { describeLifetime, findRelease, formatRange, listReleases, type Release } from './releases/releases.ts'
 export { MEANINGS } from './catalog/meaning-tables.ts'
 export { openedAs } from './inside/choose-format.ts'
 export type { ConnectionClose, PeerClose } from './net/byte-stream.ts'

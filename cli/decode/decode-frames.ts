@@ -3,8 +3,7 @@ import type { Diagnosis, FoundFrame, FoundInput, FrameSpec, Layout, Severity } f
 import {
   diagnoseFound,
   isBroken,
-  isCompressed,
-  openCompressed,
+  openAllCompressed,
   openValues,
   readAs,
   RecordReader,
@@ -30,9 +29,6 @@ export interface DecodedFrame {
 
 /** The exit status for a frame. */
 export const statusOf = ({ severity }: DecodedFrame): number => (isBroken(severity) ? EXIT.broken : EXIT.decoded)
-
-/** Compressed batches that are opened for one frame. */
-const MAX_BATCHES = 10_000
 
 export interface OpenOptions {
   /** The maximum decompressed size of one batch in bytes. */
@@ -64,34 +60,10 @@ export async function* decodeFrames(
       topicNames: reader.topicNames,
     })
     const diagnosis = { ...diagnosed, layout, ...(layout.tape !== whole.tape && { problems: layout.problems }) }
-    const spaces = await openSpaces(diagnosis.layout, { limit, onLimit })
+    const spaces = await openAllCompressed(diagnosis.layout, { limit, onLimit })
     const severity = worstOf([diagnosis, ...spaces.slice(1).flatMap(({ problems }) => problems)])
     yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, severity }
     // A closed pipe is noticed only if other events can be handled in between.
     await progress.breathe()
   }
-}
-
-async function openSpaces(frame: Layout, { limit, onLimit }: OpenOptions): Promise<Layout[]> {
-  const spaces = [frame]
-  for (let space = 0; space < spaces.length; space++) {
-    const layout = spaces[space]!
-    for (let row = 0; row < layout.rowCount; row++) {
-      if (!mayBeCompressed(layout, row) || !isCompressed(layout, row)) continue
-      if (spaces.length > MAX_BATCHES) {
-        onLimit?.(
-          `Only ${MAX_BATCHES} batches of a frame are decompressed: ${layout.path(row)} and later ones are not.`,
-        )
-        return spaces
-      }
-      spaces.push(await openCompressed(layout, row, limit === undefined ? {} : { limit }))
-    }
-  }
-  return spaces
-}
-
-/** A quick check before isCompressed. True only for the content itself, not for the batch or message around it. */
-function mayBeCompressed(layout: Layout, row: number): boolean {
-  const { role, code } = layout.shape(row)
-  return role === 'opaque' || (role === 'field' && (code === 'bytes' || code === 'compactBytes'))
 }

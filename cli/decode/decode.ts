@@ -1,6 +1,14 @@
 /** `wirescope decode`: bytes in any form to a tree, JSON or annotated bytes. */
 import type { Words } from '../../codec/index.ts'
-import { fieldLines, findSecrets, formatSkipped, loadWords, markdownTable, visibleJson } from '../../codec/index.ts'
+import {
+  fieldLines,
+  findSecrets,
+  formatSkipped,
+  guessRelease,
+  loadWords,
+  markdownTable,
+  visibleJson,
+} from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
 import { COLOUR_CHOICES, painter, type Paint } from '../colours.ts'
 import type { Arguments, Command } from '../command.ts'
@@ -93,6 +101,8 @@ function* frameParts(
       else if (format === 'hex') yield fieldLines(layout, { ...options, paint })
       else yield markdownTable(layout, options)
     }
+  const guess = guessRelease(frame.diagnosis.layout)
+  if (guess) yield ['', `${guess.title}.`, ...guess.differences.map((difference) => `  ${difference}`)]
   const found = findings(frame, paint, showSecrets)
   if (found.length > 0) yield ['', ...found]
 }

@@ -2,7 +2,6 @@
 import type { Fix, Foreign, Layout, Problem, Range, Explanation, Value } from '../../codec/index.ts'
 import {
   allPaths,
-  contentStart,
   explanationTitle,
   findSecrets,
   formatExplanation,
@@ -13,10 +12,9 @@ import {
   getApi,
   hexEncode,
   hexPairs,
-  MASK,
   maskBytes,
   maskHex,
-  overlaps,
+  nodeValue,
   partOf,
   toKafkaJson,
   UnreadableError,
@@ -120,22 +118,6 @@ function* nodesOf(spaces: readonly Layout[], secretsIn: (space: Layout) => reado
       row++
     }
   }
-}
-
-function nodeValue(layout: Layout, row: number, secrets: readonly Range[]): Json {
-  const value = layout.value(row)
-  if (value === undefined || value === null) return null
-  const [start, end] = [contentStart(layout.shape(row), layout.bytes, layout.start(row)), layout.end(row)]
-  const hides = overlaps(secrets, start, end)
-  if (hides && layout.shape(row).secret === true) return MASK
-  if (typeof value === 'boolean') return value
-  if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : value.toString()
-  // JSON cannot hold NaN and infinity.
-  if (typeof value === 'number') return Number.isFinite(value) ? value : String(value)
-  if (value instanceof Uint8Array)
-    return hides ? hexPairs(layout.bytes, secrets, end - value.length, end).join('') : hexEncode(value)
-  if (typeof value !== 'string') return null
-  return hides ? MASK : value
 }
 
 function* problemsOf({ spaces, diagnosis }: DecodedFrame): Iterable<Json> {

@@ -1,7 +1,10 @@
 /** The value of a row for a person: also texts in records, and secrets if they are asked for. */
 import { hexEncode } from '../bytes/hex.ts'
+import type { Range } from '../bytes/range.ts'
 import { quotedText } from '../bytes/visible-text.ts'
 import type { Layout } from '../layout/layout.ts'
+import { contentStart } from '../layout/read-value.ts'
+import { hexPairs, MASK, overlaps } from '../layout/secrets.ts'
 import { BYTES } from '../layout/shape.ts'
 import { valueText } from './value-text.ts'
 
@@ -28,3 +31,20 @@ function recordText(layout: Layout, row: number): string | undefined {
 }
 
 const decoder = new TextDecoder()
+
+/** The value of a row in JSON output; null for groups. */
+export function nodeValue(layout: Layout, row: number, secrets: readonly Range[]): null | boolean | number | string {
+  const value = layout.value(row)
+  if (value === undefined || value === null) return null
+  const [start, end] = [contentStart(layout.shape(row), layout.bytes, layout.start(row)), layout.end(row)]
+  const hides = overlaps(secrets, start, end)
+  if (hides && layout.shape(row).secret === true) return MASK
+  if (typeof value === 'boolean') return value
+  if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : value.toString()
+  // JSON cannot hold NaN and infinity.
+  if (typeof value === 'number') return Number.isFinite(value) ? value : String(value)
+  if (value instanceof Uint8Array)
+    return hides ? hexPairs(layout.bytes, secrets, end - value.length, end).join('') : hexEncode(value)
+  if (typeof value !== 'string') return null
+  return hides ? MASK : value
+}

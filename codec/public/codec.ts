@@ -34,3 +34,5 @@ export type {
   Value,
 } from './released.ts'
 export type { StopSignal } from '../find-frames/found-frame.ts'
+export { compareFrames } from '../compare/compare.ts'
+export type { CompareOptions, Comparison, Departure, Difference } from '../compare/compare.ts'

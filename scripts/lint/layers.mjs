@@ -28,6 +28,8 @@ export const CODEC_LAYERS = [
   'sources',
   'output',
   'picture',
+  'compare',
+  'releases',
   'api',
   'public',
   'index',
@@ -53,7 +55,7 @@ export const APP_LAYERS = [
 ]
 
 /** Packages that `codec/` may import: pure libraries that run anywhere. */
-export const CODEC_PACKAGES = ['pako', 'jsonc-parser', 'protobufjs']
+export const CODEC_PACKAGES = ['pako', 'jsonc-parser', 'protobufjs', 'diff-sequences']
 
 /**
  * Files of `codec/` that run only in Node and are not part of the library: tests, the code that loads their fixtures,

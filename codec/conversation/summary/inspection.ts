@@ -8,6 +8,7 @@ import type { FrameList } from '../frame-list.ts'
 import type { FrameSink } from '../kafka-stream.ts'
 import { ConversationNotes } from '../notes.ts'
 import { type Exchange, isTlsAlert, waitOf } from '../outcome.ts'
+import { ClientProfiles } from './client-profiles.ts'
 import { Cluster, type Session } from './cluster.ts'
 import { Groups } from './groups.ts'
 import { type OpenedBatch, RecordLoads } from './record-loads.ts'
@@ -25,6 +26,7 @@ export class Inspection {
   readonly cluster: Cluster
   readonly findings: FindingLog
   readonly groups = new Groups()
+  readonly profiles = new ClientProfiles()
   readonly loads = new RecordLoads()
   /** Microseconds that requests waited behind a long poll: a broker serves each connection one request at a time. */
   readonly queued = new Map<number, number>()
@@ -80,6 +82,7 @@ export class Inspection {
     if (index !== request) this.#takeResponse(frame)
     else {
       this.cluster.takeRequest(frame)
+      this.profiles.takeRequest(frame, facts.records > 0 ? this.notes.details.recordSets[0]?.start : undefined)
       for (const hook of this.#hooksFor(apiKey).request) hook(frame)
     }
   }
@@ -149,7 +152,10 @@ export class Inspection {
     for (const hook of this.#hooksFor(frame.apiKey).response) hook(frame)
     // The error codes of a malformed response are other bytes.
     if (!this.notes.details.isMalformed)
-      for (const error of frame.facts.errors) this.#rules.some((rule) => rule.error?.(frame, error))
+      for (const error of frame.facts.errors) {
+        this.profiles.takeError(session, error.name)
+        this.#rules.some((rule) => rule.error?.(frame, error))
+      }
   }
 
   #end(session: Session): void {

@@ -1,0 +1,69 @@
+import { describe, expect, it } from 'vitest'
+import { encodeFrame, frameLine, hexEncode } from '../codec/index.ts'
+import { runWith } from './fake-io.ts'
+import { Readable } from 'node:stream'
+
+describe('compare', () => {
+  const request = (acks: number, correlationId = 1) =>
+    hexEncode(
+      encodeFrame({
+        side: 'request',
+        apiKey: 0,
+        version: 9,
+        header: { correlationId, clientId: 'shop' },
+        body: { acks },
+      }),
+    )
+  const compare = (a: string, b: string, ...options: string[]) =>
+    runWith(['compare', 'a', 'b', ...options], '', {
+      stream: (name) => Readable.from([Buffer.from(name === 'a' ? a : b)]),
+    })
+
+  it('lists the real difference first', async () => {
+    const { out, status } = await compare(request(1), request(-1, 2), '-f', 'json')
+    expect(status).toBe(1)
+    expect(JSON.parse(out)).toEqual({
+      version: 1,
+      departure: null,
+      differences: [
+        { path: 'body.Acks', kind: 'changed', a: 1, b: -1, incidental: false },
+        { path: 'header.correlationId', kind: 'changed', a: 1, b: 2, incidental: true },
+      ],
+    })
+    expect((await compare(request(1), request(-1, 2))).out).toContain('body.Acks: 1 -> -1\n1 incidental difference')
+  })
+
+  it.each([
+    [0, request(1), []],
+    [1, request(1, 2), []],
+    [0, request(1, 2), ['--incidental', 'ignore']],
+    [0, `${request(0)}\n${request(1)}`, ['--frame-b', '2']],
+    [2, '', []],
+    [2, 'no bytes in this text', []],
+  ])('exits with %i for "%s" %j', async (status, b, options) => {
+    expect((await compare(request(1), b, ...options)).status).toBe(status)
+  })
+})
+
+describe('versions', () => {
+  const join = (clientId: string, version: number) => {
+    const spec = { side: 'request', apiKey: 11, version } as const
+    return `${frameLine({ ...spec, bytes: encodeFrame({ ...spec, header: { clientId }, body: {} }) })}\n`
+  }
+
+  it.each([
+    ['4.0.0', [{ id: 'old', refused: [{ apiName: 'JoinGroup', version: 1, minVersion: 2, requests: 1 }] }]],
+    ['4.0.1', []],
+  ])('lists the clients that %s refuses', async (release, clients) => {
+    const { out } = await runWith(
+      ['versions', '--release', release, '-f', 'json', '-'],
+      join('old', 1) + join('new', 5),
+    )
+    expect(JSON.parse(out)).toMatchObject({ release, clients })
+  })
+
+  it('prints a release, and refuses an unknown one', async () => {
+    expect((await runWith(['versions', '--release', '4.0.0'])).out).toMatch(/11 JoinGroup +2-9/)
+    expect(await runWith(['versions', '--release', '9.9'])).toMatchObject({ status: 2, out: '' })
+  })
+})

@@ -1,0 +1,153 @@
+/** `wirescope compare`: how two frames differ, field by field. */
+import {
+  borrowSpec,
+  compareOpened,
+  decodeAs,
+  DIFFERENCE_LABELS,
+  formatDeparture,
+  InputError,
+  openAllCompressed,
+  openValues,
+  plural,
+  specWords,
+  visibleJson,
+  visibleText,
+  type Difference,
+  type FrameSpec,
+  type Layout,
+} from '../codec/index.ts'
+import { choiceOption, flagOption, integerOption } from './arguments.ts'
+import type { Arguments, Command } from './command.ts'
+import { READ_HELP } from './decode/decode-help.ts'
+import { READ_OPTIONS, readFrames } from './decode/read-frames.ts'
+import { columns } from './help.ts'
+import type { Io } from './io.ts'
+import { UsageError } from './usage-error.ts'
+
+const HELP = `Usage: wirescope compare [OPTIONS] A B
+
+Compares two frames field by field, inside compressed batches and decoded values too. A and B are files in any format
+that "wirescope decode" reads; one may be - for standard input. Sizes, lengths, CRCs, correlation IDs and timestamps
+are incidental, and only counted.
+
+Options:
+${columns([
+  ['-f, --format FORMAT', 'text (default) or json'],
+  ['--incidental WHAT', 'count (default), show, or ignore, also for the exit status'],
+  ['--frame-a N', 'which frame of A, if it has several: 1 (default) is the first'],
+  ['--frame-b N', 'the same for B'],
+  ['--show-secrets', 'show passwords and tokens; by default they are masked'],
+  ...READ_HELP,
+])}
+
+Exit status, as for diff: 0 no difference; 1 differences; 2 unreadable input or a usage error.
+
+Examples:
+  wirescope compare mine.hex working.hex
+  wirescope compare a.bin b.bin --api Fetch --version 12 --side response --format json
+`
+
+export const COMPARE: Command = {
+  name: 'compare',
+  summary: 'compare two frames field by field',
+  help: HELP,
+  options: {
+    ...READ_OPTIONS,
+    format: { type: 'string', short: 'f' },
+    incidental: { type: 'string' },
+    'frame-a': { type: 'string' },
+    'frame-b': { type: 'string' },
+    'show-secrets': { type: 'boolean' },
+  },
+  run: compare,
+}
+
+interface Input {
+  readonly bytes: Uint8Array
+  readonly spec: FrameSpec
+  readonly sure: boolean
+  readonly layouts: readonly Layout[]
+}
+
+async function compare(args: Arguments, io: Io): Promise<number> {
+  const format = choiceOption(args, 'format', ['text', 'json']) ?? 'text'
+  const incidental = choiceOption(args, 'incidental', ['count', 'show', 'ignore']) ?? 'count'
+  const [fileA, fileB, extra] = args.positionals
+  if (fileA === undefined || fileB === undefined || extra !== undefined) throw new UsageError('two files are needed')
+  if (fileA === '-' && fileB === '-') throw new UsageError('only one of the files can be standard input')
+  const first = await readInput(fileA, 'frame-a', args, io)
+  const b = await decodeLike(await readInput(fileB, 'frame-b', args, io), first)
+  const a = await decodeLike(first, b)
+
+  const { differences: all, departure } = compareOpened(a.layouts, b.layouts, {
+    showSecrets: flagOption(args, 'show-secrets'),
+  })
+  const real = all.filter((difference) => !difference.incidental)
+  const differences = incidental === 'ignore' ? real : all
+  const listed = incidental === 'show' ? all : real
+  const folded = differences.length - listed.length
+  const lines = (): string[] => [
+    ...Object.entries({ A: a, B: b }).map(
+      ([name, { spec, bytes, sure }]) =>
+        `${name}: ${sure ? '' : 'likely '}${specWords(spec)}, ${plural(bytes.length, 'byte')}`,
+    ),
+    ...(departure ? [formatDeparture(departure)] : []),
+    ...listed.map(formatDifference),
+    ...(folded > 0 ? [`${plural(folded, 'incidental difference')} (--incidental show)`] : []),
+    ...(differences.length === 0 ? ['No differences.'] : []),
+  ]
+  await io.write(
+    `${
+      format === 'json'
+        ? visibleJson({ version: 1, differences, departure }, 2)
+        : lines()
+            .map((line) => visibleText(line))
+            .join('\n')
+    }\n`,
+  )
+  return differences.length === 0 ? 0 : 1
+}
+
+/** Unreadable input is a UsageError, because status 1 means that the frames differ. */
+async function readInput(file: string, option: string, args: Arguments, io: Io): Promise<Input> {
+  const number = integerOption(args, option, 1, Number.MAX_SAFE_INTEGER)
+  try {
+    const { found, frames, progress } = await readFrames({ ...args, positionals: [file] }, io)
+    for await (const {
+      index,
+      bytes,
+      diagnosis,
+      spaces,
+      found: { sure },
+    } of frames) {
+      if (index + 1 < (number ?? 1)) continue
+      progress.clear()
+      if (diagnosis.foreign) break
+      if (found.isIncomplete) throw new UsageError(`${file} could not be read completely`)
+      if (number === undefined && found.count !== 1)
+        io.note(`${file} has several frames; this is the first. --${option} chooses another.`)
+      return { bytes, sure, spec: diagnosis.spec, layouts: spaces }
+    }
+  } catch (error) {
+    throw error instanceof InputError ? new UsageError(`${file}: ${error.message}`) : error
+  }
+  throw new UsageError(`${file} has no Kafka frame${number === undefined ? '' : ` number ${number}`}`)
+}
+
+async function decodeLike(input: Input, other: Input): Promise<Input> {
+  const spec = borrowSpec(input, other)
+  if (!spec || specWords(spec) === specWords(input.spec)) return input
+  return { ...input, spec, layouts: await openAllCompressed(openValues(decodeAs(input.bytes, spec), {})) }
+}
+
+const MAX_VALUE_LENGTH = 100
+
+function formatDifference({ path, kind, a, b, incidental }: Difference): string {
+  const [left, right] = [a, b].map((value) => {
+    const text = visibleJson(value)
+    return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text
+  }) as [string, string]
+  const { mark, word } = DIFFERENCE_LABELS[kind]
+  const values = kind === 'changed' ? `${left} -> ${right}` : kind === 'added' ? right : left
+  return `${mark} ${word.padEnd(10)} ${path}: ${values}${incidental ? ' (incidental)' : ''}`
+}
