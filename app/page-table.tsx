@@ -22,5 +22,15 @@ export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PagePr
       'The decoder',
       asPage,
     ),
+    compare: lazyPart(
+      async () => (await import('./pages/compare/compare-page.tsx')).ComparePage,
+      'The comparison',
+      asPage,
+    ),
+    releases: lazyPart(
+      async () => (await import('./pages/releases/releases-page.tsx')).ReleasesPage,
+      'The releases',
+      asPage,
+    ),
     unknown: UnknownPage,
   }

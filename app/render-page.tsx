@@ -25,9 +25,10 @@ export interface RenderedApi extends RenderedPage {
 // A page reads its address for what this HTML does not have: a version, edited bytes.
 Object.assign(globalThis, { location: new URL('http://localhost/') })
 
-export async function renderFrontPage(): Promise<RenderedPage> {
-  await PAGES.front.preload?.()
-  beginVisits({ document: '', route: { page: 'front' } })
+/** A page whose route has no parameters. */
+export async function renderPage(page: 'front' | 'compare' | 'releases'): Promise<RenderedPage> {
+  await PAGES[page].preload?.()
+  beginVisits({ document: '', route: { page } })
   return { html: renderToString(<App />) }
 }
 

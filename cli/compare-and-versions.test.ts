@@ -16,7 +16,7 @@ describe('compare', () => {
     )
   const compare = (a: string, b: string, ...options: string[]) =>
     runWith(['compare', 'a', 'b', ...options], '', {
-      stream: (name) => Readable.from([Buffer.from(name === 'a' ? a : b)]),
+      chunks: (name) => Readable.from([Buffer.from(name === 'a' ? a : b)]),
     })
 
   it('lists the real difference first', async () => {

@@ -80,6 +80,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
   const a = await decodeLike(first, b)
 
   const { differences: all, departure } = compareOpened(a.layouts, b.layouts, {
+    bytesAsText: format === 'text',
     showSecrets: flagOption(args, 'show-secrets'),
   })
   const real = all.filter((difference) => !difference.incidental)

@@ -17,7 +17,7 @@ test('from Fetch v11 to v12 compact encodings and tag counts appear', async ({ p
   await expect(row(page, 'request', 'body._tags')).toBeVisible()
   await expect(row(page, 'request', 'header._tags')).toBeVisible()
   await expect(row(page, 'response', 'header._tags')).toBeVisible()
-  await expect(page.getByRole('definition').filter({ hasText: 'request v2, response v1' })).toBeVisible()
+  await expect(page.getByRole('definition').filter({ hasText: 'v2 / v1' })).toBeVisible()
   await page.getByRole('button', { name: 'About' }).click()
   await expect(page.getByText('Version 12 is flexible')).toBeVisible()
   // Counts and lengths plus one in one byte, the new LastFetchedEpoch, a tag count after each structure and the header.

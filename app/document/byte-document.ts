@@ -30,6 +30,8 @@ export interface ByteDocument {
   /** Names the document in selection, focus and ids of elements; unique in the page. */
   readonly id: string
   readonly store: StoreApi<DocumentState>
+  /** What it was created with. */
+  readonly original: Source
   readonly topics: KnownTopics | undefined
   /** Its undo and redo, which several documents can share. */
   readonly history: History
@@ -183,6 +185,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
 
   const document: ByteDocument & { readonly source: typeof source; readonly restore: typeof restore } = {
     id: first.id,
+    original: begin,
     topics: first.topics,
     store,
     history,

@@ -17,6 +17,9 @@ export interface ShownBytes {
   /** In a conversation: the names of topics by id, and the action that filters by a row's value, if there is one. */
   readonly topicNames?: ReadonlyMap<string, string>
   readonly filterBy?: (layout: Layout, row: number) => (() => void) | undefined
+  /** In a comparison: the path that corresponds to the selection on the other side, and the bytes that do not differ. */
+  readonly counterpart?: string | undefined
+  readonly isSame?: ((layout: Layout, offset: number) => boolean) | undefined
   /** What the last version step did to a row, if anything. */
   readonly stepOf?: (layout: Layout, row: number) => RowStep | undefined
 }

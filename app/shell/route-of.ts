@@ -5,7 +5,7 @@ import { rootUrl } from './root-url.ts'
 
 /** A page of the site: the front page, what was pasted, one API, or an address that means nothing to us. */
 export type Route =
-  | { readonly page: 'front' | 'paste' }
+  | { readonly page: 'front' | 'paste' | 'compare' | 'releases' }
   | { readonly page: 'api'; readonly name: string }
   | { readonly page: 'lesson'; readonly chapter: string | undefined }
   | { readonly page: 'unknown'; readonly wanted: string }
@@ -27,6 +27,7 @@ export function routeOf(url: URL, root: URL = rootUrl): Route {
     return { page: isPaste ? 'paste' : 'front' }
   }
   const name = parts[1]
+  if (name === undefined && (parts[0] === 'compare' || parts[0] === 'releases')) return { page: parts[0] }
   if (parts[0] === 'learn' && parts.length < 3) return { page: 'lesson', chapter: name }
   if (parts[0] === 'api' && parts.length === 2 && name !== undefined) return { page: 'api', name: decode(name) }
   return { page: 'unknown', wanted: decode(path) }

@@ -8,7 +8,7 @@ import { asksForExample, routeOf, type Route } from './route-of.ts'
 import { returnBorrowedSchemas, takeLinkedSchemas } from './schemas/start-schemas.ts'
 
 /** Frames that the next page shows instead of what its address says. */
-export type Handover = Partial<Readonly<Record<Side, Source>>>
+export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', Source>>>
 
 /** One arrival at a page. A page that changes its own query or fragment stays the same visit. */
 export interface Visit {
@@ -41,6 +41,9 @@ export const FRONT_HREF = './'
 
 /** The address of what was pasted; the bytes are not in it. */
 export const PASTE_HREF = './?paste'
+
+export const COMPARE_HREF = 'compare/'
+export const RELEASES_HREF = 'releases/'
 
 /** An address of this site with its host. */
 export const wholeAddress = (href: string): string => new URL(href, rootUrl).href

@@ -10,6 +10,8 @@ export interface BytesAndTreeProps {
   readonly label: string
   /** What can be done with the tree, in its head. */
   readonly treeTools?: ReactNode
+  /** False where the page has a tree of its own. */
+  readonly hasTree?: boolean
   /** Shown in place of the tree. */
   readonly insteadOfTree?: ReactNode
   /** What the grid shows: the document, or one of its decompressed batches. */
@@ -19,7 +21,7 @@ export interface BytesAndTreeProps {
 }
 
 /** Side by side where the pane is wide, else one above the other. Each scrolls by itself. */
-export function BytesAndTree({ grid, inGrid, label, treeTools, insteadOfTree }: BytesAndTreeProps) {
+export function BytesAndTree({ grid, inGrid, label, treeTools, insteadOfTree, hasTree = true }: BytesAndTreeProps) {
   const hasContents = useDocument(inGrid.document, ({ opened }) => opened.length > 0)
   return (
     <div className="parts">
@@ -32,7 +34,7 @@ export function BytesAndTree({ grid, inGrid, label, treeTools, insteadOfTree }: 
         </div>
         <Splitter name="grid-width" label="Grid width" orientation="vertical" />
         {insteadOfTree}
-        <ObjectTree tools={treeTools} hidden={Boolean(insteadOfTree)} />
+        {hasTree && <ObjectTree tools={treeTools} hidden={Boolean(insteadOfTree)} />}
       </div>
     </div>
   )

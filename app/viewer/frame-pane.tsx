@@ -6,6 +6,7 @@ import { BytesAndTree, type BytesAndTreeProps } from './bytes-and-tree.tsx'
 import { GridContentSwitch, useGridContent } from './grid-content.tsx'
 import { RegionStrip } from './grid/region-strip.tsx'
 import { ProblemList } from './problem-list.tsx'
+import { ReleaseNote } from './release-note.tsx'
 import { ValueNotes } from './values/value-notes.tsx'
 import './frame-pane.css'
 
@@ -21,7 +22,7 @@ interface FramePaneProps extends Omit<BytesAndTreeProps, 'grid' | 'inGrid'> {
 export function FramePane({ headId, head, notes, ...parts }: FramePaneProps) {
   const shown = useShownBytes()
   const { document } = shown
-  const [content, showContent] = useGridContent(document)
+  const [content, showContent] = useGridContent(shown)
   const inGrid = useMemo(
     () => (content === undefined ? shown : { ...shown, row: content, cause: undefined }),
     [shown, content],
@@ -42,6 +43,7 @@ export function FramePane({ headId, head, notes, ...parts }: FramePaneProps) {
         <GridContentSwitch content={content} onChange={showContent} />
       </header>
       {notes}
+      <ReleaseNote />
       <ValueNotes />
       {damaged !== undefined && (
         <ShownBytesProvider value={{ ...shown, row: damaged, title: 'decompressed bytes' }}>

@@ -1,8 +1,8 @@
 /** Whether a pane's grid shows the bytes on the wire, or those of a decompressed batch. */
 import { useEffect, useState } from 'react'
-import type { ByteDocument, DocumentState } from '../document/byte-document.ts'
+import type { DocumentState } from '../document/byte-document.ts'
 import { selectionStore, useSelection } from '../document/selection.ts'
-import { useDocument, useShownBytes } from '../document/shown-bytes.ts'
+import { useDocument, useShownBytes, type ShownBytes } from '../document/shown-bytes.ts'
 import { Segmented } from '../ui/segmented.tsx'
 
 /** The path of the compressed row whose content is shown; undefined for the wire. */
@@ -12,12 +12,14 @@ const findContent = ({ opened }: DocumentState, path = ''): Content =>
   opened.find(({ layout }) => (layout?.row(path) ?? -1) > 0)?.path
 
 /** Opens small batches. The grid follows the selection into and out of them, until the user switches it. */
-export function useGridContent(document: ByteDocument): [Content, (content: Content) => void] {
+export function useGridContent({ document, counterpart }: ShownBytes): [Content, (content: Content) => void] {
   const layout = useDocument(document, (state) => state.layout)
   useEffect(() => void document.openSmall(), [document, layout])
 
-  const selection = useSelection(({ selected }) => (selected?.document === document.id ? selected : null))
-  const selectedContent = useDocument(document, (state) => findContent(state, selection?.path))
+  const selection = useSelection(({ selected }) =>
+    selected?.document === document.id || counterpart !== undefined ? selected : null,
+  )
+  const selectedContent = useDocument(document, (state) => findContent(state, counterpart ?? selection?.path))
   const [content, setContent] = useState(selectedContent)
   const [seen, setSeen] = useState({ selection, selectedContent })
   if (selection !== seen.selection || selectedContent !== seen.selectedContent) {

@@ -48,7 +48,7 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
     if (isSame && skipsEqualBytes && left.shape.type === right.shape.type) return
     const pair: Pair = { a: left, b: right, depth, kind: undefined, incidental: false }
     const [length, before] = [pairs.push(pair) - 1, differences]
-    if (left && right && hasParts(left) && hasParts(right)) {
+    if (left && right && !isLeaf(left) && !isLeaf(right) && hasParts(left) === hasParts(right)) {
       const isReordered = visitChildren(left, right, depth + 1)
       // Such as the whitespace of JSON.
       if (isReordered || (!isSame && differences === before)) report(pair, 'reencoded')
@@ -93,6 +93,8 @@ function haveSameBytes({ layout: a, row: rowA }: Node, { layout: b, row: rowB }:
   for (let at = start; at < end; at++) if (left[at] !== right[at + shift]) return false
   return true
 }
+
+const isLeaf = ({ layout, row }: Node): boolean => layout.isLeaf(row)
 
 /** A null array has a row for its length, but is one value. */
 export const hasParts = ({ layout, row }: Node): boolean =>

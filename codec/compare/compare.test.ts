@@ -115,6 +115,7 @@ test('unrelated long arrays pair by position', async () => {
 
 describe('records', () => {
   const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
+  const SCHEMA_ID = '\0\0\0\0\x07'
   async function produce(values: string[], attributes: number, baseTimestamp = 1n) {
     const records = await encodeRecords([
       { attributes, baseTimestamp, records: values.map((value) => ({ key: null, value: utf8Encode(value) })) },
@@ -135,11 +136,13 @@ describe('records', () => {
   })
 
   test.each([
-    ['{"a":1,"b":3}', `changed ${BATCH}.records[0].value.b`],
-    ['{"a":"1","b":2}', `changed ${BATCH}.records[0].value.a`],
-    ['{"a": 1, "b": 2}', `reencoded ${BATCH}.records[0].value`],
+    ['{"a":1,"b":3}', `changed ${BATCH}.records[0].value.payload.b`],
+    ['{"a":"1","b":2}', `changed ${BATCH}.records[0].value.payload.a`],
+    ['{"a": 1, "b": 2}', `reencoded ${BATCH}.records[0].value.payload`],
   ])('the JSON value %s is compared by member', async (value, expected) => {
-    expect(await realDifferences(await produce(['{"a":1,"b":2}'], 1), await produce([value], 1))).toEqual([expected])
+    expect(
+      await realDifferences(await produce([`${SCHEMA_ID}{"a":1,"b":2}`], 1), await produce([SCHEMA_ID + value], 1)),
+    ).toEqual([expected])
   })
 
   test('a wrong CRC is not incidental', async () => {

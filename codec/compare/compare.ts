@@ -8,7 +8,8 @@ import { openAllCompressed } from '../inside/open-compressed.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isIndexed } from '../layout/path.ts'
 import { isBroken, type Problem } from '../layout/problem.ts'
-import { findSecrets } from '../layout/secrets.ts'
+import { findSecrets, overlaps } from '../layout/secrets.ts'
+import { printable } from '../output/format-value.ts'
 import { nodeValue } from '../output/shown-value.ts'
 import { alignFrames, hasParts, type DifferenceKind } from './align.ts'
 import { bytesOf, FrameTree, isComputed, nodeAt, type Node } from './nodes.ts'
@@ -45,6 +46,11 @@ export interface CompareOptions {
   readonly showSecrets?: boolean
 }
 
+interface ValueOptions extends CompareOptions {
+  /** Whether printable bytes are given as text instead of hex. */
+  readonly bytesAsText?: boolean
+}
+
 export const DIFFERENCE_LABELS: Readonly<Record<DifferenceKind, { readonly mark: string; readonly word: string }>> = {
   changed: { mark: '≠', word: 'changed' },
   added: { mark: '+', word: 'added' },
@@ -58,12 +64,8 @@ export async function compareFrames(a: Layout, b: Layout, options: CompareOption
 }
 
 /** The same for frames that are followed by their decompressed content. */
-export function compareOpened(
-  a: readonly Layout[],
-  b: readonly Layout[],
-  { showSecrets = false }: CompareOptions = {},
-): Comparison {
-  const [valueInA, valueInB] = [createValueReader(a, showSecrets), createValueReader(b, showSecrets)]
+export function compareOpened(a: readonly Layout[], b: readonly Layout[], options: ValueOptions = {}): Comparison {
+  const [valueInA, valueInB] = [createValueReader(a, options), createValueReader(b, options)]
   const differences: Difference[] = []
   for (const { a: left, b: right, kind, incidental } of alignFrames(a, b)) {
     if (kind === undefined) continue
@@ -83,15 +85,22 @@ export function compareOpened(
 }
 
 /** Values as in the nodes of `decode`; structs and arrays with their content. */
-function createValueReader(layouts: readonly Layout[], showSecrets: boolean): (node: Node | undefined) => Json {
+function createValueReader(
+  layouts: readonly Layout[],
+  { showSecrets, bytesAsText }: ValueOptions,
+): (node: Node | undefined) => Json {
   const tree = new FrameTree(layouts)
   const secrets = new Map<Layout, readonly Range[]>(
     layouts.map((layout) => [layout, showSecrets ? [] : findSecrets(layout, layouts)]),
   )
   const read = (node: Node | undefined): Json => {
     if (!node) return null
-    if (!hasParts(node) || node.shape.carries !== undefined)
-      return nodeValue(node.layout, node.row, secrets.get(node.layout)!)
+    const { layout, row, shape } = node
+    if (!hasParts(node) || shape.carries !== undefined) {
+      const hidden = secrets.get(layout)!
+      const content = bytesAsText && !overlaps(hidden, layout.start(row), layout.end(row)) ? layout.content(row) : null
+      return (content && printable(content)) ?? nodeValue(layout, row, hidden)
+    }
     const parts = tree.children(node).filter(({ shape }) => !isComputed(shape))
     if (parts.every(({ shape }) => isIndexed(shape))) return parts.map(read)
     return Object.fromEntries(parts.map((part) => [part.layout.name(part.row), read(part)]))
@@ -156,7 +165,7 @@ interface GuessedFrame {
 }
 
 /** A response does not name its API. If its spec is a guess, it is most likely of the same kind as the sound frame beside it. */
-export function borrowSpec(frame: GuessedFrame, other: GuessedFrame): FrameSpec | undefined {
+export function borrowSpec(frame: GuessedFrame, other: Omit<GuessedFrame, 'sure'>): FrameSpec | undefined {
   const fits = (bytes: Uint8Array, spec: FrameSpec): boolean => !findError(decodeAs(bytes, spec))
   if (frame.sure || !fits(other.bytes, other.spec)) return undefined
   return !fits(frame.bytes, frame.spec) || fits(frame.bytes, other.spec) ? other.spec : undefined

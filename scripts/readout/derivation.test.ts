@@ -101,7 +101,7 @@ function fault(layout: Layout, row: number): string | undefined {
   if (unsound && !Number.isNaN(value)) return `${at}: ${unsound.about}: ${unsound.text}`
   const { role } = layout.shape(row)
   const compact = role === 'compactCount' || role === 'compactMeasure'
-  if (compact && Number(result) >= 0 && !steps.some(({ text }) => text.includes(`plus one: ${Number(result)} `)))
+  if (compact && Number(result) >= 0 && !steps.some(({ text }) => text.includes(`− 1 = ${Number(result)} `)))
     return `${at}: ${steps.map(({ text }) => text).join(' ')}`
   return leadsElsewhere(layout, row, leads) ?? partsElsewhere(layout, row, steps.at(-1)?.text ?? '')
 }
@@ -127,7 +127,7 @@ function partsElsewhere(layout: Layout, row: number, said: string): string | und
   if (layout.shape(row).code !== 'none' || layout.isLeaf(row)) return undefined
   const parts = layout.children(row)
   const sum = parts.reduce((size, part) => size + layout.end(part) - layout.start(part), 0)
-  const right = said.startsWith(`${String(parts.length)} part`) && sum === layout.end(row) - layout.start(row)
+  const right = said.startsWith(`in ${String(parts.length)} part`) && sum === layout.end(row) - layout.start(row)
   return right ? undefined : `${layout.path(row)}: ${said}`
 }
 

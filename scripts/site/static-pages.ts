@@ -107,7 +107,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
     async writeBundle(_, bundle) {
       const folder = resolve(config.root, config.build.outDir)
       const template = await readFile(join(folder, 'index.html'), 'utf8')
-      const { renderApi, renderFrontPage, renderLesson } = await loadRenderer(config.root)
+      const { renderApi, renderLesson, renderPage } = await loadRenderer(config.root)
       const pages = new Map<string, string>()
       const front = filesOf(bundle, /\/main\.tsx$/, /\/front-page\.tsx$/)
       const frontPage = pageFrom(template, {
@@ -116,7 +116,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
         path: '',
         base: './',
         styles: front.styles,
-        root: (await renderFrontPage()).html,
+        root: (await renderPage('front')).html,
         after: front.scripts.map((file) => `<link rel="modulepreload" crossorigin href="./${file}" />`).join(''),
       })
       pages.set('index.html', frontPage)
@@ -145,6 +145,11 @@ export function staticPages(apis: readonly Api[]): Plugin {
           root: (await renderLesson(id)).html,
         })
         pages.set(`${path}index.html`, page)
+      }
+      for (const { page, ...parts } of TOOL_PAGES) {
+        const { styles } = filesOf(bundle, /\/main\.tsx$/, new RegExp(`/${page}-page\\.tsx$`))
+        const root = (await renderPage(page)).html
+        pages.set(`${page}/index.html`, pageFrom(template, { ...parts, path: `${page}/`, base: '../', styles, root }))
       }
       pages.set('404.html', pageForWrongAddress(template, WRONG_ADDRESS))
       pages.set(OFFLINE_PAGE, pageFrom(template, { ...WITHOUT_NETWORK, base: './' }))
@@ -189,6 +194,19 @@ async function loadRenderer(root: string): Promise<typeof Renderer> {
 
 const FRONT_DESCRIPTION =
   'Every request and response of the Apache Kafka protocol at every version, as bytes and as a tree. Change a field and watch the bytes, or paste a hex dump and see what is wrong with it.'
+
+const TOOL_PAGES = [
+  {
+    page: 'compare',
+    title: 'Compare · Wirescope',
+    description: 'Compare two Apache Kafka frames field by field, or the clients of two captures.',
+  },
+  {
+    page: 'releases',
+    title: 'API versions by Kafka release · Wirescope',
+    description: 'Which versions of each API every Apache Kafka release since 0.10.2 supports.',
+  },
+] as const
 
 const WRONG_ADDRESS: PageParts = {
   title: 'No page here · Wirescope',

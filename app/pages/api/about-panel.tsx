@@ -6,6 +6,7 @@ import { IconButton } from '../../ui/button.tsx'
 import { useFocusAfter } from '../../ui/use-focus-after.ts'
 import { changeWords } from './change-words.ts'
 import { useEdited, useExchangeState, useVersion } from './exchange.ts'
+import { FieldMatrix } from './field-matrix.tsx'
 import { SIDE_WORDS } from './pane.tsx'
 import { Reference, Terms } from './reference.tsx'
 
@@ -44,6 +45,11 @@ export function AboutPanel({ api, onClose }: AboutPanelProps) {
             ['Values', <ValueWords key="values" api={api} />],
           ]}
         />
+        <h2>Fields by version</h2>
+        <p className="reference-since">● sent, C with a compact length, T as a tagged field</p>
+        {SIDES.map((side) => (
+          <FieldMatrix key={side} schema={getMessage(api[side])} current={version} />
+        ))}
       </Reference>
     </section>
   )

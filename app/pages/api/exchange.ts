@@ -44,6 +44,8 @@ export interface Exchange extends Readonly<Record<Side, ByteDocument>> {
   readonly version: () => number
   /** Whether a side differs from what it began with, so that a link has to carry its bytes. */
   readonly isEdited: (side: Side) => boolean
+  /** A side before any edit: the frame that was opened in the editor, or the filling. */
+  readonly original: (side: Side) => Source
   /** Goes to another version (brought into the range of the API) and keeps what was edited as far as that version has it. */
   readonly setVersion: (version: number) => void
   /** Goes so many versions up or down. */
@@ -59,6 +61,8 @@ export interface Exchange extends Readonly<Record<Side, ByteDocument>> {
 interface ExchangeParts {
   /** The default is the smallest instance. */
   readonly filling?: Filling
+  /** Frames that were opened in the editor. */
+  readonly opened?: Partial<Record<Side, Source>>
   /** Replaces the codec's function in tests. */
   readonly applyEdit?: typeof applyEdit
 }
@@ -143,6 +147,7 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
     history,
     version,
     isEdited,
+    original: (side) => parts.opened?.[side] ?? sourceOf(side, version()),
     setVersion,
     stepVersion: (by) => setVersion(version() + by),
     begin(filling) {

@@ -1,5 +1,5 @@
 /** The facts of an API in one line, and what can be done with both sides together. */
-import type { ApiInfo } from '../../../codec/index.ts'
+import { describeLifetime, type ApiInfo } from '../../../codec/index.ts'
 import { FILLING_WORDS, type Filling } from '../../document/examples.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { useEdited, useExchange, useExchangeState, useVersion } from './exchange.ts'
@@ -22,10 +22,11 @@ export function Facts({ api }: { api: ApiInfo }) {
   const response = useDocument(exchange.response, ({ bytes }) => bytes.length)
   const filling = useExchangeState((state) => state.filling)
   const isEdited = [useEdited('request'), useEdited('response')].includes(true)
-  const headers = `request v${api.requestHeaderVersion(version)}, response v${api.responseHeaderVersion(version)}`
+  const headers = `v${api.requestHeaderVersion(version)} / v${api.responseHeaderVersion(version)}`
   const facts: readonly (readonly [name: string, value: string])[] = [
     ['API key', String(api.apiKey)],
     ['Encoded at', `v${version}`],
+    ['Kafka', describeLifetime(api.apiKey, version)],
     ['Flexible versions', flexibleWords(api.flexible, api.versions)],
     ['Headers', headers],
     ['Versions', rangeWords(api.versions)],

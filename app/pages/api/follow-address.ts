@@ -22,7 +22,10 @@ export function beginExchange({ route, document, handover }: Visit): Exchange {
   const known = openExchanges.get(document)
   if (known) return known
   const { api } = route
-  const exchange = createExchange(api, statedVersion(api) ?? defaultVersion(api), { filling: statedFilling() })
+  const exchange = createExchange(api, statedVersion(api) ?? defaultVersion(api), {
+    filling: statedFilling(),
+    opened: handover,
+  })
   exchange.history.group(() => {
     for (const side of SIDES) if (handover[side]) exchange[side].replace(handover[side])
   })

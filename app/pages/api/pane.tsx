@@ -1,11 +1,12 @@
 /** One side of an API: the frame pane with what can be done with this side. */
 import { Suspense, useMemo, useState } from 'react'
 import { hasSecrets, isBroken, SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
-import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+import { ShownBytesProvider, useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
+import { CompareMenu } from '../../shell/compare/compare-menu.tsx'
 import { RecordsButton } from '../../shell/records/records-button.tsx'
 import { IconButton } from '../../ui/button.tsx'
 import { lazyPart } from '../../ui/lazy-part.tsx'
-import { Menu } from '../../ui/menu.tsx'
+import { Menu, type MenuWords } from '../../ui/menu.tsx'
 import { CopyMenu } from '../../viewer/copy/copy-menu.tsx'
 import { FramePane, PaneMessage } from '../../viewer/frame-pane.tsx'
 import { ProblemList } from '../../viewer/problem-list.tsx'
@@ -58,6 +59,7 @@ export function Pane({ api, side }: PaneProps) {
         label={`Bytes of the ${side}`}
         treeTools={
           <>
+            <Menu label="Compare" name={`Compare the ${side} with`} Open={CompareSide} />
             <RecordsButton document={exchange[side]} partner={exchange[side === 'request' ? 'response' : 'request']} />
             <button type="button" aria-expanded={schema} onClick={() => setSchema(true)}>
               Schema
@@ -68,6 +70,12 @@ export function Pane({ api, side }: PaneProps) {
       />
     </ShownBytesProvider>
   )
+}
+
+function CompareSide(words: MenuWords) {
+  const exchange = useExchange()
+  const { side = 'request' } = useDocument(useShownBytes().document, (state) => state).spec
+  return <CompareMenu {...words} original={exchange.original(side)} />
 }
 
 function PaneHead({ api, side }: PaneProps) {

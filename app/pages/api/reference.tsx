@@ -2,6 +2,7 @@
 import { Fragment, type ReactNode } from 'react'
 import {
   apiHelp,
+  describeLifetime,
   formatVersions,
   getMessage,
   type ApiInfo,
@@ -9,7 +10,7 @@ import {
   type MessageSchema,
   type Words,
 } from '../../../codec/index.ts'
-import { lessonHref } from '../../shell/router.ts'
+import { lessonHref, RELEASES_HREF } from '../../shell/router.ts'
 import { lessonsFor, STORY } from '../../text/lessons.ts'
 import { changeSummary } from './change-words.ts'
 
@@ -69,6 +70,16 @@ export function Reference({ api, words, children }: ReferenceProps) {
           <Terms terms={laterVersions.map((version) => [`v${String(version)}`, changeSummary(api, version)])} />
         </>
       )}
+      <h2>Kafka releases with each version</h2>
+      <Terms
+        terms={[api.versions.lo, ...laterVersions].map((version) => [
+          `v${version}`,
+          upper(describeLifetime(api.apiKey, version)),
+        ])}
+      />
+      <p>
+        <a href={RELEASES_HREF}>All APIs by release</a>
+      </p>
       {[api.request, api.response].map((message) => (
         <Fields key={message} schema={getMessage(message)} words={words} />
       ))}

@@ -1,6 +1,8 @@
 /** The version stepper: one cell a version, one tab stop, arrows to step. */
 import { useLayoutEffect, useMemo, useRef, type KeyboardEvent } from 'react'
-import type { ApiInfo } from '../../../codec/index.ts'
+import { describeLifetime, type ApiInfo } from '../../../codec/index.ts'
+import { compareVersions } from '../../shell/compare/compare-menu.tsx'
+import { isWhole } from '../../shell/open-exchange.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { changesInShort, changeSummary } from './change-words.ts'
 import { useExchange, useVersion } from './exchange.ts'
@@ -10,7 +12,8 @@ import './version-stepper.css'
 /** Steps through all versions that Kafka ever gave this API. */
 export function VersionStepper({ api }: { api: ApiInfo }) {
   const version = useVersion()
-  const { setVersion, stepVersion } = useExchange()
+  const exchange = useExchange()
+  const { setVersion, stepVersion } = exchange
   const marks = useMemo(() => versionMarks(api), [api])
   const titles = useMemo(
     () => marks.map((mark, i) => (i > 0 ? changeSummary(api, mark.version) : undefined)),
@@ -36,6 +39,10 @@ export function VersionStepper({ api }: { api: ApiInfo }) {
     const next = Math.min(Math.max(wanted, lo), hi)
     setVersion(next)
     cells.current?.querySelector<HTMLElement>(`[data-version="${next}"]`)?.focus({ preventScroll: true })
+  }
+  const compare = (): void => {
+    const frame = exchange[exchange.store.getState().shownSide].store.getState()
+    if (isWhole(frame)) compareVersions(frame)
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     const steps: Record<string, number> = {
@@ -72,7 +79,7 @@ export function VersionStepper({ api }: { api: ApiInfo }) {
                 aria-label={versionWords(mark)}
                 tabIndex={mark.version === version ? 0 : -1}
                 data-version={mark.version}
-                title={titles[index]}
+                title={[`Kafka: ${describeLifetime(api.apiKey, mark.version)}.`, titles[index]].join(' ').trim()}
                 className={cellClass(mark, marks[index - 1])}
                 onClick={() => setVersion(mark.version)}
               >
@@ -88,6 +95,17 @@ export function VersionStepper({ api }: { api: ApiInfo }) {
           disabled={version === hi}
           onClick={() => stepVersion(1)}
         />
+        {hi > lo && (
+          <button
+            type="button"
+            className="text-button"
+            aria-label="Compare versions"
+            title="The same values at two versions, side by side"
+            onClick={compare}
+          >
+            Compare
+          </button>
+        )}
       </div>
       <p className="version-changes" title={titles[version - lo]}>
         {version > lo && (

@@ -3,6 +3,7 @@ import { type ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { hasSecrets, isFramed, specTitle, type Layout } from '../../../codec/index.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+import { CompareMenu } from '../../shell/compare/compare-menu.tsx'
 import { isWhole, openExchange } from '../../shell/open-exchange.ts'
 import { RecordsButton } from '../../shell/records/records-button.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
@@ -34,7 +35,12 @@ export function PastedFrame({ shown, isGuess, partner, notes, isListed = false }
         headId={id}
         head={<FrameHead {...{ id, shown, isGuess, partner, isListed }} />}
         notes={notes}
-        treeTools={!isListed && <RecordsButton document={document} partner={partner?.document} />}
+        treeTools={
+          <>
+            <Menu label="Compare" name={`Compare ${title} with`} Open={CompareMenu} />
+            !isListed && <RecordsButton document={document} partner={partner?.document} />
+          </>
+        }
         label={`Bytes of ${title}`}
       />
     </ShownBytesProvider>

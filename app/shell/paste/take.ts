@@ -31,6 +31,8 @@ const MAX_LOG_IN_BOX = 1 << 20
 const LINE_BASED =
   /"(?:requestHeader|hex|payload)"\s*:|RequestHeader\(|^\s+0x0000: |\b(?:read|write|recv|send)\w*\(\d+[,<]|(?:^00 ?00 ?[\da-f]{2} ?[\da-f]{2}[\da-f ]+\r?\n){16}/im
 
+type PasteTarget = Pick<ReturnType<typeof pasteStore.getState>, 'setText' | 'setFile'>
+
 /** Has the bytes of frames read in place of the text that they came from: one line of hexadecimal for each. */
 export function takeFrames(frames: readonly Uint8Array[]): void {
   const { setText, setFile } = pasteStore.getState()
@@ -49,14 +51,18 @@ export function takeFrames(frames: readonly Uint8Array[]): void {
  * Has a text, or the content of files, read at once. Captures, files of a broker, and several files at once are opened on the
  * page of conversations, by `open`. False if they were; otherwise the paste box has them.
  */
-export async function take(from: string | readonly File[], open = openFiles): Promise<boolean> {
+export async function take(
+  from: string | readonly File[],
+  open = openFiles,
+  box: PasteTarget = pasteStore.getState(),
+): Promise<boolean> {
   if (typeof from === 'string' && looksLikeSchema(from)) {
     const refusal = await addPastedSchema(from)
     if (refusal !== undefined) warn(refusal)
     return false
   }
   if (typeof from === 'string') {
-    pasteStore.getState().setText(withLineFeeds(from), true)
+    box.setText(withLineFeeds(from), true)
     return true
   }
   try {
@@ -68,7 +74,8 @@ export async function take(from: string | readonly File[], open = openFiles): Pr
     const rest = await takeSchemaFiles(files)
     // What else lies in a folder of schemas, such as a README, must not replace what is open.
     const isInFolder = rest.length < files.length && rest.every(({ name }) => name.includes('/'))
-    if (!isInFolder || (await Promise.all(rest.map(isConversation))).includes(true)) return await takeFiles(rest, open)
+    if (!isInFolder || (await Promise.all(rest.map(isConversation))).includes(true))
+      return await takeFiles(rest, open, box)
     if (rest.length > 0) say(`Added the schemas, and skipped ${plural(rest.length, 'other file')}`)
     return false
   } catch (error) {
@@ -78,8 +85,11 @@ export async function take(from: string | readonly File[], open = openFiles): Pr
   }
 }
 
-async function takeFiles(files: readonly File[], open: typeof openFiles): Promise<boolean> {
-  const { setText, setFile } = pasteStore.getState()
+async function takeFiles(
+  files: readonly File[],
+  open: typeof openFiles,
+  { setText, setFile }: PasteTarget,
+): Promise<boolean> {
   const [file] = files
   if (!file) return false
   if (files.every(({ size }) => size === 0)) {

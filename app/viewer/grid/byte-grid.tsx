@@ -203,9 +203,11 @@ function useShowSelection(
   size: GridSize | null,
 ): void {
   const selected = useSelection((state) => state.selected)
+  const { counterpart } = useShownBytes()
   const follow = useEffectEvent((isRearranged: boolean) => {
     const isShown = selected?.document === id && (isRearranged || selected.from !== 'grid')
-    const row = isShown ? layout.row(selected.path) : -1
+    const path = isShown ? selected.path : counterpart
+    const row = path === undefined ? -1 : layout.row(path)
     if (scroller.current === null || size === null || row < 0) return
     const range = { start: layout.start(row), end: Math.max(layout.end(row), layout.start(row) + 1) }
     showBytes(scroller.current, range, size, layout.bytes.length, selected?.from === 'link')

@@ -1,6 +1,7 @@
 /** A few rows of the grid: drawn again when the bytes change, but not for hover, selection or another width. */
 import { memo, useLayoutEffect, useRef, type ReactNode } from 'react'
 import { hexDigits, type Layout } from '../../../codec/index.ts'
+import { useShownBytes } from '../../document/shown-bytes.ts'
 import { offsetDigits } from './columns.ts'
 import { dimText } from './dim-text.ts'
 import { asciiOf, hexOf, maskedHex, runsOfRows, type Run } from './runs.ts'
@@ -29,6 +30,7 @@ export const ByteRows = memo(function ByteRows({ layout, secretsShown, chunk }: 
     [layout, secretsShown, chunk],
   )
 
+  const { isSame } = useShownBytes()
   const { bytes } = layout
   const digits = offsetDigits(bytes.length)
   const isMasked = (run: Run): boolean => run.secret && !secretsShown
@@ -46,7 +48,10 @@ export const ByteRows = memo(function ByteRows({ layout, secretsShown, chunk }: 
             </span>
             {row.map((runs, half) => (
               <span key={half} className="bytes" role="gridcell">
-                {runs.map((run) => [run.start % 8 === 0 ? '' : ' ', runElement(run, bytes, isMasked(run))])}
+                {runs.map((run) => [
+                  run.start % 8 === 0 ? '' : ' ',
+                  runElement(run, bytes, isMasked(run), isSame?.(layout, run.start)),
+                ])}
               </span>
             ))}
             {row.map((runs, half) => (
@@ -70,9 +75,15 @@ export const ByteRows = memo(function ByteRows({ layout, secretsShown, chunk }: 
   )
 })
 
-function runElement(run: Run, bytes: Uint8Array, masked: boolean): ReactNode {
+function runElement(run: Run, bytes: Uint8Array, masked: boolean, isSame = false): ReactNode {
   const text = masked ? maskedHex(run.start, run.end) : hexOf(bytes, run.start, run.end)
-  const look = ['run', `run-${run.shade}`, run.odd && 'run-odd', run.continued && run.start % 16 === 8 && 'run-on']
+  const look = [
+    'run',
+    `run-${run.shade}`,
+    run.odd && 'run-odd',
+    run.continued && run.start % 16 === 8 && 'run-on',
+    isSame && 'run-same',
+  ]
   return (
     <span
       // Not its offset: an insertion before it would replace the element.

@@ -53,13 +53,16 @@ export function Marks({ editor, caret, ...area }: MarksProps) {
   )
 }
 
-/** The box of the node under the pointer. */
+/** The box of the node under the pointer, or of the selection's counterpart. */
 function HoverMark(area: MarkArea) {
-  const { id } = useShownBytes().document
+  const {
+    document: { id },
+    counterpart,
+  } = useShownBytes()
   const path = useSelection(({ hovered, selected }) =>
     hovered?.document === id && !(selected?.document === id && selected.path === hovered.path)
       ? hovered.path
-      : undefined,
+      : counterpart,
   )
   const node = useNode(area.layout, path)
   return node === null ? null : <NodeBoxes {...area} range={node.range} name={node.name} kind="hovered" />

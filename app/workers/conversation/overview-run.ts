@@ -90,6 +90,7 @@ export class OverviewRun {
       findings: inspection.findings.report(shown.filter.terms.length === 0 ? undefined : this.#matches),
       omittedFindings: inspection.findings.omitted,
       tables: traffic.tables(),
+      profiles: inspection.profiles.report(inspection.cluster.software),
       groups: this.#histories(groups),
       timeline: scale && { scale, totals, intervals: traffic.timeline() },
     }

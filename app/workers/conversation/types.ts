@@ -1,5 +1,6 @@
 /** What the page and the worker of a conversation say to each other. */
 import type {
+  ClientProfile,
   COUNTED,
   Finding,
   FrameError,
@@ -97,6 +98,8 @@ export interface Overview {
   readonly findings: readonly Finding[]
   readonly omittedFindings: number
   readonly tables: TrafficTables
+  /** Of the whole conversation, whatever the filter. */
+  readonly profiles: readonly ClientProfile[]
   readonly groups: readonly GroupHistory[]
   /** Undefined without times. */
   readonly timeline: TimelineData | undefined

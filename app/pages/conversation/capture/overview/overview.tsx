@@ -1,8 +1,10 @@
 /** The first tab of a capture: its timeline, findings and tables, for the exchanges that match the filter. */
 import { useEffect, useMemo, useState } from 'react'
 import { labelTables } from '../../../../../codec/index.ts'
+import { ClientComparison, UpgradeCheck } from '../../../../shell/compare/clients.tsx'
 import { useConversation, useConversationState } from '../../../../shell/conversation/conversation-store.ts'
 import { sampleCalled } from '../../../../shell/conversation/samples.ts'
+import { COMPARE_HREF } from '../../../../shell/router.ts'
 import type { Overview as OverviewData } from '../../../../workers/conversation/types.ts'
 import { Nothing, type TabProps } from '../conversation-list.tsx'
 import { Tabs } from '../tabs.tsx'
@@ -41,6 +43,11 @@ export function Overview({ state, onOpen }: TabProps) {
   )
 }
 
+const CLIENT_TABS = [
+  { id: 'compare', title: 'Compare' },
+  { id: 'upgrade', title: 'Upgrade' },
+]
+
 function Breakdown({
   overview,
   onShow,
@@ -50,10 +57,12 @@ function Breakdown({
 }) {
   const [chosen, choose] = useState('')
   const tables = useMemo(() => labelTables(overview.tables), [overview.tables])
-  const tabs = [
+  const counted = [
     ...tables.map(({ title, rows }) => ({ id: title, title: `${title}s`, count: rows.length })),
     { id: 'Group', title: 'Groups', count: overview.groups.length },
   ].filter(({ count }) => count > 0)
+  const { profiles } = overview
+  const tabs = [...counted, ...(profiles.length > 0 ? CLIENT_TABS : [])]
   const tab = tabs.find(({ id }) => id === chosen) ?? tabs[0]
   if (!tab) return null
   const table = tables.find(({ title }) => title === tab.id)
@@ -61,11 +70,19 @@ function Breakdown({
     <section>
       <Tabs label="Traffic by" panel="overview-table" tabs={tabs} value={tab.id} onChange={choose} />
       <div id="overview-table" className="overview-table" role="tabpanel" aria-label={tab.title}>
-        {table ? (
-          <TrafficTable {...table} />
-        ) : (
-          <GroupTable groups={overview.groups} scale={overview.timeline?.scale} onShow={onShow} />
+        {table && <TrafficTable {...table} />}
+        {tab.id === 'Group' && <GroupTable groups={overview.groups} scale={overview.timeline?.scale} onShow={onShow} />}
+        {tab.id === 'compare' && (
+          <>
+            <ClientComparison a={profiles} b={profiles} />
+            <p className="overview-more">
+              <small>
+                Over the whole capture. <a href={COMPARE_HREF}>Compare the clients of two captures</a>
+              </small>
+            </p>
+          </>
         )}
+        {tab.id === 'upgrade' && <UpgradeCheck clients={profiles} />}
       </div>
     </section>
   )

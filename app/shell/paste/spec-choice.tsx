@@ -14,7 +14,7 @@ import {
 } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
-import { defaultVersion } from '../../shell/route-of.ts'
+import { defaultVersion } from '../route-of.ts'
 
 const PARTS: readonly Format[] = ['size+header+body', 'header+body', 'body', 'recordset', 'metadata-record-value']
 /** Groups of nested formats, the most often pasted ones first. */

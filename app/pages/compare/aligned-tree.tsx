@@ -1,0 +1,220 @@
+/** The trees of two frames as one list of rows, with the editors of the ordinary tree. */
+import { useEffect, useRef, type KeyboardEvent, type ReactElement } from 'react'
+import { Virtualizer, type VirtualizerHandle } from 'virtua'
+import {
+  DIFFERENCE_LABELS,
+  hexDigits,
+  hexPairs,
+  labelType,
+  labelValue,
+  type ComparedNode,
+  type Pair,
+} from '../../../codec/index.ts'
+import { documentSecrets } from '../../document/secret-content.ts'
+import { selectionStore } from '../../document/selection.ts'
+import { ShownBytesProvider, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
+import { useView } from '../../ui/view-store.ts'
+import { editKind } from '../../viewer/editors/edit-kind.ts'
+import { EditorHostProvider, useEditorHost, type EditorHost } from '../../viewer/editors/editor-host.ts'
+import { FieldEditor } from '../../viewer/editors/field-editor.tsx'
+import { valueInsteadOfNull } from '../../viewer/editors/new-value.ts'
+import { otherSlot, type Slot } from './comparison.ts'
+
+const ROW_HEIGHT = 24
+const PAGE_ROWS = 15
+const MAX_SHOWN_BYTES = 6
+const KEYS = 'N and P go to the next and previous difference, Left and Right choose a side, Enter edits.'
+
+const pathOf = ({ layout, row }: ComparedNode): string => layout.path(row)
+const isTypable = (node: ComparedNode | undefined): boolean =>
+  node !== undefined && (editKind(node.shape, pathOf(node)) ?? 'null') !== 'null'
+
+interface AlignedTreeProps {
+  readonly pairs: readonly Pair[]
+  readonly shown: Readonly<Record<Slot, ShownBytes>>
+  readonly selected: Pair | undefined
+  /** The side of the selection. */
+  readonly slot: Slot
+}
+
+export function AlignedTree({ pairs, shown, selected, slot }: AlignedTreeProps) {
+  const element = useRef<HTMLDivElement>(null)
+  const scroller = useRef<VirtualizerHandle>(null)
+  const wantsFocus = useRef(false)
+  const active = selected ? pairs.indexOf(selected) : -1
+  useEffect(() => {
+    if (active >= 0) scroller.current?.scrollToIndex(active, { align: 'nearest' })
+  }, [active])
+
+  const select = (pair: Pair | undefined, wanted = slot, edits = false): boolean => {
+    const side = pair?.[wanted] ? wanted : otherSlot(wanted)
+    const node = pair?.[side]
+    wantsFocus.current = edits
+    if (node) selectionStore.getState().select(side, pathOf(node), 'tree')
+    return node !== undefined
+  }
+  const findFromActive = (by: number, test: (pair: Pair) => boolean): Pair | undefined =>
+    by > 0 ? pairs.slice(active + 1).find(test) : pairs.slice(0, Math.max(active, 0)).findLast(test)
+  const focusTree = (): void => element.current?.focus({ preventScroll: true })
+
+  const { document } = shown[slot]
+  const host: EditorHost = {
+    set: (path, value) => document.edit({ op: 'set', path, value }),
+    edit: (edit) => document.edit(edit),
+    settle: () => document.settle(),
+    cancel: (path) => document.cancel(path),
+    leaveEditor: focusTree,
+    editNext: (_, by) =>
+      select(
+        findFromActive(by, (pair) => isTypable(pair[slot])),
+        slot,
+        true,
+      ),
+    keepKeyboard: (event) => event.preventDefault(),
+    arrive(input) {
+      if (!input || !wantsFocus.current) return
+      wantsFocus.current = false
+      input.focus()
+      if (input instanceof HTMLInputElement) input.select()
+    },
+  }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.target !== event.currentTarget || event.ctrlKey || event.metaKey || event.altKey) return
+    const { key } = event
+    const by = { ArrowDown: 1, ArrowUp: -1, PageDown: PAGE_ROWS, PageUp: -PAGE_ROWS, End: Infinity, Home: -Infinity }[
+      key
+    ]
+    if (by !== undefined) select(pairs[Math.min(Math.max(active + by, 0), pairs.length - 1)])
+    else if (key === 'n' || key === 'p')
+      select(findFromActive(key === 'n' ? 1 : -1, ({ kind, incidental }) => kind !== undefined && !incidental))
+    else if (key === 'ArrowLeft' || key === 'ArrowRight') select(selected, key === 'ArrowLeft' ? 'a' : 'b')
+    else if (key === 'Enter') select(selected, slot, true)
+    else return
+    event.preventDefault()
+  }
+
+  const renderRow = (pair: Pair, index: number): ReactElement => {
+    const isActive = index === active
+    const label = pair.kind && DIFFERENCE_LABELS[pair.kind]
+    const side = (own: Slot): ReactElement => (
+      <ShownBytesProvider value={shown[own]}>
+        {pair[own] ? (
+          <Side
+            node={pair[own]}
+            depth={pair.depth}
+            isSelected={isActive && own === slot}
+            onSelect={(edits) => select(pair, own, edits)}
+          />
+        ) : (
+          <div className="aligned-side is-absent" />
+        )}
+      </ShownBytesProvider>
+    )
+    return (
+      // An edit can add or remove rows above, and the editor must keep its focus.
+      <div
+        key={isActive ? 'active' : index}
+        id={`aligned-${index}`}
+        className="aligned-row"
+        role="treeitem"
+        aria-level={pair.depth + 1}
+        aria-selected={isActive}
+        data-kind={pair.kind}
+        data-incidental={pair.incidental}
+      >
+        {side('a')}
+        <span className="aligned-kind">{label && `${label.mark} ${pair.incidental ? 'incidental' : label.word}`}</span>
+        {side('b')}
+      </div>
+    )
+  }
+  if (pairs.length === 0)
+    return <p className="aligned compare-intro">Select a byte or choose All fields to edit either frame.</p>
+  return (
+    <div
+      ref={element}
+      className="aligned"
+      role="tree"
+      tabIndex={0}
+      aria-label="Aligned fields"
+      aria-description={KEYS}
+      aria-activedescendant={active < 0 ? undefined : `aligned-${active}`}
+      onKeyDown={onKeyDown}
+      onMouseLeave={() => selectionStore.setState({ hovered: null })}
+    >
+      <EditorHostProvider value={host}>
+        <Virtualizer ref={scroller} data={pairs} itemSize={ROW_HEIGHT} keepMounted={active < 0 ? [] : [active]}>
+          {renderRow}
+        </Virtualizer>
+      </EditorHostProvider>
+    </div>
+  )
+}
+
+interface SideProps {
+  readonly node: ComparedNode
+  readonly depth: number
+  readonly isSelected: boolean
+  readonly onSelect: (edits: boolean) => void
+}
+
+function Side({ node, depth, isSelected, onSelect }: SideProps) {
+  const { layout, row, shape } = node
+  const { document } = useShownBytes()
+  const host = useEditorHost()
+  const secretsShown = useView((view) => view.secretsShown)
+  const path = pathOf(node)
+  const name = shape.role === 'element' ? `[${layout.indexOf(row)}]` : layout.name(row)
+  const { text, encoding } = labelValue(layout, row, secretsShown)
+  const kind = shape.secret === true && !secretsShown ? null : editKind(shape, path)
+  const isEditing = isSelected && kind !== null
+  const [start, end] = [layout.start(row), layout.end(row)]
+  const secrets = secretsShown ? [] : documentSecrets(document.store.getState(), layout)
+  const setNull = async (isNull: boolean): Promise<void> =>
+    host.edit(isNull ? { op: 'null', path } : { op: 'set', path, value: await valueInsteadOfNull(shape) })
+  return (
+    <div
+      className={isSelected ? 'aligned-side is-selected' : 'aligned-side'}
+      data-region={shape.region}
+      data-path={path}
+      onClick={({ target }) => isSelected || onSelect((target as Element).matches('.is-typable'))}
+      onMouseMove={() => selectionStore.getState().hover(document.id, path)}
+    >
+      <span className="row-offset">{hexDigits(start)}</span>
+      <span className="row-spine" />
+      <span className="row-guides">{' '.repeat(Math.max(depth - 1, 0))}</span>
+      <span className="row-name">{name}</span>
+      <span className="row-type">{labelType(shape)}</span>
+      {isEditing ? (
+        <FieldEditor
+          {...{ kind, shape, path }}
+          label={name}
+          value={layout.value(row)}
+          onNull={(isNull) => void setNull(isNull)}
+        />
+      ) : (
+        <span className={kind === null || kind === 'null' ? 'row-value' : 'row-value is-typable'}>
+          {text || summarize(node)}
+        </span>
+      )}
+      {encoding !== undefined && <span className="row-encoding"> ({encoding})</span>}
+      {layout.isLeaf(row) && !isEditing && (
+        <code className="aligned-bytes">
+          {hexPairs(layout.bytes, secrets, start, Math.min(end, start + MAX_SHOWN_BYTES)).join(' ')}
+          {end - start > MAX_SHOWN_BYTES && '…'}
+        </code>
+      )}
+    </div>
+  )
+}
+
+/** An element is recognised by its name or index, which may not be listed. */
+function summarize({ layout, row, shape }: ComparedNode): string {
+  if (shape.role !== 'element' && shape.role !== 'record') return ''
+  const key = layout
+    .children(row)
+    .find((child) =>
+      /^(\w*Name|Topic|Partition(Index)?|Index|key|(Node|Group|Member)Id)$/.test(layout.shape(child).name),
+    )
+  return key === undefined ? '' : labelValue(layout, key).text
+}

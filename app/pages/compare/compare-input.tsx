@@ -1,0 +1,134 @@
+/** One side's input: pasted text or files, in any format that the paste box takes. */
+import { useEffect, useEffectEvent, useState, type DragEvent } from 'react'
+import { useStore } from 'zustand'
+import { borrowSpec, formatInputProblem, plural, specWords } from '../../../codec/index.ts'
+import { NO_FORMATS } from '../../document/source.ts'
+import type { Conversation } from '../../shell/conversation/conversation-store.ts'
+import { SpecChoice } from '../../shell/paste/spec-choice.tsx'
+import { take } from '../../shell/paste/take.ts'
+import { Button } from '../../ui/button.tsx'
+import { FileButton } from '../../ui/file-button.tsx'
+import { useView } from '../../ui/view-store.ts'
+import type { FoundFrame, ReadText } from '../../workers/paste-types.ts'
+import { readInWorker } from '../../workers/run-job.ts'
+import { otherSlot, type Comparison, type Slot } from './comparison.ts'
+
+const TYPING_PAUSE_MS = 150
+
+interface CompareInputProps {
+  readonly comparison: Comparison
+  readonly slot: Slot
+  /** Gets the files if they are a capture. */
+  readonly conversation: Conversation
+}
+
+export function CompareInput({ comparison, slot, conversation }: CompareInputProps) {
+  const name = slot.toUpperCase()
+  const document = useStore(comparison.store, (documents) => documents[slot])
+  const { files, failure, overview } = useStore(conversation.store)
+  const [input, setInput] = useState<string | File>('')
+  const [result, setResult] = useState<{
+    readonly input: string | File
+    readonly read?: ReadText
+    readonly message: string
+  }>()
+  const read = result?.input === input ? result.read : undefined
+  const isMasked = !useView((view) => view.secretsShown) && read?.hasSecrets === true
+
+  const showFrame = (frame: FoundFrame | undefined): void => {
+    if (!frame) return
+    const other = comparison.store.getState()[otherSlot(slot)]?.store.getState()
+    const spec = (other && borrowSpec(frame, other)) ?? frame.spec
+    comparison.show(slot, { bytes: frame.bytes, spec, formats: NO_FORMATS })
+  }
+  const onRead = useEffectEvent((read: ReadText) => {
+    setResult({ input, read, message: describeInput(read) })
+    showFrame(read.frames[0])
+  })
+  useEffect(() => {
+    if (input === '') return
+    const controller = new AbortController()
+    const { signal } = controller
+    const onError = (error: unknown): void => {
+      if (!signal.aborted) setResult({ input, message: error instanceof Error ? error.message : String(error) })
+    }
+    const timer = setTimeout(
+      () => void readInWorker(input, undefined, { signal }).then((read) => onRead(read), onError),
+      TYPING_PAUSE_MS,
+    )
+    return () => {
+      clearTimeout(timer)
+      controller.abort()
+    }
+  }, [input])
+
+  const change = (next: string | File): void => {
+    conversation.close()
+    setInput(next)
+  }
+  const openCapture = (capture: readonly File[]): void => {
+    setInput('')
+    conversation.open(capture, { filter: '', selected: null })
+    conversation.watchOverview(true)
+  }
+  const openFiles = (chosen: readonly File[]): void =>
+    void take(chosen, openCapture, { setText: change, setFile: change })
+  const onDrop = (event: DragEvent): void => {
+    if (event.dataTransfer.files.length === 0) return
+    event.preventDefault()
+    openFiles([...event.dataTransfer.files])
+  }
+  const [capture] = files
+  const isReading = capture ? failure === '' && !overview?.isFinal : input !== '' && result?.input !== input
+  const status = capture
+    ? failure || `${capture.name}: ${plural(overview?.profiles.length ?? 0, 'client')}`
+    : result?.input === input && result.message
+
+  return (
+    <div className="compare-input" onDrop={onDrop}>
+      <textarea
+        aria-label={`Input ${name}`}
+        placeholder={`${name}: paste hex, a dump, base64 or a log line, or drop a file or a capture`}
+        className={isMasked ? 'is-masked' : undefined}
+        spellCheck={false}
+        value={typeof input === 'string' ? input : ''}
+        onChange={({ target }) => change(target.value)}
+      />
+      <div className="compare-input-tools">
+        <FileButton look="line" label={`File for ${name}`} onFiles={openFiles}>
+          Open a file
+        </FileButton>
+        {read && read.frames.length > 1 && (
+          <select
+            aria-label={`Frame of ${name}`}
+            onChange={({ target }) => showFrame(read.frames[target.selectedIndex])}
+          >
+            {read.frames.map(({ spec }, i) => (
+              <option key={i}>
+                {i + 1}. {specWords(spec)}
+              </option>
+            ))}
+          </select>
+        )}
+        {isReading && <progress aria-label={`Reading ${name}`} />}
+        {(isReading || capture) && (
+          <Button look="line" onClick={() => change('')}>
+            {isReading ? 'Cancel' : 'Close'}
+          </Button>
+        )}
+        <p role="status">{status}</p>
+      </div>
+      {document && !capture && <SpecChoice document={document} />}
+    </div>
+  )
+}
+
+function describeInput({ answer, frames, refused, skippedLines = 0 }: ReadText): string {
+  if (!('chunks' in answer)) return formatInputProblem(answer)
+  const guess = frames[0]?.sure === false ? ['The API is a guess; correct it below.'] : []
+  return [
+    `${plural(frames.length, 'frame')}${skippedLines > 0 ? `, ${plural(skippedLines, 'line')} skipped` : ''}.`,
+    ...guess,
+    ...refused.slice(0, 1),
+  ].join(' ')
+}

@@ -1,0 +1,151 @@
+/** The compare page: two inputs, and below them two frames or the clients of captures. */
+import { useEffect, useMemo, useState } from 'react'
+import { useStore } from 'zustand'
+import { exampleFrame, getApi } from '../../../codec/index.ts'
+import { selectionStore } from '../../document/selection.ts'
+import { NO_FORMATS } from '../../document/source.ts'
+import { ClientComparison } from '../../shell/compare/clients.tsx'
+import { Conversation } from '../../shell/conversation/conversation-store.ts'
+import { usePageCommands } from '../../shell/page-commands.ts'
+import { COMPARE_HREF, replaceAddress, wholeAddress, type Visit } from '../../shell/router.ts'
+import type { SharedLink } from '../../shell/share/link-panel.tsx'
+import { ShareDialog } from '../../shell/share/share-dialog.tsx'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { onKeepNow } from '../../ui/keep-now.ts'
+import { useView, viewStore } from '../../ui/view-store.ts'
+import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
+import { CompareInput } from './compare-input.tsx'
+import { Comparison, SLOTS } from './comparison.ts'
+import { FrameComparison } from './frame-comparison.tsx'
+import './compare-page.css'
+
+const URL_DELAY_MS = 300
+
+/** By history entry, so that Back returns to frames that the URL masks or has no room for. */
+const comparisons = new Map<string, Comparison>()
+
+function openComparison({ document, handover }: Visit): Comparison {
+  const comparison = comparisons.get(document) ?? new Comparison(handover, location)
+  comparisons.set(document, comparison)
+  return comparison
+}
+
+export function ComparePage({ visit }: { readonly visit: Visit }) {
+  const [comparison] = useState(() => openComparison(visit))
+  const { history } = comparison
+  const { a, b } = useStore(comparison.store)
+  const { canUndo, canRedo } = useStore(history.store)
+  const [conversations] = useState(() => ({ a: new Conversation(), b: new Conversation() }))
+  const clientsA = useStore(conversations.a.store, ({ overview }) => overview?.profiles)
+  const clientsB = useStore(conversations.b.store, ({ overview }) => overview?.profiles)
+  const clients = clientsA ?? clientsB
+  const [showsInputs, showInputs] = useState(!a || !b)
+  const isSharing = useView((view) => view.dialog === 'share')
+  const shown = useMemo(
+    () => [a, b].flatMap((document) => (document ? { document, title: document.id.toUpperCase() } : [])),
+    [a, b],
+  )
+  const hasFrames = a && b && !clients
+
+  usePageCommands(useMemo(() => ({ undo: (redo) => (redo ? history.redo() : history.undo()) }), [history]))
+  useEffect(() => {
+    document.title = 'Compare · Wirescope'
+    selectionStore.getState().clear()
+    return () => SLOTS.forEach((slot) => conversations[slot].close())
+  }, [conversations])
+  useEffect(() => (shown.length > 0 ? mirrorInUrl(comparison, visit) : undefined), [comparison, visit, shown])
+
+  const showSample = (): void => {
+    const api = getApi('Fetch')!
+    for (const [slot, version] of [
+      ['a', 11],
+      ['b', 13],
+    ] as const) {
+      const spec = { format: 'size+header+body', side: 'request', apiKey: api.apiKey, version } as const
+      comparison.show(slot, { bytes: exampleFrame(api, 'request', version), spec, formats: NO_FORMATS })
+    }
+    showInputs(false)
+  }
+  const link = (showSecrets: boolean): SharedLink => {
+    const parts = comparison.toLink(showSecrets)
+    const what = 'It opens this comparison.'
+    return parts
+      ? { what, href: wholeAddress(COMPARE_HREF + parts.search) + parts.hash }
+      : { what, href: undefined, omitted: 'The frames are too large for a link (1 MiB).' }
+  }
+  const { openDialog } = viewStore.getState()
+
+  return (
+    <div className="column is-fixed">
+      <main id="main" className={hasFrames || clients ? 'compare' : 'compare is-empty'} tabIndex={-1}>
+        <header className="compare-head">
+          <h1 tabIndex={-1}>Compare</h1>
+          {hasFrames && (
+            <>
+              <IconButton icon="undo" label="Undo" disabled={!canUndo} onClick={() => history.undo()} />
+              <IconButton icon="redo" label="Redo" disabled={!canRedo} onClick={() => history.redo()} />
+              <Button look="line" aria-expanded={showsInputs} onClick={() => showInputs(!showsInputs)}>
+                Inputs
+              </Button>
+              <Button look="line" onClick={() => comparison.swap()}>
+                Swap
+              </Button>
+              <Button look="line" aria-haspopup="dialog" onClick={() => openDialog('share')}>
+                Share
+              </Button>
+            </>
+          )}
+        </header>
+        {comparison.problem !== undefined && !hasFrames && (
+          <p className="bad-news" role="alert">
+            {comparison.problem}
+          </p>
+        )}
+        <div className="compare-inputs" hidden={hasFrames && !showsInputs}>
+          {SLOTS.map((slot) => (
+            <CompareInput key={slot} comparison={comparison} slot={slot} conversation={conversations[slot]} />
+          ))}
+        </div>
+        {hasFrames && <FrameComparison a={a} b={b} />}
+        {clients && <ClientComparison a={clients} b={clientsB ?? clients} />}
+        {!hasFrames && !clients && (
+          <p className="compare-intro">
+            {shown.length === 1 ? (
+              `${shown[0]!.title} is ready. Add the other frame.`
+            ) : (
+              <>
+                Two frames are aligned field by field. With one or two captures, you compare their clients.{' '}
+                <Button look="line" onClick={showSample}>
+                  Try Fetch v11 against v13
+                </Button>
+              </>
+            )}
+          </p>
+        )}
+      </main>
+      {hasFrames && <ReadoutSlot shown={shown} />}
+      {hasFrames && isSharing && <ShareDialog shown={shown} link={link} onClose={() => openDialog(null)} />}
+    </div>
+  )
+}
+
+/** Keeps the comparison in the URL, with secrets masked, so that a reload restores them. Returns the way to stop. */
+function mirrorInUrl(comparison: Comparison, visit: Visit): () => void {
+  const write = (): void => {
+    const { search = '', hash = '' } = comparison.toLink(false) ?? {}
+    replaceAddress(visit, search, hash)
+  }
+  let timer = setTimeout(write, URL_DELAY_MS)
+  const schedule = (): void => {
+    clearTimeout(timer)
+    timer = setTimeout(write, URL_DELAY_MS)
+  }
+  const stops = [
+    onKeepNow(write),
+    ...Object.values(comparison.store.getState()).map(({ store }) => store.subscribe(schedule)),
+  ]
+  return () => {
+    clearTimeout(timer)
+    for (const stop of stops) stop()
+  }
+}

@@ -1,0 +1,94 @@
+/** The two sides of the compare page, and their URL. */
+import { createStore, type StoreApi } from 'zustand'
+import { bareSpec, SIDES, type Format, type FrameSpec } from '../../../codec/index.ts'
+import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
+import { createHistory } from '../../document/history.ts'
+import { decodeFragment, encodeFragment } from '../../document/link-fragment.ts'
+import { sharedBytes } from '../../document/secret-content.ts'
+import type { Source } from '../../document/source.ts'
+import type { Visit } from '../../shell/router.ts'
+
+export const SLOTS = ['a', 'b'] as const
+export type Slot = (typeof SLOTS)[number]
+export const otherSlot = (slot: Slot): Slot => (slot === 'a' ? 'b' : 'a')
+
+/** A link's fragment has two blocks, which it names as the editor does. */
+const BLOCKS = { a: 'request', b: 'response' } as const
+
+export class Comparison {
+  readonly store: StoreApi<Partial<Record<Slot, ByteDocument>>> = createStore(() => ({}))
+  readonly history = createHistory()
+  /** Why the link could not be opened. */
+  readonly problem: string | undefined
+
+  constructor(handover: Visit['handover'], url: Pick<URL, 'search' | 'hash'>) {
+    for (const slot of SLOTS) if (handover[slot]) this.show(slot, handover[slot])
+    this.problem = url.hash.length > 1 ? this.#openLink(url) : undefined
+  }
+
+  /** Replacing a side is a step that can be undone. */
+  show(slot: Slot, { bytes, spec, formats }: Source): void {
+    const known = this.store.getState()[slot]
+    if (known) known.replace({ bytes, spec, formats })
+    else
+      this.store.setState({ [slot]: createByteDocument({ id: slot, bytes, spec, formats }, { history: this.history }) })
+  }
+
+  swap(): void {
+    const [a, b] = SLOTS.map((slot) => this.store.getState()[slot]?.store.getState())
+    if (a && b)
+      this.history.group(() => {
+        this.show('a', b)
+        this.show('b', a)
+      })
+  }
+
+  /** Undefined if the frames are too large for a link. */
+  toLink(showSecrets: boolean): Pick<URL, 'search' | 'hash'> | undefined {
+    const query = new URLSearchParams()
+    const blocks: Record<string, Uint8Array> = {}
+    for (const slot of SLOTS) {
+      const state = this.store.getState()[slot]?.store.getState()
+      if (!state) continue
+      blocks[BLOCKS[slot]] = sharedBytes(state, showSecrets)
+      const { format, side, apiKey, version, headerVersion, sizeWidth } = state.spec
+      query.set(slot, [format, side, apiKey, version, headerVersion, sizeWidth].join('~').replace(/~+$/, ''))
+      for (const [path, name] of state.formats) query.append(`${slot}-as`, `${path}~${name}`)
+    }
+    const fragment = query.size > 0 ? encodeFragment(blocks) : null
+    return fragment === null
+      ? undefined
+      : { search: `?${query.toString().replaceAll('%7E', '~')}`, hash: `#${fragment}` }
+  }
+
+  #openLink({ search, hash }: Pick<URL, 'search' | 'hash'>): string | undefined {
+    const blocks = decodeFragment(hash.slice(1))
+    if (typeof blocks === 'string') return blocks
+    const query = new URLSearchParams(search)
+    try {
+      for (const slot of SLOTS) {
+        const bytes = blocks[BLOCKS[slot]]
+        const formats = new Map(query.getAll(`${slot}-as`).map((text) => text.split('~') as [string, string]))
+        if (bytes) this.show(slot, { bytes, spec: parseSpec(query.get(slot) ?? 'size+header+body'), formats })
+      }
+      return undefined
+    } catch {
+      return 'This link is damaged: it names an unknown format or version.'
+    }
+  }
+}
+
+function parseSpec(text: string): FrameSpec {
+  const [format, side, ...numbers] = text.split('~')
+  const [apiKey, version, headerVersion, sizeWidth] = numbers.map((digits) =>
+    /^\d{1,5}$/.test(digits) ? Number(digits) : undefined,
+  )
+  return bareSpec({
+    format: format as Format,
+    side: SIDES.find((name) => name === side),
+    apiKey,
+    version,
+    headerVersion,
+    sizeWidth,
+  })
+}

@@ -1,0 +1,70 @@
+/** "Compare with" for the frame around: the ways to the compare page. */
+import { createStore, useStore } from 'zustand'
+import { changeVersion, exampleFrame, getApi, specWords, type VersionChange } from '../../../codec/index.ts'
+import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
+import { NO_FORMATS, type Source } from '../../document/source.ts'
+import { MenuContent, type MenuWords } from '../../ui/menu.tsx'
+import { say, warn } from '../../ui/messages.ts'
+import { isWhole, type WholeFrame } from '../open-exchange.ts'
+import { COMPARE_HREF, navigate } from '../router.ts'
+
+/** Outlives pages, so that frames of different captures or pastes can be compared. */
+const markStore = createStore<{ readonly marked?: Source }>()(() => ({}))
+
+/** The conversion that each document's bytes came from, which has the values that their version lacks. */
+const conversions = new WeakMap<Uint8Array, VersionChange>()
+
+/** The same values at another version; undefined, after a warning, if they cannot be converted. */
+export function convertFrame({ bytes, spec, formats }: WholeFrame, version: number): Source | undefined {
+  const { format, side, apiKey } = spec
+  const change = changeVersion(
+    { bytes, version: spec.version },
+    { api: getApi(apiKey)!, side, fallback: { bytes, version }, previous: conversions.get(bytes) },
+  )
+  if (!change.failed) conversions.set(change.bytes, change)
+  if (change.failed) warn(`This ${side} cannot be converted to v${version}. Fix its errors first.`)
+  return change.failed ? undefined : { bytes: change.bytes, spec: { format, side, apiKey, version }, formats }
+}
+
+/** Shows a frame beside its previous version, or the first version beside the second. */
+export function compareVersions(frame: WholeFrame): void {
+  const { apiKey, version } = frame.spec
+  const isFirst = version === getApi(apiKey)!.versions.lo
+  const other = convertFrame(frame, isFirst ? version + 1 : version - 1)
+  if (other) navigate(COMPARE_HREF, isFirst ? { a: frame, b: other } : { a: other, b: frame })
+}
+
+export function CompareMenu({ original, ...words }: MenuWords & { readonly original?: Source }) {
+  const { document } = useShownBytes()
+  const frame = useDocument(document, (state) => state)
+  const { marked } = useStore(markStore)
+  const compareWith = (a: Source): void => navigate(COMPARE_HREF, { a, b: frame })
+  const mark = (): void => {
+    markStore.setState({ marked: frame })
+    say('Marked. Now choose Compare on the other frame')
+  }
+  const others = [
+    ...(marked
+      ? [{ label: 'With the marked frame', hint: specWords(marked.spec), onSelect: () => compareWith(marked) }]
+      : []),
+    {
+      label: 'With another frame…',
+      hint: 'paste it, or open a file',
+      onSelect: () => navigate(COMPARE_HREF, { a: frame }),
+    },
+    { label: 'With the unedited original', onSelect: () => compareWith(original ?? document.original) },
+  ]
+  if (isWhole(frame)) {
+    const { format, apiKey, side, version } = frame.spec
+    const api = getApi(apiKey)!
+    const spec = { format, apiKey, side, version }
+    others.push({
+      label: 'With the example',
+      onSelect: () => compareWith({ bytes: exampleFrame(api, side, version), spec, formats: NO_FORMATS }),
+    })
+    if (api.versions.hi > api.versions.lo)
+      others.push({ label: 'With another version', onSelect: () => compareVersions(frame) })
+  }
+  const marking = { label: 'Mark this frame', hint: 'to compare it with one that you open next', onSelect: mark }
+  return <MenuContent {...words} groups={[{ items: others }, { items: [marking] }]} />
+}

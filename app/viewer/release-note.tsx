@@ -1,0 +1,24 @@
+/** Above an ApiVersions response: the Kafka release that it resembles, and what differs. */
+import { useMemo } from 'react'
+import { guessRelease, plural } from '../../codec/index.ts'
+import { useShownLayout } from '../document/shown-bytes.ts'
+
+export function ReleaseNote() {
+  const layout = useShownLayout()
+  const guess = useMemo(() => guessRelease(layout), [layout])
+  if (!guess) return null
+  const { title, release, differences } = guess
+  return (
+    <details className="release-note">
+      <summary>
+        <b>{title}</b> · {plural(differences.length, 'difference')} from {release}
+      </summary>
+      <ul>
+        {differences.map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+        <li>What a broker announces also depends on its listener and config.</li>
+      </ul>
+    </details>
+  )
+}

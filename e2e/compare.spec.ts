@@ -1,0 +1,75 @@
+/** Comparing two frames, two versions and two clients. */
+import { expect, test, type Page } from '@playwright/test'
+import { encodeFrame, hexEncode } from '../codec/index.ts'
+import { graveFindings } from './support/axe.ts'
+import { openApi, type } from './support/workbench.ts'
+
+const CAPTURES = 'codec/testdata/captures'
+const differences = (page: Page) => page.locator('.aligned-row[data-kind]')
+const metadata = (names: string[], correlationId: number, allowAutoTopicCreation = true) =>
+  hexEncode(
+    encodeFrame({
+      side: 'request',
+      apiKey: 3,
+      version: 12,
+      header: { correlationId, clientId: 'shop' },
+      body: { topics: names.map((name) => ({ name })), allowAutoTopicCreation },
+    }),
+  )
+
+test('two pastes show their one real difference, a link opens them, and a broken one shows where it departs', async ({
+  page,
+}) => {
+  await page.goto('compare/', { waitUntil: 'networkidle' })
+  await page.getByRole('textbox', { name: 'Input A' }).fill(metadata(['a', 'c'], 1))
+  await page.getByRole('textbox', { name: 'Input B' }).fill(metadata(['a', 'b', 'c'], 2))
+  await expect(differences(page)).toHaveText([/\+ added.*"b"/])
+  await page.getByRole('checkbox', { name: 'Show 3 incidental' }).check()
+  await expect(differences(page)).toHaveCount(4)
+  expect(await graveFindings(page)).toEqual([])
+  await page.getByRole('button', { name: 'Share' }).click()
+  const link = await page.getByRole('dialog').getByRole('textbox').inputValue()
+  await page.goto('about:blank')
+  await page.goto(link)
+  await expect(differences(page)).toHaveText([/\+ added.*"b"/])
+  await page.getByRole('button', { name: 'Inputs' }).click()
+  await page.getByRole('textbox', { name: 'Input B' }).fill(metadata(['a', 'c'], 2).replace('73686f7000', '73686f70'))
+  await expect(page.getByText('B is malformed. Its structure departs from A at 0x0012, in header._tags.')).toBeVisible()
+})
+
+test('an edit is compared with the original, and edited further by keyboard', async ({ page }) => {
+  await openApi(page, 'Produce', '?v=9&values=example')
+  await type(page, 'request', 'body.TimeoutMs', '5')
+  await page.getByRole('button', { name: 'Compare the request with' }).click()
+  await page.getByRole('menuitem', { name: 'With the unedited original' }).click()
+  await expect(differences(page)).toHaveText([/30000.*changed.*TimeoutMs/])
+  for (const key of ['n', 'ArrowRight', 'Enter']) await page.getByRole('tree').press(key)
+  await expect(page.getByRole('textbox', { name: 'TimeoutMs' })).toBeFocused()
+  await page.keyboard.type('30000')
+  await expect(page.getByText('The frames are identical')).toBeVisible()
+  await expect(page.getByRole('textbox', { name: 'TimeoutMs' })).toBeFocused()
+})
+
+test('a version names its releases, and is one click from the one before', async ({ page }) => {
+  await openApi(page, 'JoinGroup', '?v=1&values=example')
+  await expect(page.locator('.facts')).toContainText('removed in 4.0.0, back in 4.0.1')
+  await page.getByRole('button', { name: 'Compare versions' }).click()
+  await expect(differences(page)).toHaveText([/changed.*request_api_version/, /added.*RebalanceTimeoutMs/])
+  await page.getByRole('combobox', { name: 'Convert B to version' }).selectOption('6')
+  await expect(differences(page).filter({ hasText: 'GroupId' })).toContainText('re-encoded')
+  await page.goto('releases/')
+  await expect(page.getByRole('row', { name: /^11 JoinGroup/ })).toContainText('0-92-90-9')
+})
+
+test('the clients of two captures are compared, and those of one are checked against a release', async ({ page }) => {
+  await page.goto('compare/', { waitUntil: 'networkidle' })
+  await page.getByLabel('File for A').setInputFiles(`${CAPTURES}/kcat-0.9-0.10.pcap.gz`)
+  await page.getByLabel('File for B').setInputFiles(`${CAPTURES}/kcat-produce-codecs.pcap.gz`)
+  await expect(page.getByRole('row', { name: /^≠ Produce API/ })).toContainText(/v[12].*v\d+/)
+  await expect(page.getByRole('row', { name: /acks/ })).toContainText('all')
+  await page.goto('?capture=missing-records')
+  await page.getByRole('tab', { name: 'Upgrade' }).click()
+  await expect(page.getByText(/refuses versions used by 0 of/)).toBeVisible()
+  await page.getByRole('combobox', { name: 'Kafka release' }).selectOption('0.10.2.2')
+  await expect(page.getByRole('table', { name: 'Refused versions' })).toContainText(/Fetch v\d+ \(supported: 0-3\)/)
+})
