@@ -103,9 +103,11 @@ class JsonRows {
   #members(depth: number): void {
     const isObject = this.#char() === '{'
     const used = new Set<string>()
+    let index = 0
     for (this.at++; !'}]'.includes(this.#peek());) {
       if (!isObject) {
-        this.#value(undefined, depth)
+        // Not with the role of an element, whose removal would leave its comma.
+        this.#value(String(index++), depth)
         continue
       }
       const key = utf8Decode(this.tape.bytes.subarray(this.at + 1, this.#skip() - 1))
@@ -117,13 +119,13 @@ class JsonRows {
     this.at++
   }
 
-  #value(name: string | undefined, depth: number): void {
+  #value(name: string, depth: number): void {
     const { tape } = this
     const first = this.#peek()
     const type = TYPES[first] ?? 'number'
     const quote = first === '"' ? 1 : 0
     const start = this.at + quote
-    const shape = { name: name ?? '', type, role: name === undefined ? 'element' : 'field' } as const
+    const shape = { name, type, role: 'field' } as const
     this.#syntax(start)
     if ('{['.includes(first) && depth < MAX_VALUE_DEPTH) {
       const row = tape.open(this.#shape({ ...shape, code: 'none', words: 'json.value' }), start)
