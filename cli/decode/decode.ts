@@ -54,9 +54,8 @@ async function decode(args: Arguments, io: Io): Promise<number> {
     if (format === 'jsonl') await writeAll([jsonPieces(frameJson(frame, showSecrets)), ['\n']], io)
     else await writeAll(frameParts(frame, format, paint, showSecrets, words), io, '\n')
   }
-  if (format === 'jsonl' && found.skippedLines > 0) io.note(formatSkipped({ 'text-line': found.skippedLines })!)
+  if (found.skippedLines > 0) io.note(formatSkipped({ 'text-line': found.skippedLines })!)
   const skipped = format === 'jsonl' ? [] : skippedText(skippedIn(found, hide), paint, found.moreSkipped)
-  if (format !== 'jsonl' && found.skippedLines > 0) skipped.push(formatSkipped({ 'text-line': found.skippedLines })!)
   if (skipped.length > 0) await io.write(['', ...skipped, ''].join('\n'))
   return found.isIncomplete ? EXIT.broken : status
 }

@@ -143,7 +143,9 @@ export const formatReading = (reading: Reading | codec.Explanation): string =>
 
 /** @deprecated Use `explanationTitle`. */
 export const readingTitle = (reading: Pick<Reading, 'code' | 'version'>): string =>
-  codec.explanationTitle({ ...reading, code: toCode(reading.code) })
+  reading.code === 'other-layout'
+    ? 'Something else'
+    : codec.explanationTitle({ ...reading, code: toCode(reading.code) })
 
 /** The path of each row, in row order. */
 export function allPaths(layout: codec.Layout): string[] {

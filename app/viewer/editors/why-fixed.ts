@@ -3,8 +3,8 @@ import type { NodeShape } from '../../../codec/index.ts'
 
 /** Why a row cannot be edited; null if it can. */
 export function whyFixed(shape: NodeShape, path: string): string | null {
-  if (path === 'header.apiKey') return 'Choose the API in the sidebar'
-  if (path === 'header.apiVersion') return 'Choose the version above'
+  if (path === 'header.apiKey') return 'Follows from the API'
+  if (path === 'header.apiVersion') return 'Set with the editor’s version selector'
   switch (shape.role) {
     case 'count':
     case 'compactCount':

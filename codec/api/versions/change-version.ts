@@ -7,7 +7,7 @@ import { encodeFrame } from '../../frame/encode-frame.ts'
 import type { Side } from '../../frame/header.ts'
 import { valueOf } from '../../frame/value-of.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
-import type { StructValue } from '../../schema/types.ts'
+import type { MessageSchema, StructValue, Value } from '../../schema/types.ts'
 import { sampleValue } from '../samples.ts'
 import { carryOver, mergeEdits } from './carry-over.ts'
 import { convertBody } from './conversions.ts'
@@ -52,12 +52,21 @@ export function changeVersion(frame: VersionedFrame, options: ChangeVersionOptio
     const oldHeader = { ...values.header, ...(side === 'request' && { requestApiVersion: version }) }
     const header = carryOver(headerStruct, oldHeader, undefined, dropped)
     const converted = convertBody(schema.name, values.body, origin.version, version)
-    const body = carryOver(resolveMessage(schema, version), converted, sampleValue(schema, version, 'example'), dropped)
+    const body = carryOver(resolveMessage(schema, version), converted, exampleOf(schema, version), dropped)
     return encodeFrame({ side, apiKey: api.apiKey, version, header, body })
   }
   const encoded = attempt(() => origin.values && encode(origin.values))
   const bytes = version === origin.version ? origin.bytes : encoded
   return { bytes: bytes ?? fallback.bytes, version, dropped: [...dropped], failed: bytes === undefined, origin }
+}
+
+/** Making an example takes longer than the conversion itself. */
+const examples = new Map<string, Value>()
+
+function exampleOf(schema: MessageSchema, version: number): Value {
+  const key = `${schema.name} ${version}`
+  if (!examples.has(key)) examples.set(key, sampleValue(schema, version, 'example'))
+  return examples.get(key)!
 }
 
 function findOrigin(frame: VersionedFrame, { api, side, previous }: ChangeVersionOptions): VersionChange['origin'] {
