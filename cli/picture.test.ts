@@ -104,7 +104,7 @@ describe('picture', () => {
     const { status, out, notes } = await picture(produce().slice(0, 120))
     expect(status).toBe(1)
     expect(out).toContain('>undecoded</text>')
-    expect(notes).toContain('size states 241 bytes')
+    expect(notes).toContain('size declares 241 bytes')
   })
 
   it.each([['hello world'], [''], ['0123456789abcdef0123456789'], ['HTTP/1.1 200 OK\r\n\r\n']])(

@@ -165,7 +165,7 @@ describe('wirescope tap', () => {
     [['kafka-1:9092', '--cert', 'a', '--key', 'b'], 'the file of --cert has no certificate'],
     [['kafka-1:9092', '--ca', 'a'], 'the file of --ca has no certificate'],
     [['kafka-1:9092', '--listen', '192.0.2.1'], 'cannot listen'],
-    [['kafka-1:9092', '--port', '70000'], '--port has to be'],
+    [['kafka-1:9092', '--port', '70000'], '--port must be'],
     [['kafka-1:9092', '--filter', 'size:9'], 'size'],
   ])('refuses %j', async (args, said) => {
     const { status, out, notes } = await runWith(['tap', ...args])
