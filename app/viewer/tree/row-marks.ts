@@ -6,7 +6,7 @@ export function problemsByPath(layout: Layout): ReadonlyMap<string, Problem> {
   const worst = new Map<string, Problem>()
   for (const problem of layout.problems) {
     let path = problem.path
-    while (path !== '' && layout.row(path) < 0) path = path.replace(/[.[][^.[]*$/, '')
+    while (path !== '' && layout.row(path) < 0) path = path.replace(/(?:^|[.[])[^.[]*$/, '')
     const known = worst.get(path)
     if (known === undefined || bySeverity(problem, known) < 0) worst.set(path, problem)
   }
