@@ -10,7 +10,7 @@ test('the front page leads to the illustrated connection, and an exchange opens 
   await expect(question).toHaveAttribute('aria-expanded', 'false')
   await question.click()
   await expect(page).toHaveURL(/learn\/#produce$/)
-  const request = page.getByRole('region', { name: 'Writer to broker' }).filter({ visible: true })
+  const request = page.getByRole('region', { name: 'Producer to broker' }).filter({ visible: true })
   await expect(request.getByRole('link', { name: /^value 70 69 6e 67/ })).toContainText('"ping"')
   await question.click()
   await expect(request).toHaveCount(0)
@@ -96,7 +96,7 @@ test('the bytes of a frame can be saved', async ({ page }) => {
   await page.goto('learn/#produce')
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('region', { name: 'Writer to broker' }).getByTitle('Save these bytes').click(),
+    page.getByRole('region', { name: 'Producer to broker' }).getByTitle('Save these bytes').click(),
   ])
   expect(download.suggestedFilename()).toBe('ping-3-Produce-request.bin')
   expect(readFileSync(await download.path()).readInt32BE()).toBe(readFileSync(await download.path()).length - 4)
@@ -139,7 +139,7 @@ test('on paper, all exchanges are open', async ({ page }) => {
 test('the calculations are a narrow column beside the bytes', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await page.goto('learn/#produce')
-  const request = page.getByRole('region', { name: 'Writer to broker' }).filter({ visible: true })
+  const request = page.getByRole('region', { name: 'Producer to broker' }).filter({ visible: true })
   const [whole, note] = await Promise.all([request.boundingBox(), request.getByRole('note').first().boundingBox()])
   expect(note!.width).toBeLessThan(whole!.width / 3)
   expect(note!.x + note!.width).toBeCloseTo(whole!.x + whole!.width, 0)

@@ -25,42 +25,42 @@ const READ = 'body.Responses[0].Partitions[0].Records'
 export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'versions',
-    lead: 'Each API has its own versions, and a request names the version in which it is written. But a client cannot know what an unknown broker accepts. So it asks first, with ApiVersions. What if the broker does not know the version of this question?',
+    lead: 'Each API has its own versions, and every request names the one that it uses. A client learns which versions a broker supports by sending ApiVersions. But what if the broker does not support the version of that request?',
     recording: 'versions',
     api: 'ApiVersions',
     version: 99,
     side: 'response',
     answeredIn: 0,
     caption:
-      'A client has asked for ApiVersions version 99. No broker has it. This is the answer of Apache Kafka 4.4.0.',
+      'A client sent ApiVersions version 99, which no broker supports. This is the response of Apache Kafka 4.4.0.',
     passages: [
       {
         from: 'size',
-        text: 'The answer is in version 0, which every client can read. Its header is always the oldest one.',
+        text: 'The response falls back to version 0, which every client can decode. Its header is always version 0.',
       },
       {
         from: 'body.ErrorCode',
-        text: 'Error {body.ErrorCode} means: I do not know this version.',
+        text: 'Error code {body.ErrorCode} is UNSUPPORTED_VERSION.',
       },
       {
         from: 'body.ApiKeys',
-        text: 'The broker adds what the client needs to ask again: ApiVersions has the versions {body.ApiKeys[0].MinVersion} to {body.ApiKeys[0].MaxVersion}. After the second question, the client knows the versions of all APIs. For each, it takes the newest that both sides have.',
+        text: 'The broker adds what the client needs to retry: it supports ApiVersions {body.ApiKeys[0].MinVersion} to {body.ApiKeys[0].MaxVersion}. The second response then lists all APIs. For each, the client picks the highest version that both sides support.',
       },
     ],
   },
   {
     id: 'headers',
-    lead: 'Requests have the header versions 1 and 2, responses have 0 and 1. No byte says which one is used. It follows from the API and its version: the newer header belongs to all versions with compact lengths and tagged fields.',
+    lead: 'Most requests use header version 1 or 2, and responses 0 or 1. No byte says which. It follows from the API and its version: flexible versions, those with compact lengths and tagged fields, use the newer header.',
     recording: 'classic',
     api: 'Metadata',
     version: 9,
     side: 'request',
-    caption: 'A client asks for Metadata in version 9, the first one with the newer header.',
+    caption: 'A Metadata request in version 9, the first flexible one.',
     passages: [
       { from: 'size', text: 'The size is before the header.' },
       {
         from: 'header',
-        text: 'These fields are in both headers. The name of the client keeps its old length of two bytes, also in the newer one. So a broker can read the beginning of every request before it knows the version.',
+        text: 'These fields are in both headers. The client id stays a classic string with an int16 length, so a broker can decode it even in a request whose version it does not support.',
       },
       {
         from: 'header._tags',
@@ -68,23 +68,23 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: 'body',
-        text: 'The body follows. There is one exception to remember: the answer to ApiVersions always has header version 0, without tagged fields, because the client does not know yet how old the broker is.',
+        text: 'The body follows. Remember one exception: an ApiVersions response always has header version 0, without tagged fields, because the client does not yet know how old the broker is.',
       },
     ],
   },
   {
     id: 'classic',
-    lead: 'Old versions of an API are classic, new ones are flexible. Both have the same fields, but lengths and counts are written in another way. ApiVersions changed in version 3, Metadata in version 9, Produce in version 9, Fetch in version 12.',
+    lead: 'Old versions of an API are classic, and new ones are flexible (KIP-482). They encode the lengths of strings and arrays differently. ApiVersions changed in version 3, Metadata in version 9, Produce in version 9, Fetch in version 12.',
     recording: 'classic',
     api: 'Metadata',
     version: 8,
     side: 'request',
-    caption: 'A client asks for Metadata in version 8, the last classic one.',
+    caption: 'A Metadata request in version 8, the last classic one.',
     passages: [
       { from: 'size', text: 'The size and the header, without tagged fields at the end.' },
       {
         from: 'body.Topics',
-        text: 'A classic count takes four bytes, and −1 means null. In a flexible version it is one byte for small lists: the count plus one, and 0 means null.',
+        text: 'A classic array begins with an int32 count, and −1 means null. A compact array begins with an unsigned varint of the count plus one, and 0 means null.',
         calculation: {
           title: 'The same as a compact count',
           text: 'One topic is written as two.',
@@ -94,51 +94,51 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: 'body.Topics[0].Name',
-        text: 'A classic text has a length of two bytes. The compact length of “{body.Topics[0].Name}” is the single byte {body.Topics[0].Name:compact}.',
+        text: 'A classic string has an int16 length. As a compact string, “{body.Topics[0].Name}” would begin with the single byte {body.Topics[0].Name:compact}.',
       },
       {
         from: 'body.AllowAutoTopicCreation',
-        text: 'Numbers and booleans are the same in both forms. After each group of fields, a flexible version also has a count of tagged fields.',
+        text: 'Integers and booleans are the same in both encodings. A flexible version also ends each struct with a count of tagged fields.',
       },
     ],
   },
   {
     id: 'tags',
-    lead: 'A new field normally needs a new version of the API. A tagged field does not: it has a number and a length, so that a reader can skip it. All flexible versions have room for tagged fields at the end of each group of fields.',
+    lead: 'A new field normally needs a new API version. A tagged field does not: it has a tag and a size, so an older decoder can skip it. In flexible versions (KIP-482), every struct ends with its tagged fields.',
     recording: 'ping',
     api: 'ApiVersions',
     version: 3,
     side: 'response',
-    caption: 'The answer to ApiVersions. The client of our story did not need the tagged fields, and skipped them.',
+    caption: 'An ApiVersions response. The producer of the lesson did not need its tagged fields, and skipped them.',
     passages: [
-      { from: 'size', text: 'First come the fields that every reader must know.' },
+      { from: 'size', text: 'First come the fields that every decoder must know.' },
       {
         from: 'body.ApiKeys',
-        text: 'Each entry of a list can have tagged fields of its own. These entries have no tagged fields, so each ends with a zero.',
+        text: 'Each struct in an array can have its own tagged fields. These have none, so each ends with a zero.',
       },
       {
         from: 'body._tags',
-        text: 'Now the tagged fields of the whole message: first their count, {body._tags}. Then for each one its number, the length of its content, and the content. The numbers are in ascending order. A field that has its default value is left out.',
+        text: 'Now the tagged fields of the message: first their count, {body._tags}, then the tag, size and data of each. Count, tag and size are unsigned varints. Tags are in ascending order, and a field with its default value is omitted.',
       },
     ],
   },
   {
     id: 'batch',
-    lead: 'Clients do not send single records. They collect them in a batch, which the broker stores as it is. What all records have in common is written once, at the beginning. Each record has only the difference.',
+    lead: 'A producer collects records in a record batch, which the broker stores as it is. What the records share is written once, in the batch header. Each record holds only deltas from it.',
     recording: 'batch',
     api: 'Produce',
     version: 9,
     side: 'request',
-    caption: 'A client stores two records with keys. The first has a header.',
+    caption: 'A producer sends two records with keys. The first has a header.',
     passages: [
       { from: 'size', text: 'A Produce request: size, header, topic and partition.' },
       {
         from: WRITTEN,
-        text: 'The offset of the first record. The client writes {body.TopicData[0].PartitionData[0].Records.batch[0].baseOffset}, and the broker replaces it with the real one. The checksum does not cover it, so the broker need not calculate a new one.',
+        text: 'The base offset is that of the first record. The producer writes {body.TopicData[0].PartitionData[0].Records.batch[0].baseOffset}, and the broker assigns the real one. The CRC does not cover it, so it need not be recomputed.',
       },
       {
         from: `${WRITTEN}.attributes`,
-        text: 'The attributes say how the records are compressed and whether they belong to a transaction. Then follow the last offset, counted from the first one, the earliest and the latest time, and fields that prevent duplicates.',
+        text: 'The attributes say how the records are compressed and whether they belong to a transaction. Then come the last offset delta, the first and the largest timestamp, and the fields with which an idempotent producer avoids duplicates.',
       },
       {
         from: `${WRITTEN}.records[0]`,
@@ -146,10 +146,10 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: `${WRITTEN}.records[1]`,
-        text: 'The second one was written {body.TopicData[0].PartitionData[0].Records.batch[0].records[1].timestampDelta} ms later, and has the next offset. Both numbers take one byte.',
+        text: 'The second one was written {body.TopicData[0].PartitionData[0].Records.batch[0].records[1].timestampDelta} ms later, and has the next offset. Both deltas are one-byte varints.',
         calculation: {
           title: 'Zigzag',
-          text: 'The time difference, from its byte.',
+          text: 'The timestamp delta, from its byte.',
           command: `n=$(({${WRITTEN}.records[1].timestampDelta:first}))\necho $((n >> 1 ^ -(n & 1)))`,
           result: `{${WRITTEN}.records[1].timestampDelta}`,
         },
@@ -162,21 +162,21 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'compression',
-    lead: 'A client can compress the records of a batch. The batch says how, and the broker stores and sends it in this form. Readers decompress it.',
+    lead: 'A producer can compress the records of a batch (compression.type). By default the broker stores and serves them compressed, and consumers decompress them.',
     recording: 'compression',
     api: 'Produce',
     version: 9,
     side: 'request',
-    caption: 'A client stores the word “ping” twenty times in one batch.',
+    caption: 'A producer sends “ping” twenty times in one batch.',
     passages: [
       { from: 'size', text: 'A Produce request: size, header, topic and partition.' },
       {
         from: WRITTEN,
-        text: 'The beginning of a batch is never compressed. So its offsets, its checksum and the number of its records can be read without decompressing it.',
+        text: 'The batch header is never compressed, so offsets, CRC and record count can be read without decompressing.',
       },
       {
         from: `${WRITTEN}.attributes`,
-        text: 'The lowest three bits of the attributes name the method: 0 is no compression, 1 is gzip, 2 is snappy, 3 is lz4, 4 is zstd. The batch has {body.TopicData[0].PartitionData[0].Records.batch[0].recordCount} records.',
+        text: 'The lowest three bits of the attributes name the codec: 0 is no compression, 1 is gzip, 2 is snappy, 3 is lz4, 4 is zstd. The batch has {body.TopicData[0].PartitionData[0].Records.batch[0].recordCount} records.',
       },
       {
         from: `${WRITTEN}.compressedRecords`,
@@ -196,7 +196,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'group',
-    lead: 'Several readers can share a topic as a group: each partition belongs to one of them. When a member comes or leaves, the partitions are distributed again. This is a rebalance. First, all members send JoinGroup and say which topics they want. The broker chooses one of them as the leader. In these groups, the leader distributes the partitions, not the broker. Newer groups use ConsumerGroupHeartbeat, and there the broker does it.',
+    lead: 'The members of a consumer group share a topic: each partition is assigned to one of them. One broker, the group coordinator, tracks the members; they locate it with FindCoordinator. When a member joins or leaves, a rebalance reassigns the partitions. In the classic protocol, all members send JoinGroup with their subscriptions, and the coordinator picks one as the group leader, which computes the assignment. With ConsumerGroupHeartbeat (KIP-848), the coordinator computes it.',
     recording: 'group',
     api: 'SyncGroup',
     version: 5,
@@ -206,31 +206,31 @@ export const CHAPTERS: readonly Chapter[] = [
       { from: 'size', text: 'The size and the header.' },
       {
         from: 'body.GroupId',
-        text: 'The group, and its generation. Each rebalance begins a new generation. A member that still uses the old number gets an error, and joins again.',
+        text: 'The group id and the generation, which each rebalance increments. A member that sends an old one gets ILLEGAL_GENERATION and rejoins.',
       },
       {
         from: 'body.Assignments',
-        text: 'Only the leader fills this list. It has an entry for each member, with bytes that the broker passes on without reading them.',
+        text: 'Only the leader fills this array. It holds each member’s assignment as bytes, which the coordinator passes on.',
       },
       {
         from: 'body.Assignments[0].Assignment',
-        text: 'Inside are the partitions for this member: “{body.Assignments[0].Assignment.AssignedPartitions[0].Topic}”, partition {body.Assignments[0].Assignment.AssignedPartitions[0].Partitions[0]}. Every member gets its own part in the answer. Then it sends a Heartbeat every few seconds, and stores with OffsetCommit how far it has read. If the heartbeats stop, the broker removes the member, and the next rebalance begins.',
+        text: 'Inside are the partitions for this member: “{body.Assignments[0].Assignment.AssignedPartitions[0].Topic}”, partition {body.Assignments[0].Assignment.AssignedPartitions[0].Partitions[0]}. Every member gets its assignment in the response. Then it sends a Heartbeat every few seconds, and commits its position with OffsetCommit. If the heartbeats stop, the coordinator removes the member, and the next rebalance begins.',
       },
     ],
   },
   {
     id: 'transaction',
-    lead: 'A transaction stores records in several partitions, and either all of them are valid or none of them. The client gets an id with InitProducerId, names the partitions with AddPartitionsToTxn, stores the records, and finishes with EndTxn. The records are in the log from the beginning. A marker after them says whether they are valid.',
+    lead: 'A transaction writes to several partitions atomically. The producer gets a producer id from its transaction coordinator with InitProducerId, registers partitions with AddPartitionsToTxn, produces, and finishes with EndTxn. The records are in the log at once; a marker after them commits or aborts them.',
     recording: 'transaction',
     api: 'Fetch',
     version: 12,
     side: 'response',
-    caption: 'A client fetches the partition after the transaction.',
+    caption: 'A consumer fetches the partition after the transaction.',
     passages: [
-      { from: 'size', text: 'The size, the number of the request, and the topic.' },
+      { from: 'size', text: 'The size, the header and the topic.' },
       {
         from: 'body.Responses[0].Partitions',
-        text: 'The last stable offset is where the first open transaction begins. Here no transaction is open, so it is the end of the partition, {body.Responses[0].Partitions[0].LastStableOffset}. Readers that want only finished transactions get nothing from there on. The list of aborted transactions tells them what to skip.',
+        text: 'The last stable offset is where the first open transaction begins. None is open here, so it equals the high watermark, {body.Responses[0].Partitions[0].LastStableOffset}. A consumer with the isolation level read_committed gets nothing from there on, and uses AbortedTransactions to skip aborted records.',
       },
       {
         from: `${READ}.batch[0]`,
@@ -238,7 +238,7 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: `${READ}.batch[1]`,
-        text: 'The marker is a batch too, which the broker has written. Its attributes are {body.Responses[0].Partitions[0].Records.batch[1].attributes}: “transactional” and “control”. It also takes an offset, so readers see a gap in the offsets. The key of its record says that the transaction was committed.',
+        text: 'The marker is a control batch, written by the broker. Its attributes are {body.Responses[0].Partitions[0].Records.batch[1].attributes}: “transactional” and “control”. It also takes an offset, so consumers see a gap in the offsets. The key of its record says that the transaction was committed.',
       },
       { from: 'body.Responses[0].Partitions[0]._tags', text: 'The partition, the topic and the message end here.' },
     ],

@@ -20,18 +20,18 @@ const FETCHED = 'body.Responses[0].Partitions[0].Records'
 /** Words of a lesson, and what must be below the bytes that they are about. */
 const CLAIMS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, string>>>>>> = {
   'versions-of-the-writer/request': {
-    'counts tagged fields: this request has no such fields': { 'header._tags': '0' },
+    'counts tagged fields: this request has none': { 'header._tags': '0' },
   },
   'versions-of-the-writer/response': { 'There is no error': { 'body.ErrorCode': '0' } },
   'leader-for-the-writer/request': {
-    'The id of the topic is empty': { 'body.Topics[0].TopicId': 'AAAAAAAAAAAAAAAAAAAAAA, none' },
+    'is all zeros': { 'body.Topics[0].TopicId': 'AAAAAAAAAAAAAAAAAAAAAA, none' },
     'may create the topic': { 'body.AllowAutoTopicCreation': 'true' },
     'could ask for its permissions': { 'body.IncludeTopicAuthorizedOperations': 'false' },
   },
-  'leader-for-the-writer/response': { 'does not have to slow down': { 'body.ThrottleTimeMs': '0' } },
+  'leader-for-the-writer/response': { 'is not throttled': { 'body.ThrottleTimeMs': '0' } },
   'produce/request': {
     'no transaction': { 'body.TransactionalId': 'null' },
-    'all replicas that are in sync': { 'body.Acks': '-1, all in-sync replicas' },
+    'in-sync replicas': { 'body.Acks': '-1, all in-sync replicas' },
     'does not use them': {
       [`${PRODUCED}.producerId`]: '-1, none',
       [`${PRODUCED}.producerEpoch`]: '-1, none',
@@ -52,14 +52,14 @@ const CLAIMS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<st
   'offsets/request': {
     'no replica id': { 'body.ReplicaId': '-1, a consumer, not a replica' },
     'transactions that are still open': { 'body.IsolationLevel': '0, READ_UNCOMMITTED' },
-    'the first record that is still there': { 'body.Topics[0].Partitions[0].Timestamp': '-2, earliest' },
+    'the earliest offset': { 'body.Topics[0].Partitions[0].Timestamp': '-2, earliest' },
   },
-  'offsets/response': { 'does not have to slow down': { 'body.ThrottleTimeMs': '0' } },
+  'offsets/response': { 'is not throttled': { 'body.ThrottleTimeMs': '0' } },
   'fetch/request': {
     'needs no session': { 'body.SessionId': '0', 'body.SessionEpoch': '-1, no session, or closes it' },
   },
   'fetch/response': { 'no error': { 'body.ErrorCode': '0', 'body.Responses[0].Partitions[0].ErrorCode': '0' } },
-  versions: { 'I do not know this version': { 'body.ErrorCode': '35, UNSUPPORTED_VERSION' } },
+  versions: { UNSUPPORTED_VERSION: { 'body.ErrorCode': '35, UNSUPPORTED_VERSION' } },
   batch: {
     'two records': { [`${PRODUCED}.recordCount`]: '2' },
     'The first has a header': {
@@ -145,4 +145,11 @@ it('names the methods of compression and the Kafka that answered', () => {
   expect(hexAt(layoutOf(told('compression')), `${PRODUCED}.compressedRecords`)).toMatch(/^1f8b/)
   const [, kafka] = /<version>(\d+\.\d+\.\d+)<\/version>/.exec(readFileSync('scripts/kafka/pom.xml', 'utf8')) ?? []
   expect(textOf(told('versions'))).toContain(`Apache Kafka ${String(kafka)}`)
+})
+
+it('uses Kafka’s terms, and no paraphrases of them', () => {
+  const text = TOLD_FRAMES.flatMap(({ around, passages }) => [...around, ...passages.map(({ text }) => text)]).join(' ')
+  for (const term of ['big-endian', 'varint', 'string', 'array', 'flexible', 'high watermark', 'coordinator'])
+    expect(text).toContain(term)
+  expect(text).not.toMatch(/\b(questions?|answers?|writers?|readers?|cut off|a list|a text)\b/)
 })

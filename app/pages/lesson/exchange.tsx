@@ -22,7 +22,7 @@ interface ExchangeProps extends StoryExchange {
 
 export function Exchange({ id, number, recorded, isOpen, onToggle, place, setPlace, ...story }: ExchangeProps) {
   const { request, response } = recorded
-  const client = fillText('{header.clientId}', layoutOf(request))
+  const client = fillText('{header.clientId}', layoutOf(request)) === 'writer' ? 'producer' : 'consumer'
   const frameText = (side: Side) => (
     <FrameText
       frame={recorded[side]}

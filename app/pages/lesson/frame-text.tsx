@@ -21,7 +21,7 @@ export function layoutOf(frame: RecordedFrame): Layout {
 
 interface FrameTextProps extends FieldPlaces {
   readonly frame: RecordedFrame
-  /** `Writer to broker`. */
+  /** `Producer to broker`. */
   readonly title: string
   readonly passages: readonly Passage[]
   /** Below the heading that is before it on the page. */

@@ -73,8 +73,9 @@ export function StoryPage({ visit }: { readonly visit: Visit }) {
     <>
       <h1 tabIndex={-1}>{LESSON.title}</h1>
       <p className="lesson-lead">
-        One program stores the word “{WORD}” in Apache Kafka. Another one reads it. These are all the messages that they
-        exchange with the broker: {STORY.length} questions, {STORY.length} answers, {BYTES.toLocaleString('en')} bytes.
+        A producer sends the record “{WORD}” to Apache Kafka, and a consumer fetches it. These are all the messages that
+        they exchange with the broker: {STORY.length} requests, {STORY.length} responses, {BYTES.toLocaleString('en')}{' '}
+        bytes.
       </p>
       <p className="lesson-actions">
         <button
@@ -94,12 +95,12 @@ export function StoryPage({ visit }: { readonly visit: Visit }) {
           <kbd>J</kbd> <kbd>K</kbd> next, previous
         </span>
       </p>
-      <p className="lanes-head" aria-hidden="true">
-        <span>writer</span>
-        <span>broker</span>
-        <span>reader</span>
-      </p>
       <Legend />
+      <p className="lanes-head" aria-hidden="true">
+        <span>producer</span>
+        <span>broker</span>
+        <span>consumer</span>
+      </p>
       <ol className="story">
         {STORY.map((exchange, i) => (
           <Exchange
@@ -136,14 +137,14 @@ node examples/read.mjs localhost:9092 letters`}</code>
           <code>npm run kafka:download && npm run kafka</code>
         </pre>
         <p>
-          In another language, open a TCP connection to the broker, send the bytes of a request, and read the answer:
+          In another language, open a TCP connection to the broker, send the bytes of a request, and read the response:
           first four bytes with the size, then as many bytes as it says. Begin with the versions of this story. A topic
-          that is missing is created by the Metadata request; ask again until its error is 0. If Produce then answers
+          that is missing is created by the Metadata request; retry until its error code is 0. If Produce then fails
           with error 6, the broker is not ready yet: send it again after a moment.
         </p>
         <p>
-          If the broker closes the connection without an answer, it could not read your request: check the size, the
-          version and the tagged fields. If it does not answer at all, the size is probably too large. To learn what an
+          If the broker closes the connection without a response, it could not decode your request: check the size, the
+          version and the tagged fields. If it does not respond at all, the size is probably too large. To learn what an
           error code means, type it into the search field, such as “error 3”.
         </p>
       </section>

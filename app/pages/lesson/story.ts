@@ -1,4 +1,4 @@
-/** The story of the illustrated connection. Its sentences are written by hand; all values in them come from the recording. */
+/** The story of the illustrated connection. All values in its sentences come from the recording. */
 
 /** A calculation that a reader can repeat. */
 export interface Calculation {
@@ -32,19 +32,19 @@ export interface StoryExchange {
 
 const SIZE: Calculation = {
   title: 'The size',
-  text: 'Save the message with a click on its number of bytes, above. Then count the bytes after the first four.',
+  text: 'Click the byte count above to save the frame. Then count the bytes after the first four.',
   command: 'tail -c +5 FILE | wc -c',
   result: '{size}',
 }
 
 const HEADER: Passage = {
   from: 'header',
-  text: 'The header says which API is called, in which version, and gives the request a number. The broker repeats this number in its answer. Then comes the name of the client for the logs of the broker, “{header.clientId}”, with its length in two bytes. The last byte counts tagged fields: this request has no such fields.',
+  text: 'The request header has the API key, the API version and a correlation id, which the broker echoes in its response. The client id, “{header.clientId}”, appears in logs and quotas; it is a string with a two-byte length. The last byte counts tagged fields: this request has none.',
 }
 
 const ANSWERED: Passage = {
   from: 'size',
-  text: 'The size, and the number of the request: {header.correlationId}. The answer does not name its API and version. A client must remember what it has asked.',
+  text: 'The size, and the response header with correlation id {header.correlationId}. A response does not name its API or version, so the client must remember what it sent.',
 }
 
 const RECORD = 'Records.batch[0].records[0]'
@@ -73,21 +73,21 @@ const TIME = `${PRODUCED}.Records.batch[0].baseTimestamp`
 export const STORY: readonly StoryExchange[] = [
   {
     id: 'versions-of-the-writer',
-    question: 'Which versions do you know?',
-    answer: '{body.ApiKeys} APIs, each with its versions.',
+    question: 'Which API versions do you support?',
+    answer: '{body.ApiKeys} APIs, each with a version range.',
     request: [
       {
         from: 'size',
-        text: 'Every message begins with its size. Nothing else shows where a message ends and the next one begins. Numbers have their highest byte first.',
+        text: 'Every message begins with its size. Size and message together are a frame; nothing else separates them on the TCP stream. Integers are big-endian: the most significant byte comes first.',
         calculation: SIZE,
       },
       HEADER,
       {
         from: 'body.ClientSoftwareName',
-        text: 'The writer says which program it is, and its version. Neither text can be empty or have spaces. After the header, a length is stored plus one, so that zero can mean “there is no text”. It is the same with the number of entries in a list, but not with the count of tagged fields.',
+        text: 'The producer, the client that sends records, names its software and version. Neither may be empty or contain spaces. This is a flexible version of the API, so they are compact strings: the length is stored plus one, which leaves zero for null. That length is an unsigned varint, an integer that takes only as many bytes as it needs.',
         calculation: {
           title: 'A compact length',
-          text: 'The first byte, minus one. Lengths from 127 on take more bytes: each has 7 bits, the lowest first, and its top bit says that another byte follows.',
+          text: 'The first byte, minus one. From length 127 on, the varint takes more bytes: each holds 7 bits, least significant first, and its top bit says that another byte follows.',
           command: 'echo $(({body.ClientSoftwareName:first} - 1))',
           result: '{body.ClientSoftwareName:length}',
         },
@@ -96,45 +96,48 @@ export const STORY: readonly StoryExchange[] = [
     response: [
       {
         ...ANSWERED,
-        text: `${ANSWERED.text} This header ends here. In the answers to all other requests of this story, a count of tagged fields follows.`,
+        text: `${ANSWERED.text} This header ends here. In the responses of the other APIs below, a count of tagged fields follows.`,
       },
       {
         from: 'body.ErrorCode',
-        text: 'There is no error. Then follows an entry for each API: its key, the oldest and the newest version that the broker accepts. From now on, the writer uses the newest versions that both sides know. It is a small program, and knows only some older ones. A program that always uses the same versions need not ask.',
+        text: 'There is no error: the error code is zero. An array follows: a count, again stored plus one, and then the elements. Each has an API key and the range of versions that the broker supports. A client uses the highest version that both sides support. This small producer implements only a few older ones.',
       },
       {
         from: 'body._tags',
-        text: 'At the end are tagged fields. They have numbers, so that a client can skip those that it does not know.',
+        text: 'At the end are the tagged fields. They are optional, and each has a tag and a size, so a client can skip those that it does not know. Their count is not stored plus one.',
       },
     ],
   },
   {
     id: 'leader-for-the-writer',
-    question: 'Which broker leads the topic?',
+    question: 'Which broker leads the partition?',
     answer: 'Broker {body.Topics[0].Partitions[0].LeaderId}, at {body.Brokers[0].Host}:{body.Brokers[0].Port}.',
     request: [
       {
         from: 'size',
-        text: 'The size and the header, as before. The number of the request is now {header.correlationId}.',
+        text: 'The size and the header, as before. The correlation id is now {header.correlationId}.',
       },
       {
         from: 'body.Topics',
-        text: 'The writer asks for {body.Topics:word} topic: “{body.Topics[0].Name}”. The id of the topic is empty, because the writer does not know it yet. Each entry of a list ends with a count of tagged fields, as the whole message does.',
+        text: 'The producer requests metadata for {body.Topics:word} topic: “{body.Topics[0].Name}”. The topic id, a sixteen-byte UUID, is all zeros because the producer does not know it yet. Each struct in an array ends with its own tagged fields.',
       },
       {
         from: 'body.AllowAutoTopicCreation',
-        text: 'The broker may create the topic if it is missing. Then the first answer has an error and no partitions, and the writer has to ask again after a moment. With the last field, the writer could ask for its permissions.',
+        text: 'The broker may create the topic if it is missing. The first response then has an error and no partitions, and the producer retries. With the last field, it could ask for its permissions.',
       },
     ],
     response: [
-      { from: 'size', text: 'The size and the number of the request. The writer does not have to slow down.' },
+      {
+        from: 'size',
+        text: 'The size and the header. The throttle time is the delay for exceeding a quota; the producer is not throttled.',
+      },
       {
         from: 'body.Brokers',
-        text: 'All brokers of the cluster, each with its id and address. This cluster has only {body.Brokers:word}.',
+        text: 'The brokers, the servers of the cluster, each with its node id, host and port. This cluster has only {body.Brokers:word}.',
       },
       {
         from: 'body.Topics',
-        text: 'The topic has {body.Topics[0].Partitions:word} partition. Its leader is broker {body.Topics[0].Partitions[0].LeaderId}. Only the leader accepts new records, so a client sends them to the address of that broker.',
+        text: 'A topic is split into ordered logs called partitions; this one has {body.Topics[0].Partitions:word}. Its leader, the only replica that accepts new records, is broker {body.Topics[0].Partitions[0].LeaderId}.',
       },
     ],
   },
@@ -146,7 +149,7 @@ export const STORY: readonly StoryExchange[] = [
       { from: 'size', text: 'The size and the header.', calculation: SIZE },
       {
         from: 'body.TransactionalId',
-        text: 'The writer uses no transaction. It wants an answer when all replicas that are in sync have the record. The broker waits for them for {body.TimeoutMs} ms at most.',
+        text: 'The producer uses no transaction. With acks=all, the broker responds once all in-sync replicas, the copies that keep up with the leader, have the record. It waits for them for at most {body.TimeoutMs} ms.',
       },
       {
         from: 'body.TopicData',
@@ -160,15 +163,15 @@ export const STORY: readonly StoryExchange[] = [
       },
       {
         from: `${PRODUCED}.Records.batch[0]`,
-        text: 'Records are sent in batches. The broker writes a batch to its disk as it is, and sends the same bytes to every reader. So the batch has a checksum of its own. The field batchLength counts the bytes after it.',
+        text: 'Records travel in a record batch. The broker appends the batch to its log and serves the same bytes to every consumer, so the batch has its own checksum, the CRC. batchLength counts the bytes after it.',
         calculation: crc(PRODUCED),
       },
       {
         from: `${PRODUCED}.Records.batch[0].attributes`,
-        text: 'What is the same for all records of the batch, and the times of the oldest and the newest one. The three fields of the producer prevent duplicates. This writer does not use them.',
+        text: 'The rest of the batch header holds what the records share, and the first and the largest timestamp. Producer id, epoch and sequence let the broker drop duplicates from an idempotent producer. This producer does not use them.',
         calculation: {
-          title: 'A time',
-          text: 'Milliseconds since the beginning of 1970, in UTC.',
+          title: 'A timestamp',
+          text: 'Milliseconds since the Unix epoch, in UTC.',
           command: `python3 -c '
 import time
 ms = {${TIME}:all}
@@ -179,10 +182,10 @@ print(time.strftime("%F %T", t))'`,
       },
       {
         from: `${PRODUCED}.${RECORD}`,
-        text: 'And here is the record. It has no key and no headers, only a value. Its first byte says how many bytes follow. In a record, lengths are not stored plus one. They are signed numbers in a form called zigzag. A negative length means null, and no bytes follow.',
+        text: 'The record has no key and no headers, only a value. It begins with its length. Inside a record, lengths are not stored plus one: they are signed varints in zigzag encoding, where the lowest bit is the sign. A negative length means null.',
         calculation: {
           title: 'Zigzag',
-          text: 'Numbers in a record can be negative. They are stored in the order 0, −1, 1, −2, 2 and so on, so that small numbers take one byte. Larger ones continue in more bytes, like compact lengths.',
+          text: 'Zigzag maps 0, −1, 1, −2, 2 to 0, 1, 2, 3, 4, so that small negative numbers take one byte too. The result is written as an unsigned varint.',
           command: `n=$(({${PRODUCED}.${RECORD}.valueLength:first}))\necho $((n >> 1 ^ -(n & 1)))`,
           result: `{${PRODUCED}.${RECORD}.valueLength}`,
         },
@@ -193,64 +196,64 @@ print(time.strftime("%F %T", t))'`,
       },
     ],
     response: [
-      { from: 'size', text: 'The size and the number of the request.' },
+      { from: 'size', text: 'The size and the header.' },
       {
         from: 'body.Responses',
-        text: 'No error. The record is now in partition {body.Responses[0].PartitionResponses[0].Index} of “{body.Responses[0].Name}”, at offset {body.Responses[0].PartitionResponses[0].BaseOffset}. Offsets count the records of a partition.',
+        text: 'No error. The record is now in partition {body.Responses[0].PartitionResponses[0].Index} of “{body.Responses[0].Name}”. Its offset, its position in that partition, is {body.Responses[0].PartitionResponses[0].BaseOffset}.',
       },
     ],
   },
   {
     id: 'versions-of-the-reader',
-    question: 'Which versions do you know?',
+    question: 'Which API versions do you support?',
     answer: 'The same {body.ApiKeys} APIs.',
     request: [
       {
         from: 'size',
-        text: 'Another program, “{header.clientId}”, has opened its own connection. It begins in the same way. Its requests have their own numbers, from {header.correlationId} on.',
+        text: 'A consumer, a client that fetches records, connects with the client id “{header.clientId}”. Correlation ids belong to a connection, so its own start at {header.correlationId}.',
       },
     ],
     response: [
-      { from: 'size', text: 'The size, the number of the request, and no error.' },
-      { from: 'body.ApiKeys', text: 'The same list as before. The broker gives it to everybody.', isKnown: true },
+      { from: 'size', text: 'The size, the header, and no error.' },
+      { from: 'body.ApiKeys', text: 'The same array as before.', isKnown: true },
       {
         from: 'body.FinalizedFeaturesEpoch',
-        text: 'This number can be larger than before, because it grows while the cluster runs.',
+        text: 'This epoch can be higher than before: it grows while the cluster runs.',
       },
       { from: 'body._tags[2]', text: 'The rest is the same again.', isKnown: true },
     ],
   },
   {
     id: 'leader-for-the-reader',
-    question: 'Which broker leads the topic?',
+    question: 'Which broker leads the partition?',
     answer: 'Still broker {body.Topics[0].Partitions[0].LeaderId}.',
-    request: [{ from: 'size', text: 'The reader must find the leader too.' }],
+    request: [{ from: 'size', text: 'The consumer must find the leader too.' }],
     response: [
-      { from: 'size', text: 'The size and the number of the request.' },
+      { from: 'size', text: 'The size and the header.' },
       {
         from: 'body.Brokers',
-        text: 'The same answer as before. Clients keep it, and ask again when a broker answers that it is not the leader.',
+        text: 'The same metadata as before. Clients cache it, and refresh it after an error such as NOT_LEADER_OR_FOLLOWER.',
         isKnown: true,
       },
     ],
   },
   {
     id: 'offsets',
-    question: 'Where does the topic begin?',
+    question: 'Where does the partition begin?',
     answer: 'At offset {body.Topics[0].Partitions[0].Offset}.',
     request: [
       { from: 'size', text: 'The size and the header.' },
       {
         from: 'body.ReplicaId',
-        text: 'The reader is not a broker, so it has no replica id. It also wants to see records of transactions that are still open.',
+        text: 'A consumer is not a broker, so it has no replica id. Its isolation level is read_uncommitted: it also sees records of transactions that are still open or were aborted.',
       },
       {
         from: 'body.Topics',
-        text: 'It could ask for the first record after some time. The special time {body.Topics[0].Partitions[0].Timestamp} means: the first record that is still there. Old records are deleted, so a partition does not always begin at zero.',
+        text: 'ListOffsets finds an offset by timestamp. The special timestamp {body.Topics[0].Partitions[0].Timestamp} means the earliest offset. Retention deletes old records, so this log start offset is not always zero.',
       },
     ],
     response: [
-      { from: 'size', text: 'The size and the number of the request. The reader does not have to slow down.' },
+      { from: 'size', text: 'The size and the header. The consumer is not throttled.' },
       {
         from: 'body.Topics',
         text: 'The first record of partition {body.Topics[0].Partitions[0].PartitionIndex} has the offset {body.Topics[0].Partitions[0].Offset}.',
@@ -265,38 +268,38 @@ print(time.strftime("%F %T", t))'`,
       { from: 'size', text: 'The size and the header.' },
       {
         from: 'body.ReplicaId',
-        text: 'If there is nothing new, the broker may wait for {body.MaxWaitMs} ms before it answers. It answers at once when it has {body.MinBytes} byte or more.',
+        text: 'Fetch is a long poll. The broker responds as soon as it has {body.MinBytes} byte (fetch.min.bytes), or else after {body.MaxWaitMs} ms (fetch.max.wait.ms).',
       },
       {
         from: 'body.SessionId',
-        text: 'Long-lived readers open a session, and then ask only for what has changed. This one needs no session.',
+        text: 'A long-running consumer opens a fetch session, and then lists only the partitions that changed. This one needs no session.',
       },
       {
         from: 'body.Topics',
-        text: 'The reader wants the records of partition {body.Topics[0].Partitions[0].Partition} from offset {body.Topics[0].Partitions[0].FetchOffset} on.',
+        text: 'The consumer fetches partition {body.Topics[0].Partitions[0].Partition}, starting at offset {body.Topics[0].Partitions[0].FetchOffset}.',
       },
       {
         from: 'body.ForgottenTopicsData',
-        text: 'These fields are for readers with a session, and for those that prefer a near replica.',
+        text: 'These fields remove partitions from a session, and name the consumer’s rack so that it can fetch from a nearby replica.',
       },
     ],
     response: [
-      { from: 'size', text: 'The size, the number of the request, and no error.' },
+      { from: 'size', text: 'The size, the header, and no error.' },
       {
         from: 'body.Responses',
-        text: 'The next record will get the offset {body.Responses[0].Partitions[0].HighWatermark}. So the reader knows that it has read everything.',
+        text: 'The high watermark is {body.Responses[0].Partitions[0].HighWatermark}: all in-sync replicas have the records before this offset, and consumers get only those. So this consumer has caught up.',
       },
       {
         from: `${FETCHED}.Records.batch[0]`,
-        text: 'These are the bytes that the writer has sent. The broker changes only the first offset and the epoch of the leader. Both are before the part that the checksum covers. An answer can have several batches, one after the other. The first one can begin with records from before the offset that was asked for: skip them. The last one can be cut off: then ask for it again, from its first offset on.',
+        text: 'This is the batch that the producer sent. The broker set only the base offset and the leader epoch, which the CRC does not cover. A response can hold several batches. The first can begin before the requested offset: skip those records. The last can be truncated: fetch it again.',
         calculation: crc(FETCHED),
       },
       {
         from: `${FETCHED}.${RECORD}`,
-        text: 'And here is the record, as the writer has sent it. To read on, the reader would ask from the offset after the last record on.',
+        text: 'The record, as the producer sent it. The consumer’s next Fetch would start at the offset after it.',
         calculation: {
           title: 'The offset of the record',
-          text: 'The first offset of the batch, plus the offsetDelta of the record, which is in zigzag too.',
+          text: 'The base offset of the batch, plus the zigzag-encoded offsetDelta of the record.',
           command: `n=$(({${FETCHED}.${RECORD}.offsetDelta:first}))\necho $(({${FETCHED}.Records.batch[0].baseOffset} + (n >> 1 ^ -(n & 1))))`,
           result: `{${FETCHED}.Records.batch[0].baseOffset}`,
         },
