@@ -1,6 +1,7 @@
 /** Lines up the rows of two frames, and says how each pair differs. */
 import { sameBytes } from '../bytes/byte-arrays.ts'
 import type { Layout } from '../layout/layout.ts'
+import { isIndexed } from '../layout/path.ts'
 import { isBroken } from '../layout/problem.ts'
 import { matchSiblings } from './match.ts'
 import { bytesOf, FrameTree, type Node } from './nodes.ts'
@@ -65,6 +66,10 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
   /** In B's order, with what was removed before what was added. Returns whether matching children are in another order. */
   const visitChildren = (left: Node, right: Node, depth: number): boolean => {
     const [nodesA, nodesB] = [treeA.children(left), treeB.children(right)]
+    if (haveSameFields(nodesA, nodesB)) {
+      nodesA.forEach((node, i) => visit(node, nodesB[i], depth))
+      return false
+    }
     const matches = matchSiblings({ tree: treeA, nodes: nodesA }, { tree: treeB, nodes: nodesB })
     const matched = new Set(matches.values())
     let [next, isReordered] = [0, false]
@@ -84,6 +89,11 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
   visit(treeA.root, treeB.root, 0)
   return pairs
 }
+
+/** The usual case, which needs no matching. */
+const haveSameFields = (a: readonly Node[], b: readonly Node[]): boolean =>
+  a.length === b.length &&
+  a.every(({ shape }, i) => shape === b[i]!.shape && !isIndexed(shape) && shape.words !== 'json.value')
 
 /** Without subarrays, which would cost more than comparing a short field. */
 function haveSameBytes({ layout: a, row: rowA }: Node, { layout: b, row: rowB }: Node): boolean {
