@@ -38,7 +38,7 @@ export function PastedFrame({ shown, isGuess, partner, notes, isListed = false }
         treeTools={
           <>
             <Menu label="Compare" name={`Compare ${title} with`} Open={CompareMenu} />
-            !isListed && <RecordsButton document={document} partner={partner?.document} />
+            {!isListed && <RecordsButton document={document} partner={partner?.document} />}
           </>
         }
         label={`Bytes of ${title}`}
