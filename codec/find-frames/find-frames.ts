@@ -10,6 +10,7 @@ import { PendingByConnection } from '../frame/pairing.ts'
 import { parseInput } from '../input/parse-input.ts'
 import type {
   InputChunk,
+  InputConnection,
   InputContext,
   InputForm,
   InputProblem,
@@ -48,10 +49,19 @@ export class FrameFinder {
   readonly turns: Turns
   readonly state = new IdentifyState()
   readonly loggedRequests = new PendingByConnection<{ readonly index: number } & ApiVersion>()
+  readonly #connections = new Map<string, InputConnection>()
   #chunks = 0
 
   constructor(readonly options: FindOptions) {
     this.turns = new Turns(options.signal)
+  }
+
+  /** The connection that a log calls by this name. A broker's names are `BROKER:PORT-CLIENT:PORT-INDEX`. */
+  connect(name: string): InputConnection {
+    const [, broker, client] = /^([^-]+:\d+)-([^-]+:\d+)-\d/.exec(name) ?? []
+    const connection = this.#connections.get(name) ?? { id: this.#connections.size, client, broker }
+    this.#connections.set(name, connection)
+    return connection
   }
 
   async find(input: ParsedInput | InputProblem): Promise<FoundInput> {
@@ -63,7 +73,7 @@ export class FrameFinder {
     )
     if (printed.length === 0 && !input.documents) return framesIn(input, firstChunk, this)
     const { logged, refused } = input.documents
-      ? await encodeEntries(input.documents, this.options, this.turns)
+      ? await encodeEntries(input.documents, this)
       : { logged: printed, refused: [] }
     const leftOut = logged.flatMap((frame) => frame.leftOut)
     return { input, refused, leftOut, count: logged.length, frames: framesOfLog(logged, firstChunk, this) }
@@ -186,20 +196,20 @@ interface LoggedEntryFrame extends LoggedFrame, Partial<Omit<InputChunk, 'bytes'
 
 async function encodeEntries(
   entries: readonly RequestLogEntry[],
-  { onProgress }: FindOptions,
-  turns: Turns,
+  finder: FrameFinder,
 ): Promise<{ logged: readonly LoggedEntryFrame[]; refused: readonly RefusedEntry[] }> {
   const logged: LoggedEntryFrame[] = []
   const refused: RefusedEntry[] = []
   for (const [entry, document] of entries.entries()) {
-    onProgress?.({ stage: 'log', done: entry, total: entries.length })
+    finder.options.onProgress?.({ stage: 'log', done: entry, total: entries.length })
+    const connection = document.connection === undefined ? undefined : finder.connect(document.connection)
     try {
-      for (const frame of await encodeLogEntry(document)) logged.push({ ...frame, entry })
+      for (const frame of await encodeLogEntry(document)) logged.push({ ...frame, entry, connection })
     } catch (error) {
       if (!(error instanceof EncodeError)) throw error
       refused.push({ line: document.line, reason: error.message })
     }
-    await turns.after(STEPS_AN_ENTRY)
+    await finder.turns.after(STEPS_AN_ENTRY)
   }
   return { logged, refused }
 }

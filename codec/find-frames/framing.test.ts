@@ -194,7 +194,33 @@ describe('logs', () => {
     expect(frames).toMatchObject([{}, { partner: 0 }, { holes: [0, 16], spec: { apiKey: 36 } }])
   })
 
+  it.each(['ENTRY {sessionId=ID}', 'DEBUG sessionId="ID" - ENTRY'])(
+    'of Kroxylicious pair by session: %s',
+    async (pattern) => {
+      const line = (type: string, id: string): string =>
+        pattern
+          .replace('ID', id)
+          .replace('ENTRY', JSON.stringify({ header: { type, apiKey: 'METADATA', apiVersion: 1, correlationId: 1 } }))
+      const lines = [line('REQUEST', 'a-1'), line('REQUEST', 'a-2'), line('RESPONSE', 'a-2'), line('RESPONSE', 'a-1')]
+      expect(await framesIn(lines.join('\n'))).toMatchObject([{}, {}, { partner: 1 }, { partner: 0 }])
+    },
+  )
+
+  it('of a broker keep their connections apart', async () => {
+    const broker = '192.0.2.2:9092'
+    const line = (port: number): string =>
+      JSON.stringify({
+        requestHeader: { requestApiKey: 18, requestApiVersion: 0 },
+        request: {},
+        connection: `${broker}-192.0.2.1:${port}-0-7`,
+      })
+    expect((await framesIn([5000, 5001, 5000].map(line).join('\n'))).map(({ connection }) => connection)).toEqual(
+      [0, 1, 0].map((id) => ({ id, broker, client: `192.0.2.1:500${id}` })),
+    )
+  })
+
   it.each([
+    ['Received request for api with key 11 (JoinGroup) and unsupported version 1', /4\.0\.1 restored it/],
     [
       'Received request for api with key 1 (Fetch) and unsupported version 3',
       /Fetch \(API key 1\) v3 .* v4 to .* upgrade the client/,

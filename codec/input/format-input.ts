@@ -89,7 +89,10 @@ function describeRejection({ name, value }: InputFact): string {
   const remedy =
     Number(value) < lo
       ? 'Kafka 4.0 removed older versions (KIP-896): upgrade the client, or raise its configured protocol version'
-      : 'The client is newer than this broker: upgrade the broker, or let the client negotiate versions with ApiVersions'
+      : // The only versions that were removed and restored.
+        api.name === 'JoinGroup' && Number(value) < 2
+        ? 'Kafka 4.0.0 removed this version and 4.0.1 restored it: upgrade the broker or the client'
+        : 'The client is newer than this broker: upgrade the broker, or let the client negotiate versions with ApiVersions'
   return `${rejected} Current brokers support v${lo} to v${hi}. ${remedy}.`
 }
 

@@ -177,6 +177,8 @@ export interface RequestLogEntry {
   readonly response?: unknown
   /** For a log with one frame in each entry: which one. Its body is null if the log withholds it. */
   readonly side?: Side
+  /** The log's name for the connection: a broker's connection id, or Kroxylicious' session id. */
+  readonly connection?: string
   /** On request: where the entry is in the text. */
   readonly range?: Range
   readonly line: number

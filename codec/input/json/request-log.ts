@@ -86,15 +86,33 @@ function toEntry(source: Source, json: string, start: number): RequestLogEntry |
     return undefined
   }
   if (typeof parsed !== 'object' || parsed === null) return undefined
-  if (!('requestHeader' in parsed)) return toProxyEntry(parsed, source.lineAt(start) + 1)
-  const { requestHeader, request, response } = parsed as {
+  if (!('requestHeader' in parsed)) {
+    const connection = findSessionId(source.text, start, start + json.length)
+    return { ...toProxyEntry(parsed, source.lineAt(start) + 1), ...(connection !== undefined && { connection }) }
+  }
+  const { requestHeader, request, response, connection } = parsed as {
     requestHeader: unknown
     request?: unknown
     response?: unknown
+    connection?: unknown
   }
   if (typeof requestHeader !== 'object' || requestHeader === null) return undefined
-  const entry = { requestHeader, request, line: source.lineAt(start) + 1 }
+  const entry = {
+    requestHeader,
+    request,
+    line: source.lineAt(start) + 1,
+    ...(typeof connection === 'string' && { connection }),
+  }
   return response === undefined || response === null ? entry : { ...entry, response }
+}
+
+const SESSION_ID = /\bsessionId"?[=:] ?"?([\w-]+)/
+
+/** The log pattern puts it after the entry or before it, on the same line. Inside the entry it would be a fetch session. */
+function findSessionId(text: string, start: number, end: number): string | undefined {
+  const after = text.slice(end, end + REACH).split('\n', 1)[0]!
+  const before = text.slice(Math.max(0, start - REACH), start)
+  return (SESSION_ID.exec(after) ?? SESSION_ID.exec(before.slice(before.lastIndexOf('\n') + 1)))?.[1]
 }
 
 /** Kroxylicious logs each frame by itself, with the API's name as in `ApiKeys`, and without bodies that hold credentials. */
