@@ -30,7 +30,27 @@ describe('compare', () => {
         { path: 'header.correlationId', kind: 'changed', a: 1, b: 2, incidental: true },
       ],
     })
-    expect((await compare(request(1), request(-1, 2))).out).toContain('body.Acks: 1 -> -1\n1 incidental difference')
+    expect((await compare(request(1), request(-1, 2))).out).toContain(
+      'body.Acks: 1 (leader only) -> -1 (all in-sync replicas)\n1 incidental difference',
+    )
+  })
+
+  it('shows where two long values differ', async () => {
+    const heartbeat = (end: string) =>
+      hexEncode(encodeFrame({ side: 'request', apiKey: 12, version: 0, body: { groupId: 'x'.repeat(300) + end } }))
+    expect((await compare(heartbeat('one'), heartbeat('two'))).out).toMatch(/GroupId: …x+one" -> …x+two"/)
+  })
+
+  it('gives an added Protobuf field without its tag', async () => {
+    const { out } = await compare(
+      '0000000007 00 0801',
+      '0000000007 00 0801 1005',
+      '--layout',
+      'reading:record-value',
+      '-f',
+      'json',
+    )
+    expect(JSON.parse(out)).toMatchObject({ differences: [{ kind: 'added', b: 5 }] })
   })
 
   it.each([
@@ -38,6 +58,7 @@ describe('compare', () => {
     [1, request(1, 2), []],
     [0, request(1, 2), ['--incidental', 'ignore']],
     [0, `${request(0)}\n${request(1)}`, ['--frame-b', '2']],
+    [1, `00000017${request(1).slice(8, -2)}`, ['--incidental', 'ignore']],
     [2, '', []],
     [2, 'no bytes in this text', []],
   ])('exits with %i for "%s" %j', async (status, b, options) => {

@@ -6,6 +6,7 @@ import {
   DIFFERENCE_LABELS,
   formatDeparture,
   InputError,
+  meaningOf,
   openAllCompressed,
   openValues,
   plural,
@@ -87,15 +88,18 @@ async function compare(args: Arguments, io: Io): Promise<number> {
   const differences = incidental === 'ignore' ? real : all
   const listed = incidental === 'show' ? all : real
   const folded = differences.length - listed.length
+  const isSame = differences.length === 0 && !departure
   const lines = (): string[] => [
     ...Object.entries({ A: a, B: b }).map(
       ([name, { spec, bytes, sure }]) =>
         `${name}: ${sure ? '' : 'likely '}${specWords(spec)}, ${plural(bytes.length, 'byte')}`,
     ),
     ...(departure ? [formatDeparture(departure)] : []),
-    ...listed.map(formatDifference),
+    ...listed.map((difference, i) =>
+      i < MAX_MEANINGS ? formatDifference(difference, a, b) : formatDifference(difference),
+    ),
     ...(folded > 0 ? [`${plural(folded, 'incidental difference')} (--incidental show)`] : []),
-    ...(differences.length === 0 ? ['No differences.'] : []),
+    ...(isSame ? ['No differences.'] : []),
   ]
   await io.write(
     `${
@@ -106,7 +110,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
             .join('\n')
     }\n`,
   )
-  return differences.length === 0 ? 0 : 1
+  return isSame ? 0 : 1
 }
 
 /** Unreadable input is a UsageError, because status 1 means that the frames differ. */
@@ -138,16 +142,45 @@ async function readInput(file: string, option: string, args: Arguments, io: Io):
 async function decodeLike(input: Input, other: Input): Promise<Input> {
   const spec = borrowSpec(input, other)
   if (!spec || specWords(spec) === specWords(input.spec)) return input
-  return { ...input, spec, layouts: await openAllCompressed(openValues(decodeAs(input.bytes, spec), {})) }
+  // With the same schemas as the other frame.
+  const open = other.layouts[0]!.subject.openValues ?? openValues
+  return { ...input, spec, layouts: await openAllCompressed(open(decodeAs(input.bytes, spec), undefined)) }
 }
 
+/** Finding a row by its path takes linear time. */
+const MAX_MEANINGS = 500
 const MAX_VALUE_LENGTH = 100
+/** Characters shown before the first one that differs. */
+const CONTEXT_LENGTH = 30
 
-function formatDifference({ path, kind, a, b, incidental }: Difference): string {
-  const [left, right] = [a, b].map((value) => {
-    const text = visibleJson(value)
-    return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text
-  }) as [string, string]
+/** Shortens a long value to the part where it starts to differ from the other. */
+function excerpt(text: string, other: string): string {
+  let common = 0
+  while (common < text.length && text[common] === other[common]) common++
+  const isHidden =
+    text !== other &&
+    Math.max(text.length, other.length) > MAX_VALUE_LENGTH &&
+    common > MAX_VALUE_LENGTH - CONTEXT_LENGTH
+  const start = isHidden ? common - CONTEXT_LENGTH : 0
+  const end = start + MAX_VALUE_LENGTH
+  return `${start > 0 ? '…' : ''}${text.slice(start, end)}${end < text.length ? '…' : ''}`
+}
+
+/** ` (NOT_COORDINATOR)`, or nothing. */
+function formatMeaning(input: Input | undefined, path: string): string {
+  const layout = input?.layouts.find((one) => one.row(path) >= 0)
+  const meaning = layout && layout.shape(layout.row(path)).secret !== true && meaningOf(layout, layout.row(path))
+  return meaning ? ` (${meaning})` : ''
+}
+
+function formatDifference(
+  { path, pathB = path, kind, a, b, incidental }: Difference,
+  inputA?: Input,
+  inputB?: Input,
+): string {
+  const [textA, textB] = [visibleJson(a), visibleJson(b)]
+  const left = excerpt(textA, textB) + (typeof a === 'object' ? '' : formatMeaning(inputA, path))
+  const right = excerpt(textB, textA) + (typeof b === 'object' ? '' : formatMeaning(inputB, pathB))
   const { mark, word } = DIFFERENCE_LABELS[kind]
   const values = kind === 'changed' ? `${left} -> ${right}` : kind === 'added' ? right : left
   return `${mark} ${word.padEnd(10)} ${path}: ${values}${incidental ? ' (incidental)' : ''}`

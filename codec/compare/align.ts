@@ -20,9 +20,9 @@ export interface Pair {
 
 /**
  * The pairs in tree order. Each side is a frame followed by its decompressed content. Unless `listsAll`, only differences and
- * their ancestors are listed.
+ * their ancestors are listed. The field at `causePath`, which breaks a frame, is never incidental.
  */
-export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll = false): Pair[] {
+export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll = false, causePath?: string): Pair[] {
   const [treeA, treeB] = [new FrameTree(a), new FrameTree(b)]
   const { subject } = treeA.root.layout
   const other = treeB.root.layout.subject
@@ -32,7 +32,10 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
 
   const report = (pair: Pair, kind: DifferenceKind): void => {
     const isIncidental = (tree: FrameTree, node: Node | undefined): boolean =>
-      !node || (tree.isIncidental(node) && !isWrong(node))
+      !node ||
+      (tree.isIncidental(node) &&
+        !isWrong(node) &&
+        (causePath === undefined || node.layout.path(node.row) !== causePath))
     pair.kind = kind
     pair.incidental = isIncidental(treeA, pair.a) && isIncidental(treeB, pair.b)
     differences++

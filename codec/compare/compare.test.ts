@@ -158,11 +158,12 @@ test.each(['header._tags', 'body.Topics[0]._tags', 'body.Topics.length'])(
     const mine = metadata(['orders'], 12, { clientId: 'mine', correlationId: 3 })
     const offset = mine.start(mine.row(path))
     const bytes = mine.bytes.filter((_, i) => i !== offset).with(3, mine.bytes[3]! - 1)
-    const { departure } = await compareFrames(
+    const { departure, differences } = await compareFrames(
       metadata(['orders'], 12, { clientId: 'the-good-one' }),
       decodeFrame(bytes),
     )
     expect(departure).toEqual({ side: 'b', offset, path })
+    expect(differences.filter((one) => one.path === path && one.incidental)).toEqual([])
   },
 )
 
@@ -173,4 +174,10 @@ test('secrets differ without being shown', async () => {
     { a: 'one', b: 'two' },
   ])
   expect(JSON.stringify(await compareFrames(login('hunter2'), metadata([])))).not.toMatch(/hunter2|68756e746572/)
+})
+
+test.each([1, 20, 60])('a frame without its last %i bytes departs where it ends', async (missing) => {
+  const sound = frame('Produce', 9)
+  const { departure } = await compareFrames(sound, decodeFrame(sound.bytes.subarray(0, -missing)))
+  expect(departure).toMatchObject({ side: 'b', offset: sound.bytes.length - missing })
 })

@@ -1,5 +1,6 @@
 /** The differences between two frames as data, and where a broken frame departs from a sound one. */
 import { hexDigits } from '../bytes/hex.ts'
+import { int32At } from '../bytes/numbers.ts'
 import type { Range } from '../bytes/range.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
 import { decodeAs } from '../inside/decode.ts'
@@ -66,8 +67,9 @@ export async function compareFrames(a: Layout, b: Layout, options: CompareOption
 /** The same for frames that are followed by their decompressed content. */
 export function compareOpened(a: readonly Layout[], b: readonly Layout[], options: ValueOptions = {}): Comparison {
   const [valueInA, valueInB] = [createValueReader(a, options), createValueReader(b, options)]
+  const departure = findDeparture(a[0]!, b[0]!)
   const differences: Difference[] = []
-  for (const { a: left, b: right, kind, incidental } of alignFrames(a, b)) {
+  for (const { a: left, b: right, kind, incidental } of alignFrames(a, b, false, departure?.path)) {
     if (kind === undefined) continue
     const pathB = right?.layout.path(right.row)
     const path = left?.layout.path(left.row) ?? pathB!
@@ -81,7 +83,7 @@ export function compareOpened(a: readonly Layout[], b: readonly Layout[], option
     })
   }
   differences.sort((x, y) => Number(x.incidental) - Number(y.incidental))
-  return { differences, departure: findDeparture(a[0]!, b[0]!) }
+  return { differences, departure }
 }
 
 /** Values as in the nodes of `decode`; structs and arrays with their content. */
@@ -101,7 +103,15 @@ function createValueReader(
       const content = bytesAsText && !overlaps(hidden, layout.start(row), layout.end(row)) ? layout.content(row) : null
       return (content && printable(content)) ?? nodeValue(layout, row, hidden)
     }
-    const parts = tree.children(node).filter(({ shape }) => !isComputed(shape))
+    const parts = tree.children(node).filter(({ shape }) => !isComputed(shape) && shape.words !== 'protobuf.tag')
+    // A Protobuf scalar is its value, without the tag.
+    if (
+      parts.length === 1 &&
+      parts[0]!.shape.name === 'value' &&
+      !hasParts(parts[0]!) &&
+      layout.shape(row + 1).words === 'protobuf.tag'
+    )
+      return read(parts[0])
     if (parts.every(({ shape }) => isIndexed(shape))) return parts.map(read)
     return Object.fromEntries(parts.map((part) => [part.layout.name(part.row), read(part)]))
   }
@@ -115,7 +125,9 @@ export function findDeparture(a: Layout, b: Layout): Departure | null {
   const [broken, sound] = findError(a) ? [a, b] : [b, a]
   const error = findError(broken)
   if (!error || findError(sound)) return null
-  const place = (error.code === 'crc-mismatch' ? undefined : (findSlip(broken, sound) ?? findRootCause(broken))) ?? {
+  const place = (error.code === 'crc-mismatch'
+    ? undefined
+    : (findSlip(broken, sound) ?? findRootCause(broken, sound))) ?? {
     offset: error.start,
     path: error.path,
   }
@@ -147,10 +159,18 @@ function findSlip(broken: Layout, sound: Layout): Omit<Departure, 'side'> | unde
   return undefined
 }
 
-function findRootCause({ bytes, subject }: Layout): Omit<Departure, 'side'> | null | undefined {
+function findRootCause(
+  { bytes, subject, problems }: Layout,
+  sound: Layout,
+): Omit<Departure, 'side'> | null | undefined {
   if (subject.kind !== 'frame' || subject.hasSize === false) return undefined
   const { side, apiKey, version } = subject
-  return diagnose(bytes, bareSpec({ format: 'size+header+body', side, apiKey, version })).rootCause
+  const { rootCause } = diagnose(bytes, bareSpec({ format: 'size+header+body', side, apiKey, version }))
+  const unfinished = problems.findLast(({ severity, code }) => severity === 'incomplete' && code !== 'size-mismatch')
+  if (rootCause?.problem?.code !== 'size-mismatch' || !unfinished) return rootCause
+  // The size is right, and the frame is truncated.
+  const hasSameSize = sound.bytes.length > bytes.length && int32At(bytes, 0) === int32At(sound.bytes, 0)
+  return { offset: bytes.length, path: hasSameSize ? sound.path(sound.at(bytes.length)) : unfinished.path }
 }
 
 export function formatDeparture({ side, offset, path }: Departure): string {

@@ -40,9 +40,9 @@ export function listReleases(): readonly Release[] {
   }))
 }
 
-/** `4.0` means its last patch. */
+/** `4.0` means its last patch. A leading `v` is ignored. */
 export const findRelease = (name: string): Release | undefined =>
-  listReleases().findLast(({ release }) => `${release}.`.startsWith(`${name}.`))
+  listReleases().findLast(({ release }) => `${release}.`.startsWith(`${name.replace(/^v/, '')}.`))
 
 /** `0-9`, `3`, `none`. */
 export const formatRange = (range: Pick<ApiRange, 'minVersion' | 'maxVersion'> | undefined): string =>

@@ -7,6 +7,7 @@ import {
   hexPairs,
   labelType,
   labelValue,
+  meaningOf,
   type ComparedNode,
   type Pair,
 } from '../../../codec/index.ts'
@@ -26,6 +27,7 @@ const MAX_SHOWN_BYTES = 6
 const KEYS = 'N and P go to the next and previous difference, Left and Right choose a side, Enter edits.'
 
 const pathOf = ({ layout, row }: ComparedNode): string => layout.path(row)
+const isRealDifference = ({ kind, incidental }: Pair): boolean => kind !== undefined && !incidental
 const isTypable = (node: ComparedNode | undefined): boolean =>
   node !== undefined && (editKind(node.shape, pathOf(node)) ?? 'null') !== 'null'
 
@@ -45,6 +47,11 @@ export function AlignedTree({ pairs, shown, selected, slot }: AlignedTreeProps) 
   useEffect(() => {
     if (active >= 0) scroller.current?.scrollToIndex(active, { align: 'nearest' })
   }, [active])
+  // The ancestors of a difference in a record would fill a laptop's screen.
+  const first = active < 0 ? pairs.findIndex(isRealDifference) : -1
+  useEffect(() => {
+    if (first >= 0) scroller.current?.scrollToIndex(first, { align: 'center' })
+  }, [first])
 
   const select = (pair: Pair | undefined, wanted = slot, edits = false): boolean => {
     const side = pair?.[wanted] ? wanted : otherSlot(wanted)
@@ -85,8 +92,7 @@ export function AlignedTree({ pairs, shown, selected, slot }: AlignedTreeProps) 
       key
     ]
     if (by !== undefined) select(pairs[Math.min(Math.max(active + by, 0), pairs.length - 1)])
-    else if (key === 'n' || key === 'p')
-      select(findFromActive(key === 'n' ? 1 : -1, ({ kind, incidental }) => kind !== undefined && !incidental))
+    else if (key === 'n' || key === 'p') select(findFromActive(key === 'n' ? 1 : -1, isRealDifference))
     else if (key === 'ArrowLeft' || key === 'ArrowRight') select(selected, key === 'ArrowLeft' ? 'a' : 'b')
     else if (key === 'Enter') select(selected, slot, true)
     else return
@@ -167,6 +173,7 @@ function Side({ node, depth, isSelected, onSelect }: SideProps) {
   const name = shape.role === 'element' ? `[${layout.indexOf(row)}]` : layout.name(row)
   const { text, encoding } = labelValue(layout, row, secretsShown)
   const kind = shape.secret === true && !secretsShown ? null : editKind(shape, path)
+  const meaning = shape.secret === true ? undefined : meaningOf(layout, row)
   const isEditing = isSelected && kind !== null
   const [start, end] = [layout.start(row), layout.end(row)]
   const secrets = secretsShown ? [] : documentSecrets(document.store.getState(), layout)
@@ -198,6 +205,7 @@ function Side({ node, depth, isSelected, onSelect }: SideProps) {
         </span>
       )}
       {encoding !== undefined && <span className="row-encoding"> ({encoding})</span>}
+      {meaning !== undefined && !isEditing && <span className="aligned-meaning">{meaning}</span>}
       {layout.isLeaf(row) && !isEditing && (
         <code className="aligned-bytes">
           {hexPairs(layout.bytes, secrets, start, Math.min(end, start + MAX_SHOWN_BYTES)).join(' ')}

@@ -49,8 +49,8 @@ export function FrameComparison(documents: Readonly<Record<Slot, ByteDocument>>)
   const selection = useSelection((state) => state.selected)
   // The selected field stays listed even if it is equal, so that it can be edited.
   const listsAll = view === 'all' || selection !== null
-  const pairs = useMemo(() => alignFrames(a, b, listsAll), [a, b, listsAll])
   const departure = useMemo(() => findDeparture(a[0]!, b[0]!), [a, b])
+  const pairs = useMemo(() => alignFrames(a, b, listsAll, departure?.path), [a, b, listsAll, departure])
   const differences = useMemo(() => pairs.filter(({ kind }) => kind !== undefined), [pairs])
   const real = differences.filter(({ incidental }) => !incidental)
   const isSame = useMemo(() => createSameTest(differences), [differences])
@@ -85,7 +85,7 @@ export function FrameComparison(documents: Readonly<Record<Slot, ByteDocument>>)
   const shown = { a: shownOf('a'), b: shownOf('b') }
   const closed = SLOTS.flatMap((own) =>
     real.flatMap(({ [own]: node }) =>
-      node?.layout.isLeaf(node.row) && isCompressed(node.layout, node.row)
+      node?.layout.isLeaf(node.row) && !node.layout.origin && isCompressed(node.layout, node.row)
         ? [() => documents[own].open(node.layout.path(node.row))]
         : [],
     ),
