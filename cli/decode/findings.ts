@@ -62,7 +62,7 @@ export function findings({ diagnosis, spaces, found }: DecodedFrame, paint: Pain
   const lines = [...problems, ...inside].map(({ severity }, i) => line(severity, said[i]!))
   const independent = lines.filter((_, i) => !consequences.includes(i))
   const folded = foldConsequences(
-    consequences.filter((i) => isBroken(problems[i]!.severity)).map((i) => lines[i]!),
+    consequences.filter((i) => isBroken(problems[i]!.severity)).map((i) => said[i]!),
     paint,
   )
   return [
@@ -80,7 +80,7 @@ const MAX_CONSEQUENCES = 2
 /** The errors that only follow from the cause, indented below it. */
 function foldConsequences(lines: readonly string[], paint: Paint): string[] {
   const more = lines.length - MAX_CONSEQUENCES
-  const shown = lines.slice(0, MAX_CONSEQUENCES).map((text) => `  ${paint('dim', 'resulting')} ${text}`)
+  const shown = lines.slice(0, MAX_CONSEQUENCES).map((text) => `  ${paint('dim', 'resulting error:')} ${text}`)
   return more > 0 ? [...shown, `  and ${more} more (--format json lists all)`] : shown
 }
 

@@ -4,6 +4,7 @@ import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
 import { codecOf } from '../records/compression/codecs.ts'
 import type { Place } from './diagnosis.ts'
+import { graveOf } from './grave.ts'
 import { UNSUPPORTED } from './hypotheses/versions.ts'
 
 export type RemarkCode =
@@ -92,13 +93,9 @@ export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
     if (schema?.name === 'ApiVersionsRequest' && name.startsWith('ClientSoftware') && isRefused(layout.value(row)))
       add('software-name', 'warning', row)
   }
-  for (const { code, path, start } of layout.problems) {
+  for (const { code, path, start, severity } of layout.problems) {
     if (code === 'tags-out-of-order') add('tag-order', 'warning', Math.max(0, layout.at(start)))
-    if (
-      code === 'partial-batch' &&
-      !layout.problems.some(({ severity }) => severity === 'error') &&
-      /\[0\]$/.test(path)
-    )
+    if (code === 'partial-batch' && severity === 'info' && graveOf(layout).length === 0 && /\[0\]$/.test(path))
       add('nothing-whole', 'warning', Math.max(0, layout.row(path)))
   }
   return [...found.values()].sort((a, b) => a.offset - b.offset)

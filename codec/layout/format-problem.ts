@@ -10,8 +10,9 @@ const sum = (value: string | number): string => (typeof value === 'number' ? `0x
 
 /** Sentences by code; `e` is what was expected and `a` what was found, as problem.ts describes them. */
 const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, problem: Problem) => string> = {
-  truncated: (e, a) =>
-    `needs ${bytes(e)} but only ${a} ${a === 1 ? 'is' : 'are'} left. Check whether the input is truncated, or an enclosing length is too small`,
+  // It is a warning in a nested format, whose end is not that of the input.
+  truncated: (e, a, { severity }) =>
+    `needs ${bytes(e)} but only ${a} ${a === 1 ? 'is' : 'are'} left${severity === 'warning' ? ' in the enclosing value. Check the version and length of that value' : '. Check whether the input is truncated, or an enclosing length is too small'}`,
   'negative-length': (e, a) =>
     `has length ${a}, but the minimum is ${e}. Check the fields before it, which may be misaligned`,
   'length-exceeds': (e, a) =>
@@ -65,8 +66,8 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
   'record-length': (e, a) => `declares ${bytes(a)}, but it needs ${e}. Check how the length was computed`,
   'batch-tail': () =>
     'begins in the middle of a batch. Snapshot chunks end at a byte limit, so the batch begins in the previous chunk',
-  'partial-batch': (e, a) =>
-    `is a partial batch, truncated after ${a} of ${bytes(e)}. In a Fetch response this is normal: the broker stops at the fetch size limit`,
+  'partial-batch': (e, a, { severity }) =>
+    `is a partial batch, truncated after ${a} of ${bytes(e)}. ${severity === 'info' ? 'In a Fetch response this is normal: the broker stops at the fetch size limit' : 'Check its batchLength, and whether the records are complete'}`,
   'unknown-magic': (e, a) => `magic ${a} is not a record format; the formats are ${e}. Check where the batch begins`,
   'too-many-rows': (e, a) =>
     `there are too many rows to show: after ${e} rows, the remaining ${bytes(a)} were not read`,
@@ -95,7 +96,7 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
   'wrong-form': (e, a) =>
     `does not follow its format: expected ${e}, but found ${a}. Check what these bytes are, or decode them in another format`,
   'schema-missing': (e, a) =>
-    `needs the schema with id ${a}${e === 0 ? '' : ', and none of the given schemas fits'}. Drop its .avsc or .proto file on the page, or pass --schemas or --registry to the CLI`,
+    `needs the schema with id ${a}${e === 0 ? '' : ', and no given schema without an id fits'}. Drop its .avsc or .proto file on the page, or pass --schemas or --registry to the CLI`,
   'wrong-schema': (e, a) => `does not fit ${e}: ${a}. Likely cause: wrong schema, or a truncated value`,
   'bytes-left-over': (e, a) =>
     `has ${bytes(a)} left over after ${e}. Likely cause: wrong schema, such as an older version`,

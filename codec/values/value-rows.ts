@@ -196,7 +196,8 @@ export const createValueFormat = (schemas: Schemas): NestedFormat => ({
     const context = { schemas, part: 'value', isAlone: true } as const
     const value = resolveValue(tape.bytes.subarray(start, end), context)
     const { framing, problem } = value
-    noteValueProblem(tape, start, end, problem)
+    // Decompressed content reports its own problems.
+    if (framing?.isCompressed !== true || problem?.code === 'wrong-form') noteValueProblem(tape, start, end, problem)
     // The bytes are sound, so if a consumer rejects them, it expects another prefix or none.
     if (framing?.name === 'apicurio-2') noteValueProblem(tape, start, start + 9, remark('id-width', 4, 8, 1))
     if (framing && !problem) {

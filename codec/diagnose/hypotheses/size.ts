@@ -17,6 +17,8 @@ export function* wrongSize(probe: Probe): Iterable<Attempt> {
   const { bytes } = probe
   if (!hasSize(probe.spec)) return
   const spec = identified(probe)
+  // Only a response can begin with its length by chance: as its correlation id.
+  if (bytes.length > 4 && probe.int32(0) === bytes.length - 4 && spec.side === 'request') return
   if (bytes.length >= 4 && probe.int32(0) !== bytes.length - 4)
     yield { ...sizeCause(bytes), spec, changes: [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 4) }] }
   // What the size says agrees with the rest.

@@ -144,9 +144,10 @@ function told(
 
 function factsOf({ subject: { schema, version: right = 0 } }: Layout, found: number): Facts {
   const isKnown = inRange(schema?.validVersions ?? null, found)
-  const since = [...fieldsOf(schema ?? {})].filter(
+  const added = [...fieldsOf(schema ?? {})].filter(
     ({ versions }) => isKnown && inRange(versions, found) && !inRange(versions, right),
   )
+  const since = added.filter((field) => !added.some((parent) => parent.fields?.includes(field)))
   return {
     schema: schema?.name ?? 'value',
     found,
