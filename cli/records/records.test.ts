@@ -5,12 +5,13 @@ import { readdir } from 'node:fs/promises'
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { concat } from '../../codec/bytes/byte-arrays.ts'
 import { encodeRecords, type RecordBatch, utf8Encode } from '../../codec/index.ts'
 import { capturePath, SCHEMA_FOLDER, schemaText, trueRecords, VALUE_CAPTURES } from '../../codec/testdata/values.ts'
 import { runWith } from '../fake-io.ts'
-import { type Io, plainBytes } from '../io.ts'
+import { type Io, plainBytes, processIo } from '../io.ts'
+import { ask, startBroker } from '../tap/forward/fake-broker.ts'
 
 const SEGMENT = 'orders-3/00000000000000000000.log'
 const SCHEMAS = ['--schemas', SCHEMA_FOLDER]
@@ -86,6 +87,8 @@ it.each([
   ['header:source=check offset:>=6', [6, 7]],
   ['(offset:1..2,4 || key:0xdc0f) partition:0 topic:orders', [1, 2, 4, 6]],
   ['partition:1', []],
+  ['acks=all offset:0', [0]],
+  ['acks!=all', []],
 ])('filters by %s', async (filter, offsets) => {
   const { rows } = await list([capturePath('avro'), ...SCHEMAS, '--filter', `Produce ${filter}`])
   expect(rows.map(({ offset }) => offset)).toEqual(offsets)
@@ -219,6 +222,56 @@ describe('--registry', () => {
       }),
     )
   }
+
+  /** Runs a command that serves the page until `use` has finished with what it printed. */
+  async function whileServing(args: readonly string[], use: (notes: string) => Promise<void>) {
+    const { read, chunks, filesIn } = processIo()
+    let notes = ''
+    let stop = (): void => undefined
+    const stopped = new Promise<void>((resolve) => (stop = resolve))
+    const outcome = runWith(args, '', {
+      read,
+      chunks,
+      filesIn,
+      env,
+      site: '.',
+      note: (text) => (notes += `${text}\n`),
+      stopped: () => stopped,
+    })
+    await vi
+      .waitUntil(() => notes.includes('#secret='), 60_000)
+      .then(() => use(notes))
+      .finally(stop)
+    return outcome
+  }
+
+  it('gives the page of serve the schemas, but not the credentials', async () => {
+    const { option } = await startRegistry(shop)
+    await whileServing(['serve', capturePath('protobuf'), ...option], async (notes) => {
+      const [url, token] = /http:\S+#secret=(\S+)/.exec(notes)!
+      const response = await fetch(new URL('/live/schemas', url), {
+        headers: { 'x-wirescope-secret': token!, connection: 'close' },
+      })
+      const text = await response.text()
+      expect(text).toContain('message Money')
+      expect(text).not.toContain(env.WIRESCOPE_REGISTRY_AUTH)
+    })
+  })
+
+  it('decodes the records that pass the tap', async () => {
+    const { option } = await startRegistry(shop)
+    const broker = await startBroker('Produce', () => ({}))
+    onTestFinished(broker.close)
+    const value = Buffer.from(trueRecords('protobuf')[0]!.value!.hex, 'hex')
+    const records = await encodeRecords([{ records: [{ key: null, value }] }])
+    const { out } = await whileServing(['tap', `127.0.0.1:${broker.address.port}`, ...option], async (notes) => {
+      await ask(/Clients: (\S+),/.exec(notes)![1]!, 'Produce', {
+        acks: 1,
+        topicData: [{ partitionData: [{ records }] }],
+      })
+    })
+    expect(out).toContain('"email":"buyer0@shop.example"')
+  })
 
   it('fetches each schema and reference once', async () => {
     const { paths, option } = await startRegistry(shop)

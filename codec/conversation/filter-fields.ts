@@ -90,14 +90,14 @@ export function fieldTerms(path: string, operator: Operator, text: string, isQuo
   ]
 }
 
-/** A number equals the name of its meaning, as in `ErrorCode=NOT_COORDINATOR`. */
+/** A number equals the name of its meaning, as in `ErrorCode=NOT_COORDINATOR`, or its first word, as in `Acks=all`. */
 function equalsText(layout: Layout, row: number, value: NonNullable<Value>, text: string): boolean {
   if (typeof value === 'string') return value === text
   if (typeof value === 'object') return value instanceof Uint8Array && utf8Decode(value) === text
   const { name, code } = layout.shape(row)
   const path = (): string[] => [layout.subject.schema?.name ?? '', ...namesOf(layout, row).slice(1)]
   const meaning = MEANINGS.table(MEANINGS.field(name, code, path)?.table ?? '')?.values[String(value)]?.name
-  return normalise(meaning ?? String(value)) === normalise(text)
+  return `${normalise(meaning ?? String(value))} `.startsWith(`${normalise(text)} `)
 }
 
 const namesOf = (layout: Layout, row: number): string[] =>
