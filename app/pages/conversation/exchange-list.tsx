@@ -120,7 +120,7 @@ function FrameButton(props: OpenFrameButtonProps & Pick<FoundFrame, 'spec' | 'by
         </span>
       )}
       <b>{foreign ? foreignWords(foreign) : specTitle(spec)}</b>
-      {isFramed(spec) && !foreign && <span className="visually-hidden">{spec.side}</span>}
+      {isFramed(spec) && !foreign && <span className="exchange-side">{spec.side}</span>}
       {(broken || foreign) && <span className="exchange-bad">{foreign ? 'not Kafka' : 'broken'}</span>}
       {!frame.sure && !broken && !foreign && spec === frame.spec && <span className="exchange-guess">best guess</span>}
       <span className="exchange-size">{bytes.length.toLocaleString('en')} bytes</span>
