@@ -1,7 +1,8 @@
 /** What each client shows of itself on the wire: APIs and versions, settings, and the errors that it gets. */
+import { listClientSettings } from '../../catalog/client-settings.ts'
 import { codecOf } from '../../records/compression/codecs.ts'
 import { MAGIC_OFFSET } from '../../records/value.ts'
-import { API, apiName } from '../api-keys.ts'
+import { apiName } from '../api-keys.ts'
 import type { SeenFrame } from '../findings/rule.ts'
 import { bodyOf } from '../message-body.ts'
 import type { Session, Software } from './cluster.ts'
@@ -15,21 +16,25 @@ export interface ClientProfile {
   readonly errors: Readonly<Record<string, number>>
 }
 
-/** By API: the request's fields, and the config that fills each. */
-const SETTINGS: Readonly<Record<number, Readonly<Record<string, string>>>> = {
-  [API.Produce]: { acks: 'acks', timeoutMs: 'request.timeout.ms' },
-  [API.Fetch]: {
-    maxWaitMs: 'fetch.max.wait.ms',
-    minBytes: 'fetch.min.bytes',
-    maxBytes: 'fetch.max.bytes',
-    isolationLevel: 'isolation.level',
-    rackId: 'client.rack',
-  },
-  [API.JoinGroup]: { sessionTimeoutMs: 'session.timeout.ms', rebalanceTimeoutMs: 'max.poll.interval.ms' },
-  [API.ConsumerGroupHeartbeat]: { rebalanceTimeoutMs: 'max.poll.interval.ms', serverAssignor: 'group.remote.assignor' },
-  [API.InitProducerId]: { transactionTimeoutMs: 'transaction.timeout.ms' },
-  [API.SaslHandshake]: { mechanism: 'sasl.mechanism' },
+/** These name a client or vary by request, so comparing them says nothing. */
+const IGNORED_CONFIGS = /\.id$|^allow\./
+
+let settingsByApi: Map<string, (readonly [field: string, config: string])[]> | undefined
+
+/** The top-level fields of a request that a config fills. */
+function settingsOf(apiKey: number) {
+  if (!settingsByApi) {
+    settingsByApi = new Map()
+    for (const { api, path, config } of listClientSettings()) {
+      const [, initial, rest = ''] = /^body\.(\w)(\w*)$/.exec(path) ?? []
+      // Admin clients send ListOffsets too, with an isolation level that is no config.
+      if (initial === undefined || api === 'ListOffsets' || IGNORED_CONFIGS.test(config)) continue
+      settingsByApi.set(api, [...(settingsByApi.get(api) ?? []), [initial.toLowerCase() + rest, config]])
+    }
+  }
+  return settingsByApi.get(apiName(apiKey))
 }
+
 /** An empty name hides a value that only means "not set". */
 const VALUE_NAMES: Readonly<Record<string, string>> = {
   'acks=-1': 'all',
@@ -74,10 +79,10 @@ export class ClientProfiles {
         codecOf(bytes[magic + (bytes[magic] === 2 ? ATTRIBUTES_DISTANCE : 1)] ?? 0) ?? 'none',
       )
     }
-    const fields = SETTINGS[apiKey]
+    const fields = settingsOf(apiKey)
     if (!fields || (count >= MAX_EXACT_REQUESTS && count % SAMPLE_EVERY !== 0)) return
     const body = bodyOf<Record<string, number | string | null>>(frame)
-    for (const [field, name] of Object.entries(fields)) {
+    for (const [field, name] of fields) {
       const value = String(body[field] ?? '')
       tally.addSetting(name, VALUE_NAMES[`${name}=${value}`] ?? value)
     }
