@@ -5,6 +5,7 @@ import {
   findSecrets,
   framePicture,
   LEAST_WIDTH,
+  MAX_PICTURE_WIDTH,
   PICTURE_LOOKS,
   pictureToSvg,
   THEMES,
@@ -21,8 +22,6 @@ import { columns } from './help.ts'
 import type { Io } from './io.ts'
 import { placeNamed } from './place-named.ts'
 import { UsageError } from './usage-error.ts'
-
-const MOST_WIDTH = 4000
 
 const HELP = `Usage: wirescope picture [OPTIONS] [FILE]
 
@@ -43,7 +42,12 @@ ${columns([
     '--caption TEXT',
     'the text below the picture, instead of the name and size of what it shows;\nan empty string omits it',
   ],
-  ['--width N', `in pixels, from ${LEAST_WIDTH} to ${MOST_WIDTH}; the height follows`],
+  ['--width N', `in pixels, from ${LEAST_WIDTH} to ${MAX_PICTURE_WIDTH}; the height follows`],
+  ['--slide', 'fill a 16:9 slide, by default 1920 pixels wide'],
+  ['--legend', 'name the colours'],
+  ['--brackets', 'bracket headers, structs, batches and records; not with --look diagram'],
+  ['--highlight PATH', 'dim everything but this field or structure'],
+  ['--transparent', 'omit the background'],
   ['--show-secrets', 'show passwords and tokens; by default they are masked'],
   ...READ_HELP,
 ])}
@@ -72,6 +76,11 @@ export const PICTURE: Command = {
     theme: { type: 'string' },
     caption: { type: 'string' },
     width: { type: 'string' },
+    slide: { type: 'boolean' },
+    legend: { type: 'boolean' },
+    brackets: { type: 'boolean' },
+    highlight: { type: 'string' },
+    transparent: { type: 'boolean' },
     'show-secrets': { type: 'boolean' },
   },
   run: picture,
@@ -81,10 +90,12 @@ async function picture(args: Arguments, io: Io): Promise<number> {
   const number = integerOption(args, 'frame', 1, Number.MAX_SAFE_INTEGER)
   const look = choiceOption(args, 'look', PICTURE_LOOKS) ?? 'fields'
   const theme = choiceOption(args, 'theme', THEMES) ?? 'light'
-  const width = integerOption(args, 'width', LEAST_WIDTH, MOST_WIDTH)
+  const width = integerOption(args, 'width', LEAST_WIDTH, MAX_PICTURE_WIDTH)
   const showSecrets = flagOption(args, 'show-secrets')
   const [at, to] = [textOption(args, 'at'), textOption(args, 'to')]
   if (to !== undefined && at === undefined) throw new UsageError('--to needs --at, the first field of the picture')
+  const brackets = flagOption(args, 'brackets')
+  if (brackets && look === 'diagram') throw new UsageError('--brackets needs --look fields')
   const frame = await frameNumber(await readFrames(args, io), number, io)
   if (!frame) return EXIT.broken
 
@@ -96,9 +107,18 @@ async function picture(args: Arguments, io: Io): Promise<number> {
 
   const { layout, part } = at === undefined ? { layout: frame.diagnosis.layout } : partNamed(frame.spaces, at, to)
   const title = titleOf(frame, layout, part)
+  const highlighted = textOption(args, 'highlight')
+  const highlight = highlighted === undefined ? undefined : partNamed([layout], highlighted).part
+  if (highlight && part && (highlight.end <= part.start || highlight.start >= part.end))
+    throw new UsageError(`--highlight ${highlight.name} is outside the fields of --at`)
   const drawn = framePicture(layout, {
     look,
     theme,
+    brackets,
+    highlight,
+    slide: flagOption(args, 'slide'),
+    legend: flagOption(args, 'legend'),
+    transparent: flagOption(args, 'transparent'),
     ...(part && { range: part }),
     caption: textOption(args, 'caption') ?? title,
     ...(width !== undefined && { width }),

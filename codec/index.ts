@@ -100,3 +100,8 @@ export {
 export { sameBytes } from './bytes/byte-arrays.ts'
 export { sameSpec } from './inside/frame-spec.ts'
 export { Source as TextLines } from './input/source.ts'
+export { listClientSettings } from './catalog/client-settings.ts'
+export { encodeScalar } from './bytes/scalars.ts'
+export { unzigzag64, uvarlongAt, varintEnd } from './bytes/varint.ts'
+export { REGION_NAMES } from './layout/shape.ts'
+export { MAX_PICTURE_WIDTH } from './picture/frame-picture.ts'

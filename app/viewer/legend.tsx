@@ -1,16 +1,6 @@
 /** The legend of the seven regions, and of the two shades for lengths and content. */
-import { REGIONS, type Region } from '../../codec/index.ts'
+import { REGION_NAMES, REGIONS } from '../../codec/index.ts'
 import './legend.css'
-
-const REGION_NAMES: Readonly<Record<Region, string>> = {
-  frame: 'frame',
-  header: 'rpc header',
-  request: 'request body',
-  batch: 'RecordBatch',
-  record: 'Record',
-  response: 'response body',
-  tags: 'tagged_fields',
-}
 
 export function Legend() {
   return (

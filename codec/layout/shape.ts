@@ -6,6 +6,16 @@ import type { Tape } from './tape.ts'
 export const REGIONS = ['frame', 'header', 'request', 'batch', 'record', 'response', 'tags'] as const
 export type Region = (typeof REGIONS)[number]
 
+export const REGION_NAMES: Readonly<Record<Region, string>> = {
+  frame: 'frame',
+  header: 'rpc header',
+  request: 'request body',
+  batch: 'RecordBatch',
+  record: 'Record',
+  response: 'response body',
+  tags: 'tagged_fields',
+}
+
 /**
  * How the bytes of a row become a value; `none` for groups and for bytes that were not read. `uvarlong` to `double` are
  * the encodings of Protocol Buffers: varints of 64 bits without a sign and in two's complement, and little-endian

@@ -73,7 +73,10 @@ export function darkColours(): Map<string, string> {
 }
 
 /** The colours of a field. */
-export const coloursOf = (
+export function coloursOf(
   colours: Colours,
-  part: { readonly region: Region; readonly isUnread?: boolean },
-): RegionColours => (part.isUnread === true ? colours.unread : colours.regions[part.region])
+  part: { readonly region: Region; readonly isUnread?: boolean; readonly isHighlighted?: boolean },
+): RegionColours {
+  const own = part.isUnread === true ? colours.unread : colours.regions[part.region]
+  return part.isHighlighted === false ? region(colours.paper, colours.paper, own.prefix, colours.dim) : own
+}

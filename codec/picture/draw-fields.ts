@@ -17,33 +17,85 @@ const VALUE_HEIGHT = 20
 const GAP = { x: 8, y: 18 }
 /** Lines of bytes that a field has; the rest is left out. */
 const MOST_LINES = 4
+const DENSE = { maxBytes: 8, gap: 4 }
+const BRACKET = { pitch: 9, arm: 6, stroke: 1.5, labelHeight: 16 }
 
 /** Draws the parts from the top of the area on; returns where they end. */
 export function drawFields(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: Shape[]): number {
-  const { left, top, width } = area
-  const bytesInLine = Math.floor((width - 2 * PADDING) / PITCH)
-  let [x, y, height] = [left, top, 0]
+  const { left, top, width, isDense = false } = area
+  const lines: (Column & { readonly x: number })[][] = []
+  let [x, labelEnd] = [left, left]
   for (const [i, part] of parts.entries()) {
-    const bytes = byteLines(part, bytesInLine)
-    const name = fittingText(part.name, width, NAME)
-    const value = fittingText(part.value, width, VALUE)
-    const own = Math.max(bytes[0]!.pairs.length * PITCH + 2 * PADDING, textWidth(name, NAME), textWidth(value, VALUE))
+    const column = measureColumn(part, area)
+    const labelWidth = textWidth(column.label, NAME)
+    if (labelWidth > 0) x = Math.max(x, labelEnd)
     // Each element of a list begins a line, and so does what follows the last one.
-    const isNext = i > 0 && part.element !== parts[i - 1]!.element
-    if (isNext || x + own > left + width) [x, y, height] = [left, y + (x > left ? height + GAP.y : 0), 0]
-    const inks = coloursOf(colours, part)
-    const text = (words: string, look: Pick<Text, 'font' | 'size'>, baseline: number, fill: string): void => {
-      if (words !== '') shapes.push({ text: words, ...look, x, y: baseline, fill })
+    const isNext = i === 0 || (!isDense && part.element !== parts[i - 1]!.element)
+    if (isNext || x + Math.max(column.width, labelWidth) > left + width) {
+      lines.push([])
+      x = labelEnd = left
     }
-    text(name, NAME, y + 13, inks.text)
-    const bottom = drawBytes(bytes, { x, y: y + NAME_HEIGHT }, inks, colours.ink, shapes)
-    const boxWidth = bytes.at(-1)!.pairs.length * PITCH + 2 * PADDING
-    shapes.push({ x, y: bottom, width: boxWidth, height: UNDERLINE, fill: inks.line })
-    text(value, VALUE, bottom + UNDERLINE + 15, colours.dim)
-    x += own + GAP.x
-    height = Math.max(height, bottom + UNDERLINE + VALUE_HEIGHT - y)
+    lines.at(-1)!.push({ ...column, x })
+    if (labelWidth > 0) labelEnd = x + labelWidth + GAP.x
+    x += column.width + GAP.x
   }
-  return y + height
+  return lines.reduce((bottom, line, i) => {
+    const gap = i === 0 ? 0 : isDense ? DENSE.gap : GAP.y
+    const y = bottom + gap + (line.some(({ label }) => label !== '') ? BRACKET.labelHeight : 0)
+    return Math.max(...line.map((column) => drawColumn(column, column.x, y, colours, shapes)))
+  }, top)
+}
+
+/** `1 element (N+1)`, or a zigzag delta without what it adds up to. */
+const shorten = (value: string): string =>
+  /^-?\d/.test(value) ? value.replace('stored as ', '').replace(/\), .*/, ')') : value
+
+type Column = ReturnType<typeof measureColumn>
+
+function measureColumn(part: ShownPart, { width, isDense = false }: Area) {
+  const { label = '', opens = [], closes = [] } = part.brackets ?? {}
+  const bracketsWidth = (opens.length + closes.length) * BRACKET.pitch
+  const room = Math.max(width - bracketsWidth, 2 * PITCH)
+  const bytesInLine = Math.floor((room - 2 * PADDING) / PITCH)
+  const isShort = isDense && part.isHighlighted !== true
+  const bytes = byteLines(part, bytesInLine, isShort ? DENSE.maxBytes : bytesInLine * MOST_LINES)
+  const name = fittingText(part.name, room, NAME)
+  const value = fittingText(isShort ? shorten(part.value) : part.value, room, VALUE)
+  const own = Math.max(bytes[0]!.pairs.length * PITCH + 2 * PADDING, textWidth(name, NAME), textWidth(value, VALUE))
+  return { part, bytes, name, value, opens, closes, label: fittingText(label, width, NAME), width: own + bracketsWidth }
+}
+
+/** Returns where the column ends. */
+function drawColumn(column: Column, left: number, y: number, colours: Colours, shapes: Shape[]): number {
+  const { part, bytes, name, value, label, opens, closes, width } = column
+  const inks = coloursOf(colours, part)
+  const x = left + opens.length * BRACKET.pitch
+  const text = (words: string, look: Pick<Text, 'font' | 'size'>, baseline: number, fill: string, from = x): void => {
+    if (words !== '') shapes.push({ text: words, ...look, x: from, y: baseline, fill })
+  }
+  text(label, NAME, y - 4, colours.ink, left)
+  text(name, NAME, y + 13, inks.text)
+  const bottom = drawBytes(
+    bytes,
+    { x, y: y + NAME_HEIGHT },
+    inks,
+    part.isHighlighted === false ? colours.dim : colours.ink,
+    shapes,
+  )
+  const boxWidth = bytes.at(-1)!.pairs.length * PITCH + 2 * PADDING
+  shapes.push({ x, y: bottom, width: boxWidth, height: UNDERLINE, fill: part.isHighlighted ? colours.ink : inks.line })
+  text(value, VALUE, bottom + UNDERLINE + 15, colours.dim)
+  const end = bottom + UNDERLINE + VALUE_HEIGHT
+  const { pitch, arm, stroke } = BRACKET
+  const bracket = (from: number, stem: number, fill: string): void => {
+    shapes.push({ x: from + stem, y, width: stroke, height: end - y, fill })
+    for (const armTop of [y, end - stroke]) shapes.push({ x: from, y: armTop, width: arm, height: stroke, fill })
+  }
+  opens.forEach((region, i) => bracket(left + i * pitch, 0, colours.regions[region].line))
+  closes.forEach((region, i) =>
+    bracket(left + width - arm - (closes.length - 1 - i) * pitch, arm - stroke, colours.regions[region].line),
+  )
+  return end
 }
 
 interface ByteLine {
@@ -53,8 +105,8 @@ interface ByteLine {
 }
 
 /** The bytes of a part in lines. */
-function byteLines({ start, content, end, pairs }: ShownPart, bytesInLine: number): ByteLine[] {
-  const most = start + bytesInLine * MOST_LINES
+function byteLines({ start, content, end, pairs }: ShownPart, bytesInLine: number, maxBytes: number): ByteLine[] {
+  const most = start + maxBytes
   const shown = pairs(start, Math.min(end, most))
   const all = end > most ? [...shown.slice(0, -1), ' …'] : shown
   return Array.from({ length: Math.ceil(all.length / bytesInLine) }, (_, line) => {

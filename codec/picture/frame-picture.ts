@@ -3,13 +3,16 @@ import type { Range } from '../bytes/range.ts'
 import { visibleText } from '../bytes/visible-text.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
+import { REGION_NAMES } from '../layout/shape.ts'
 import { plural } from '../output/format-value.ts'
 import { specWords } from '../output/spec-words.ts'
-import { COLOURS, darkColours, type Theme } from './colours.ts'
+import { addBrackets } from './brackets.ts'
+import { COLOURS, darkColours, type Colours, type Theme } from './colours.ts'
 import { drawDiagram } from './draw-diagram.ts'
 import { drawFields } from './draw-fields.ts'
-import { textLines, textWidth, type Picture, type Shape } from './shapes.ts'
-import { shownParts } from './shown-parts.ts'
+import { textLines, textWidth, type Area, type Picture, type Shape } from './shapes.ts'
+import { shownParts, type ShownPart } from './shown-parts.ts'
+import { fitSlide, type Drawing } from './slide.ts'
 
 /** `fields` has the name above the bytes and the value below them; `diagram` has rows of 32 bits. */
 export const PICTURE_LOOKS = ['fields', 'diagram'] as const
@@ -24,12 +27,25 @@ export interface PictureOptions {
   readonly caption?: string
   /** In pixels; at least `LEAST_WIDTH`. Without it a picture of few fields is narrower than one of many. The height follows. */
   readonly width?: number
+  /** Scales the picture to fill a 16:9 slide, by default 1920 pixels wide. */
+  readonly slide?: boolean
+  /** Names the colours that the picture uses. */
+  readonly legend?: boolean
+  /** Brackets around headers, structs, batches and records, in the look `fields`. */
+  readonly brackets?: boolean
+  /** Dims the fields outside these bytes. */
+  readonly highlight?: Range
+  /** Omits the background. */
+  readonly transparent?: boolean
   readonly showSecrets?: boolean
   /** The secret bytes, if they are not only those that the layout itself knows. */
   readonly secrets?: readonly Range[]
 }
 
 export const LEAST_WIDTH = 320
+export const MAX_PICTURE_WIDTH = 4000
+/** A slide with more fields is drawn densely. */
+const MAX_ROOMY_PARTS = 24
 const WIDTH = 760
 const MARGIN = 20
 const CAPTION = { font: 'sans', size: 14 } as const
@@ -37,13 +53,31 @@ const CAPTION_LINE = 20
 
 /** Passwords and tokens are asterisks unless `showSecrets` is set. */
 export function framePicture(layout: Layout, options: PictureOptions = {}): Picture {
-  const { look = 'fields', theme = 'light', caption = '', showSecrets = false } = options
-  let width = Math.max(LEAST_WIDTH, options.width ?? WIDTH)
+  const { theme = 'light', caption = '', showSecrets = false, highlight } = options
   const colours = COLOURS[theme === 'both' ? 'light' : theme]
   const range = options.range ?? { start: 0, end: layout.bytes.length }
-  const parts = shownParts(layout, range, showSecrets, options.secrets)
+  let parts = shownParts(layout, range, showSecrets, options.secrets)
+  if (options.brackets) parts = addBrackets(layout, parts)
+  if (highlight)
+    parts = parts.map((part) => ({ ...part, isHighlighted: part.start < highlight.end && part.end > highlight.start }))
   const title = visibleText(caption.trim())
-  const area = { left: MARGIN, top: MARGIN, width: width - 2 * MARGIN }
+  const draw = (width?: number): Drawing => drawContent(parts, colours, title, { ...options, width })
+  const wanted = options.width === undefined ? undefined : Math.max(LEAST_WIDTH, options.width)
+  const { width, height, shapes } = options.slide ? fitSlide(draw, wanted) : draw(wanted)
+  const paper = { x: 0, y: 0, width, height, fill: colours.paper }
+  const visible = options.transparent ? shapes.filter(({ fill }) => fill !== colours.paper) : [paper, ...shapes]
+  return { width, height, title, shapes: visible, ...(theme === 'both' && { darkFills: darkColours() }) }
+}
+
+function drawContent(parts: readonly ShownPart[], colours: Colours, title: string, options: PictureOptions): Drawing {
+  const { look = 'fields', slide = false } = options
+  let width = options.width ?? WIDTH
+  const area = {
+    left: MARGIN,
+    top: MARGIN,
+    width: width - 2 * MARGIN,
+    isDense: slide && parts.length > MAX_ROOMY_PARTS,
+  }
   const shapes: Shape[] = []
   let bottom = (look === 'fields' ? drawFields : drawDiagram)(parts, colours, area, shapes)
   if (options.width === undefined && look === 'fields') {
@@ -51,6 +85,7 @@ export function framePicture(layout: Layout, options: PictureOptions = {}): Pict
     width = Math.ceil(Math.min(width, Math.max(LEAST_WIDTH, needed + 2 * MARGIN)))
     area.width = width - 2 * MARGIN
   }
+  if (options.legend) bottom = drawLegend(parts, colours, { ...area, top: bottom + 10 }, shapes)
   if (title !== '') {
     bottom += 14
     shapes.push({ x: MARGIN, y: bottom, width: area.width, height: 1, fill: colours.rule })
@@ -59,9 +94,21 @@ export function framePicture(layout: Layout, options: PictureOptions = {}): Pict
       shapes.push({ text, ...CAPTION, x: MARGIN, y: bottom, fill: colours.dim })
     }
   }
-  const height = Math.ceil(bottom + MARGIN - 2)
-  const paper = { x: 0, y: 0, width, height, fill: colours.paper }
-  return { width, height, title, shapes: [paper, ...shapes], ...(theme === 'both' && { darkFills: darkColours() }) }
+  return { width, height: Math.ceil(bottom + MARGIN - 2), shapes }
+}
+
+/** Returns where the legend ends. */
+function drawLegend(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: Shape[]): number {
+  let [x, y] = [area.left, area.top]
+  for (const region of new Set(parts.map((part) => part.region))) {
+    const text = REGION_NAMES[region]
+    const width = textWidth(text, CAPTION) + 8
+    if (x + width > area.left + area.width) [x, y] = [area.left, y + CAPTION_LINE + 4]
+    shapes.push({ x, y, width, height: CAPTION_LINE, fill: colours.regions[region].tint })
+    shapes.push({ text, ...CAPTION, x: x + width / 2, y: y + 15, fill: colours.ink, isCentred: true })
+    x += width + 6
+  }
+  return y + CAPTION_LINE
 }
 
 /** The right edge of a shape that is not centred. */

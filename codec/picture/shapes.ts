@@ -18,6 +18,8 @@ export interface Area {
   readonly left: number
   readonly top: number
   readonly width: number
+  /** Saves height: array elements share lines, and long fields are truncated. */
+  readonly isDense?: boolean
 }
 
 export interface Box {

@@ -2,6 +2,7 @@
 import type { Range } from '../bytes/range.ts'
 import type { Layout } from '../layout/layout.ts'
 import { hexPairs, secretsIn } from '../layout/secrets.ts'
+import type { Region } from '../layout/shape.ts'
 import { plural } from '../output/format-value.ts'
 import { frameParts, type FramePart } from './frame-parts.ts'
 
@@ -11,6 +12,10 @@ const MOST_PARTS = 120
 export interface ShownPart extends FramePart {
   /** Two characters for each byte in a range of the frame. */
   readonly pairs: (start: number, end: number) => readonly string[]
+  /** Set on all parts of a picture that has a highlight. */
+  readonly isHighlighted?: boolean
+  /** The structures that begin and end with this part, from left to right. */
+  readonly brackets?: { readonly label: string; readonly opens: readonly Region[]; readonly closes: readonly Region[] }
 }
 
 /** The parts in a range. */

@@ -29,7 +29,7 @@ function shapeText(shape: Shape): string {
   const weight = isBold === true ? ' font-weight="600"' : ''
   const anchor = isCentred === true ? ' text-anchor="middle"' : ''
   const length = textLength === undefined ? '' : ` textLength="${number(textLength)}"`
-  return `<text x="${x}" y="${y}"${family} font-size="${String(size)}"${weight}${anchor}${length} fill="${fill}">${escaped(text)}${more ? moreText(more) : ''}</text>`
+  return `<text x="${x}" y="${y}"${family} font-size="${number(size)}"${weight}${anchor}${length} fill="${fill}">${escaped(text)}${more ? moreText(more) : ''}</text>`
 }
 
 const moreText = ({ text, fill }: { readonly text: string; readonly fill: string }): string =>

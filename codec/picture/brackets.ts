@@ -1,0 +1,25 @@
+/** Where headers, structs, batches and records begin and end among the fields of a picture. */
+import type { Layout } from '../layout/layout.ts'
+import type { Region } from '../layout/shape.ts'
+import type { ShownPart } from './shown-parts.ts'
+
+/** Adds a pair of brackets for each structure that is shown whole. Arrays get none: their elements have them. */
+export function addBrackets(layout: Layout, parts: readonly ShownPart[]): ShownPart[] {
+  const isStructure = (row: number): boolean =>
+    row > 0 &&
+    !layout.isLeaf(row) &&
+    ['struct', 'none'].includes(layout.shape(row).code) &&
+    layout.start(row) >= parts[0]!.start &&
+    layout.end(row) <= parts.at(-1)!.end
+  const regionOf = (row: number): Region => layout.shape(row).region
+  const nameOf = (row: number): string => layout.path(row).split('.').at(-1)!
+  return parts.map((part) => {
+    const around = layout.lineage(part.row).filter((row) => isStructure(row) && layout.end(row) >= part.end)
+    const opened = around.filter((row) => layout.start(row) === part.start)
+    const closed = around.filter((row) => layout.end(row) === part.end).reverse()
+    return {
+      ...part,
+      brackets: { label: opened.map(nameOf).join(' › '), opens: opened.map(regionOf), closes: closed.map(regionOf) },
+    }
+  })
+}
