@@ -4,11 +4,12 @@ import { defineConfig } from 'vite'
 import apis from './codec/catalog/apis.json' with { type: 'json' }
 import { contentSecurityPolicy } from './scripts/site/content-security-policy.ts'
 import { LIBRARY_ALIASES } from './scripts/site/library-aliases.ts'
+import { manualPages } from './scripts/site/manual.ts'
 import { staticPages } from './scripts/site/static-pages.ts'
 
 export default defineConfig({
   base: './',
-  plugins: [react(), contentSecurityPolicy(), staticPages(apis)],
+  plugins: [react(), manualPages(), contentSecurityPolicy(), staticPages(apis)],
   resolve: { alias: LIBRARY_ALIASES },
   // Otherwise each worker would contain the schema parsers, and not load them on demand.
   // No chunk may import a worker's entry, which WebKit would run a second time.

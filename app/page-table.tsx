@@ -32,5 +32,16 @@ export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PagePr
       'The releases',
       asPage,
     ),
+    reference: lazyPart(
+      async () => (await import('./pages/reference/reference-page.tsx')).loadReferencePage(),
+      'The reference',
+      asPage,
+    ),
+    manual: lazyPart(async () => (await import('./pages/manual/manual-page.tsx')).default, 'The manual', asPage),
+    exercises: lazyPart(
+      async () => (await import('./pages/exercises/exercises-page.tsx')).default,
+      'This exercise',
+      asPage,
+    ),
     unknown: UnknownPage,
   }

@@ -2,6 +2,9 @@
 import { renderToStaticMarkup, renderToString } from 'react-dom/server'
 import { getApi, loadWords } from '../codec/index.ts'
 import { Reference } from './pages/api/reference.tsx'
+import { EXERCISE_PAGES } from './pages/exercises/exercises.ts'
+import { MANUAL } from './pages/manual/manual-page.tsx'
+import { REFERENCE, type Section } from './text/reference/articles.ts'
 import { provideSummary } from './text/use-words.ts'
 import { App } from './app.tsx'
 import { PAGES } from './page-table.tsx'
@@ -32,10 +35,16 @@ export async function renderPage(page: 'front' | 'compare' | 'releases'): Promis
   return { html: renderToString(<App />) }
 }
 
-/** A lesson. */
-export async function renderLesson(chapter?: string): Promise<RenderedPage> {
-  await PAGES.lesson.preload?.()
-  beginVisits({ document: '', route: { page: 'lesson', chapter } })
+export const ARTICLES = [
+  ['reference', REFERENCE],
+  ['manual', MANUAL],
+  ['exercises', EXERCISE_PAGES],
+] as const
+
+/** A lesson, or an article of a section. */
+export async function renderChapter(page: 'lesson' | Section, chapter?: string): Promise<RenderedPage> {
+  await PAGES[page].preload?.()
+  beginVisits({ document: '', route: { page, chapter } })
   return { html: renderToString(<App />) }
 }
 

@@ -112,7 +112,7 @@ test('each chapter has its frame, and its links lead to pages that exist', async
   const titles = await Promise.all(chapters.map((link) => link.innerText()))
   expect(titles).toHaveLength(8)
   for (const title of titles) {
-    await page.goto('learn/')
+    // The first is in the list, and each chapter links to the next.
     await page.getByRole('link', { name: title, exact: true }).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
     await expect(page.getByRole('region', { name: /^\w+ (request|response)$/ })).toBeVisible()

@@ -27,6 +27,14 @@ test('after the first visit every page works without a network', async ({ page, 
   await expectHex(page, 'request', '0000001e 002f 0000 00000000 0000 000473686f70 00000001 0000 00000001 00000000')
   await page.getByRole('button', { name: 'About' }).click()
   await expect(page.getByText('Who sends it')).toBeVisible()
+  for (const [path, text] of [
+    ['reference/types/', 'Byte order'],
+    ['manual/cli/', 'picture'],
+    ['exercises/repair/', 'Request'],
+  ] as const) {
+    await page.goto(path)
+    await expect(page.getByRole('heading', { name: text })).toBeVisible()
+  }
   await page.goto('api/Fetch/?v=4')
   await expect(page.getByRole('radio', { name: /^Version 4\b/ })).toBeChecked()
   await expect(grid(page, 'response')).toBeVisible()

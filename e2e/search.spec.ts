@@ -93,11 +93,13 @@ test('an error code says what it means and where it occurs', async ({ page }) =>
   await page.keyboard.type('UNKNOWN_TOPIC_ID')
   await expect(page.getByRole('option').first()).toContainText('UNKNOWN_TOPIC_ID')
   await page.keyboard.press('Enter')
-  const dialog = page.getByRole('dialog', { name: '100 UNKNOWN_TOPIC_ID' })
-  await expect(dialog).toContainText('Retriable.')
-  await expect(dialog).toContainText('The Java exception is UnknownTopicIdException.')
-  await dialog.getByRole('link', { name: 'Fetch', exact: true }).click()
-  await expect(dialog).toBeHidden()
+  const entry = page.locator('#UNKNOWN_TOPIC_ID')
+  await expect(page).toHaveURL(/reference\/errors\/#UNKNOWN_TOPIC_ID$/)
+  await expect(entry).toBeInViewport()
+  await expect(entry).toContainText('Retriable.')
+  await expect(entry).toContainText('The Java exception is UnknownTopicIdException.')
+  await entry.getByRole('link', { name: 'Fetch', exact: true }).click()
+  await expect(entry).toBeHidden()
   await expect(page.getByRole('heading', { level: 1, name: 'Fetch' })).toBeVisible()
   await expect(row(page, 'response', 'body.Responses[0].Partitions[0].ErrorCode')).toHaveAttribute(
     'aria-selected',
@@ -105,13 +107,13 @@ test('an error code says what it means and where it occurs', async ({ page }) =>
   )
 })
 
-test('an error is found by its old name, which its dialog has too', async ({ page }) => {
+test('an error is found by its old name, which its entry has too', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await page.keyboard.press('/')
   await page.keyboard.type('NOT_LEADER_FOR_PARTITION')
   await page.getByRole('option', { name: /NOT_LEADER_OR_FOLLOWER/ }).click()
-  const dialog = page.getByRole('dialog', { name: '6 NOT_LEADER_OR_FOLLOWER' })
-  await expect(dialog).toContainText('NotLeaderOrFollowerException. Its old name is NOT_LEADER_FOR_PARTITION.')
+  const entry = page.locator('#NOT_LEADER_OR_FOLLOWER')
+  await expect(entry).toContainText('NotLeaderOrFollowerException. Its old name is NOT_LEADER_FOR_PARTITION.')
 })
 
 test('ideas lead to a place where they can be seen', async ({ page }) => {

@@ -47,7 +47,9 @@ function build() {
 /** The top-level folders and configuration files, without the logs and tarballs that collect beside them. */
 function listSources() {
   return readdirSync('.', { withFileTypes: true })
-    .filter((entry) => (entry.isDirectory() ? !entry.name.startsWith('.') : /\.(m?[jt]s|json|html)$/.test(entry.name)))
+    .filter((entry) =>
+      entry.isDirectory() ? !entry.name.startsWith('.') : /\.(m?[jt]s|json|html)$|^README\.md$/.test(entry.name),
+    )
     .map(({ name }) => name)
 }
 

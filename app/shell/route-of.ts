@@ -7,7 +7,7 @@ import { rootUrl } from './root-url.ts'
 export type Route =
   | { readonly page: 'front' | 'paste' | 'compare' | 'releases' }
   | { readonly page: 'api'; readonly name: string }
-  | { readonly page: 'lesson'; readonly chapter: string | undefined }
+  | { readonly page: 'lesson' | 'reference' | 'manual' | 'exercises'; readonly chapter: string | undefined }
   | { readonly page: 'unknown'; readonly wanted: string }
 
 /** The version that a page opens at when the address has none: the newest that is stable. */
@@ -29,6 +29,8 @@ export function routeOf(url: URL, root: URL = rootUrl): Route {
   const name = parts[1]
   if (name === undefined && (parts[0] === 'compare' || parts[0] === 'releases')) return { page: parts[0] }
   if (parts[0] === 'learn' && parts.length < 3) return { page: 'lesson', chapter: name }
+  if ((parts[0] === 'reference' || parts[0] === 'manual' || parts[0] === 'exercises') && parts.length < 3)
+    return { page: parts[0], chapter: name }
   if (parts[0] === 'api' && parts.length === 2 && name !== undefined) return { page: 'api', name: decode(name) }
   return { page: 'unknown', wanted: decode(path) }
 }

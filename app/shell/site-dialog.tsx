@@ -4,7 +4,6 @@ import type { DialogName } from '../ui/view-store.ts'
 import { ApiDrawer } from './apis/api-drawer.tsx'
 import { PasteBox } from './paste/paste-box.tsx'
 import { SchemaDialog } from './schemas/schema-dialog.tsx'
-import { ErrorDialog } from './search/error-dialog.tsx'
 import { ShortcutsDialog } from './shortcuts-dialog.tsx'
 
 interface SiteDialogProps {
@@ -19,8 +18,6 @@ export function SiteDialog({ name, current, onClose }: SiteDialogProps) {
   switch (name) {
     case 'apis':
       return <ApiDrawer current={current} onClose={onClose} />
-    case 'error':
-      return <ErrorDialog onClose={onClose} />
     case 'schemas':
       return <SchemaDialog onClose={onClose} />
     case 'help':

@@ -2,6 +2,7 @@
 import { SearchBox } from './search/search-box.tsx'
 import { showPasteBox } from './paste/show-paste-box.ts'
 import { FRONT_HREF } from './router.ts'
+import { SiteLinks } from './site-links.tsx'
 import { useView, type Theme } from '../ui/view-store.ts'
 import { Button, IconButton } from '../ui/button.tsx'
 import { Segmented, type SegmentedOption } from '../ui/segmented.tsx'
@@ -29,7 +30,7 @@ export function TopBar({ current }: TopBarProps) {
       <IconButton
         className="topbar-menu"
         icon="menu"
-        label="Show all APIs"
+        label="Show all APIs and pages"
         aria-haspopup="dialog"
         onClick={() => openDialog('apis')}
       />
@@ -40,6 +41,7 @@ export function TopBar({ current }: TopBarProps) {
         <span data-region="record">ope</span>
       </a>
       <SearchBox id="search" />
+      <SiteLinks />
       <div className="topbar-acts">
         <Button
           icon="paste"

@@ -5,7 +5,7 @@ import { recall, remember } from './local-memory.ts'
 
 export type Theme = 'system' | 'light' | 'dark'
 /** The dialogs that any page can open. */
-export type DialogName = 'apis' | 'error' | 'help' | 'paste' | 'schemas' | 'share'
+export type DialogName = 'apis' | 'help' | 'paste' | 'schemas' | 'share'
 
 export interface ViewState {
   /** The reader's choice of colours; `system` follows the device. */
@@ -16,8 +16,6 @@ export interface ViewState {
   readonly foldedGroups: readonly string[]
   /** The dialog that is open, or null. */
   readonly dialog: DialogName | null
-  /** The error code that the dialog about errors explains. */
-  readonly errorCode: number
   /** Whether passwords and tokens are shown. */
   readonly secretsShown: boolean
   /** Whether the descriptions in trees wrap, instead of ending in an ellipsis. */
@@ -43,7 +41,6 @@ function createViewStore() {
     theme: 'system',
     railOpen: true,
     foldedGroups: FOLDED_AT_FIRST,
-    errorCode: 0,
     dialog: null,
     secretsShown: false,
     wrapsDescriptions: false,

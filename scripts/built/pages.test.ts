@@ -13,9 +13,20 @@ import {
   type ApiInfo,
   type FieldSchema,
 } from '../../codec/index.ts'
+import { EXERCISE_PAGES } from '../../app/pages/exercises/exercises.ts'
+import { articleHref, REFERENCE } from '../../app/text/reference/articles.ts'
 import { LESSONS } from '../../app/text/lessons.ts'
 import { policyViolations } from '../site/content-security-policy.ts'
 import { SITE, filesNamedBy, pagePaths, readPage } from './site-files.ts'
+
+/** All pages with content, except those of APIs. */
+const OTHER_PAGES = [
+  ...['', 'learn/', 'compare/', 'releases/', 'manual/'],
+  ...LESSONS.map(({ id }) => `learn/${id}/`),
+  ...REFERENCE.map(({ id }) => articleHref('reference', id)),
+  ...EXERCISE_PAGES.map(({ id }) => articleHref('exercises', id)),
+  ...readdirSync('docs').flatMap((file) => (file.endsWith('.md') ? `manual/${file.slice(0, -3)}/` : [])),
+]
 
 const pageOf = ({ name }: ApiInfo): string => `api/${name}/index.html`
 /** What a reader sees of a part of a page. */
@@ -30,13 +41,13 @@ const textOf = (html: string): string =>
     .replaceAll(/\s+/g, ' ')
 
 describe('the pages', () => {
-  it('are the front page, one per API and lesson, one for wrong addresses, and one for the time without a network', () => {
+  it('are the front page, one per API, lesson and article, one for wrong addresses, and one for the time without a network', () => {
     const apis = readdirSync('codec/catalog/messages').flatMap((file) => /^(.*)Request\.json$/.exec(file)?.[1] ?? [])
     expect(apis).toContain('Fetch')
     const expected = [
-      ...['404.html', 'index.html', 'offline.html', 'learn/index.html'],
-      ...apis.map((name) => `api/${name}/index.html`),
-      ...LESSONS.map(({ id }) => `learn/${id}/index.html`),
+      '404.html',
+      'offline.html',
+      ...[...OTHER_PAGES, ...apis.map((name) => `api/${name}/`)].map((path) => `${path}index.html`),
     ]
     expect(pagePaths().sort()).toEqual(expected.sort())
   })
@@ -54,6 +65,17 @@ describe('the pages', () => {
         page,
       ).toEqual([])
     }
+  })
+
+  it('link only to entries of the reference and the manual that are in their HTML', () => {
+    const links = new Set(
+      pagePaths().flatMap((page) => readPage(page).match(/(?<=href=")(reference|manual)\/[^"#]*#[^"]+/g) ?? []),
+    )
+    expect(links).toContain('reference/types/#big-endian')
+    const broken = [...links]
+      .map((link) => link.split('#'))
+      .filter(([path, id]) => !readPage(`${path!}index.html`).includes(` id="${id!}"`))
+    expect(broken).toEqual([])
   })
 
   it('each have a title and a description of their own', () => {
@@ -141,14 +163,7 @@ describe('for search engines and previews of links', () => {
   it('the sitemap names every page that has content', () => {
     const sitemap = readFileSync(join(SITE, 'sitemap.xml'), 'utf8')
     const named = [...sitemap.matchAll(/<loc>https?:\/\/[^/<]+\/([^<]*)<\/loc>/g)].map(([, path]) => path)
-    expect(named.sort()).toEqual(
-      [
-        '',
-        'learn/',
-        ...LESSONS.map(({ id }) => `learn/${id}/`),
-        ...listApis().map(({ name }) => `api/${name}/`),
-      ].sort(),
-    )
+    expect(named.sort()).toEqual([...OTHER_PAGES, ...listApis().map(({ name }) => `api/${name}/`)].sort())
   })
 
   it('every page of an API names its own address and the picture', () => {

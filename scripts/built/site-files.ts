@@ -21,7 +21,9 @@ export const readPage = (path: string): string => readFileSync(join(SITE, path),
  */
 export function filesNamedBy(page: string): string[] {
   const html = readPage(page)
-  const names = [...html.matchAll(/<(?!base\b)\w[^>]*\s(?:src|href)="([^"#?]*)/g)].map(([, name = '']) => name)
+  const names = [...html.matchAll(/<(?!base\b)\w[^>]*\s(?:src|href)="(?!https:|data:)([^"#?]*)/g)].map(
+    ([, name = '']) => name,
+  )
   const [, base = ''] = /<base href="([^"]*)"/.exec(html) ?? []
   return names.map((name) => join(SITE, dirname(page), base, name))
 }

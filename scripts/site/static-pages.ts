@@ -6,8 +6,10 @@ import react from '@vitejs/plugin-react'
 import { build, minify, type Plugin, type ResolvedConfig } from 'vite'
 import type * as Renderer from '../../app/render-page.tsx'
 import { LESSONS, STORY } from '../../app/text/lessons.ts'
+import { articleHref } from '../../app/text/reference/articles.ts'
 import { filesOf } from './bundle-files.ts'
 import { policyViolations } from './content-security-policy.ts'
+import { manualPages } from './manual.ts'
 import { OFFLINE_PAGE, offlineWorker } from './offline-files.ts'
 
 /** What is different in each page; the rest is the HTML of the built front page. */
@@ -107,7 +109,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
     async writeBundle(_, bundle) {
       const folder = resolve(config.root, config.build.outDir)
       const template = await readFile(join(folder, 'index.html'), 'utf8')
-      const { renderApi, renderLesson, renderPage } = await loadRenderer(config.root)
+      const { ARTICLES, renderApi, renderChapter, renderPage } = await loadRenderer(config.root)
       const pages = new Map<string, string>()
       const front = filesOf(bundle, /\/main\.tsx$/, /\/front-page\.tsx$/)
       const frontPage = pageFrom(template, {
@@ -142,7 +144,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
           path,
           base: id === undefined ? '../' : '../../',
           styles: lesson.styles,
-          root: (await renderLesson(id)).html,
+          root: (await renderChapter('lesson', id)).html,
         })
         pages.set(`${path}index.html`, page)
       }
@@ -150,6 +152,19 @@ export function staticPages(apis: readonly Api[]): Plugin {
         const { styles } = filesOf(bundle, /\/main\.tsx$/, new RegExp(`/${page}-page\\.tsx$`))
         const root = (await renderPage(page)).html
         pages.set(`${page}/index.html`, pageFrom(template, { ...parts, path: `${page}/`, base: '../', styles, root }))
+      }
+      for (const [section, articles] of ARTICLES) {
+        const { styles } = filesOf(bundle, /\/main\.tsx$/, new RegExp(`/${section}-page\\.tsx$`))
+        for (const { id, title, about } of articles) {
+          const path = articleHref(section, id)
+          const root = (await renderChapter(section, id)).html
+          const head = {
+            title: `${title} · Wirescope ${section}`,
+            description: about,
+            base: id === '' ? '../' : '../../',
+          }
+          pages.set(`${path}index.html`, pageFrom(template, { ...head, path, styles, root }))
+        }
       }
       pages.set('404.html', pageForWrongAddress(template, WRONG_ADDRESS))
       pages.set(OFFLINE_PAGE, pageFrom(template, { ...WITHOUT_NETWORK, base: './' }))
@@ -186,7 +201,7 @@ async function loadRenderer(root: string): Promise<typeof Renderer> {
     root,
     configFile: false,
     logLevel: 'error',
-    plugins: [react()],
+    plugins: [react(), manualPages()],
     build: { ssr: 'app/render-page.tsx', outDir, emptyOutDir: true, target: 'es2022' },
   })
   return (await import(pathToFileURL(join(outDir, 'render-page.js')).href)) as typeof Renderer

@@ -11,6 +11,7 @@ import {
   type Words,
 } from '../../../codec/index.ts'
 import { lessonHref, RELEASES_HREF } from '../../shell/router.ts'
+import { linkKips } from '../../text/kip-links.tsx'
 import { lessonsFor, STORY } from '../../text/lessons.ts'
 import { changeSummary } from './change-words.ts'
 
@@ -32,7 +33,7 @@ export function Reference({ api, words, children }: ReferenceProps) {
     <>
       <h2>What {name} is for</h2>
       <p>{about ?? summary}</p>
-      <p className="reference-since">{sinceWords(since, kip)}</p>
+      <p className="reference-since">{linkKips(sinceWords(since, kip))}</p>
       <h2>Who sends it</h2>
       <p>{sentBy}</p>
       {children}
@@ -51,7 +52,10 @@ export function Reference({ api, words, children }: ReferenceProps) {
           <Terms
             terms={errors.map(({ code, name, why }) => [
               <>
-                <code>{name}</code> ({code})
+                <a href={`reference/errors/#${name}`}>
+                  <code>{name}</code>
+                </a>{' '}
+                ({code})
               </>,
               why,
             ])}

@@ -1,18 +1,9 @@
 /** One frame or one field in the page of somebody else, with a link back. */
-import { useLayoutEffect, useState, type ComponentType, type ReactNode } from 'react'
-import {
-  bySeverity,
-  captionFor,
-  formatProblem,
-  frameParts,
-  isBroken,
-  type Layout,
-  type Problem,
-} from '../../../codec/index.ts'
+import { useLayoutEffect, type ComponentType, type ReactNode } from 'react'
+import { captionFor } from '../../../codec/index.ts'
 import { bytesInAddress } from '../../shell/link/bytes-in-address.ts'
 import { LoadFailure } from '../../ui/load-code.ts'
-import { FigureFields } from '../../viewer/figure/figure-fields.tsx'
-import { Legend } from '../../viewer/legend.tsx'
+import { EmbedFigure } from '../../viewer/figure/embed-figure.tsx'
 import { embeddedFrame, type EmbeddedFrame } from './embedded-frame.ts'
 import './embed.css'
 
@@ -39,20 +30,13 @@ export async function loadEmbed(): Promise<ComponentType<EmbedProps>> {
 function Embed({ layout, spec, row, bytes, onDrawn }: EmbeddedFrame & EmbedProps) {
   const range = bytes ?? { start: layout.start(row), end: layout.end(row) }
   const isPart = row > 0 || bytes !== undefined
-  const [chosen, choose] = useState(row > 0 && !bytes && layout.isLeaf(row) ? layout.path(row) : undefined)
-  const problem = firstProblem(layout)
   const name = bytes ? '' : layout.name(row)
   return (
     <Frame title={captionFor(spec, layout, isPart ? { ...range, name } : undefined)} onDrawn={onDrawn}>
-      <FigureFields layout={layout} parts={frameParts(layout, range)} hrefOf={siteHref} {...{ chosen, choose }} />
-      <Legend />
-      {problem && <p className="embed-problem">{formatProblem(problem)}</p>}
+      <EmbedFigure layout={layout} range={range} row={bytes ? -1 : row} hrefOf={siteHref} />
     </Frame>
   )
 }
-
-const firstProblem = ({ problems }: Layout): Problem | undefined =>
-  problems.filter(({ severity }) => isBroken(severity)).sort(bySeverity)[0]
 
 /** The page of the site that shows the same, with a field selected. */
 function siteHref(path?: string): string {
@@ -79,10 +63,12 @@ function Frame({ title, children, onDrawn }: FrameProps) {
   return (
     <main className="embed">
       {children}
-      <h1>{title}</h1>
-      <a href={siteHref()} target="_blank" rel="noopener">
-        Open in Wirescope
-      </a>
+      <footer>
+        <h1>{title}</h1>
+        <a href={siteHref()} target="_blank" rel="noopener">
+          Open in Wirescope
+        </a>
+      </footer>
     </main>
   )
 }

@@ -3,10 +3,14 @@ import { useEffect } from 'react'
 import { listApis } from '../../../codec/index.ts'
 import { PasteBox } from '../../shell/paste/paste-box.tsx'
 import { RecentDocuments } from '../../shell/recent/recent-documents.tsx'
-import { apiHref, lessonHref } from '../../shell/router.ts'
+import { takeAndShow } from '../../shell/paste/take-pastes.ts'
+import { latestRelease } from '../../shell/site-links.tsx'
+import { FileButton } from '../../ui/file-button.tsx'
+import { apiHref, COMPARE_HREF, lessonHref, PASTE_HREF, RELEASES_HREF } from '../../shell/router.ts'
 import { captureHref, SAMPLES } from '../../shell/conversation/samples.ts'
 import { groupedApis } from '../../shell/apis/grouped-apis.ts'
 import { FirstRequest } from './first-request.tsx'
+import '../../shell/article/article.css'
 import './front-page.css'
 
 const BEGINNINGS: readonly {
@@ -41,10 +45,20 @@ const BEGINNINGS: readonly {
   },
 ]
 
+const TOOLS = [
+  ['exercises/', 'Exercises', 'From finding a field to writing a request by hand.'],
+  ['reference/', 'Reference', 'Wire types, headers, the record batch and all error codes.'],
+  [COMPARE_HREF, 'Compare', 'Two frames, versions or clients, field by field.'],
+  ['manual/tap/', 'Tap', 'A proxy that shows your client’s traffic live.'],
+] as const
+
 /** The whole page. */
 export default function FrontPage() {
   useEffect(() => {
     document.title = 'Wirescope · Apache Kafka on the wire'
+    const target = document.getElementById(location.hash.slice(1))
+    target?.scrollIntoView()
+    target?.focus()
   }, [])
   const apis = listApis()
   const versions = apis.reduce((sum, api) => sum + api.versions.hi - api.versions.lo + 1, 0)
@@ -53,21 +67,41 @@ export default function FrontPage() {
       <h1 tabIndex={-1}>Every byte Kafka sends, and why it is there</h1>
       <p className="front-lead">
         Choose any of {apis.length} APIs at any of {versions} versions, change a field and watch the bytes follow. It
-        all happens in this page; nothing is sent anywhere.
+        all happens in this page; nothing is sent anywhere. Wirescope covers{' '}
+        <a href={RELEASES_HREF}>{latestRelease()} and earlier</a>, and is also a <a href="manual/cli/">CLI</a> and a{' '}
+        <a href="manual/library/">JavaScript library</a>.
       </p>
-      <p className="front-learn">
-        <a href={lessonHref()}>
-          <b>New to the protocol? Read the illustrated Kafka connection.</b>{' '}
-          <span>A producer sends a record, a consumer fetches it, and every byte between them is explained.</span>
-        </a>
-      </p>
+      <ul className="cards front-jobs" aria-label="Where to start">
+        <li>
+          <a href={apiHref('Produce', '?v=9&values=example')}>
+            <b>Explore an API</b> <span>Edit a request and its response, at any version.</span>
+          </a>
+        </li>
+        <li>
+          <a href={PASTE_HREF}>
+            <b>Decode bytes</b> <span>Paste a hex dump, and see what is wrong with it.</span>
+          </a>
+        </li>
+        <li>
+          <a href="./#samples">
+            <b>Open a capture</b> <span>Find what failed in a pcap, or try a sample.</span>
+          </a>
+        </li>
+        <li>
+          <a href={lessonHref()}>
+            <b>Learn the protocol</b> <span>Read the illustrated Kafka connection.</span>
+          </a>
+        </li>
+      </ul>
       <FirstRequest />
       <section className="front-paste" aria-labelledby="bring">
         <h2 id="bring">Bring your own bytes</h2>
         <PasteBox />
       </section>
       <section className="front-begin front-samples" aria-labelledby="samples">
-        <h2 id="samples">Look at a whole conversation</h2>
+        <h2 id="samples" tabIndex={-1}>
+          Open a capture
+        </h2>
         <ul>
           {SAMPLES.map(({ name, title, why }) => (
             <li key={name}>
@@ -80,6 +114,9 @@ export default function FrontPage() {
           <li>
             <b>Your own</b>
             <span>Drop a capture (pcap, pcapng) or log segments anywhere on this page.</span>
+            <FileButton look="line" label="Your capture" onFiles={(files) => void takeAndShow(files)}>
+              Choose a capture
+            </FileButton>
           </li>
         </ul>
       </section>
@@ -92,6 +129,19 @@ export default function FrontPage() {
           {BEGINNINGS.map(({ name, search, title, why }) => (
             <li key={name}>
               <a href={apiHref(name, search)}>
+                <b>{title}</b>
+                <span>{why}</span>
+              </a>
+            </li>
+          ))}
+        </ul>
+      </section>
+      <section className="front-begin" aria-labelledby="tools">
+        <h2 id="tools">Go further</h2>
+        <ul>
+          {TOOLS.map(([href, title, why]) => (
+            <li key={href}>
+              <a href={href}>
                 <b>{title}</b>
                 <span>{why}</span>
               </a>

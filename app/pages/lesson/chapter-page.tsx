@@ -1,6 +1,7 @@
 /** One chapter: an idea, explained on one frame. */
 import { useMemo } from 'react'
 import { LESSONS, STORY } from '../../text/lessons.ts'
+import { Prose } from '../../shell/article/prose.tsx'
 import { OpenLink } from '../../shell/open-link.tsx'
 import { apiHref, lessonHref, type Visit } from '../../shell/router.ts'
 import { Legend } from '../../viewer/legend.tsx'
@@ -30,8 +31,10 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
         <a href={lessonHref()}>{STORY.title}</a>
       </p>
       <h1 tabIndex={-1}>{title}</h1>
-      <p className="lesson-lead">{lead}</p>
-      <p className="chapter-caption">{caption}</p>
+      <p className="lesson-lead">
+        <Prose text={lead} />
+      </p>
+      <p className="chapter-caption">{caption} Click a boxed value to edit it.</p>
       <div id={FRAME}>
         <Legend />
         <FrameText

@@ -36,11 +36,11 @@ export const CHAPTERS: readonly Chapter[] = [
     passages: [
       {
         from: 'size',
-        text: 'The response falls back to version 0, which every client can decode. Its header is always version 0.',
+        text: 'The response falls back to version 0, which every client can decode. Its [header](headers/#response) is always version 0.',
       },
       {
         from: 'body.ErrorCode',
-        text: 'Error code {body.ErrorCode} is UNSUPPORTED_VERSION.',
+        text: 'Error code {body.ErrorCode} is [UNSUPPORTED_VERSION](errors/#UNSUPPORTED_VERSION).',
       },
       {
         from: 'body.ApiKeys',
@@ -50,7 +50,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'headers',
-    lead: 'Most requests use header version 1 or 2, and responses 0 or 1. No byte says which. It follows from the API and its version: flexible versions, those with compact lengths and tagged fields, use the newer header.',
+    lead: 'Most requests use [header version](headers/) 1 or 2, and responses 0 or 1. No byte says which. It follows from the API and its version: [flexible versions](glossary/#flexible-version), those with compact lengths and tagged fields, use the newer header.',
     recording: 'classic',
     api: 'Metadata',
     version: 9,
@@ -60,7 +60,7 @@ export const CHAPTERS: readonly Chapter[] = [
       { from: 'size', text: 'The size is before the header.' },
       {
         from: 'header',
-        text: 'These fields are in both headers. The client id stays a classic string with an int16 length, so a broker can decode it even in a request whose version it does not support.',
+        text: 'These fields are in both headers. The client id stays a [classic string](types/#NULLABLE_STRING) with an int16 length, so a broker can decode it even in a request whose version it does not support.',
       },
       {
         from: 'header._tags',
@@ -74,7 +74,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'classic',
-    lead: 'Old versions of an API are classic, and new ones are flexible (KIP-482). They encode the lengths of strings and arrays differently. ApiVersions changed in version 3, Metadata in version 9, Produce in version 9, Fetch in version 12.',
+    lead: 'Old versions of an API are classic, and new ones are [flexible](glossary/#flexible-version) (KIP-482). They encode the lengths of strings and arrays differently. ApiVersions changed in version 3, Metadata in version 9, Produce in version 9, Fetch in version 12.',
     recording: 'classic',
     api: 'Metadata',
     version: 8,
@@ -84,7 +84,7 @@ export const CHAPTERS: readonly Chapter[] = [
       { from: 'size', text: 'The size and the header, without tagged fields at the end.' },
       {
         from: 'body.Topics',
-        text: 'A classic array begins with an int32 count, and −1 means null. A compact array begins with an unsigned varint of the count plus one, and 0 means null.',
+        text: 'A classic [array](types/#ARRAY) begins with an int32 count, and −1 means null. A [compact array](types/#COMPACT_ARRAY) begins with an unsigned varint of the count plus one, and 0 means null.',
         calculation: {
           title: 'The same as a compact count',
           text: 'One topic is written as two.',
@@ -94,7 +94,7 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: 'body.Topics[0].Name',
-        text: 'A classic string has an int16 length. As a compact string, “{body.Topics[0].Name}” would begin with the single byte {body.Topics[0].Name:compact}.',
+        text: 'A classic [string](types/#STRING) has an int16 length. As a [compact string](types/#COMPACT_STRING), “{body.Topics[0].Name}” would begin with the single byte {body.Topics[0].Name:compact}.',
       },
       {
         from: 'body.AllowAutoTopicCreation',
@@ -104,7 +104,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'tags',
-    lead: 'A new field normally needs a new API version. A tagged field does not: it has a tag and a size, so an older decoder can skip it. In flexible versions (KIP-482), every struct ends with its tagged fields.',
+    lead: 'A new field normally needs a new API version. A [tagged field](types/#TAG_BUFFER) does not: it has a tag and a size, so an older decoder can skip it. In flexible versions (KIP-482), every struct ends with its tagged fields.',
     recording: 'ping',
     api: 'ApiVersions',
     version: 3,
@@ -118,13 +118,13 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: 'body._tags',
-        text: 'Now the tagged fields of the message: first their count, {body._tags}, then the tag, size and data of each. Count, tag and size are unsigned varints. Tags are in ascending order, and a field with its default value is omitted.',
+        text: 'Now the tagged fields of the message: first their count, {body._tags}, then the tag, size and data of each. Count, tag and size are [unsigned varints](types/#UNSIGNED_VARINT). Tags are in ascending order, and a field with its default value is omitted.',
       },
     ],
   },
   {
     id: 'batch',
-    lead: 'A producer collects records in a record batch, which the broker stores as it is. What the records share is written once, in the batch header. Each record holds only deltas from it.',
+    lead: 'A producer collects records in a [record batch](record-batch/), which the broker stores as it is. What the records share is written once, in the batch header. Each record holds only deltas from it.',
     recording: 'batch',
     api: 'Produce',
     version: 9,
@@ -138,7 +138,7 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: `${WRITTEN}.attributes`,
-        text: 'The attributes say how the records are compressed and whether they belong to a transaction. Then come the last offset delta, the first and the largest timestamp, and the fields with which an idempotent producer avoids duplicates.',
+        text: 'The [attributes](record-batch/#attributes) say how the records are compressed and whether they belong to a transaction. Then come the last offset delta, the first and the largest timestamp, and the fields with which an [idempotent producer](glossary/#idempotent-producer) avoids duplicates.',
       },
       {
         from: `${WRITTEN}.records[0]`,
@@ -146,7 +146,7 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: `${WRITTEN}.records[1]`,
-        text: 'The second one was written {body.TopicData[0].PartitionData[0].Records.batch[0].records[1].timestampDelta} ms later, and has the next offset. Both deltas are one-byte varints.',
+        text: 'The second one was written {body.TopicData[0].PartitionData[0].Records.batch[0].records[1].timestampDelta} ms later, and has the next offset. Both deltas are one-byte [varints](types/#VARINT).',
         calculation: {
           title: 'Zigzag',
           text: 'The timestamp delta, from its byte.',
@@ -162,7 +162,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'compression',
-    lead: 'A producer can compress the records of a batch (compression.type). By default the broker stores and serves them compressed, and consumers decompress them.',
+    lead: 'A producer can compress the records of a batch ([compression.type](settings/#compression.type)). By default the broker stores and serves them compressed, and consumers decompress them.',
     recording: 'compression',
     api: 'Produce',
     version: 9,
@@ -172,7 +172,7 @@ export const CHAPTERS: readonly Chapter[] = [
       { from: 'size', text: 'A Produce request: size, header, topic and partition.' },
       {
         from: WRITTEN,
-        text: 'The batch header is never compressed, so offsets, CRC and record count can be read without decompressing.',
+        text: 'The [batch header](record-batch/#batch) is never compressed, so offsets, CRC and record count can be read without decompressing.',
       },
       {
         from: `${WRITTEN}.attributes`,
@@ -196,7 +196,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'group',
-    lead: 'The members of a consumer group share a topic: each partition is assigned to one of them. One broker, the group coordinator, tracks the members; they locate it with FindCoordinator. When a member joins or leaves, a rebalance reassigns the partitions. In the classic protocol, all members send JoinGroup with their subscriptions, and the coordinator picks one as the group leader, which computes the assignment. With ConsumerGroupHeartbeat (KIP-848), the coordinator computes it.',
+    lead: 'The members of a [consumer group](glossary/#consumer-group) share a topic: each partition is assigned to one of them. One broker, the group [coordinator](glossary/#coordinator), tracks the members; they locate it with FindCoordinator. When a member joins or leaves, a [rebalance](glossary/#rebalance) reassigns the partitions. In the classic protocol, all members send JoinGroup with their subscriptions, and the coordinator picks one as the group leader, which computes the assignment. With ConsumerGroupHeartbeat (KIP-848), the coordinator computes it.',
     recording: 'group',
     api: 'SyncGroup',
     version: 5,
@@ -206,7 +206,7 @@ export const CHAPTERS: readonly Chapter[] = [
       { from: 'size', text: 'The size and the header.' },
       {
         from: 'body.GroupId',
-        text: 'The group id and the generation, which each rebalance increments. A member that sends an old one gets ILLEGAL_GENERATION and rejoins.',
+        text: 'The group id and the generation, which each rebalance increments. A member that sends an old one gets [ILLEGAL_GENERATION](errors/#ILLEGAL_GENERATION) and rejoins.',
       },
       {
         from: 'body.Assignments',
@@ -220,7 +220,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'transaction',
-    lead: 'A transaction writes to several partitions atomically. The producer gets a producer id from its transaction coordinator with InitProducerId, registers partitions with AddPartitionsToTxn, produces, and finishes with EndTxn. The records are in the log at once; a marker after them commits or aborts them.',
+    lead: 'A transaction writes to several partitions atomically. The producer gets a producer id from its transaction [coordinator](glossary/#coordinator) with InitProducerId, registers partitions with AddPartitionsToTxn, produces, and finishes with EndTxn. The records are in the log at once; a marker after them commits or aborts them.',
     recording: 'transaction',
     api: 'Fetch',
     version: 12,
@@ -230,7 +230,7 @@ export const CHAPTERS: readonly Chapter[] = [
       { from: 'size', text: 'The size, the header and the topic.' },
       {
         from: 'body.Responses[0].Partitions',
-        text: 'The last stable offset is where the first open transaction begins. None is open here, so it equals the high watermark, {body.Responses[0].Partitions[0].LastStableOffset}. A consumer with the isolation level read_committed gets nothing from there on, and uses AbortedTransactions to skip aborted records.',
+        text: 'The [last stable offset](glossary/#last-stable-offset) is where the first open transaction begins. None is open here, so it equals the high watermark, {body.Responses[0].Partitions[0].LastStableOffset}. A consumer with the [isolation level](glossary/#isolation-level) read_committed gets nothing from there on, and uses AbortedTransactions to skip aborted records.',
       },
       {
         from: `${READ}.batch[0]`,
@@ -238,7 +238,7 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: `${READ}.batch[1]`,
-        text: 'The marker is a control batch, written by the broker. Its attributes are {body.Responses[0].Partitions[0].Records.batch[1].attributes}: “transactional” and “control”. It also takes an offset, so consumers see a gap in the offsets. The key of its record says that the transaction was committed.',
+        text: 'The marker is a [control batch](glossary/#control-batch), written by the broker. Its attributes are {body.Responses[0].Partitions[0].Records.batch[1].attributes}: “transactional” and “control”. It also takes an offset, so consumers see a gap in the offsets. The key of its record says that the transaction was committed.',
       },
       { from: 'body.Responses[0].Partitions[0]._tags', text: 'The partition, the topic and the message end here.' },
     ],

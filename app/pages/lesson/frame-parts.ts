@@ -6,13 +6,13 @@ import type { Passage } from './story.ts'
 export function partsOf(layout: Layout, passages: readonly Passage[]): FramePart[][] {
   const starts = passages.map(({ from }) => {
     const row = layout.row(from)
-    if (row < 0) throw new RangeError(`A passage begins with ${from}, which is not in the frame.`)
-    return layout.start(row)
+    // An edit can remove the field, as compression does with records.
+    return row < 0 ? Infinity : layout.start(row)
   })
   const groups: FramePart[][] = passages.map(() => [])
   for (const part of frameParts(layout)) groups[starts.findLastIndex((start) => start <= part.start)]?.push(part)
   return groups.map((parts, i) =>
-    passages[i]!.isKnown === true ? [restOf(parts[0]!, starts[i + 1] ?? layout.bytes.length)] : parts,
+    passages[i]!.isKnown === true && parts.length > 0 ? [restOf(parts[0]!, parts.at(-1)!.end)] : parts,
   )
 }
 

@@ -1,7 +1,9 @@
 /** A frame as a text: few words, the bytes that they are about, and what can be calculated from these. */
 import { useMemo } from 'react'
 import { decodeAs, plural, type Layout } from '../../../codec/index.ts'
+import { Prose } from '../../shell/article/prose.tsx'
 import { save } from '../../ui/save-bytes.ts'
+import { useFigure } from '../../viewer/figure/figure-editor.tsx'
 import { FigureFields, type FieldPlaces } from '../../viewer/figure/figure-fields.tsx'
 import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'
 import { fillText } from './fill-text.ts'
@@ -29,29 +31,39 @@ interface FrameTextProps extends FieldPlaces {
 }
 
 export function FrameText({ frame, title, passages, heading: Heading, ...places }: FrameTextProps) {
-  const layout = layoutOf(frame)
+  const recorded = layoutOf(frame)
+  const { document, layout, isEdited, reset } = useFigure(frame)
   const groups = useMemo(() => partsOf(layout, passages), [layout, passages])
   const line = useStretches(layout, 40)
   return (
-    <section className="frame-text" aria-label={title.includes(frame.api) ? title : `${title}: ${frame.api}`}>
+    <section className="frame-text" aria-label={title.startsWith(`${frame.api} `) ? title : `${title}: ${frame.api}`}>
       <Heading className="frame-title">
         <span>{title}</span>
         <span className="region-strip">
           <StripPicture {...line} />
         </span>
-        <button type="button" title="Save these bytes" onClick={() => save(frame.bytes, fileOf(frame))}>
-          {plural(frame.bytes.length, 'byte')}
+        <button type="button" title="Save these bytes" onClick={() => save(layout.bytes, fileOf(frame))}>
+          {plural(layout.bytes.length, 'byte')}
         </button>
       </Heading>
       {passages.map(({ from, text, calculation }, i) => (
         <div key={from} className="passage">
           <div>
-            <p>{fillText(text, layout)}</p>
-            <FigureFields layout={layout} parts={groups[i] ?? []} {...places} />
+            <p>
+              <Prose text={fillText(text, recorded)} />
+            </p>
+            <FigureFields document={document} layout={layout} parts={groups[i] ?? []} {...places} />
           </div>
-          {calculation && <CalculationNote {...calculation} file={fileOf(frame)} layout={layout} />}
+          {calculation && <CalculationNote {...calculation} file={fileOf(frame)} layout={recorded} />}
         </div>
       ))}
+      <p className="frame-edited" data-edited={isEdited || undefined}>
+        {isEdited &&
+          `Edited: ${plural(layout.bytes.length, 'byte')}. The text describes the original ${frame.bytes.length}.`}
+        <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>
+          Reset
+        </button>
+      </p>
     </section>
   )
 }

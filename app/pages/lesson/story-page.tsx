@@ -4,6 +4,7 @@ import { listApis } from '../../../codec/index.ts'
 import { apiHref, lessonHref, PASTE_HREF, type Visit } from '../../shell/router.ts'
 import { LESSONS, STORY as LESSON } from '../../text/lessons.ts'
 import { Legend } from '../../viewer/legend.tsx'
+import { ExamplePrograms } from './example-programs.tsx'
 import { Exchange } from './exchange.tsx'
 import { fillText } from './fill-text.ts'
 import { layoutOf } from './frame-text.tsx'
@@ -75,7 +76,7 @@ export function StoryPage({ visit }: { readonly visit: Visit }) {
       <p className="lesson-lead">
         A producer sends the record “{WORD}” to Apache Kafka, and a consumer fetches it. These are all the messages that
         they exchange with the broker: {STORY.length} requests, {STORY.length} responses, {BYTES.toLocaleString('en')}{' '}
-        bytes.
+        bytes. Open an exchange, and click a boxed value to edit it.
       </p>
       <p className="lesson-actions">
         <button
@@ -91,6 +92,7 @@ export function StoryPage({ visit }: { readonly visit: Visit }) {
           ping.pcap
         </a>
         <a href={`${lessonHref()}#run`}>Run it yourself</a>
+        <a href="exercises/">Exercises</a>
         <span className="lesson-keys">
           <kbd>J</kbd> <kbd>K</kbd> next, previous
         </span>
@@ -121,9 +123,10 @@ export function StoryPage({ visit }: { readonly visit: Visit }) {
       <section id="run">
         <h2>Run it yourself</h2>
         <p>
-          Both programs are in the <code>examples</code> folder of this project. They need Node.js and a broker, and
-          create the topic if it is missing.
+          The producer and the consumer need Node.js, a broker and the <a href="manual/#install">Wirescope library</a>.
+          Save these four files in one folder, or run them from a checkout as below.
         </p>
+        <ExamplePrograms />
         <pre tabIndex={0}>
           <code>{`npm ci && npm run build:lib
 node examples/write.mjs localhost:9092 letters ping
@@ -144,8 +147,8 @@ node examples/read.mjs localhost:9092 letters`}</code>
         </p>
         <p>
           If the broker closes the connection without a response, it could not decode your request: check the size, the
-          version and the tagged fields. If it does not respond at all, the size is probably too large. To learn what an
-          error code means, type it into the search field, such as “error 3”.
+          version and the tagged fields. If it does not respond at all, the size is probably too large. The reference
+          explains every <a href="reference/errors/">error code</a>.
         </p>
       </section>
       <section aria-labelledby="chapters">
@@ -158,7 +161,8 @@ node examples/read.mjs localhost:9092 letters`}</code>
           ))}
         </ul>
         <p>
-          Or take any of the <a href={apiHref('Produce')}>{listApis().length} APIs</a> and change its bytes, or{' '}
+          Try the <a href="exercises/">ten exercises</a>, take any of the{' '}
+          <a href={apiHref('Produce')}>{listApis().length} APIs</a> and change its bytes, or{' '}
           <a href={PASTE_HREF}>open bytes of your own</a>.
         </p>
       </section>

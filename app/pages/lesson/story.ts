@@ -39,12 +39,12 @@ const SIZE: Calculation = {
 
 const HEADER: Passage = {
   from: 'header',
-  text: 'The request header has the API key, the API version and a correlation id, which the broker echoes in its response. The client id, “{header.clientId}”, appears in logs and quotas; it is a string with a two-byte length. The last byte counts tagged fields: this request has none.',
+  text: 'The [request header](headers/#request) has the API key, the API version and a [correlation id](glossary/#correlation-id), which the broker echoes in its response. The client id, “{header.clientId}”, appears in logs and quotas; it is a [string](types/#NULLABLE_STRING) with a two-byte length. The last byte counts tagged fields: this request has none.',
 }
 
 const ANSWERED: Passage = {
   from: 'size',
-  text: 'The size, and the response header with correlation id {header.correlationId}. A response does not name its API or version, so the client must remember what it sent.',
+  text: 'The size, and the [response header](headers/#response) with correlation id {header.correlationId}. A response does not name its API or version, so the client must remember what it sent.',
 }
 
 const RECORD = 'Records.batch[0].records[0]'
@@ -78,13 +78,13 @@ export const STORY: readonly StoryExchange[] = [
     request: [
       {
         from: 'size',
-        text: 'Every message begins with its size. Size and message together are a frame; nothing else separates them on the TCP stream. Integers are big-endian: the most significant byte comes first.',
+        text: 'Every message begins with its size. Size and message together are a [frame](glossary/#frame); nothing else separates them on the TCP stream. Integers are [big-endian](types/#big-endian): the most significant byte comes first.',
         calculation: SIZE,
       },
       HEADER,
       {
         from: 'body.ClientSoftwareName',
-        text: 'The producer, the client that sends records, names its software and version. Neither may be empty or contain spaces. This is a flexible version of the API, so they are compact strings: the length is stored plus one, which leaves zero for null. That length is an unsigned varint, an integer that takes only as many bytes as it needs.',
+        text: 'The [producer](glossary/#producer), the client that sends records, names its software and version. Neither may be empty or contain spaces. This is a [flexible version](glossary/#flexible-version) of the API, so they are [compact strings](types/#COMPACT_STRING): the length is stored plus one, which leaves zero for null. That length is an [unsigned varint](types/#UNSIGNED_VARINT), an integer that takes only as many bytes as it needs.',
         calculation: {
           title: 'A compact length',
           text: 'The first byte, minus one. From length 127 on, the varint takes more bytes: each holds 7 bits, least significant first, and its top bit says that another byte follows.',
@@ -100,11 +100,11 @@ export const STORY: readonly StoryExchange[] = [
       },
       {
         from: 'body.ErrorCode',
-        text: 'There is no error: the error code is zero. An array follows: a count, again stored plus one, and then the elements. Each has an API key and the range of versions that the broker supports. A client uses the highest version that both sides support. This small producer implements only a few older ones.',
+        text: 'There is no error: the [error code](errors/) is zero. An [array](types/#COMPACT_ARRAY) follows: a count, again stored plus one, and then the elements. Each has an API key and the range of versions that the broker supports. A client uses the highest version that both sides support. This small producer implements only a few older ones.',
       },
       {
         from: 'body._tags',
-        text: 'At the end are the tagged fields. They are optional, and each has a tag and a size, so a client can skip those that it does not know. Their count is not stored plus one.',
+        text: 'At the end are the [tagged fields](types/#TAG_BUFFER). They are optional, and each has a tag and a size, so a client can skip those that it does not know. Their count is not stored plus one.',
       },
     ],
   },
@@ -119,7 +119,7 @@ export const STORY: readonly StoryExchange[] = [
       },
       {
         from: 'body.Topics',
-        text: 'The producer requests metadata for {body.Topics:word} topic: “{body.Topics[0].Name}”. The topic id, a sixteen-byte UUID, is all zeros because the producer does not know it yet. Each struct in an array ends with its own tagged fields.',
+        text: 'The producer requests metadata for {body.Topics:word} topic: “{body.Topics[0].Name}”. The topic id, a sixteen-byte [UUID](types/#UUID), is all zeros because the producer does not know it yet. Each struct in an array ends with its own tagged fields.',
       },
       {
         from: 'body.AllowAutoTopicCreation',
@@ -129,15 +129,15 @@ export const STORY: readonly StoryExchange[] = [
     response: [
       {
         from: 'size',
-        text: 'The size and the header. The throttle time is the delay for exceeding a quota; the producer is not throttled.',
+        text: 'The size and the header. The [throttle time](glossary/#throttle-time) is the delay for exceeding a quota; the producer is not throttled.',
       },
       {
         from: 'body.Brokers',
-        text: 'The brokers, the servers of the cluster, each with its node id, host and port. This cluster has only {body.Brokers:word}.',
+        text: 'The [brokers](glossary/#broker), the servers of the cluster, each with its node id, host and port. This cluster has only {body.Brokers:word}.',
       },
       {
         from: 'body.Topics',
-        text: 'A topic is split into ordered logs called partitions; this one has {body.Topics[0].Partitions:word}. Its leader, the only replica that accepts new records, is broker {body.Topics[0].Partitions[0].LeaderId}.',
+        text: 'A topic is split into ordered logs called [partitions](glossary/#partition); this one has {body.Topics[0].Partitions:word}. Its [leader](glossary/#leader), the only replica that accepts new records, is broker {body.Topics[0].Partitions[0].LeaderId}.',
       },
     ],
   },
@@ -149,7 +149,7 @@ export const STORY: readonly StoryExchange[] = [
       { from: 'size', text: 'The size and the header.', calculation: SIZE },
       {
         from: 'body.TransactionalId',
-        text: 'The producer uses no transaction. With acks=all, the broker responds once all in-sync replicas, the copies that keep up with the leader, have the record. It waits for them for at most {body.TimeoutMs} ms.',
+        text: 'The producer uses no transaction. With [acks](settings/#acks)=all, the broker responds once all [in-sync replicas](glossary/#in-sync-replicas), the copies that keep up with the leader, have the record. It waits for them for at most {body.TimeoutMs} ms.',
       },
       {
         from: 'body.TopicData',
@@ -163,12 +163,12 @@ export const STORY: readonly StoryExchange[] = [
       },
       {
         from: `${PRODUCED}.Records.batch[0]`,
-        text: 'Records travel in a record batch. The broker appends the batch to its log and serves the same bytes to every consumer, so the batch has its own checksum, the CRC. batchLength counts the bytes after it.',
+        text: 'Records travel in a [record batch](record-batch/). The broker appends the batch to its log and serves the same bytes to every consumer, so the batch has its own checksum, the CRC. batchLength counts the bytes after it.',
         calculation: crc(PRODUCED),
       },
       {
         from: `${PRODUCED}.Records.batch[0].attributes`,
-        text: 'The rest of the batch header holds what the records share, and the first and the largest timestamp. Producer id, epoch and sequence let the broker drop duplicates from an idempotent producer. This producer does not use them.',
+        text: 'The rest of the batch header holds what the records share, and the first and the largest timestamp. Producer id, epoch and sequence let the broker drop duplicates from an [idempotent producer](glossary/#idempotent-producer). This producer does not use them.',
         calculation: {
           title: 'A timestamp',
           text: 'Milliseconds since the Unix epoch, in UTC.',
@@ -182,7 +182,7 @@ print(time.strftime("%F %T", t))'`,
       },
       {
         from: `${PRODUCED}.${RECORD}`,
-        text: 'The record has no key and no headers, only a value. It begins with its length. Inside a record, lengths are not stored plus one: they are signed varints in zigzag encoding, where the lowest bit is the sign. A negative length means null.',
+        text: 'The [record](record-batch/#record) has no key and no headers, only a value. It begins with its length. Inside a record, lengths are not stored plus one: they are signed [varints](types/#VARINT) in zigzag encoding, where the lowest bit is the sign. A negative length means null.',
         calculation: {
           title: 'Zigzag',
           text: 'Zigzag maps 0, −1, 1, −2, 2 to 0, 1, 2, 3, 4, so that small negative numbers take one byte too. The result is written as an unsigned varint.',
@@ -199,7 +199,7 @@ print(time.strftime("%F %T", t))'`,
       { from: 'size', text: 'The size and the header.' },
       {
         from: 'body.Responses',
-        text: 'No error. The record is now in partition {body.Responses[0].PartitionResponses[0].Index} of “{body.Responses[0].Name}”. Its offset, its position in that partition, is {body.Responses[0].PartitionResponses[0].BaseOffset}.',
+        text: 'No error. The record is now in partition {body.Responses[0].PartitionResponses[0].Index} of “{body.Responses[0].Name}”. Its [offset](glossary/#offset), its position in that partition, is {body.Responses[0].PartitionResponses[0].BaseOffset}.',
       },
     ],
   },
@@ -210,7 +210,7 @@ print(time.strftime("%F %T", t))'`,
     request: [
       {
         from: 'size',
-        text: 'A consumer, a client that fetches records, connects with the client id “{header.clientId}”. Correlation ids belong to a connection, so its own start at {header.correlationId}.',
+        text: 'A [consumer](glossary/#consumer), a client that fetches records, connects with the client id “{header.clientId}”. Correlation ids belong to a connection, so its own start at {header.correlationId}.',
       },
     ],
     response: [
@@ -232,7 +232,7 @@ print(time.strftime("%F %T", t))'`,
       { from: 'size', text: 'The size and the header.' },
       {
         from: 'body.Brokers',
-        text: 'The same metadata as before. Clients cache it, and refresh it after an error such as NOT_LEADER_OR_FOLLOWER.',
+        text: 'The same metadata as before. Clients cache it, and refresh it after an error such as [NOT_LEADER_OR_FOLLOWER](errors/#NOT_LEADER_OR_FOLLOWER).',
         isKnown: true,
       },
     ],
@@ -245,11 +245,11 @@ print(time.strftime("%F %T", t))'`,
       { from: 'size', text: 'The size and the header.' },
       {
         from: 'body.ReplicaId',
-        text: 'A consumer is not a broker, so it has no replica id. Its isolation level is read_uncommitted: it also sees records of transactions that are still open or were aborted.',
+        text: 'A consumer is not a broker, so it has no replica id. Its [isolation level](glossary/#isolation-level) is read_uncommitted: it also sees records of transactions that are still open or were aborted.',
       },
       {
         from: 'body.Topics',
-        text: 'ListOffsets finds an offset by timestamp. The special timestamp {body.Topics[0].Partitions[0].Timestamp} means the earliest offset. Retention deletes old records, so this log start offset is not always zero.',
+        text: 'ListOffsets finds an offset by timestamp. The special timestamp {body.Topics[0].Partitions[0].Timestamp} means the earliest offset. Retention deletes old records, so this [log start offset](glossary/#log-start-offset) is not always zero.',
       },
     ],
     response: [
@@ -268,11 +268,11 @@ print(time.strftime("%F %T", t))'`,
       { from: 'size', text: 'The size and the header.' },
       {
         from: 'body.ReplicaId',
-        text: 'Fetch is a long poll. The broker responds as soon as it has {body.MinBytes} byte (fetch.min.bytes), or else after {body.MaxWaitMs} ms (fetch.max.wait.ms).',
+        text: 'Fetch is a long poll. The broker responds as soon as it has {body.MinBytes} byte ([fetch.min.bytes](settings/#fetch.min.bytes)), or else after {body.MaxWaitMs} ms ([fetch.max.wait.ms](settings/#fetch.max.wait.ms)).',
       },
       {
         from: 'body.SessionId',
-        text: 'A long-running consumer opens a fetch session, and then lists only the partitions that changed. This one needs no session.',
+        text: 'A long-running consumer opens a [fetch session](glossary/#fetch-session), and then lists only the partitions that changed. This one needs no session.',
       },
       {
         from: 'body.Topics',
@@ -287,7 +287,7 @@ print(time.strftime("%F %T", t))'`,
       { from: 'size', text: 'The size, the header, and no error.' },
       {
         from: 'body.Responses',
-        text: 'The high watermark is {body.Responses[0].Partitions[0].HighWatermark}: all in-sync replicas have the records before this offset, and consumers get only those. So this consumer has caught up.',
+        text: 'The [high watermark](glossary/#high-watermark) is {body.Responses[0].Partitions[0].HighWatermark}: all in-sync replicas have the records before this offset, and consumers get only those. So this consumer has caught up.',
       },
       {
         from: `${FETCHED}.Records.batch[0]`,

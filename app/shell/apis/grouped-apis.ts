@@ -1,5 +1,5 @@
 /** The APIs by what they are for, in the catalog's order of groups, by key inside a group. */
-import { GROUPS, listApis, type ApiInfo } from '../../../codec/index.ts'
+import { getApi, GROUPS, listApis, type ApiInfo } from '../../../codec/index.ts'
 
 export interface ApiGroup {
   readonly id: string
@@ -7,14 +7,20 @@ export interface ApiGroup {
   readonly apis: readonly ApiInfo[]
 }
 
+/** What every client sends first. Their `group` in the catalog is published, so it stays as it is. */
+const CONNECTING = ['ApiVersions', 'Metadata', 'SaslHandshake', 'SaslAuthenticate']
+
 let groups: readonly ApiGroup[] | undefined
 
 /** All groups that hold an API; made once. */
 export const groupedApis = (): readonly ApiGroup[] =>
-  (groups ??= GROUPS.map(({ id, title }) => ({
-    id,
-    title,
-    apis: listApis()
-      .filter((api) => api.group === id)
-      .sort((a, b) => a.apiKey - b.apiKey),
-  })).filter(({ apis }) => apis.length > 0))
+  (groups ??= [
+    { id: 'connecting', title: 'Connecting', apis: CONNECTING.map((name) => getApi(name)!) },
+    ...GROUPS.map(({ id, title }) => ({
+      id,
+      title,
+      apis: listApis()
+        .filter((api) => api.group === id && !CONNECTING.includes(api.name))
+        .sort((a, b) => a.apiKey - b.apiKey),
+    })),
+  ].filter(({ apis }) => apis.length > 0))

@@ -51,7 +51,7 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
 }
 
 /** Text opens as a new paste. A file waits in the box, unless the paste page is open. */
-async function takeAndShow(from: string | readonly File[]): Promise<void> {
+export async function takeAndShow(from: string | readonly File[]): Promise<void> {
   if (!(await take(from))) return
   if (isOverlayOpen() || (typeof from !== 'string' && !/[?&]paste\b/.test(location.search))) {
     showPasteBox()

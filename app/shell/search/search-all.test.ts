@@ -44,6 +44,14 @@ describe('the search', () => {
     ['static membership', 'kip KIP-345'],
     ['UnknownTopicOrPartitionException', 'error UNKNOWN_TOPIC_OR_PARTITION'],
     ['NotLeaderOrFollower', 'error NOT_LEADER_OR_FOLLOWER'],
+    ['TAG_BUFFER', 'page TAG_BUFFER'],
+    ['COMPACT_NULLABLE_STRING', 'page COMPACT_NULLABLE_STRING'],
+    ['fetch.max.wait.ms', 'page fetch.max.wait.ms'],
+    ['__consumer_offsets', 'page __consumer_offsets'],
+    ['pcap', 'page Input formats'],
+    ['compare', 'page Compare'],
+    ['0x4b', 'api DescribeTopicPartitions'],
+    ['0000000a 0012 0000 00000001 ffff', 'bytes Decode 14 bytes'],
     ['zzzz', 'nothing'],
     ['client id', 'idea Client id'],
     ['producer id', 'idea Producer id'],
@@ -107,7 +115,7 @@ describe('the search', () => {
     const rare = ['NodeEndpoints', 'CurrentLeader', 'SnapshotId', 'TopicConfigErrorCode', 'ZkMigrationReady']
     const links = ['id', 'error', 'offset', 'name', 'epoch', 'a', ...rare]
       .flatMap(find)
-      .flatMap(({ href }) => href ?? [])
+      .flatMap(({ href }) => (href.startsWith('api/') ? href : []))
     const missing = links.filter((href) => {
       const [, name = '', query = ''] = /^api\/(\w+)\/(.*)$/.exec(href) ?? []
       const params = new URLSearchParams(query)

@@ -1,15 +1,17 @@
 /** Everything that the search finds: APIs, fields, error codes, types and ideas, and Kafka Improvement Proposals. */
-import { formatVersions, listApis, type ApiInfo } from '../../../codec/index.ts'
+import { formatVersions, hexEncode, listApis, plural, type ApiInfo } from '../../../codec/index.ts'
 import { LESSONS, STORY } from '../../text/lessons.ts'
-import { apiHref, lessonHref } from '../router.ts'
+import { parseTypedHex } from '../../text/typed-hex.ts'
+import { apiHref, lessonHref, PASTE_HREF } from '../router.ts'
 import { exampleHref, IDEAS } from './ideas.ts'
 import { KIPS } from './kips.ts'
+import { SEARCHED_PAGES } from './pages.ts'
 import { RECORD_IDEAS } from './record-ideas.ts'
 import { fitName, searchApis } from './search-apis.ts'
 import type { SearchIndex } from './search-index.ts'
 
 export interface Match {
-  readonly kind: 'api' | 'error' | 'idea' | 'lesson' | 'field' | 'kip'
+  readonly kind: 'api' | 'error' | 'idea' | 'lesson' | 'field' | 'kip' | 'page' | 'bytes'
   /** What is before the name: a key or a code. */
   readonly number?: number
   readonly name: string
@@ -17,8 +19,7 @@ export interface Match {
   readonly letters: readonly number[]
   /** A few words behind it. */
   readonly about: string
-  /** Where it leads; an error opens a dialog instead. */
-  readonly href?: string
+  readonly href: string
 }
 
 /** The headings of the kinds, in the order in which equally good ones are listed. */
@@ -29,10 +30,21 @@ export const KINDS: Readonly<Record<Match['kind'], string>> = {
   lesson: 'Lessons',
   field: 'Fields',
   kip: 'KIPs',
+  page: 'Reference and manual',
+  bytes: 'Bytes',
 }
 
 /** How many of a kind are listed; a longer word leads to fewer. */
-const MOST: Readonly<Record<Match['kind'], number>> = { api: 100, error: 8, idea: 6, lesson: 3, field: 10, kip: 8 }
+const MOST: Readonly<Record<Match['kind'], number>> = {
+  api: 100,
+  error: 8,
+  idea: 6,
+  lesson: 3,
+  field: 10,
+  kip: 8,
+  page: 6,
+  bytes: 1,
+}
 
 /**
  * Everything that fits, the kind with the best match first. Without an index only APIs are found. Where nothing fits, what fits
@@ -45,7 +57,10 @@ export function searchAll(typed: string, index: SearchIndex | null): Match[] {
 }
 
 function matchesFor(typed: string, index: SearchIndex | null): Match[] {
-  const query = typed.replace(/\s+/g, ' ').replace(/\bkip[\s_]*(?=\d)/i, 'kip-')
+  const query = typed
+    .replace(/\s+/g, ' ')
+    .replace(/\bkip[\s_]*(?=\d)/i, 'kip-')
+    .replace(/^ ?0x[\da-f]{1,4} ?$/i, (hex) => String((Number(hex) << 16) >> 16))
   const [, name = query, side, version] = /^(.+?)(?:\s*(request|response))?(?:\s+v(\d+))?$/i.exec(query.trim()) ?? []
   const search = (api: ApiInfo): string => {
     const has = version !== undefined && Number(version) >= api.versions.lo && Number(version) <= api.versions.hi
@@ -71,6 +86,8 @@ function matchesFor(typed: string, index: SearchIndex | null): Match[] {
     lessonsAbout(query),
     fieldsFor(query, index),
     kipsFor(query, index),
+    pagesFor(query),
+    bytesFor(query),
   ]
   return kinds
     .map((matches) => matches.toSorted((a, b) => a.rank - b.rank))
@@ -127,18 +144,19 @@ function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
   const wanted = query.trim().replace(/^(error code\s|error\s|code\s|[\w.]*\.(?=[a-z]))\s*(?=\S)/i, '')
   const word = squeezed(wanted).replace(/exception$/, '')
   return errors.flatMap(([code, { name, about = '', exception = '', formerly = '' }]): Ranked[] => {
+    const href = `reference/errors/#${name}`
     if (/^-?\d+$/.test(wanted))
-      return Number(wanted) === code ? [{ kind: 'error', number: code, name, letters: [], about, rank: 0 }] : []
+      return Number(wanted) === code ? [{ kind: 'error', number: code, href, name, letters: [], about, rank: 0 }] : []
     const places = Array.from(name.matchAll(/[^_]/g), ({ index }) => index)
     const at = squeezed(name).indexOf(word)
     if (word.length < 3) return []
     if (at < 0) {
       const isOther = [exception, formerly].some((other) => squeezed(other).startsWith(word))
-      return isOther ? [{ kind: 'error', number: code, name, letters: [], about, rank: 1 }] : []
+      return isOther ? [{ kind: 'error', number: code, href, name, letters: [], about, rank: 1 }] : []
     }
     const rank = word.length === places.length ? 0 : at === 0 ? 1 : 6
     const letters = places.slice(at, at + word.length)
-    return [{ kind: 'error', number: code, name, letters, about, rank }]
+    return [{ kind: 'error', number: code, href, name, letters, about, rank }]
   })
 }
 
@@ -151,6 +169,28 @@ function ideasFor(query: string): Ranked[] {
       (singular.trim().length > 1 ? rankOf(singular, idea.name, idea.terms) : undefined)
     return fit ? [{ kind: 'idea', name: idea.name, about: idea.about, href: exampleHref(idea), ...fit }] : []
   })
+}
+
+function pagesFor(query: string): Ranked[] {
+  if (!/[a-z]{3}/i.test(query)) return []
+  return SEARCHED_PAGES.flatMap(([name, href, about]): Ranked[] => {
+    if (squeezed(name) === squeezed(query)) return [{ kind: 'page', name, about, href, rank: 0, letters: [] }]
+    const fit = rankOf(query, name, about)
+    // After concepts and fields that match about as well.
+    return fit ? [{ kind: 'page', name, about, href, ...fit, rank: fit.rank + 5 }] : []
+  })
+}
+
+/** Shorter hex is more likely a number or a word. */
+const MIN_PASTED_BYTES = 4
+
+function bytesFor(query: string): Ranked[] {
+  const bytes = parseTypedHex(query)
+  if (!bytes || bytes.length < MIN_PASTED_BYTES) return []
+  const href = `${PASTE_HREF}#hex=${hexEncode(bytes)}`
+  return [
+    { kind: 'bytes', name: `Decode ${plural(bytes.length, 'byte')}`, about: 'Pasted hex', href, rank: 0, letters: [] },
+  ]
 }
 
 const lessonsAbout = (query: string): Ranked[] =>

@@ -5,7 +5,6 @@ import { visibleText } from '../../../codec/index.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { keepKeys } from '../../ui/keep-keys.ts'
 import { loadCode } from '../../ui/load-code.ts'
-import { viewStore } from '../../ui/view-store.ts'
 import { navigate } from '../router.ts'
 import { KINDS, searchAll, type Match } from './search-all.ts'
 import { loadIndex, type SearchIndex } from './search-index.ts'
@@ -51,14 +50,8 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
     onSelectedItemChange: ({ selectedItem }) => {
       if (!selectedItem) return
       setText('')
-      const { href, number = 0 } = selectedItem
-      if (href === undefined) {
-        viewStore.setState({ errorCode: number })
-        viewStore.getState().openDialog('error')
-        return
-      }
       field()?.blur()
-      navigate(href)
+      navigate(selectedItem.href)
     },
   })
   const isUnmarked = combobox.isOpen && matches.length > 0 && combobox.highlightedIndex < 0
@@ -110,7 +103,7 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
         {combobox.isOpen &&
           matches.map((match, at) => (
             <Item
-              key={`${match.kind} ${match.name} ${match.href ?? String(match.number)}`}
+              key={`${match.kind} ${match.name} ${match.href}`}
               match={match}
               heading={text.trim() !== '' && match.kind !== matches[at - 1]?.kind ? KINDS[match.kind] : undefined}
               isActive={at === combobox.highlightedIndex}

@@ -1,6 +1,8 @@
 /** The code that shows a frame or a field inside another page. */
 import { framePicture } from '../../../codec/index.ts'
 import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
+import { documentSecrets } from '../../document/secret-content.ts'
+import { EmbedFigure } from '../../viewer/figure/embed-figure.tsx'
 import { CopyField, MOST_CHARACTERS } from './copy-field.tsx'
 import { embedHref, type Shared } from './shared-frame.ts'
 
@@ -28,14 +30,24 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared;
       <p className="share-what">
         It shows {caption} without the site around it, in the reader’s theme.{' '}
         <a href={href} target="_blank" rel="noopener">
-          Preview
+          Preview in a new tab
         </a>
       </p>
+      <div className="share-preview share-embed" role="region" aria-label="Preview">
+        <EmbedFigure
+          layout={layout}
+          range={part}
+          row={part?.row ?? -1}
+          secrets={documentSecrets(subject.state, layout)}
+          hrefOf={() => href}
+        />
+        <p className="share-note">{caption}</p>
+      </div>
       <CopyField
         label="Code"
         frames={[subject]}
         showSecrets={showSecrets}
-        text={`<iframe src="${escaped(href)}" title="${escaped(caption)}" width="100%" height="${String(size)}" loading="lazy"></iframe>`}
+        text={`<iframe src="${escaped(href)}" title="${escaped(caption)}" width="100%" height="${String(size)}" frameborder="0" loading="lazy"></iframe>`}
       />
       {href.length > MOST_CHARACTERS && (
         <p className="share-note">Some programs truncate URLs of more than 8,000 characters. Use a picture there.</p>

@@ -2,7 +2,10 @@
 import { useMemo, useState } from 'react'
 import {
   FONTS,
+  frameParts,
   framePicture,
+  LEAST_WIDTH,
+  MAX_PICTURE_WIDTH,
   pictureToSvg,
   utf8Encode,
   type Picture,
@@ -11,7 +14,7 @@ import {
 } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { Button } from '../../ui/button.tsx'
-import { warn } from '../../ui/messages.ts'
+import { say, warn } from '../../ui/messages.ts'
 import { save } from '../../ui/save-bytes.ts'
 import { Segmented } from '../../ui/segmented.tsx'
 import { useView, viewStore } from '../../ui/view-store.ts'
@@ -28,6 +31,25 @@ const THEMES = [
   { value: 'dark', label: 'Dark' },
   { value: 'both', label: 'Both' },
 ] as const
+const SIZES = [
+  { value: 'fit', label: 'Fit content' },
+  { value: 'slide', label: '16:9 slide' },
+] as const
+const SWITCHES = [
+  ['legend', 'Legend'],
+  ['brackets', 'Brackets'],
+  ['transparent', 'Transparent'],
+] as const
+
+async function copyImage(picture: Picture): Promise<void> {
+  try {
+    // Safari accepts the write only during the click, so it gets the promise.
+    await navigator.clipboard.write([new ClipboardItem({ 'image/png': pictureToPng(picture) })])
+    say('The image is copied')
+  } catch {
+    warn('The browser denied clipboard access. Save the PNG instead.')
+  }
+}
 
 const shownTheme = (): Theme => {
   const { theme } = viewStore.getState()
@@ -42,17 +64,29 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
   const [theme, setTheme] = useState(shownTheme)
   const [caption, setCaption] = useState(subject.caption)
   const showSecrets = useView((view) => view.secretsShown)
+  const [flags, setFlags] = useState({ slide: false, legend: false, brackets: false, transparent: false })
+  const [width, setWidth] = useState('')
+  const [highlighted, setHighlighted] = useState(-1)
+  const fields = useMemo(() => frameParts(layout, part), [layout, part])
+  const highlight = fields[highlighted]
+  const chooseSize = (size: string): void => {
+    const slide = size === 'slide'
+    setFlags({ ...flags, slide, ...(slide && { legend: true, brackets: true }) })
+  }
   const picture = useMemo(
     () =>
       framePicture(layout, {
         look,
+        ...flags,
+        ...(highlight && { highlight }),
+        ...(width !== '' && { width: Math.min(Math.round(Number(width)), MAX_PICTURE_WIDTH) }),
         theme,
         caption,
         showSecrets,
         secrets: documentSecrets(state, layout),
         ...(part && { range: part }),
       }),
-    [state, layout, part, look, theme, caption, showSecrets],
+    [state, layout, part, look, theme, caption, showSecrets, flags, highlight, width],
   )
   const nameAs = (ending: string): string => fileNameOf(state.spec, part?.name ?? '').replace(/bin$/, ending)
   const savePng = async (): Promise<void> => {
@@ -66,10 +100,48 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
   return (
     <>
       <div className="share-choices">
+        <Segmented label="Size" options={SIZES} value={flags.slide ? 'slide' : 'fit'} onChange={chooseSize} />
         <Segmented label="Look" options={LOOKS} value={look} onChange={setLook} />
         <Segmented label="Picture theme" options={THEMES} value={theme} onChange={setTheme} />
       </div>
-      <div className="share-preview" tabIndex={0} role="region" aria-label="Preview">
+      <div className="share-choices share-options">
+        {SWITCHES.filter(([flag]) => flag !== 'brackets' || look === 'fields').map(([flag, label]) => (
+          <label key={flag}>
+            <input
+              type="checkbox"
+              checked={flags[flag]}
+              onChange={({ target }) => setFlags({ ...flags, [flag]: target.checked })}
+            />
+            {label}
+          </label>
+        ))}
+        <label>
+          Width{' '}
+          <input
+            type="number"
+            min={LEAST_WIDTH}
+            max={MAX_PICTURE_WIDTH}
+            placeholder="auto"
+            value={width}
+            onChange={({ target }) => setWidth(target.value)}
+          />
+        </label>
+        <label>
+          Highlight{' '}
+          <select value={highlighted} onChange={({ target }) => setHighlighted(Number(target.value))}>
+            <option value={-1}>None</option>
+            {fields.map(({ name, start }, i) => (
+              <option key={i} value={i}>{`${name} (byte ${start})`}</option>
+            ))}
+          </select>
+        </label>
+      </div>
+      <div
+        className={`share-preview${flags.slide ? ' is-slide' : ''}${flags.transparent ? ' is-transparent' : ''}`}
+        tabIndex={0}
+        role="region"
+        aria-label="Preview"
+      >
         <Preview {...picture} />
       </div>
       <label className="share-caption">
@@ -79,6 +151,9 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
         <p>
           {picture.width} × {picture.height} pixels
         </p>
+        <Button look="line" onClick={() => void copyImage(picture)}>
+          Copy image
+        </Button>
         <Button look="line" onClick={() => void savePng()}>
           Save PNG
         </Button>

@@ -1,5 +1,6 @@
 /** The dialog that shares what a page shows: as a link, inside another page, or as a picture. */
 import { useState } from 'react'
+import { captionFor } from '../../../codec/index.ts'
 import { documentHasSecrets, SECRET_CHOICES } from '../../document/secret-content.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -7,6 +8,7 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { EmbedPanel } from './embed-panel.tsx'
 import { LinkPanel, type SharedLink } from './link-panel.tsx'
 import { PicturePanel } from './picture-panel.tsx'
+import { Presentation } from './presentation.tsx'
 import { sharedIn } from './shared-frame.ts'
 import './share-dialog.css'
 
@@ -20,6 +22,7 @@ const WAYS = [
   { value: 'link', label: 'Link' },
   { value: 'embed', label: 'Embed' },
   { value: 'picture', label: 'Picture' },
+  { value: 'present', label: 'Present' },
 ] as const
 
 /** Open as long as it is mounted. */
@@ -31,7 +34,11 @@ export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
   const showSecrets = secrets === 'include'
   const subject = subjects[chosen]!
   return (
-    <Dialog title="Share" onClose={onClose}>
+    <Dialog
+      title={way === 'present' ? captionFor(subject.state.spec, subject.layout) : 'Share'}
+      shape={way === 'present' ? 'wide' : 'box'}
+      onClose={onClose}
+    >
       <div className="share-choices">
         <Segmented label="How to share" options={WAYS} value={way} onChange={setWay} />
         {way !== 'link' && subjects.length > 1 && (
@@ -42,7 +49,7 @@ export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
             onChange={(value) => setChosen(Number(value))}
           />
         )}
-        {way !== 'picture' && subjects.some(({ state }) => documentHasSecrets(state)) && (
+        {(way === 'link' || way === 'embed') && subjects.some(({ state }) => documentHasSecrets(state)) && (
           <Segmented label="Secrets" options={SECRET_CHOICES} value={secrets} onChange={setSecrets} />
         )}
       </div>
@@ -51,6 +58,7 @@ export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
       )}
       {way === 'embed' && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
       {way === 'picture' && <PicturePanel key={chosen} subject={subject} />}
+      {way === 'present' && <Presentation key={chosen} subject={subject} />}
     </Dialog>
   )
 }

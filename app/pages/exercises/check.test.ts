@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest'
+import { buildFrame, findMistake } from './check.ts'
+import { EXERCISES } from './exercises.ts'
+
+function check(id: string, text: string) {
+  const exercise = EXERCISES.find((one) => one.id === id)!
+  return findMistake(exercise, buildFrame(exercise, text)!)
+}
+
+it.each(EXERCISES)('$id is not solved at the start', async ({ id, start }) => {
+  expect(await check(id, start)).toBeTypeOf('string')
+})
+
+it.each([
+  ['integer', '0x00, 0x00, 0x03, 0xE8'],
+  ['varint', 'c9 81 00'],
+  ['tagged-field', '01 05 02 6869'],
+  ['repair', '00000015 0012 0003 00000001 ffff 00 05 64656d6f 04 312e30 00'],
+  ['api-versions', '0000000a 0012 0002 7fffffff 0000'],
+  ['api-versions', '00000011 0012 0004 00000000 0001 78 00 0261 0231 00'],
+])('%s accepts %s', async (id, text) => {
+  expect(await check(id, text)).toBeUndefined()
+})
+
+it.each([
+  ['integer', 'e8030000', /not 1000/],
+  ['string', '0005 636166c3a9 00', /byte/],
+  ['compact-string', '04 66656564', /plus one|N\+1/],
+  ['tagged-field', '01 06 02 6869', /not 5/],
+  ['api-versions', '0000000e 0012 0000 00000001 ffff', /size/],
+  ['api-versions', '0012 0000 00000001 ffff', /size/],
+  ['api-versions', '0000000a 0012 0063 00000001 ffff', /99/],
+  ['api-versions', '0000000a 0010 0000 00000001 ffff', /not 18/],
+  ['api-versions', '0000000e 0012 0003 00000000 ffff 00 01 01 00', /ClientSoftwareName/],
+])('%s explains what is wrong with %s', async (id, text, hint) => {
+  expect(await check(id, text)).toMatch(hint)
+})

@@ -1,0 +1,155 @@
+/** An exercise: its task, the frame pane, and the verdict. */
+import { useEffect, useMemo, useState } from 'react'
+import { plural, sameBytes } from '../../../codec/index.ts'
+import { createByteDocument } from '../../document/byte-document.ts'
+import { selectionStore, useSelection } from '../../document/selection.ts'
+import { ShownBytesProvider, useDocument } from '../../document/shown-bytes.ts'
+import { Article, ArticleIndex } from '../../shell/article/article.tsx'
+import { Prose } from '../../shell/article/prose.tsx'
+import { usePageCommands } from '../../shell/page-commands.ts'
+import { lessonHref, type Visit } from '../../shell/router.ts'
+import { articleHref } from '../../text/reference/articles.ts'
+import { HEX_HINT } from '../../text/typed-hex.ts'
+import { Button } from '../../ui/button.tsx'
+import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { FramePane } from '../../viewer/frame-pane.tsx'
+import { Legend } from '../../viewer/legend.tsx'
+import { buildFrame, extractHex, findMistake, SPEC } from './check.ts'
+import { EXERCISE_PAGES, EXERCISES, type Exercise } from './exercises.ts'
+import './exercises-page.css'
+
+export default function ExercisesPage({ visit }: { readonly visit: Visit }) {
+  const isHydrated = useIsTakenOver()
+  return (
+    <Article visit={visit} section="exercises" articles={EXERCISE_PAGES}>
+      {(page) =>
+        'task' in page ? (
+          <>
+            <p className="prose">
+              <Prose text={page.task} />
+            </p>
+            <details className="exercise-hint">
+              <summary>Hint</summary>
+              <Prose text={page.hint} />
+            </details>
+            {isHydrated && <Attempt exercise={page} />}
+          </>
+        ) : (
+          <div className="prose">
+            <p>
+              {page.about} New to the protocol? Start with <a href={lessonHref()}>the lesson</a>.
+            </p>
+            <ArticleIndex section="exercises" articles={EXERCISE_PAGES} />
+          </div>
+        )
+      }
+    </Article>
+  )
+}
+
+/** The frame and the hex box, each following the other. */
+function useSolution(exercise: Exercise) {
+  const [document] = useState(() =>
+    createByteDocument({ id: 'exercise', bytes: buildFrame(exercise, exercise.start)!, spec: SPEC }),
+  )
+  const bytes = useDocument(document, (state) => state.bytes)
+  const [draft, setDraft] = useState({ text: exercise.start, bytes })
+  usePageCommands(useMemo(() => ({ undo: (redo) => (redo ? document.redo() : document.undo()) }), [document]))
+  useEffect(() => selectionStore.getState().clear, [])
+  const setText = (text: string): void => {
+    const frame = buildFrame(exercise, text) ?? bytes
+    setDraft({ text, bytes: frame })
+    document.replace({ bytes: frame })
+  }
+  return { document, bytes, text: sameBytes(draft.bytes, bytes) ? draft.text : extractHex(exercise, bytes), setText }
+}
+
+function Attempt({ exercise }: { readonly exercise: Exercise }) {
+  const { action, around, start } = exercise
+  const { document, bytes, text, setText } = useSolution(exercise)
+  const shown = useMemo(() => ({ document, title: 'Request' }), [document])
+  const selected = useSelection((state) => state.selected?.path)
+  const solution = action === 'select' ? selected : text
+  const [checked, setChecked] = useState<{
+    readonly solution: string | undefined
+    readonly mistake: string | undefined
+  }>()
+  const verdict = checked?.solution === solution ? checked : undefined
+  const isSolved = verdict !== undefined && verdict.mistake === undefined
+  const next = EXERCISES[EXERCISES.indexOf(exercise) + 1]
+  const check = async (): Promise<void> =>
+    setChecked({
+      solution,
+      mistake: buildFrame(exercise, text) ? await findMistake(exercise, bytes, selected) : HEX_HINT,
+    })
+  const reset = (): void => {
+    setText(start)
+    setChecked(undefined)
+    selectionStore.getState().clear()
+  }
+  return (
+    <>
+      {action === 'type' && (
+        <label className="exercise-hex">
+          {around ? 'The missing bytes, in hex' : 'The whole frame, in hex'}
+          <textarea
+            className="code-input"
+            rows={around ? 1 : 3}
+            autoCapitalize="off"
+            spellCheck={false}
+            value={text}
+            onChange={({ target }) => setText(target.value)}
+            onKeyDown={(event) => {
+              if (event.key !== 'Enter' || event.shiftKey) return
+              event.preventDefault()
+              void check()
+            }}
+          />
+        </label>
+      )}
+      <div className="exercise-actions">
+        <Button look="solid" onClick={() => void check()}>
+          Check
+        </Button>
+        <Button look="line" onClick={reset}>
+          Reset
+        </Button>
+        <div role="status" aria-label="Result">
+          {verdict?.mistake !== undefined && (
+            <p className="bad-news">
+              <b>Not yet.</b> {verdict.mistake}
+            </p>
+          )}
+          {isSolved && (
+            <p className="exercise-solved" data-region="response">
+              <b>Correct.</b>{' '}
+              {next ? (
+                <a href={articleHref('exercises', next.id)}>Next: {next.title}</a>
+              ) : (
+                'That was the last exercise.'
+              )}
+            </p>
+          )}
+        </div>
+      </div>
+      {bytes.length > 0 && (
+        <div className="exercise-frame" data-action={isSolved ? undefined : action}>
+          <ShownBytesProvider value={shown}>
+            <FramePane
+              headId="exercise-frame"
+              label="Bytes of the request"
+              hasTree={action !== 'select' || isSolved}
+              head={
+                <>
+                  <h2 id="exercise-frame">Request</h2>
+                  <span className="pane-size">{plural(bytes.length, 'byte')}</span>
+                </>
+              }
+            />
+          </ShownBytesProvider>
+          <Legend />
+        </div>
+      )}
+    </>
+  )
+}

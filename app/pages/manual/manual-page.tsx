@@ -1,0 +1,23 @@
+/** The manual. Its HTML is made from the repository's own Markdown at build time (scripts/site/manual.ts). */
+import { Article } from '../../shell/article/article.tsx'
+import type { Visit } from '../../shell/router.ts'
+import type { ArticleInfo } from '../../text/reference/articles.ts'
+
+const FIRST_PAGES = ['', 'site', 'cli', 'tap', 'library']
+const rank = ({ id }: ArticleInfo): number => (FIRST_PAGES.includes(id) ? FIRST_PAGES.indexOf(id) : FIRST_PAGES.length)
+
+export const MANUAL = Object.values(
+  import.meta.glob<ArticleInfo & { readonly html: string }>(['../../../README.md', '../../../docs/*.md'], {
+    query: '?manual',
+    import: 'default',
+    eager: true,
+  }),
+).sort((a, b) => rank(a) - rank(b))
+
+export default function ManualPage({ visit }: { readonly visit: Visit }) {
+  return (
+    <Article visit={visit} section="manual" articles={MANUAL}>
+      {({ html }) => <div className="prose" dangerouslySetInnerHTML={{ __html: html }} />}
+    </Article>
+  )
+}

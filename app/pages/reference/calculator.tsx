@@ -1,0 +1,68 @@
+/** A two-way calculator for one wire type, with the bits of each byte. */
+import { useState } from 'react'
+import { hexDigits, hexEncode } from '../../../codec/index.ts'
+import type { WireType } from '../../text/reference/wire-types.ts'
+import { decodeBytes, encodeText, readHex, type BitGroup } from './convert.ts'
+
+const MAX_SHOWN_BYTES = 32
+const LABELS = { value: 'Value', hex: 'Bytes (hex)' }
+
+interface Conversion {
+  readonly value: string
+  readonly hex: string
+  readonly groups: readonly BitGroup[]
+  readonly error?: string
+}
+
+function convert(wire: WireType, from: keyof typeof LABELS, typed: string): Conversion {
+  try {
+    const bytes = from === 'hex' ? readHex(typed) : encodeText(wire, typed)
+    const { text, groups } = decodeBytes(wire, bytes)
+    return { value: text, hex: hexEncode(bytes, ' '), groups, [from]: typed }
+  } catch (error) {
+    return { value: '', hex: '', groups: [], [from]: typed, error: (error as Error).message }
+  }
+}
+
+export function Calculator({ wire }: { readonly wire: WireType }) {
+  const [shown, setShown] = useState(() => convert(wire, 'value', wire.example ?? ''))
+  return (
+    <div className="calculator" role="group" aria-label={`${wire.name} calculator`}>
+      {(['value', 'hex'] as const).map((side) => (
+        <label key={side}>
+          {LABELS[side]}
+          <input
+            className="code-input"
+            autoComplete="off"
+            autoCapitalize="off"
+            spellCheck={false}
+            value={shown[side]}
+            onChange={({ target }) => setShown(convert(wire, side, target.value))}
+          />
+        </label>
+      ))}
+      <div className="calculator-bits" aria-live="polite">
+        {shown.error !== undefined && <p className="bad-news">{shown.error}</p>}
+        {shown.groups.map((group, i) => group.bytes.length > 0 && <Bits key={i} {...group} />)}
+      </div>
+    </div>
+  )
+}
+
+function Bits({ label, bytes, isVarint }: BitGroup) {
+  return (
+    <figure data-region="request">
+      {Array.from(bytes.subarray(0, MAX_SHOWN_BYTES), (byte, i) => {
+        const bits = byte.toString(2).padStart(8, '0')
+        return (
+          <code key={i}>
+            <b>{hexDigits(byte, 2)}</b> {isVarint && <u title="Continuation bit">{bits[0]}</u>}
+            {bits.slice(isVarint ? 1 : 0)}
+          </code>
+        )
+      })}
+      {bytes.length > MAX_SHOWN_BYTES && '…'}
+      <figcaption>{label}</figcaption>
+    </figure>
+  )
+}

@@ -1,0 +1,54 @@
+/** The parts that reference pages are made of. */
+import type { ReactNode } from 'react'
+
+interface EntryProps {
+  readonly page: string
+  readonly id: string
+  readonly title?: string
+  readonly children: ReactNode
+}
+
+/** A section whose heading links to its own URL. */
+export function Entry({ page, id, title = id, children }: EntryProps) {
+  return (
+    <section id={id} className="reference-entry" tabIndex={-1}>
+      <h2>
+        <a href={`reference/${page}/#${id}`}>{title}</a>
+      </h2>
+      {children}
+    </section>
+  )
+}
+
+export function Table({
+  columns,
+  rows,
+}: {
+  readonly columns: readonly string[]
+  readonly rows: readonly (readonly ReactNode[])[]
+}) {
+  return (
+    <div className="prose-table" tabIndex={0}>
+      <table>
+        <thead>
+          <tr>
+            {columns.map((column) => (
+              <th key={column} scope="col">
+                {column}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((cells, i) => (
+            <tr key={i}>
+              {cells.map((cell, k) => (
+                <td key={k}>{cell}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}

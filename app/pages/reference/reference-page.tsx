@@ -1,0 +1,134 @@
+/** The protocol reference. */
+import type { ComponentType } from 'react'
+import { getApi, listApis, listClientSettings } from '../../../codec/index.ts'
+import { Article, ArticleIndex } from '../../shell/article/article.tsx'
+import { defaultVersion } from '../../shell/route-of.ts'
+import { apiHref, RELEASES_HREF, type Visit } from '../../shell/router.ts'
+import { exampleHref } from '../../shell/search/ideas.ts'
+import { KIPS } from '../../shell/search/kips.ts'
+import { loadIndex, type SearchIndex } from '../../shell/search/search-index.ts'
+import { linkKips } from '../../text/kip-links.tsx'
+import { REFERENCE } from '../../text/reference/articles.ts'
+import { GLOSSARY, termId } from '../../text/reference/glossary.ts'
+import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
+import { Calculator } from './calculator.tsx'
+import { Entry, Table } from './entry.tsx'
+import { ErrorCodes } from './error-codes.tsx'
+import { Headers, RecordBatch } from './structures.tsx'
+import './reference-page.css'
+
+const CONTENTS: Readonly<Record<(typeof REFERENCE)[number]['id'], ComponentType<SearchIndex>>> = {
+  '': Overview,
+  types: WireTypes,
+  headers: Headers,
+  'record-batch': RecordBatch,
+  errors: ErrorCodes,
+  settings: Settings,
+  kips: Kips,
+  glossary: Glossary,
+}
+
+/** The descriptions load first, so that the first render matches the prerendered HTML. */
+export async function loadReferencePage(): Promise<ComponentType<{ readonly visit: Visit }>> {
+  const index = await loadIndex()
+  return ({ visit }) => (
+    <Article visit={visit} section="reference" articles={REFERENCE}>
+      {({ id, about }) => {
+        const Content = CONTENTS[id]
+        return (
+          <div className="prose">
+            <p>{about}</p>
+            <Content {...index} />
+          </div>
+        )
+      }}
+    </Article>
+  )
+}
+
+function Overview() {
+  return (
+    <>
+      <ArticleIndex section="reference" articles={REFERENCE} />
+      <p>
+        See also the <a href={RELEASES_HREF}>API versions of each Kafka release</a>.
+      </p>
+    </>
+  )
+}
+
+function WireTypes() {
+  return (
+    <>
+      <p className="reference-links">
+        {WIRE_TYPES.map(({ name }) => (
+          <a key={name} href={`reference/types/#${name}`}>
+            {name}
+          </a>
+        ))}
+      </p>
+      <Entry page="types" id="big-endian" title="Byte order">
+        <p>
+          Fixed-width numbers are big-endian: the most significant byte comes first, so 258 as an INT16 is{' '}
+          <code>01 02</code>. Signed integers use two’s complement, so -1 is <code>ff ff</code>.
+        </p>
+      </Entry>
+      {WIRE_TYPES.map((wire) => (
+        <Entry key={wire.name} page="types" id={wire.name}>
+          <p>
+            {linkKips(wire.about)}{' '}
+            {wire.name.endsWith('RECORDS') && <a href="reference/record-batch/">Record batch format</a>}
+          </p>
+          {wire.type !== undefined && <Calculator wire={wire} />}
+        </Entry>
+      ))}
+    </>
+  )
+}
+
+function Settings({ words }: SearchIndex) {
+  const settings = listClientSettings()
+  return [...new Set(settings.map(({ config }) => config))].sort().map((name) => (
+    <Entry key={name} page="settings" id={name}>
+      {settings
+        .filter(({ config }) => config === name)
+        .map(({ api, path }) => {
+          const [part, ...names] = path.replaceAll('[0]', '').split('.')
+          return (
+            <p key={api}>
+              <a href={exampleHref({ api, path, version: defaultVersion(getApi(api)!) })}>
+                {part === 'header' ? 'Every request header' : api}: {names.slice(-2).join('.')}
+              </a>{' '}
+              <span className="reference-note">{linkKips(words.field(`${api}Request`, names))}</span>
+            </p>
+          )
+        })}
+    </Entry>
+  ))
+}
+
+function Kips({ words }: SearchIndex) {
+  const added = listApis().flatMap(({ name }) => {
+    const { kip, summary = '' } = words.api(name)
+    return kip === undefined ? [] : [{ kip, name, href: apiHref(name), about: `New API. ${summary}` }]
+  })
+  const changed = KIPS.map((kip) => ({ ...kip, name: `${kip.api} v${kip.version}`, href: exampleHref(kip) }))
+  const rows = [...added, ...changed]
+    .sort((a, b) => a.kip - b.kip)
+    .map(({ kip, name, href, about }) => [
+      linkKips(`KIP-${kip}`),
+      <a key="api" href={href}>
+        {name}
+      </a>,
+      about,
+    ])
+  return <Table columns={['KIP', 'API', 'Change']} rows={rows} />
+}
+
+function Glossary() {
+  return Object.entries(GLOSSARY).map(([term, about]) => (
+    <Entry key={term} page="glossary" id={termId(term)} title={term}>
+      <p>{linkKips(about)}</p>
+    </Entry>
+  ))
+}

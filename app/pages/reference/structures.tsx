@@ -1,0 +1,163 @@
+/** The pages on headers and on the record batch. Their tables are read from decoded examples. */
+import { Fragment } from 'react'
+import {
+  decodeFrame,
+  exampleFrame,
+  formatVersions,
+  getApi,
+  getMessage,
+  headerVersionOf,
+  hexEncode,
+  labelValue,
+  listApis,
+  SIDES,
+  type ApiInfo,
+  type Side,
+  type Words,
+} from '../../../codec/index.ts'
+import { Prose } from '../../shell/article/prose.tsx'
+import { apiHref, lessonHref } from '../../shell/router.ts'
+import { BATCH, exampleHref, PRODUCE, RECORD } from '../../shell/search/ideas.ts'
+import { linkKips } from '../../text/kip-links.tsx'
+import { describeNode } from '../../text/node-place.ts'
+import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
+import { Entry, Table } from './entry.tsx'
+
+const MAX_EXAMPLE_BYTES = 8
+
+function linkType(type: string) {
+  const name = type.toUpperCase()
+  return WIRE_TYPES.some((wire) => wire.name === name) ? <a href={`reference/types/#${name}`}>{name}</a> : type
+}
+
+/** `v1; v2 from version 9` */
+function describeHeaders(api: ApiInfo, side: Side): string {
+  const { lo, hi } = api.versions
+  let text = `v${headerVersionOf(api, side, lo)}`
+  for (let version = lo + 1; version <= hi; version++) {
+    const header = headerVersionOf(api, side, version)
+    if (header !== headerVersionOf(api, side, version - 1)) text += `; v${header} from version ${version}`
+  }
+  return text
+}
+
+const HEADERS = {
+  request: {
+    message: 'RequestHeader',
+    title: 'Request header',
+    rule: 'Classic API versions use header v1, and [flexible versions](glossary/#flexible-version) v2 or later. Only ControlledShutdown v0 used header v0.',
+  },
+  response: {
+    message: 'ResponseHeader',
+    title: 'Response header',
+    rule: 'Classic API versions use header v0, and flexible versions v1. An ApiVersions response always uses v0, so that any client can find its error code (KIP-511).',
+  },
+}
+
+export function Headers({ words }: { readonly words: Words }) {
+  return (
+    <>
+      <p>
+        The header follows the four-byte size. Its version is not on the wire: it follows from the API and its version.{' '}
+        <a href={lessonHref('headers')}>See one byte by byte</a>.
+      </p>
+      {SIDES.map((side) => {
+        const { message, title, rule } = HEADERS[side]
+        const { fields, flexibleVersions } = getMessage(message)
+        const rows = fields.map(({ name, type, versions, nullableVersions }) => [
+          name,
+          linkType(nullableVersions ? `nullable_${type}` : type),
+          formatVersions(versions),
+          linkKips(words.field(message, [name])),
+        ])
+        const tags = ['Tagged fields', linkType('TAG_BUFFER'), formatVersions(flexibleVersions), 'Usually empty: 00.']
+        return (
+          <Entry key={side} page="headers" id={side} title={title}>
+            <p>
+              <Prose text={rule} />
+            </p>
+            <Table columns={['Field', 'Type', 'Header versions', 'Meaning']} rows={[...rows, tags]} />
+          </Entry>
+        )
+      })}
+      <Entry page="headers" id="apis" title="Header versions by API">
+        <Table
+          columns={['API', 'Request header', 'Response header']}
+          rows={listApis().map((api) => [
+            <a key="api" href={apiHref(api.name)}>
+              {api.name}
+            </a>,
+            ...SIDES.map((side) => describeHeaders(api, side)),
+          ])}
+        />
+      </Entry>
+    </>
+  )
+}
+
+const ATTRIBUTES = [
+  ['0–2', 'Compression codec: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.'],
+  ['3', 'Timestamp type: 0 CreateTime, 1 LogAppendTime (KIP-32).'],
+  ['4', 'The batch is part of a transaction.'],
+  ['5', 'Control batch, such as a commit or abort marker.'],
+  ['6', 'baseTimestamp is the delete horizon for compaction (KIP-534).'],
+  ['7–15', 'Unused.'],
+]
+
+export function RecordBatch({ words }: { readonly words: Words }) {
+  const layout = decodeFrame(exampleFrame(getApi(PRODUCE.api)!, 'request', PRODUCE.version), { side: 'request' })
+  const header = [...Array(layout.rowCount).keys()].find((row) => layout.path(row).endsWith('.headers[0]'))!
+  const tableOf = (parent: number) => (
+    <Table
+      columns={['Byte', 'Field', 'Type', 'Example', 'Meaning']}
+      rows={layout
+        .children(parent)
+        .filter((row) => !layout.path(row).endsWith(']'))
+        .map((row) => {
+          const bytes = layout.bytes.subarray(layout.start(row), layout.end(row))
+          const { code } = layout.shape(row)
+          return [
+            layout.start(row) - layout.start(parent),
+            <a key="field" href={exampleHref({ ...PRODUCE, path: layout.path(row) })}>
+              {layout.name(row)}
+            </a>,
+            code.startsWith('raw') ? 'raw bytes' : linkType(code),
+            <Fragment key="example">
+              <code className="reference-bytes">
+                {hexEncode(bytes.subarray(0, MAX_EXAMPLE_BYTES), ' ')}
+                {bytes.length > MAX_EXAMPLE_BYTES && ' …'}
+              </code>
+              {labelValue(layout, row).text}
+            </Fragment>,
+            linkKips(describeNode(layout, row, words)),
+          ]
+        })}
+    />
+  )
+  return (
+    <>
+      <p>
+        {linkKips(
+          'Produce requests, Fetch responses and log segments hold the same batches: magic 2, since Kafka 0.11 (KIP-98).',
+        )}{' '}
+        <a href={lessonHref('batch')}>See one byte by byte</a>.
+      </p>
+      <Entry page="record-batch" id="batch" title="Batch header">
+        <p>
+          These 61 bytes are never compressed. The records follow, compressed together if the attributes name a codec.
+        </p>
+        {tableOf(layout.row(BATCH))}
+      </Entry>
+      <Entry page="record-batch" id="attributes" title="Attributes">
+        <Table columns={['Bits', 'Meaning']} rows={ATTRIBUTES.map(([bits, meaning]) => [bits, linkKips(meaning)])} />
+      </Entry>
+      <Entry page="record-batch" id="record" title="Record">
+        <p>Its fields vary in size, so the byte positions are those of the example. Its headers come last.</p>
+        {tableOf(layout.row(RECORD))}
+      </Entry>
+      <Entry page="record-batch" id="record-header" title="Record header">
+        {tableOf(header)}
+      </Entry>
+    </>
+  )
+}

@@ -1,0 +1,55 @@
+/** The layout of the reference, the manual and the exercises: a page beside the list of its section. */
+import { useEffect, type ReactNode } from 'react'
+import { articleHref, type ArticleInfo, type Section } from '../../text/reference/articles.ts'
+import type { Visit } from '../router.ts'
+import './article.css'
+
+interface ArticleProps<T> {
+  readonly visit: Visit
+  readonly section: Section
+  readonly articles: readonly T[]
+  readonly children: (article: T) => ReactNode
+}
+
+export function Article<T extends ArticleInfo>({ visit: { route }, section, articles, children }: ArticleProps<T>) {
+  const wanted = ('chapter' in route ? route.chapter : undefined) ?? ''
+  const article = articles.find(({ id }) => id === wanted)
+  const title = article?.title ?? 'Page not found'
+  useEffect(() => {
+    document.title = `${title} · Wirescope ${section}`
+    // The browser has looked for the fragment before this page was rendered.
+    const target = document.getElementById(location.hash.slice(1))
+    target?.scrollIntoView()
+    target?.focus({ preventScroll: true })
+  }, [title, section])
+  return (
+    <div className={`article article-${section}`}>
+      <main id="main" tabIndex={-1}>
+        <h1 tabIndex={-1}>{title}</h1>
+        {article ? children(article) : <p>This section has no page “{wanted}”. Choose one from its list.</p>}
+      </main>
+      <nav aria-label="Pages of this section">
+        {articles.map(({ id, title }) => (
+          <a key={id} href={articleHref(section, id)} aria-current={id === wanted ? 'page' : undefined}>
+            {title}
+          </a>
+        ))}
+      </nav>
+    </div>
+  )
+}
+
+/** The content of a section's index page, which is the first of its articles. */
+export function ArticleIndex({ section, articles }: Pick<ArticleProps<ArticleInfo>, 'section' | 'articles'>) {
+  return (
+    <ul className="cards">
+      {articles.slice(1).map(({ id, title, about }) => (
+        <li key={id}>
+          <a href={articleHref(section, id)}>
+            <b>{title}</b> <span>{about}</span>
+          </a>
+        </li>
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,43 @@
+/** The sections of the site that consist of articles, and the pages of the reference. */
+
+export type Section = 'reference' | 'manual' | 'exercises'
+
+export interface ArticleInfo {
+  /** Its folder in the URL; empty for the index of a section. */
+  readonly id: string
+  readonly title: string
+  readonly about: string
+}
+
+export const articleHref = (section: Section, id: string): string => (id === '' ? `${section}/` : `${section}/${id}/`)
+
+export const REFERENCE = [
+  { id: '', title: 'Protocol reference', about: 'The building blocks that all Kafka APIs share.' },
+  {
+    id: 'types',
+    title: 'Wire types',
+    about: 'Every type under its name in Kafka’s protocol guide, with calculators from value to bytes and back.',
+  },
+  {
+    id: 'headers',
+    title: 'Request and response headers',
+    about: 'The header versions, and which one each API version uses.',
+  },
+  {
+    id: 'record-batch',
+    title: 'Record batch format',
+    about: 'The batch header, its attributes and the records, field by field.',
+  },
+  {
+    id: 'errors',
+    title: 'Error codes',
+    about: 'What each code means, whether it is retriable, and which APIs return it.',
+  },
+  {
+    id: 'settings',
+    title: 'Client settings',
+    about: 'The request fields that the Java client fills from its configs.',
+  },
+  { id: 'kips', title: 'KIPs', about: 'Kafka Improvement Proposals that added an API or changed a message.' },
+  { id: 'glossary', title: 'Glossary', about: 'Kafka’s terms, from broker to high watermark.' },
+] as const satisfies readonly ArticleInfo[]

@@ -1,0 +1,99 @@
+/** The wire types, under their names in Kafka's protocol guide. */
+
+export interface WireType {
+  readonly name: string
+  readonly about: string
+  /** What the calculator converts: a type of the schema language, a varint, `length` or `tags`. */
+  readonly type?: string
+  readonly example?: string
+  readonly isCompact?: boolean
+  readonly isNullable?: boolean
+}
+
+const integer = (name: string, bits: number, example: string): WireType => {
+  const min = name.startsWith('U') ? 0n : -(2n ** BigInt(bits - 1))
+  const size = bits === 8 ? 'One byte' : `${bits / 8} bytes, big-endian`
+  return { name, type: name.toLowerCase(), example, about: `${size}, from ${min} to ${min + 2n ** BigInt(bits) - 1n}.` }
+}
+
+/** The four forms of a type that begins with a length. */
+const withLength = (name: string, prefix: string, content: string, calculator?: Partial<WireType>): WireType[] =>
+  [false, true].flatMap((isNullable) =>
+    [false, true].map((isCompact) => ({
+      name: `${isCompact ? 'COMPACT_' : ''}${isNullable ? 'NULLABLE_' : ''}${name}`,
+      about:
+        `${isCompact ? 'N+1 as an UNSIGNED_VARINT' : `N as an ${prefix}`}, then ${content}.` +
+        (isNullable ? ` Null is ${isCompact ? 'the single byte 00' : 'a length of -1'}.` : ''),
+      ...calculator,
+      ...(isNullable && { example: 'null' }),
+      isCompact,
+      isNullable,
+    })),
+  )
+
+export const WIRE_TYPES: readonly WireType[] = [
+  {
+    name: 'BOOLEAN',
+    type: 'bool',
+    example: 'true',
+    about: 'One byte: 00 for false, 01 for true. Decoders take any other value as true.',
+  },
+  integer('INT8', 8, '-1'),
+  integer('INT16', 16, '18'),
+  integer('INT32', 32, '30000'),
+  integer('INT64', 64, '1700000000000'),
+  integer('UINT16', 16, '9092'),
+  integer('UINT32', 32, '3735928559'),
+  { name: 'FLOAT64', type: 'float64', example: '0.5', about: 'An IEEE 754 double in 8 bytes, big-endian.' },
+  {
+    name: 'UUID',
+    type: 'uuid',
+    example: 'Ej5FZ-ibEtOkVkJmFBdAAA',
+    about:
+      '16 bytes, such as a topic id (KIP-516); all zeros means none. Kafka prints them as 22 base64url characters. The calculator also takes the form with dashes.',
+  },
+  {
+    name: 'UNSIGNED_VARINT',
+    type: 'uvarint',
+    example: '300',
+    about:
+      'Up to 32 bits in 1 to 5 bytes. Each byte holds 7 bits, least significant group first. Its top bit, the continuation bit, is 1 if another byte follows.',
+  },
+  {
+    name: 'VARINT',
+    type: 'varint',
+    example: '-65',
+    about:
+      'A signed 32-bit integer, used inside records. Zigzag maps 0, -1, 1, -2 to 0, 1, 2, 3, and the result is written as an UNSIGNED_VARINT.',
+  },
+  {
+    name: 'VARLONG',
+    type: 'varlong',
+    example: '86400000',
+    about: 'A signed 64-bit integer in zigzag encoding, in 1 to 10 bytes. A record’s timestamp delta has this type.',
+  },
+  {
+    name: 'compact-length',
+    type: 'length',
+    example: '200',
+    isNullable: true,
+    about:
+      'Not a type of its own, but the start of every COMPACT type: the length plus one as an UNSIGNED_VARINT, so that 0 can mean null (KIP-482).',
+  },
+  ...withLength('STRING', 'INT16', 'N bytes of UTF-8', { type: 'string', example: 'café' }),
+  ...withLength('BYTES', 'INT32', 'N bytes', { type: 'bytes', example: 'ca fe' }),
+  ...withLength('ARRAY', 'INT32', 'N elements of one type, here INT32', { type: '[]int32', example: '1, 2' }),
+  ...withLength('RECORDS', 'INT32', 'N bytes of record batches, back to back'),
+  {
+    name: 'STRUCT',
+    about: 'Its fields in schema order, without names, length or padding. In flexible versions a TAG_BUFFER follows.',
+  },
+  { name: 'NULLABLE_STRUCT', about: 'The byte ff for null, or 01 and then the STRUCT (KIP-893).' },
+  {
+    name: 'TAG_BUFFER',
+    type: 'tags',
+    example: '0=01, 5=68 69',
+    about:
+      'The tagged fields, also written TAGGED_FIELDS or _tagged_fields (KIP-482). A count, then the tag, size and data of each field, in ascending order of tags. Count, tag and size are UNSIGNED_VARINTs, none of them stored plus one. An empty buffer is 00.',
+  },
+]

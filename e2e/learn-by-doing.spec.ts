@@ -1,0 +1,118 @@
+/** Live figures, the reference, the exercises and slides. */
+import { readFileSync } from 'node:fs'
+import { expect, test } from '@playwright/test'
+import { graveFindings } from './support/axe.ts'
+import { grid, openApi, row } from './support/workbench.ts'
+
+test('figures are edited in place and reset, and the lesson has its programs', async ({ page }) => {
+  await page.goto('learn/#produce')
+  const frame = page.getByRole('region', { name: 'Producer to broker: Produce' })
+  const size = frame.getByTitle('Save these bytes')
+  await frame.getByRole('link', { name: /^value 70 69/ }).press('Enter')
+  const value = frame.getByRole('textbox', { name: 'value' })
+  await value.clear()
+  await expect(size).toHaveText('114 bytes')
+  await page.keyboard.type('{"a":1} ')
+  await expect(size).toHaveText('122 bytes')
+  // Compression removes fields that the text is about.
+  await frame
+    .getByRole('link', { name: /^attributes/ })
+    .first()
+    .click()
+  await frame.getByRole('combobox').first().selectOption({ index: 1 })
+  await expect(frame).toContainText('1f 8b')
+  await frame.getByRole('button', { name: 'Reset' }).click()
+  await expect(size).toHaveText('118 bytes')
+
+  await page.getByText('write.mjs: the producer').click()
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Download write.mjs' }).click()
+  expect(readFileSync(await (await download).path())).toEqual(readFileSync('examples/write.mjs'))
+
+  await page.getByRole('link', { name: 'Wirescope, front page' }).click()
+  await page.getByRole('textbox', { name: 'client id' }).fill('my-app')
+  await expect(page.getByRole('figure')).toContainText(/32 bytes follow.*00 06\s*6d 79/)
+  await page.getByRole('button', { name: 'Reset' }).click()
+  await expect(page.getByRole('figure')).toContainText('29 bytes follow')
+  await page.getByRole('link', { name: /^Open a capture/ }).click()
+  await expect(page.getByRole('button', { name: 'Choose a capture' })).toBeInViewport()
+})
+
+test('on a phone, a term leads to its calculator, and the menu to the manual', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.goto('learn/batch/#frame')
+  await page.getByRole('link', { name: 'varints', exact: true }).click()
+  const calculator = page.getByRole('group', { name: 'VARINT calculator', exact: true })
+  await expect(calculator).toBeInViewport()
+  await calculator.getByLabel('Value').fill('150')
+  await expect(calculator).toContainText('ac 10101100')
+  await calculator.getByLabel('Bytes').fill('03')
+  await expect(calculator.getByLabel('Value')).toHaveValue('-2')
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+  await page.getByRole('button', { name: 'Show all APIs and pages' }).click()
+  await page.getByRole('link', { name: 'CLI', exact: true }).click()
+  await expect(page.getByRole('heading', { name: 'picture' })).toBeVisible()
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+})
+
+test('each of the ten exercises refuses a wrong solution and accepts a right one', async ({ page }) => {
+  await page.goto('exercises/correlation-id/')
+  const result = page.getByRole('status', { name: 'Result' })
+  const check = () => page.getByRole('button', { name: 'Check' }).press('Enter')
+  const click = (hex: string) => () =>
+    grid(page, 'request').locator('.run').getByText(hex, { exact: true }).first().click()
+  const write = (hex: string) => () => page.getByLabel(/in hex/).fill(hex)
+  const setNull = (index: number) => async () => {
+    const value = row(page, 'request', `body.TopicData[0].PartitionData[0].Records.batch[0].records[${index}].value`)
+    await value.click()
+    await value.getByRole('button', { name: 'null' }).click()
+    await expect(value.getByRole('textbox')).toHaveCount(0)
+  }
+  const repaired = '0012 0003 00000007 0003 6c6162 00 05 64656d6f 04 312e30 00'
+  const solutions = [
+    [click('00 00 00 19'), 'size', click('00 00 00 07')],
+    [click('00 09'), 'apiVersion', click('03')],
+    [write('e8 03 00 00'), 'not 1000', write('00 00 03 e8')],
+    [write('0004 63616665'), 'not "café"', write('0005 636166c3a9')],
+    [write('04 66656564'), 'length', write('05 66656564')],
+    [write('c8 01'), 'length', write('c9 01')],
+    [write('00'), 'not 1', write('01 05 02 68 69')],
+    [setNull(1), 'not null', setNull(0)],
+    [write(`00000017 ${repaired}`), 'size', write(`00000018 ${repaired}`)],
+    [write('0a000000 0012 0000 00000001 ffff'), 'little-endian', write('0000000a 0012 0000 00000001 ffff')],
+  ] as const
+  for (const [i, [wrong, hint, right]] of solutions.entries()) {
+    if (i > 0) await result.getByRole('link').press('Enter')
+    await wrong()
+    await check()
+    await expect(result).toContainText(new RegExp(`^Not yet.*${hint}`))
+    await right()
+    await check()
+    await expect(result).toContainText('Correct.')
+  }
+  await expect(result).toContainText('last exercise')
+  expect(await graveFindings(page)).toEqual([])
+})
+
+test('a teacher previews an embed, copies a slide and presents the frame', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await openApi(page, 'Produce', '?v=9&values=example')
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter')
+  for (const name of ['Share', 'Embed']) await press(name)
+  await expect(page.getByRole('region', { name: 'Preview' })).toContainText('"orders"')
+  for (const name of ['Picture', '16:9 slide']) await press(name)
+  await page.getByLabel('Width', { exact: true }).fill('640')
+  await press('Copy image')
+  await expect(page.getByText('The image is copied').first()).toBeVisible()
+  const size = await page.evaluate(async () => {
+    const [item] = await navigator.clipboard.read()
+    const { width, height } = await createImageBitmap(await item!.getType('image/png'))
+    return [width, height]
+  })
+  expect(size).toEqual([1280, 720])
+  await press('Present')
+  for (const key of ['ArrowRight', ']', 'PageDown', 'Space', '[']) await page.keyboard.press(key)
+  await expect(page.getByRole('region', { name: 'About this field' })).toContainText('header.correlationId')
+  await page.keyboard.press('End')
+  await expect(page.locator('.presentation [aria-expanded="true"]')).toBeInViewport()
+})
