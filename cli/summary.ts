@@ -13,6 +13,7 @@ import { COLOUR_CHOICES, painter } from './colours.ts'
 import type { Arguments, Command } from './command.ts'
 import { EXIT } from './command.ts'
 import { readInputs } from './frames/open-input.ts'
+import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from './frames/tls-keys.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
 import { Progress } from './progress.ts'
@@ -27,6 +28,7 @@ Options:
 ${columns([
   ['-f, --format FORMAT', 'text (default), json or markdown'],
   ['--fail-on SEVERITY', 'error or warning: exit with status 1 if a finding is at least this severe'],
+  KEYLOG_HELP,
   ['--color WHEN', 'auto, always or never'],
 ])}
 
@@ -42,7 +44,12 @@ export const SUMMARY: Command = {
   name: 'summary',
   summary: 'the findings, clients and latency of a capture',
   help: HELP,
-  options: { format: { type: 'string', short: 'f' }, 'fail-on': { type: 'string' }, color: { type: 'string' } },
+  options: {
+    ...KEYLOG_OPTION,
+    format: { type: 'string', short: 'f' },
+    'fail-on': { type: 'string' },
+    color: { type: 'string' },
+  },
   run: printSummary,
 }
 
@@ -50,7 +57,7 @@ async function printSummary(args: Arguments, io: Io): Promise<number> {
   const format = choiceOption(args, 'format', ['text', 'json', 'markdown']) ?? 'text'
   const failOn = choiceOption(args, 'fail-on', ['error', 'warning'])
   const paint = painter(choiceOption(args, 'color', COLOUR_CHOICES) ?? 'auto', io)
-  const inspection = await inspectInputs(args.positionals, io)
+  const inspection = await inspectInputs(args, io)
   const { list } = inspection
   const summary = summarise(inspection)
   await io.write(format === 'json' ? `${visibleJson(summary, 2)}\n` : formatSummary(summary, format, paint))
@@ -61,10 +68,10 @@ async function printSummary(args: Arguments, io: Io): Promise<number> {
   return hasFailed || isWrongFile || hasUnreadableInput(list.skipped) ? EXIT.broken : EXIT.decoded
 }
 
-export async function inspectInputs(files: Arguments['positionals'], io: Io): Promise<Inspection> {
+export async function inspectInputs(args: Arguments, io: Io): Promise<Inspection> {
   const list = new FrameList()
   const inspection = new Inspection(list)
   await loadCodecs()
-  await readInputs(files, list, io, { sink: inspection.take, progress: new Progress(io) })
+  await readInputs(await resolveInputs(args, io), list, io, { sink: inspection.take, progress: new Progress(io) })
   return inspection
 }

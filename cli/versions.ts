@@ -14,6 +14,7 @@ import {
 } from '../codec/index.ts'
 import { choiceOption, textOption } from './arguments.ts'
 import { EXIT, type Arguments, type Command } from './command.ts'
+import { KEYLOG_HELP, KEYLOG_OPTION } from './frames/tls-keys.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
 import { inspectInputs } from './summary.ts'
@@ -28,6 +29,7 @@ Options:
 ${columns([
   ['--release RELEASE', 'such as 4.0.0, or 4.0 for its last patch; by default the newest'],
   ['-f, --format FORMAT', 'text (default) or json'],
+  KEYLOG_HELP,
 ])}
 
 Exit status: 0 listed; 1 the input is truncated, unreadable or has no requests; 2 usage error.
@@ -41,7 +43,7 @@ export const VERSIONS: Command = {
   name: 'versions',
   summary: 'list the API versions of a Kafka release, or the clients that it would refuse',
   help: HELP,
-  options: { release: { type: 'string' }, format: { type: 'string', short: 'f' } },
+  options: { ...KEYLOG_OPTION, release: { type: 'string' }, format: { type: 'string', short: 'f' } },
   run: printVersions,
 }
 
@@ -52,7 +54,7 @@ async function printVersions(args: Arguments, io: Io): Promise<number> {
     await io.write(`${isJson ? visibleJson({ version: 1, ...release }, 2) : formatRelease(release)}\n`)
     return EXIT.decoded
   }
-  const { list, profiles, cluster } = await inspectInputs(args.positionals, io)
+  const { list, profiles, cluster } = await inspectInputs(args, io)
   const all = profiles.report(cluster.software)
   const clients = findRefusals(all, release)
   const lines = [

@@ -17,8 +17,9 @@ import { Progress } from '../progress.ts'
 import { readWithSchemas } from '../schemas/read-with-schemas.ts'
 import { openSchemas } from '../schemas/schema-options.ts'
 import { UsageError } from '../usage-error.ts'
-import { canReadTwice, openInputs } from './open-input.ts'
+import { canReadTwice, type Inputs, openInputs } from './open-input.ts'
 import { Printer } from './printer.ts'
+import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from './tls-keys.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from './writer-options.ts'
 
 const HELP = `Usage: wirescope frames [OPTIONS] [FILE | FOLDER | -]...
@@ -28,7 +29,7 @@ It reads pcap and pcapng, also compressed with gzip or zstd, log segments and in
 "wirescope decode" reads.
 
 Options:
-${columns(WRITER_HELP)}
+${columns([...WRITER_HELP, KEYLOG_HELP])}
 
 ${FILTER_HELP}
 
@@ -42,7 +43,7 @@ export const FRAMES: Command = {
   name: 'frames',
   summary: 'the frames of captures, logs and other files, in order',
   help: HELP,
-  options: WRITER_OPTIONS,
+  options: { ...WRITER_OPTIONS, ...KEYLOG_OPTION },
   run: frames,
 }
 
@@ -50,10 +51,11 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   const list = new FrameList()
   const supply = await openSchemas(args, io)
   const writer = openWriter(list, args, io, supply, { unansweredLast: true })
+  const inputs = await resolveInputs(args, io)
   const progress = new Progress(io)
   const printer = new Printer(writer, io, () => progress.clear())
-  const lastFrames = writer.format === 'jsonl' ? await findLastFrames(args.positionals, io, progress) : undefined
-  await readWithSchemas(supply, args.positionals, list, io, {
+  const lastFrames = writer.format === 'jsonl' ? await findLastFrames(inputs, io, progress) : undefined
+  await readWithSchemas(supply, inputs, list, io, {
     sink: (index, bytes, gaps) => {
       try {
         writer.take(index, bytes, gaps)
@@ -86,17 +88,18 @@ const HEAD_BYTES = 24
  * the closed connections by that frame; undefined if the input cannot be read twice.
  */
 async function findLastFrames(
-  names: readonly string[],
+  inputs: Inputs,
   io: Io,
   progress: Progress,
 ): Promise<ReadonlyMap<number, Connection> | undefined> {
-  if (!(await canReadTwice(names, io))) return undefined
+  if (!(await canReadTwice(inputs.names, io))) return undefined
   const list = new FrameList()
   const sequence = new InputSequence(list, {
+    tls: inputs.tls,
     onProgress: () => progress.step(`Indexing: ${String(list.length)} frames`),
   })
   // The second pass reports what is wrong with the input.
-  for await (const input of openInputs(names, { ...io, note: () => undefined })) {
+  for await (const input of openInputs(inputs, { ...io, note: () => undefined })) {
     const { head, chunks } = await peek(input.chunks, HEAD_BYTES)
     if (!captureForm(head)) break
     await sequence.read({ ...input, chunks })

@@ -1,5 +1,5 @@
 /** The input of `wirescope frames`: files, folders and standard input, decompressed where they are compressed. */
-import type { FrameList, ReadOptions, SourceInput } from '../../codec/index.ts'
+import type { Decryption, FrameList, ReadOptions, SourceInput } from '../../codec/index.ts'
 import { decompressFile, InputSequence, orderInputs, storedKind, visibleText } from '../../codec/index.ts'
 import type { Io } from '../io.ts'
 import type { Progress } from '../progress.ts'
@@ -13,13 +13,21 @@ const MAX_NAMED = 5
 /** Such a file is opened even if it does not start like a capture, so that the user learns what is wrong with it. */
 const CAPTURE_NAME = /\.(pcap|pcapng|cap)\d*(\.gz|\.zst)?$/
 
+/** The files and folders of a command, and the keys for them. */
+export interface Inputs {
+  readonly names: readonly string[]
+  /** Files that were read as key logs. A folder is listed without them. */
+  readonly keyLogs: ReadonlySet<string>
+  readonly tls: Decryption
+}
+
 /** One input for each file; folders give their files. Without names it is standard input. `onDamage` is told of truncated or corrupt compression. */
 export async function* openInputs(
-  names: readonly string[],
+  { names, keyLogs }: Inputs,
   io: Io,
   onDamage?: () => void,
 ): AsyncGenerator<SourceInput> {
-  for await (const name of listInputs(names.length === 0 ? ['-'] : names, io)) {
+  for await (const name of listInputs(names.length === 0 ? ['-'] : names, io, keyLogs)) {
     const isNamed = names.length > 1 || name !== (names[0] ?? '-')
     const chunks = decompressFile(io.chunks(name, true), (text) => {
       onDamage?.()
@@ -37,7 +45,7 @@ interface ReadInputsOptions extends Pick<ReadOptions, 'sink' | 'onClose'> {
 
 /** Reads all inputs into a list, with progress and remarks on standard error. */
 export async function readInputs(
-  names: readonly string[],
+  inputs: Inputs,
   list: FrameList,
   io: Io,
   { progress, follow, ...options }: ReadInputsOptions,
@@ -48,24 +56,29 @@ export async function readInputs(
   }
   const sequence = new InputSequence(list, {
     ...options,
+    tls: inputs.tls,
     onRemark: note,
     onProgress: (bytes) => progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(0)} MiB, ${String(list.length)} frames`),
   })
-  for await (const input of openInputs(names, { ...io, note }, () => list.skip('damaged-file')))
+  for await (const input of openInputs(inputs, { ...io, note }, () => list.skip('damaged-file')))
     await sequence.read({ ...input, chunks: follow?.(input.chunks) ?? input.chunks })
   sequence.end()
   progress.clear()
 }
 
 /** The files in the order in which they are read, with each folder replaced by its captures or its files of a broker. */
-export async function* listInputs(names: readonly string[], io: Io): AsyncGenerator<string> {
+export async function* listInputs(
+  names: readonly string[],
+  io: Io,
+  keyLogs: Inputs['keyLogs'],
+): AsyncGenerator<string> {
   const files: { readonly name: string; readonly folder?: string }[] = []
   const folders: string[] = []
   for (const name of names) {
     const inside = name === '-' ? undefined : await listFolder(name, io)
     if (inside) folders.push(name)
     else files.push({ name })
-    for (const path of inside ?? []) files.push({ name: path, folder: name })
+    for (const path of inside ?? []) if (!keyLogs.has(path)) files.push({ name: path, folder: name })
   }
   const isSingle = files.length === 1 && folders.length === 0
   const { captures, stored, others } = await orderInputs(files, ({ name }) =>

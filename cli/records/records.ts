@@ -20,7 +20,8 @@ import {
 } from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
 import { type Arguments, type Command, EXIT } from '../command.ts'
-import { afterEach, canReadTwice, readInputs } from '../frames/open-input.ts'
+import { afterEach, canReadTwice, type Inputs, readInputs } from '../frames/open-input.ts'
+import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
 import { FILTER_HELP, filterOption } from '../frames/writer-options.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
@@ -39,6 +40,7 @@ ${columns([
   ['--filter TEXT', 'only records that match the filter (see below)'],
   ['-f, --format FORMAT', 'text (default), jsonl or csv'],
   ...SCHEMA_HELP,
+  KEYLOG_HELP,
   ['--show-secrets', 'show passwords and tokens in configuration topics'],
 ])}
 
@@ -55,6 +57,7 @@ export const RECORDS: Command = {
   help: HELP,
   options: {
     ...SCHEMA_OPTIONS,
+    ...KEYLOG_OPTION,
     filter: { type: 'string' },
     format: { type: 'string', short: 'f' },
     'show-secrets': { type: 'boolean' },
@@ -67,27 +70,27 @@ const MAX_HELD_BYTES = 32 << 20
 const MAX_BUFFERED_BYTES = 1 << 16
 
 async function records(args: Arguments, io: Io): Promise<number> {
-  const names = args.positionals
   const format = choiceOption(args, 'format', RECORD_FORMATS) ?? 'text'
   const filter = filterOption(args, io)
   const supply = await openSchemas(args, io)
+  const inputs = await resolveInputs(args, io)
   await loadCodecs()
   const progress = new Progress(io)
   const reader = new RecordReader({ showSecrets: flagOption(args, 'show-secrets') })
   const list = new FrameList()
   const scan = new RecordScan(list, reader)
   const printer = new RecordPrinter(scan, { format, filter, supply, progress, io })
-  let canLookAhead = await canReadTwice(names, io)
+  let canLookAhead = await canReadTwice(inputs.names, io)
   const maxHeld = canLookAhead ? 0 : MAX_HELD_BYTES
   const print = async (exchanges: readonly RecordExchange[]): Promise<void> => {
     if (canLookAhead && dependsOnLaterFrames(reader, exchanges)) {
       canLookAhead = false
-      await lookAhead(names, reader, io, progress)
+      await lookAhead(inputs, reader, io, progress)
     }
     await printer.print(exchanges)
   }
   const follow = afterEach(() => print(scan.drain(maxHeld)))
-  await readInputs(names, list, io, { sink: scan.take, onClose: scan.end, progress, follow })
+  await readInputs(inputs, list, io, { sink: scan.take, onClose: scan.end, progress, follow })
   scan.end()
   await print(scan.drain())
   for (const note of [formatSkipped(list.skipped) ?? [], printer.listNotes()].flat()) io.note(note)
@@ -98,10 +101,10 @@ const dependsOnLaterFrames = (reader: RecordReader, exchanges: readonly RecordEx
   reader.unnamedIds.size > 0 || exchanges.some(({ frames }) => frames.some((frame) => reader.hasOpenTransaction(frame)))
 
 /** Learns all topic names and ends of transactions. The main pass reports what is wrong with the input. */
-function lookAhead(names: readonly string[], reader: RecordReader, io: Io, progress: Progress): Promise<void> {
+function lookAhead(inputs: Inputs, reader: RecordReader, io: Io, progress: Progress): Promise<void> {
   const list = new FrameList()
   return readInputs(
-    names,
+    inputs,
     list,
     { ...io, note: () => undefined },
     {

@@ -5,9 +5,9 @@ import type { SchemaSupply } from './schema-supply.ts'
 
 export async function readWithSchemas(
   supply: SchemaSupply,
-  ...[names, list, io, options]: Parameters<typeof readInputs>
+  ...[inputs, list, io, options]: Parameters<typeof readInputs>
 ): Promise<void> {
-  if (!supply.registry) return readInputs(names, list, io, options)
+  if (!supply.registry) return readInputs(inputs, list, io, options)
   const { sink, onClose, follow } = options
   const frames: RecordFrame[] = []
   const deferred: (() => void)[] = []
@@ -15,7 +15,7 @@ export async function readWithSchemas(
     await supply.fetchFor(frames.splice(0))
     for (const call of deferred.splice(0)) call()
   }
-  await readInputs(names, list, io, {
+  await readInputs(inputs, list, io, {
     ...options,
     sink: (index, bytes, gaps) => {
       const copy = bytes.slice()

@@ -6,7 +6,8 @@ import { pipeline } from 'node:stream/promises'
 import { decompressedName, decompressFile, FrameList, peek } from '../../codec/index.ts'
 import { flagOption, integerOption } from '../arguments.ts'
 import { EXIT, type Arguments, type Command } from '../command.ts'
-import { listInputs } from '../frames/open-input.ts'
+import { type Inputs, listInputs } from '../frames/open-input.ts'
+import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
@@ -31,6 +32,7 @@ ${columns([
   ['--open', 'open the site in the browser'],
   ['-p, --port N', `the port; by default ${DEFAULT_PORT}, or a free one if that is in use`],
   ...SCHEMA_HELP,
+  KEYLOG_HELP,
 ])}
 
 Examples:
@@ -42,7 +44,7 @@ export const SERVE: Command = {
   name: 'serve',
   summary: 'serve the site on this machine, and open captures or dumps in it',
   help: HELP,
-  options: { open: { type: 'boolean' }, port: { type: 'string', short: 'p' }, ...SCHEMA_OPTIONS },
+  options: { open: { type: 'boolean' }, port: { type: 'string', short: 'p' }, ...SCHEMA_OPTIONS, ...KEYLOG_OPTION },
   run: serve,
 }
 
@@ -56,9 +58,13 @@ interface ServedFile {
 async function serve(args: Arguments, io: Io): Promise<number> {
   const port = integerOption(args, 'port', 1, 65535)
   const supply = await openSchemas(args, io)
+  const inputs = await resolveInputs(args, io)
+  if (inputs.names.length === 0 && !inputs.tls.keys.isEmpty) throw new UsageError('--keylog needs a capture to decrypt')
   const files: ServedFile[] = []
-  for await (const path of listInputs(args.positionals, io)) files.push(await openFile(path, io))
-  if (supply.registry && files.length > 0) await fetchSchemas(files, supply, io)
+  for await (const path of listInputs(inputs.names, io, inputs.keyLogs)) files.push(await openFile(path, io))
+  if (supply.registry && files.length > 0) await fetchSchemas(files, inputs, supply, io)
+  if (inputs.keyLogs.size > 0)
+    files.push({ name: 'keys.keylog', read: () => Readable.from([Buffer.from(inputs.tls.keys.toLines())]) })
   // Before the URL is printed, so that a signal right after it ends the server cleanly.
   const stopped = io.stopped()
   const page = await openPage(io, {
@@ -76,7 +82,7 @@ async function serve(args: Arguments, io: Io): Promise<number> {
 }
 
 /** The page never calls the registry, so the files are searched for schema ids first. The page reports what is wrong with them. */
-function fetchSchemas(files: readonly ServedFile[], supply: SchemaSupply, io: Io): Promise<void> {
+function fetchSchemas(files: readonly ServedFile[], inputs: Inputs, supply: SchemaSupply, io: Io): Promise<void> {
   const names = files.map(({ name }, index) => `${index}/${name}`)
   const served: Io = {
     ...io,
@@ -85,7 +91,7 @@ function fetchSchemas(files: readonly ServedFile[], supply: SchemaSupply, io: Io
     filesIn: () => Promise.resolve(undefined),
     note: () => undefined,
   }
-  return readWithSchemas(supply, names, new FrameList(), served, { progress: new Progress(io) })
+  return readWithSchemas(supply, { ...inputs, names }, new FrameList(), served, { progress: new Progress(io) })
 }
 
 /** Throws UsageError for a file that is unreadable or empty. */

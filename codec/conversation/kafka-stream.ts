@@ -129,21 +129,21 @@ export class KafkaStream implements ByteStream {
   }
 
   /** Passes over bytes of a side that the source does not have. */
-  miss(peer: Peer, length: number, time: number): void {
+  miss(peer: Peer, length: number, time: number, isEstimate = false): void {
     const half = this.#halves[peer]
     if (half.size > 0 && half.headLength < half.headSize) {
       // The rest of the head is missing. The size still tells where the next frame begins.
       half.left += half.headSize - half.headLength
       half.headSize = half.headLength
     }
-    const inFrame = Math.min(half.left, length)
+    const inFrame = isEstimate ? half.left : Math.min(half.left, length)
     if (inFrame > 0) {
       ;(half.gaps ??= []).push({ at: half.length, length: inFrame })
       half.left -= inFrame
       if (half.left === 0) this.#finish(half, time)
     }
-    this.#missing += length - inFrame
-    if (length > inFrame) this.#lose(half)
+    this.#missing += Math.max(0, length - inFrame)
+    if (length > inFrame || isEstimate) this.#lose(half)
   }
 
   /** No more bytes come. What is there of the last frames is added, with the time of their last bytes. */
@@ -160,7 +160,9 @@ export class KafkaStream implements ByteStream {
   #countSkipped(hadFrames: boolean): void {
     const list = this.#list
     const connection = this.#connection
-    if (!this.#probation) {
+    list.skip('tls-record', connection.tls?.failedRecords ?? 0, connection)
+    if (connection.tls?.problem) list.skip('tls', 1, connection)
+    else if (!this.#probation) {
       list.skip('unframed-bytes', this.#unframed, connection)
       list.skip('missing-bytes', this.#missing, connection)
     } else if (this.#unframed === 0) {

@@ -35,7 +35,7 @@ const PROBLEMS: Record<InputProblemCode, (problem: InputProblem) => string> = {
   'json-frame': ({ actual }) =>
     `${actual} is not a frame. Each needs "apiKey", "version", and either "dir" and "hex", or "side", "header" and a "body" that fits its schema. "wirescope encode" names the mistake`,
   'tls-key-log': () =>
-    'this is a TLS key log (SSLKEYLOGFILE). It holds session secrets and no frames, and Wirescope does not decrypt captures. Use "wirescope tap" to see TLS traffic',
+    'this is a TLS key log (SSLKEYLOGFILE). It holds session secrets and no frames. Open it as a file together with its capture, or run "wirescope frames CAPTURE --keylog FILE"',
   'inexact-dump': ({ actual, expected }) =>
     `this is the output of ${actual}, which does not show the bytes exactly. Print them with ${expected} and paste that`,
 }

@@ -1,4 +1,5 @@
 /** All forms of text: the name of each, its reader, and the order in which they are tried on a text of unknown form. */
+import { KEY_LOG_LINE } from './key-log-line.ts'
 import { readBareFrames, readBareRows } from './dumps/bare-rows.ts'
 import { readFieldRows } from './dumps/field-rows.ts'
 import { DUMP_FORMS, readHexDump } from './dumps/hex-dump.ts'
@@ -84,10 +85,6 @@ export const listInputForms = (): InputFormInfo[] =>
     label,
     group,
   }))
-
-/** A label, the client random and a secret, as in the file that SSLKEYLOGFILE names. */
-const KEY_LOG_LINE =
-  /^[ \t]{0,20}(CLIENT_RANDOM|(?:CLIENT|SERVER|EARLY|EXPORTER|ECH)_[A-Z_]{0,30}SECRET(?:_\d+)?|RSA) [\da-fA-F]{16,64} [\da-fA-F]{64}/m
 
 /** Its hex must not be shown as frames. */
 const refuseKeyLog: FormReader = (source) => {

@@ -14,6 +14,8 @@ export interface Connection {
   client?: Peer
   /** What it carries if that is not Kafka. */
   protocol?: 'tls' | 'other'
+  /** Set if it starts with a TLS record. Once decrypted, its `protocol` is that of the plaintext. */
+  tls?: TlsOutcome
   /** For another protocol: whether the server never sent a byte. */
   isSilent?: boolean
   /** As its first request says; empty if that has none. */
@@ -28,6 +30,19 @@ export interface Connection {
   closed?: ConnectionClose
   /** Its share of `FrameList.skipped`. */
   skipped?: SkippedCounts
+}
+
+export type TlsProblem =
+  'no-key' | 'wrong-key' | 'no-handshake' | 'handshake-failed' | 'packets-missing' | 'unsupported'
+
+/** Final when the connection has ended. */
+export interface TlsOutcome {
+  /** Why it stays encrypted. */
+  readonly problem?: TlsProblem | undefined
+  /** The name of an unsupported version or cipher suite. */
+  readonly unsupported?: string | undefined
+  /** Records of a decrypted connection that failed authentication. */
+  readonly failedRecords: number
 }
 
 /** The first FIN or RST of a connection. */
@@ -58,8 +73,8 @@ export interface ByteStream {
   begin(client: Peer): void
   /** Data. The bytes and `origin` may be overwritten after the call. */
   push(peer: Peer, data: Uint8Array, start: number, end: number, origin: Origin): void
-  /** A gap: bytes that were sent but not captured. */
-  miss(peer: Peer, length: number, time: number): void
+  /** A gap: bytes that were sent but not captured. If the length is an estimate, no frame goes on after it. */
+  miss(peer: Peer, length: number, time: number, isEstimate?: boolean): void
   /** The end. Without `close`, the input ended while the connection was open. */
   end(time: number, close?: PeerClose): void
 }

@@ -13,6 +13,7 @@ const WORDING = {
   'not-kafka': ['connection is not Kafka', 'connections are not Kafka'],
   'no-frame': ['connection has no recognisable frame', 'connections have no recognisable frame'],
   tls: ['connection uses TLS', 'connections use TLS'],
+  'tls-record': ['TLS record failed authentication', 'TLS records failed authentication'],
   'no-data': ['connection has no data', 'connections have no data'],
   'proxy-v1': ['PROXY v1 header', 'PROXY v1 headers'],
   'proxy-v2': ['PROXY v2 header', 'PROXY v2 headers'],

@@ -3,6 +3,8 @@ import type { Connection, FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink, Gap, Origin } from '../conversation/kafka-stream.ts'
 import type { StopSignal } from '../find-frames/found-frame.ts'
 import type { Segment } from '../net/segment.ts'
+import type { KeyLog } from '../tls/key-log.ts'
+import type { Decryption } from '../tls/tls-stage.ts'
 
 export interface SourceInput {
   /** The name of the file: some formats are only known by it. */
@@ -44,6 +46,10 @@ export interface ReadOptions {
   readonly onHead?: (head: FileHead) => void
   /** Gets the segments of a capture, in place of the list. */
   readonly segments?: SegmentTaker
+  /** Keys and ciphers for TLS connections, as the site and the CLI supply them. */
+  readonly tls?: Decryption | undefined
+  /** Called for each block of secrets in a capture, of TLS or of any other protocol. */
+  readonly onSecrets?: () => void
 }
 
 export interface Source {
@@ -58,6 +64,8 @@ export interface Source {
 export interface PacketSink {
   /** Whether the `start` of the list is set. Otherwise the next packet sets it. */
   hasStart: boolean
+  /** Gets the TLS secrets that are embedded in the capture. */
+  readonly keys?: KeyLog
   /** `time` is in microseconds since the start of the list, `place` is where the packet's record begins in its file. */
   readonly take: (bytes: Uint8Array, start: number, end: number, link: number, time: number, place: number) => void
   /** Takes an address of this length followed by a zero-terminated name. Later connections have the name. */
@@ -106,5 +114,6 @@ export interface StoredFile {
 /** One file that was read, or all files of a rotated capture. */
 export interface StoredPart {
   readonly files: StoredFile[]
+  readonly tls?: Decryption | undefined
   readonly buffered: Map<number, { readonly bytes: Uint8Array; readonly gaps: readonly Gap[] }>
 }

@@ -2,6 +2,7 @@
 import { FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
 import type { FoundFrame, StopSignal } from '../find-frames/found-frame.ts'
+import type { Decryption } from '../tls/tls-stage.ts'
 import type { FileHead, FileSource, ReadOptions, StoredInput, StoredPart } from './source.ts'
 import { InputSequence } from './sources.ts'
 import { FrameLister } from './text/frame-lister.ts'
@@ -30,13 +31,14 @@ export class StoredConversation {
 
   /** The same for several inputs. Consecutive captures are one capture, and progress counts through all inputs. */
   async addAll(inputs: readonly StoredInput[], options: Omit<ReadOptions, 'segments'> = {}): Promise<void> {
-    const sequence = new InputSequence(this.list, options)
+    const tls: Decryption | undefined = options.tls && { ...options.tls, indexes: new Map() }
+    const sequence = new InputSequence(this.list, { ...options, tls })
     let before = 0
     for (const input of inputs) {
       await sequence.read(
         { name: input.name, chunks: input.chunks(), isNamed: inputs.length > 1 },
         (source, offset) => ({
-          ...this.#addFile(input, source, offset),
+          ...this.#addFile(input, source, offset, tls),
           onProgress: (bytes) => options.onProgress?.(before + bytes),
         }),
       )
@@ -54,10 +56,11 @@ export class StoredConversation {
     for (const [chunk, frame] of frames.entries()) lister.add({ ...frame, chunk })
   }
 
-  #addPart(source: FileSource): Part {
+  #addPart(source: FileSource, tls?: Decryption): Part {
     const { length, connections } = this.list
     const part: Part = {
       source,
+      tls,
       files: [],
       buffered: new Map(),
       firstConnection: connections.length,
@@ -68,8 +71,8 @@ export class StoredConversation {
   }
 
   /** Returns the options that record what is needed to read it again. */
-  #addFile(input: StoredInput, source: FileSource, offset: number): ReadOptions {
-    const { files, buffered } = offset === 0 ? this.#addPart(source) : this.#parts.at(-1)!
+  #addFile(input: StoredInput, source: FileSource, offset: number, tls: Decryption | undefined): ReadOptions {
+    const { files, buffered } = offset === 0 ? this.#addPart(source, tls) : this.#parts.at(-1)!
     const heads: FileHead[] = []
     files.push({ input, source, heads, offset })
     const sink: FrameSink = (index, bytes, gaps) => void buffered.set(index, { bytes, gaps })
@@ -78,7 +81,7 @@ export class StoredConversation {
 
   /** Reads the bytes of all frames again, in the order of the list. */
   async readAll(sink: FrameSink, signal?: StopSignal): Promise<void> {
-    for (const [i, { files, buffered, firstFrame }] of this.#parts.entries()) {
+    for (const [i, { files, buffered, firstFrame, tls }] of this.#parts.entries()) {
       for (const [frame, { bytes, gaps }] of buffered) sink(frame, bytes, gaps)
       if (buffered.size > 0) continue
       // A signal can have ended the first reading early.
@@ -92,6 +95,7 @@ export class StoredConversation {
         }
       }
       const sequence = new InputSequence(again, {
+        tls: tls && { ...tls, indexes: undefined },
         sink: (index, bytes, gaps) => {
           if (index < count) sink(firstFrame + index, bytes, gaps)
         },

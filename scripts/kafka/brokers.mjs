@@ -19,7 +19,7 @@ import { CACHE, javaArguments, kafkaProblem } from './installed.mjs'
 
 /**
  * Starts brokers on free ports and waits until each of them answers that all are there.
- * @param {{ brokers?: number, advertise?: (port: number, isController: boolean) => number | Promise<number>, cancelled?: Promise<unknown>, settings?: Record<string, string | number>, moreListeners?: string[] }} [options]
+ * @param {{ brokers?: number, advertise?: (port: number, isController: boolean) => number | Promise<number>, cancelled?: Promise<unknown>, settings?: Record<string, string | number>, moreListeners?: string[], javaOptions?: string[] }} [options]
  *   `advertise` gives the port at which others reach a port of a broker, such as that of a proxy; `cancelled` ends a start;
  *   `settings` are more properties of each broker; `moreListeners` are of the first, such as `SSL://127.0.0.1:9094`
  * @returns {Promise<Kafka>}
@@ -30,6 +30,7 @@ export async function startKafka({
   cancelled,
   settings: more = {},
   moreListeners = [],
+  javaOptions = [],
 } = {}) {
   const problem = kafkaProblem()
   if (problem !== undefined) throw new Error(problem)
@@ -70,7 +71,7 @@ export async function startKafka({
 
   /** @param {string} file @param {number} i */
   const run = (file, i) => {
-    const child = spawn('java', [...javaArguments('Broker.java'), file])
+    const child = spawn('java', [...javaArguments('Broker.java', javaOptions), file])
     let log = ''
     let isEnding = false
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (log = (log + text).slice(-4000)))

@@ -20,6 +20,7 @@ export const CODEC_LAYERS = [
   'inside',
   'edit',
   'net',
+  'tls',
   'input',
   'diagnose',
   'find-frames',

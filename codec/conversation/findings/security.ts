@@ -26,8 +26,9 @@ export const tlsRequired: Rule = ({ list, report }) => {
     },
     close: (session) =>
       session.last >= 0 &&
-      session.listener.security === 'tls' &&
-      session.listener.lastResponse === undefined &&
+      !session.connection.tls &&
+      session.listener.hasTls === true &&
+      session.listener.hasPlaintext !== true &&
       found(session, 'the broker closed the connection, and speaks TLS to others on this port'),
   }
 }
@@ -35,9 +36,9 @@ export const tlsRequired: Rule = ({ list, report }) => {
 export const tlsToPlaintext: Rule = ({ report }) => ({
   close(session) {
     const { connection, listener, broker } = session
-    const isPlaintext = listener.lastResponse !== undefined
+    const isPlaintext = listener.hasPlaintext === true
     if (connection.protocol !== 'tls' || connection.isSilent !== true) return false
-    if (!isPlaintext && (listener.security === 'tls' || portOf(broker) < MIN_PORT)) return false
+    if (!isPlaintext && (listener.hasTls === true || portOf(broker) < MIN_PORT)) return false
     const protocol =
       listener.security === 'sasl' ? 'SASL_PLAINTEXT' : listener.security ? 'PLAINTEXT' : 'PLAINTEXT or SASL_PLAINTEXT'
     return report({ session, index: -1 }, broker, () =>
@@ -60,7 +61,7 @@ export const saslNotEnabled: Rule = ({ report }) => ({
       settled(
         'error',
         `${session.client} tries SASL on ${session.broker}, where it is not enabled (${name}).`,
-        'Set security.protocol to PLAINTEXT (SSL with TLS), or put a SASL listener into bootstrap.servers.',
+        `Set security.protocol to ${session.connection.tls ? 'SSL' : 'PLAINTEXT (SSL with TLS)'}, or put a SASL listener into bootstrap.servers.`,
         'body.ErrorCode',
       ),
     )
@@ -112,7 +113,7 @@ export const saslRequired: Rule = ({ list, cluster, report }) => {
       settled(
         'error',
         `${session.client} does not authenticate, but ${session.broker} ${likely}requires SASL: ${evidence}.`,
-        'Set security.protocol to SASL_PLAINTEXT (SASL_SSL with TLS), with sasl.mechanism and credentials.',
+        `Set security.protocol to ${session.connection.tls ? 'SASL_SSL' : 'SASL_PLAINTEXT (SASL_SSL with TLS)'}, with sasl.mechanism and credentials.`,
         path,
       ),
     )

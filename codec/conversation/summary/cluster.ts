@@ -14,7 +14,11 @@ export interface Listener {
   /** The same, normalised. */
   readonly normal: string
   /** As far as successful traffic shows it. */
-  security?: 'plaintext' | 'sasl' | 'tls'
+  security?: 'plaintext' | 'sasl'
+  /** Whether it has responded with TLS. `security` is then that of the decrypted traffic. */
+  hasTls?: boolean
+  /** Whether it has responded without TLS. */
+  hasPlaintext?: boolean
   /** From its ApiVersions response. */
   versions?: readonly { readonly apiKey: number; readonly minVersion: number; readonly maxVersion: number }[]
   clusterId?: string
@@ -136,6 +140,8 @@ export class Cluster {
     const { session, request, apiKey, facts } = frame
     const { listener } = session
     listener.lastResponse = frame.time
+    if (session.connection.tls) listener.hasTls = true
+    else listener.hasPlaintext = true
     // Pipelined requests are found when they are needed: see `oldestPending`.
     session.pending = request < session.lastRequest ? request + 1 : -1
     if (request > session.unconfirmed) session.unconfirmed = -1

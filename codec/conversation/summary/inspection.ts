@@ -96,7 +96,7 @@ export class Inspection {
       .map((index) => this.cluster.sessionOf(index))
     this.#open = this.#open.filter((index) => connections[index]!.isOpen === true)
     for (const { connection, listener } of ended)
-      if (connection.protocol === 'tls' && connection.isSilent !== true) listener.security ??= 'tls'
+      if (connection.protocol === 'tls' && connection.isSilent !== true) listener.hasTls = true
     for (const session of ended) if (session.last < 0 || session.last >= this.list.first) this.#end(session)
   }
 

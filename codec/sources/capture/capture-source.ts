@@ -15,8 +15,8 @@ export const captureSource = (format: PacketFormat): FileSource => ({
     await format.readPackets(input, list, options, capture)
     capture.end()
   },
-  async reread({ files }, list, frames, sink) {
-    const collector = new FrameCollector(list, frames)
+  async reread({ files, tls }, list, frames, sink) {
+    const collector = new FrameCollector(list, frames, tls)
     const capture = new CaptureReader(list, { segments: collector })
     capture.hasStart = true
     const place = list.place(frames[0]!)

@@ -8,13 +8,20 @@ import { PacketParser } from '../../net/packet.ts'
 import { PreludeStage } from '../../net/prelude.ts'
 import { addressText, clientByPorts } from '../../net/segment.ts'
 import { type TcpConnection, TcpReassembler } from '../../net/tcp.ts'
+import { KeyLog } from '../../tls/key-log.ts'
+import { describeEncrypted } from '../../tls/remarks.ts'
+import { TlsStage } from '../../tls/tls-stage.ts'
 import type { PacketSink, ReadOptions, SegmentTaker } from '../source.ts'
 
 /** How far a rotated file can start before the previous one ends, in microseconds: CPUs deliver packets out of order. */
 const MAX_OVERLAP = 100_000
+/** The link type of Wireshark's "Export PDUs to File". */
+const EXPORTED_PDUS = 252
 
 export class CaptureReader implements PacketSink {
   hasStart: boolean
+  /** What this capture adds stays here, so that reading it again gives the same frames. */
+  readonly keys: KeyLog
   readonly #list: FrameList
   readonly #options: ReadOptions
   #tcp: SegmentTaker
@@ -32,6 +39,7 @@ export class CaptureReader implements PacketSink {
   constructor(list: FrameList, options: ReadOptions) {
     this.#list = list
     this.#options = options
+    this.keys = new KeyLog(options.tls?.keys)
     this.hasStart = list.start !== 0
     this.#before = list.connections.length
     this.#tcp = options.segments ?? this.#newReassembler()
@@ -74,6 +82,7 @@ export class CaptureReader implements PacketSink {
   #newReassembler(): TcpReassembler {
     const list = this.#list
     const { sink, onClose } = this.#options
+    const decryption = { ...this.#options.tls, keys: this.keys }
     /** The stages between TCP and the list. */
     const openStream = (connection: TcpConnection): ByteStream => {
       const { fromPort, toPort } = connection
@@ -83,7 +92,8 @@ export class CaptureReader implements PacketSink {
         sink,
         clientByPorts(fromPort, toPort) ?? (fromPort > toPort ? 0 : 1),
       )
-      return new PreludeStage(frames, (prelude) => list.skip(prelude, 1, connection))
+      const tls = new TlsStage(frames, connection, decryption)
+      return new PreludeStage(tls, (prelude) => list.skip(prelude, 1, connection))
     }
     return new TcpReassembler({ connections: list.connections, hosts: this.#hosts, openStream, onClose })
   }
@@ -94,19 +104,10 @@ export class CaptureReader implements PacketSink {
     this.#tcp.end(this.#origin.time)
     this.#list.skip('fragment', this.#parser.fragments.unused)
     const { onRemark } = this.#options
-    for (const link of this.#unknownLinks)
-      onRemark?.(`Packets of link type ${String(link)} were skipped: this link type is not supported.`)
+    for (const link of this.#unknownLinks) onRemark?.(describeUnknownLink(link))
     const connections = this.#list.connections.slice(this.#before)
     for (const text of failedConnections(connections)) onRemark?.(text)
-    const names = connections
-      // A ClientHello without a response has not started TLS.
-      .filter(({ protocol, isSilent, closed }) => protocol === 'tls' && !(isSilent === true && closed?.by === 'broker'))
-      .map(({ names: [from, to] }) => `${from} and ${to}`)
-    if (names.length > 0)
-      onRemark?.(
-        `${String(names.length)} connection${names.length === 1 ? ' is' : 's are'} encrypted with TLS, so no frame can be read: ` +
-          `${names.slice(0, 3).join('; ')}${names.length > 3 ? '; …' : ''}. Capture at a plaintext listener, or use "wirescope tap --tls".`,
-      )
+    for (const text of describeEncrypted(connections, !this.keys.isEmpty)) onRemark?.(text)
   }
 }
 
@@ -141,6 +142,14 @@ export class DumpedCapture {
   end(): void {
     this.#reader?.end()
   }
+}
+
+function describeUnknownLink(link: number): string {
+  const reason =
+    link === EXPORTED_PDUS
+      ? "Wireshark's exported PDUs are not supported. Open the original capture with its TLS key log (--keylog FILE in the CLI)"
+      : 'this link type is not supported'
+  return `Packets of link type ${String(link)} were skipped: ${reason}.`
 }
 
 /** Targets that are named. */

@@ -6,31 +6,26 @@ import { type Origin, otherPeer, type Peer } from '../../net/byte-stream.ts'
 import { isOf, keyOf, peerOf, type Segment, SYN } from '../../net/segment.ts'
 import { distance, TcpFlow } from '../../net/tcp-flow.ts'
 import { payloadLength, REORDER_TIMEOUT, type TcpConnection } from '../../net/tcp.ts'
+import type { RecordIndex } from '../../tls/record-index.ts'
+import type { Decryption } from '../../tls/tls-stage.ts'
 import type { SegmentTaker } from '../source.ts'
 
-/** The end of a flow that starts at the first byte of a frame. */
-class WantedFrame {
-  readonly connection: TcpConnection
-  readonly flow: TcpFlow
-  readonly parts: Uint8Array[] = []
+/** A range of a stream: the bytes that are there, and the gaps between them. */
+class Collected {
   readonly gaps: Gap[] = []
-  /** Bytes that are neither found nor known to be missing. */
-  left: number
+  readonly #parts: Uint8Array[] = []
   #length = 0
 
-  constructor(
-    list: FrameList,
-    readonly index: number,
-  ) {
-    this.connection = list.connections[list.connection(index)] as TcpConnection
-    const { client = 0 } = this.connection
-    this.flow = new TcpFlow(this, list.isResponse(index) ? otherPeer(client) : client, list.mark(index))
-    this.left = list.size(index)
+  /** `left` counts the bytes that are neither found nor known to be missing. */
+  constructor(public left: number) {}
+
+  get bytes(): Uint8Array {
+    return this.#parts.length === 1 ? this.#parts[0]! : concat(this.#parts)
   }
 
   push(_: Peer, data: Uint8Array, start: number, end: number): void {
     const part = data.slice(start, Math.min(end, start + this.left))
-    this.parts.push(part)
+    this.#parts.push(part)
     this.#length += part.length
     this.left -= part.length
   }
@@ -39,6 +34,51 @@ class WantedFrame {
     const length = Math.min(missing, this.left)
     if (length > 0) this.gaps.push({ at: this.#length, length })
     this.left -= length
+  }
+}
+
+/** The end of a flow that starts at the first byte of a frame, or of its first TLS record. */
+class WantedFrame extends Collected {
+  readonly connection: TcpConnection
+  readonly flow: TcpFlow
+  readonly #size: number
+  readonly #encrypted: ReturnType<RecordIndex['find']> | undefined
+
+  constructor(
+    list: FrameList,
+    readonly index: number,
+    tls: Decryption | undefined,
+  ) {
+    super(list.size(index))
+    this.#size = list.size(index)
+    this.connection = list.connections[list.connection(index)] as TcpConnection
+    const { client = 0 } = this.connection
+    const peer = list.isResponse(index) ? otherPeer(client) : client
+    this.#encrypted = tls?.indexes?.get(this.connection)?.[peer]?.find(list.mark(index), list.place(index), this.#size)
+    const start = this.#encrypted?.records[0]!.mark ?? list.mark(index)
+    const last = this.#encrypted?.records.at(-1)
+    if (last) this.left = distance(start, last.mark) + last.length
+    this.flow = new TcpFlow(this, peer, start)
+  }
+
+  /** The frame in what was collected. */
+  toPlaintext(): Collected {
+    if (!this.#encrypted) return this
+    const { position: start, records } = this.#encrypted
+    const { bytes, gaps, flow } = this
+    const frame = new Collected(this.#size)
+    let [gap, missing] = [0, 0]
+    for (const { position, mark, length, key, sequence } of records) {
+      const offset = distance(records[0]!.mark, mark)
+      while (gap < gaps.length && gaps[gap]!.at + missing < offset) missing += gaps[gap++]!.length
+      const content = key.open(bytes.subarray(offset - missing, offset - missing + length), sequence)?.content
+      if (!content) continue
+      const ahead = position - (start + this.#size - frame.left)
+      frame.miss(flow.peer, Math.max(0, ahead))
+      frame.push(flow.peer, content, Math.max(0, -ahead), content.length)
+    }
+    frame.miss(flow.peer, frame.left)
+    return frame
   }
 }
 
@@ -54,9 +94,9 @@ export class FrameCollector implements SegmentTaker {
   isDone = false
 
   /** `frames` are in the order of their places. */
-  constructor(list: FrameList, frames: readonly number[]) {
+  constructor(list: FrameList, frames: readonly number[], tls?: Decryption) {
     this.#list = list
-    this.#frames = frames.map((index) => new WantedFrame(list, index))
+    this.#frames = frames.map((index) => new WantedFrame(list, index, tls))
     this.#lastTime = frames.reduce((last, frame) => Math.max(last, list.time(frame)), -Infinity) + REORDER_TIMEOUT
   }
 
@@ -74,10 +114,11 @@ export class FrameCollector implements SegmentTaker {
   /** Gives what was found of each frame. */
   emit(sink: FrameSink): void {
     for (const frame of this.#frames) {
-      const { index, flow, parts, gaps } = frame
+      const { index, flow } = frame
       while (flow.held) if (!flow.release()) flow.skipTo(flow.held[0]!.mark, 0)
       frame.miss(flow.peer, frame.left)
-      sink(index, parts.length === 1 ? parts[0]! : concat(parts), gaps)
+      const { bytes, gaps } = frame.toPlaintext()
+      sink(index, bytes, gaps)
     }
   }
 

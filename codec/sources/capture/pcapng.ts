@@ -13,6 +13,9 @@ const OLD_PACKET = 2
 const SIMPLE_PACKET = 3
 const NAMES = 4
 const PACKET = 6
+const SECRETS = 10
+/** "TLSK": the secrets are the lines of a key log. */
+const TLS_KEY_LOG = 0x544c534b
 /** What somebody has written about a packet. */
 export const COMMENT_OPTION = 1
 const RESOLUTION_OPTION = 9
@@ -74,7 +77,7 @@ const FORMAT: PacketFormat = {
     const findBlock = (bytes: Uint8Array, from: number, end: number, isLast: boolean): number => {
       const lookAt = (at: number): Look => {
         if (at + FRAME > end) return 'start'
-        const isKnown = [SECTION, INTERFACE, OLD_PACKET, SIMPLE_PACKET, PACKET].includes(uint32(bytes, at))
+        const isKnown = [SECTION, INTERFACE, OLD_PACKET, SIMPLE_PACKET, PACKET, SECRETS].includes(uint32(bytes, at))
         const found = isKnown ? look(bytes, at, end) : 'nothing'
         return found === 'start' && uint32(bytes, at + 4) > MOST_FOUND ? 'nothing' : found
       }
@@ -104,6 +107,11 @@ const FORMAT: PacketFormat = {
       for (const [type, value, last] of entriesIn(bytes, at + 8, end))
         if (type === IPV4_NAME || type === IPV6_NAME)
           capture.nameHost(bytes.subarray(value, last), type === IPV4_NAME ? 4 : 16)
+    }
+    const readSecrets = (bytes: Uint8Array, at: number, end: number): void => {
+      options.onSecrets?.()
+      if (uint32(bytes, at + 8) === TLS_KEY_LOG)
+        capture.keys?.addLines(utf8Decode(bytes.subarray(at + 16, Math.min(at + 16 + uint32(bytes, at + 12), end))))
     }
     /** Microseconds since the first packet. */
     const timeOf = ({ unit, offset }: Interface, high: number, low: number): number => {
@@ -145,6 +153,7 @@ const FORMAT: PacketFormat = {
           options.onHead?.({ place, bytes: bytes.slice(at, limit), isFirst: type === SECTION })
         if (type === SECTION) interfaces = []
         else if (type === INTERFACE) interfaces.push(readInterface(bytes, at, limit - 4))
+        else if (type === SECRETS) readSecrets(bytes, at, limit - 4)
         else if (type === NAMES) readNames(bytes, at, limit - 4)
         else if (type === PACKET || type === OLD_PACKET) {
           const one = interfaces[type === PACKET ? uint32(bytes, at + 8) : uint16(bytes, at + 8)] ?? UNKNOWN

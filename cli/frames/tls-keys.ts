@@ -1,0 +1,61 @@
+/** The TLS keys of a command: `--keylog`, key logs among its inputs, and the ciphers of `node:crypto`. */
+import { type CipherGCMTypes, createDecipheriv, createHmac, createSecretKey } from 'node:crypto'
+import { decompressFile, KeyLog, readKeys, storedKind, type TlsCrypto, visibleText } from '../../codec/index.ts'
+import type { Arguments } from '../command.ts'
+import { type Io, plainBytes } from '../io.ts'
+import { UsageError } from '../usage-error.ts'
+import type { Inputs } from './open-input.ts'
+
+export const KEYLOG_OPTION = { keylog: { type: 'string', multiple: true } } as const
+export const KEYLOG_HELP = ['--keylog FILE', 'decrypt TLS with this key log (SSLKEYLOGFILE); can be repeated'] as const
+
+const TAG_LENGTH = 16
+
+export const NODE_CRYPTO: TlsCrypto = {
+  hmac: (hash, key, data) => createHmac(hash, key).update(data).digest(),
+  importKey(cipher, bytes) {
+    const key = createSecretKey(bytes)
+    return (nonce, additionalData, sealed) => {
+      // ChaCha20-Poly1305 has the same interface.
+      const decipher = createDecipheriv(cipher as CipherGCMTypes, key, nonce, { authTagLength: TAG_LENGTH })
+      decipher.setAAD(additionalData).setAuthTag(sealed.subarray(-TAG_LENGTH))
+      const content = decipher.update(sealed.subarray(0, -TAG_LENGTH))
+      try {
+        decipher.final()
+      } catch {
+        return undefined
+      }
+      return plainBytes(content)
+    }
+  },
+}
+
+/** Reads all keys, so that the order of the arguments does not matter. Throws UsageError. */
+export async function resolveInputs({ values, positionals }: Arguments, io: Io): Promise<Inputs> {
+  const keys = new KeyLog()
+  const keyLogs = new Set<string>()
+  const note = (text: string): void => io.note(visibleText(text))
+  const read = async (name: string): Promise<void> => {
+    const damage: string[] = []
+    const chunks = decompressFile(io.chunks(name), (text) => damage.push(text))
+    if ((await readKeys({ name, chunks }, keys, note)) !== 'key-log') return
+    keyLogs.add(name)
+    for (const text of damage) note(`${name}: ${text}`)
+  }
+  for (const name of [values.keylog ?? []].flat().map(String)) {
+    if (name === '-' && (positionals.length === 0 || positionals.includes('-')))
+      throw new UsageError('the capture and the key log cannot both be standard input')
+    await read(name)
+    if (!keyLogs.has(name))
+      throw new UsageError(
+        `${name} is not a TLS key log: it has no line such as CLIENT_RANDOM or CLIENT_TRAFFIC_SECRET_0`,
+      )
+  }
+  for (const given of positionals.filter((name) => name !== '-'))
+    for (const name of (await io.filesIn(given)) ?? [given])
+      if (!keyLogs.has(name) && storedKind(name) === undefined && io.isFile?.(name) === true) await read(name)
+  const names = positionals.filter((name) => !keyLogs.has(name))
+  const tls = { keys, crypto: NODE_CRYPTO }
+  // A key log alone stays an input, whose reader says what it is for.
+  return names.length === 0 ? { names: positionals, keyLogs: new Set(), tls } : { names, keyLogs, tls }
+}
