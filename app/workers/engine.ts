@@ -7,6 +7,7 @@ import {
   formatDamagedLine,
   formatInputProblem,
   isInputProblem,
+  KEY_LOG_LINE,
   loadSchemas,
   spliced,
   textHasSecrets,
@@ -28,7 +29,7 @@ export async function readText(
   step: (words: string) => void,
   sources: SchemaSources = { files: [] },
 ): Promise<ReadText> {
-  const isSecretText = typeof input === 'string' && textHasSecrets(input)
+  const isSecretText = typeof input === 'string' && (textHasSecrets(input) || KEY_LOG_LINE.test(input))
   const unit = typeof input === 'string' ? 'characters' : 'bytes'
   step(`Reading ${(input.length / 1e6).toFixed(1)} million ${unit}`)
   const {

@@ -25,7 +25,7 @@ interface CompareInputProps {
 export function CompareInput({ comparison, slot, conversation }: CompareInputProps) {
   const name = slot.toUpperCase()
   const document = useStore(comparison.store, (documents) => documents[slot])
-  const { files, failure, overview } = useStore(conversation.store)
+  const { files, failure, overview, state } = useStore(conversation.store)
   const [input, setInput] = useState<string | File>('')
   const [result, setResult] = useState<{
     readonly input: string | File
@@ -80,8 +80,10 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
   }
   const [capture] = files
   const isReading = capture ? failure === '' && !overview?.isFinal : input !== '' && result?.input !== input
+  const withoutKey = state?.withoutKey ?? 0
+  const advice = withoutKey > 0 ? `. Drop a key log to decrypt ${plural(withoutKey, 'TLS connection')}.` : ''
   const status = capture
-    ? failure || `${capture.name}: ${plural(overview?.profiles.length ?? 0, 'client')}`
+    ? failure || `${capture.name}: ${plural(overview?.profiles.length ?? 0, 'client')}${advice}`
     : result?.input === input && result.message
 
   return (

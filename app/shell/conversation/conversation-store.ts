@@ -68,6 +68,9 @@ export interface FirstView {
   readonly selected: number | null
 }
 
+/** The TLS key logs of this tab. They are apart from a conversation's files, which can be stored. */
+export const keyLogStore = createStore<{ readonly keyLogs: readonly File[] }>()(() => ({ keyLogs: [] }))
+
 type Client = WorkerClient<ConversationReader, ConversationReply>
 type Call<T> = (reader: Remote<ConversationReader>) => Promise<T>
 
@@ -82,6 +85,7 @@ export class Conversation {
   #client: Client | undefined
   #isOpen = false
   #stopSchemas: (() => void) | undefined
+  #stopKeyLogs: (() => void) | undefined
   /** Once anything was selected, the exchange of the URL no longer is. */
   #hasSelected = false
   #steps = Promise.resolve()
@@ -98,7 +102,14 @@ export class Conversation {
   open(files: readonly File[], { filter, selected, tab = 'overview' }: FirstView): void {
     this.#begin({ files, filter, tab }, selected)
     if (tab === 'overview') this.watchOverview(true)
-    this.#send((reader) => reader.open(files, filter))
+    const { keyLogs } = keyLogStore.getState()
+    this.#send((reader) => reader.open(files, filter, keyLogs))
+    this.#stopKeyLogs = keyLogStore.subscribe((now) => {
+      const { state, ...view } = this.store.getState()
+      const mayNeedKeys = !state || state.phase === 'reading' || Boolean(state.withoutKey)
+      // Decrypted frames change all indexes, so nothing stays selected.
+      if (now.keyLogs !== keyLogs && mayNeedKeys) this.open(files, { ...view, selected: null })
+    })
   }
 
   /** Takes the frames of a paste in place of what is open. */
@@ -122,6 +133,7 @@ export class Conversation {
   close(): void {
     this.#isOpen = false
     this.#stopSchemas?.()
+    this.#stopKeyLogs?.()
     this.#client?.close()
     this.#seen.clear()
     this.store.setState(NOTHING)

@@ -22,10 +22,20 @@ async function readKept(document: string): Promise<readonly File[] | undefined> 
 
 export const rememberFiles = (document: string, files: readonly File[]): void => void opened.set(document, files)
 
-/** Keeps the files of a document that was searched and has neither passwords nor tokens. */
-export function keepFiles(document: string, { name, size, exchanges, hasSecrets, phase }: ConversationState): void {
+/** Keeps the files of a document that was searched and has no passwords, tokens or TLS keys. */
+export function keepFiles(
+  document: string,
+  { name, size, exchanges, hasSecrets, hasKeys, phase }: ConversationState,
+): void {
   const files = opened.get(document)
-  if (!files || phase !== 'done' || hasSecrets || size > MOST_OF_ONE || sampleCalled(name.replace(/\.pcap$/, '')))
+  if (
+    !files ||
+    phase !== 'done' ||
+    hasSecrets ||
+    hasKeys === true ||
+    size > MOST_OF_ONE ||
+    sampleCalled(name.replace(/\.pcap$/, ''))
+  )
     return
   const info = { id: document, href: captureHref(name), title: name, about: `${numberText(exchanges)} exchanges` }
   void keptDocuments.write({ ...info, size, changedAt: Date.now() }, { files })

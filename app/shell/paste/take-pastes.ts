@@ -6,7 +6,7 @@ import { navigate, PASTE_HREF } from '../router.ts'
 import { listDroppedFiles } from './dropped-files.ts'
 import { pasteStore } from './paste-store.ts'
 import { showPasteBox } from './show-paste-box.ts'
-import { take } from './take.ts'
+import { loadFileReader, take } from './take.ts'
 
 /** Listens until `signal` is given; `isTyping` tells whether a paste belongs to a field. */
 export function takePastes(isTyping: (target: EventTarget | null) => boolean, signal: AbortSignal): void {
@@ -31,6 +31,8 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
     if (!isPrepared && types.includes('Files')) {
       isPrepared = true
       captureConversation.prepare()
+      // The drop reports a failure.
+      loadFileReader().catch(() => undefined)
     }
   }
   const onDrop = (event: DragEvent): void => {

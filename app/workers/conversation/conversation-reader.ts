@@ -86,10 +86,10 @@ export class ConversationReader {
   }
 
   /** Reads files, and then searches them. Resolves when all is known. */
-  async open(files: readonly File[], filter: string): Promise<void> {
+  async open(files: readonly File[], filter: string, keyLogs: readonly File[] = []): Promise<void> {
     const reading = (this.#reading = new FileReading(this.#parts, files))
     this.filter(filter)
-    await reading.run()
+    await reading.run(keyLogs)
   }
 
   /** Takes the frames of a paste. Resolves when all is known. */

@@ -1,8 +1,11 @@
 /** Brings files into a conversation: first all frames are listed, then their contents are searched. */
-import { loadCodecs, orderInputs } from '../../../codec/index.ts'
+import { captureForm, type Decryption, KeyLog, loadCodecs, orderInputs, readKeys } from '../../../codec/index.ts'
 import { NO_CODECS, type Reading, type ReadingParts, type ReadingState } from './reading.ts'
 import { storedFile } from './turns.ts'
 import type { ConversationState } from './types.ts'
+
+const MAGIC_BYTES = 4
+const NO_CIPHERS = 'The code for TLS could not be loaded, so nothing is decrypted. Reload the page to try again.'
 
 export class FileReading implements Reading {
   readonly #parts: ReadingParts
@@ -13,6 +16,8 @@ export class FileReading implements Reading {
   readonly #started = performance.now()
   #phase: ConversationState['phase'] = 'reading'
   #bytesRead = 0
+  #hasKeys = false
+  #withoutKey = 0
 
   constructor(parts: ReadingParts, files: readonly File[], name?: string) {
     this.#parts = parts
@@ -26,15 +31,20 @@ export class FileReading implements Reading {
     const { length } = this.#parts.stored.list
     return {
       ...{ phase: this.#phase, name: this.#name, bytesRead: this.#bytesRead, size: this.#size },
+      hasKeys: this.#hasKeys,
+      withoutKey: this.#withoutKey,
       secondsLeft: this.#secondsLeft(),
       searched: length === 0 ? 1 : this.#parts.contents.searched / length,
     }
   }
 
   /** Resolves when all is known. */
-  async run(): Promise<void> {
+  async run(keyLogs: readonly File[] = []): Promise<void> {
     const { stored, contents, shown, onFailure, progress } = this.#parts
-    await Promise.all([this.#list(), loadCodecs().catch(() => this.#parts.remark(NO_CODECS))])
+    await Promise.all([this.#list(keyLogs), loadCodecs().catch(() => this.#parts.remark(NO_CODECS))])
+    this.#withoutKey = stored.list.connections.filter(
+      ({ tls }) => tls?.problem === 'no-key' || tls?.problem === 'wrong-key',
+    ).length
     // A reset connection ends a little later.
     contents.closes.sort((a, b) => a.closed!.time - b.closed!.time)
     shown.grow()
@@ -59,7 +69,7 @@ export class FileReading implements Reading {
     this.#stop.abort(new Error('Stopped'))
   }
 
-  async #list(): Promise<void> {
+  async #list(keyLogs: readonly File[]): Promise<void> {
     const { stored, shown, remark, onFailure, progress } = this.#parts
     const { signal } = this.#stop
     try {
@@ -71,6 +81,8 @@ export class FileReading implements Reading {
       } = await orderInputs(inputs, (input) => (inputs.length > 1 ? input.chunks() : undefined))
       await stored.addAll([...captures, ...logs, ...others], {
         signal,
+        tls: await this.#prepareDecryption(keyLogs),
+        onSecrets: () => (this.#hasKeys = true),
         onRemark: remark,
         onClose: this.#parts.contents.takeClose,
         onProgress: (bytes) => {
@@ -82,6 +94,28 @@ export class FileReading implements Reading {
       this.#bytesRead = this.#size
     } catch (error) {
       if (!signal.aborted) onFailure(error)
+    }
+  }
+
+  /** The newest key log comes first, so that it replaces a damaged one. */
+  async #prepareDecryption(keyLogs: readonly File[]): Promise<Decryption | undefined> {
+    const { remark } = this.#parts
+    const keys = new KeyLog()
+    let mayHaveKeys = false
+    for (const file of [...keyLogs.toReversed(), ...this.#files]) {
+      const { name, read, chunks } = storedFile(file)
+      if (captureForm(await read(0, MAGIC_BYTES)) === 'pcap') continue
+      const kind = await readKeys({ name, chunks: chunks() }, keys, remark)
+      // A large pcapng can bring secrets at any point, and reading cannot wait for the ciphers then.
+      mayHaveKeys ||= kind !== 'other'
+      this.#hasKeys ||= kind === 'key-log' && !keyLogs.includes(file)
+    }
+    if (!mayHaveKeys) return undefined
+    try {
+      return { keys, crypto: (await import('./noble-crypto.ts')).NOBLE_CRYPTO }
+    } catch {
+      if (!keys.isEmpty) remark(NO_CIPHERS)
+      return undefined
     }
   }
 

@@ -7,7 +7,7 @@ import type { ConversationState } from './types.ts'
 /** What is said of files or of live traffic, beside their exchanges. */
 export type ReadingState = Pick<
   ConversationState,
-  'phase' | 'name' | 'bytesRead' | 'size' | 'secondsLeft' | 'searched' | 'tap'
+  'phase' | 'name' | 'bytesRead' | 'size' | 'secondsLeft' | 'searched' | 'tap' | 'hasKeys' | 'withoutKey'
 >
 
 /** Brings frames into a conversation. */

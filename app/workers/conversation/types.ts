@@ -36,6 +36,10 @@ export interface ConversationState {
   readonly duration: number | undefined
   /** Whether a password, a token or a key was found in the frames so far. */
   readonly hasSecrets: boolean
+  /** Whether the files themselves hold session keys. */
+  readonly hasKeys?: boolean
+  /** TLS connections that the right key log would decrypt. */
+  readonly withoutKey?: number
   /** What could not be read, a sentence each. */
   readonly remarks: readonly string[]
   readonly filter: string

@@ -94,7 +94,9 @@ export function Nothing({ state }: { readonly state: ConversationState }) {
   return (
     <div className="list-nothing">
       {filter === '' ? (
-        <p>This file has no readable Kafka frame. Check that it has the traffic of a broker port without TLS.</p>
+        <p>
+          This file has no readable Kafka frame. Check that it has the traffic of a broker port. TLS needs a key log.
+        </p>
       ) : (
         <>
           <p>No exchange matches this filter.</p>

@@ -6,6 +6,7 @@ import { FRONT_HREF, navigate } from '../../../shell/router.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { focusList } from './conversation-rows.tsx'
+import { EncryptedNote } from './encrypted-note.tsx'
 import { FilterField } from './filter-field.tsx'
 import { Remarks, SaveMenu } from './head-parts.tsx'
 import { plural } from './row-words.ts'
@@ -14,6 +15,7 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
   const conversation = useConversation()
   const { phase, name, exchanges, connections, clients, brokers, duration, remarks, size, bytesRead, hasSecrets } =
     state
+  const { hasKeys = false, withoutKey = 0 } = state
   const isReading = phase === 'reading'
   const title = useRef<HTMLHeadingElement>(null)
   // The page was drawn before there was something to read.
@@ -74,9 +76,12 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
           Stopped after {(bytesRead / 1e6).toFixed(1)} MB: the rest of the file is not in the list.
         </p>
       )}
-      {!isReading && <Remarks remarks={remarks} />}
-      {hasSecrets && phase === 'done' && (
-        <p className="list-note">Not added to recent documents: it holds a password or a token</p>
+      {withoutKey > 0 && <EncryptedNote count={withoutKey} />}
+      {!isReading && <Remarks remarks={remarks} isOpen={exchanges === 0} />}
+      {(hasSecrets || hasKeys) && phase === 'done' && (
+        <p className="list-note">
+          Not added to recent documents: it holds {hasKeys ? 'session keys' : 'a password or a token'}
+        </p>
       )}
     </>
   )

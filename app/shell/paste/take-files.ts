@@ -1,0 +1,126 @@
+/** Sorts dropped or chosen files into key logs, schemas, conversations and pastes. Loaded with the first file. */
+import {
+  captureForm,
+  decompressedName,
+  detectCompression,
+  hexText,
+  InputError,
+  KEY_LOG_LINE,
+  openContent,
+  plural,
+  readBytes,
+  storedKind,
+  textInBytes,
+} from '../../../codec/index.ts'
+import { say, showProgress, warn } from '../../ui/messages.ts'
+import { viewStore } from '../../ui/view-store.ts'
+import { decompressFileInWorker } from '../../workers/run-job.ts'
+import { Stopped } from '../../workers/worker-client.ts'
+import { keyLogStore } from '../conversation/conversation-store.ts'
+import type { openFiles } from '../conversation/open-files.ts'
+import { takeSchemaFiles } from '../schemas/take-schemas.ts'
+import type { PasteState } from './paste-store.ts'
+
+/** Larger files are refused, except those that are read where they are. */
+const MOST_BYTES = 64 << 20
+/** Bytes by which a file is recognised. */
+const HEAD = 1 << 16
+/** Longer logs, traces, packet dumps, JSON Lines and hex lines are streamed into the list, not put into the box. */
+const MAX_LOG_IN_BOX = 1 << 20
+const LINE_BASED =
+  /"(?:requestHeader|hex|payload)"\s*:|RequestHeader\(|^\s+0x0000: |\b(?:read|write|recv|send)\w*\(\d+[,<]|(?:^00 ?00 ?[\da-f]{2} ?[\da-f]{2}[\da-f ]+\r?\n){16}/im
+
+interface FileTarget extends Pick<PasteState, 'setText' | 'setFile'> {
+  /** Larger binary files go to `setFile`. */
+  readonly maxAsText: number
+}
+
+/** Resolves to whether the box has got them. */
+export async function takeFiles(from: readonly File[], open: typeof openFiles, box: FileTarget): Promise<boolean> {
+  try {
+    const files: File[] = []
+    for (const file of from) {
+      const content = await decompress(file)
+      if (content && !(await takeKeyLog(content))) files.push(content)
+    }
+    const rest = await takeSchemaFiles(files)
+    // What else lies in a folder of schemas, such as a README, must not replace what is open.
+    const isInFolder = rest.length < files.length && rest.every(({ name }) => name.includes('/'))
+    if (!isInFolder || (await Promise.all(rest.map(isConversation))).includes(true))
+      return await openOrPaste(rest, open, box)
+    if (rest.length > 0) say(`Added the schemas, and skipped ${plural(rest.length, 'other file')}`)
+    return false
+  } catch (error) {
+    if (error instanceof InputError || error instanceof DOMException) warn(`${from[0]!.name}: ${error.message}`)
+    else if (!(error instanceof Stopped)) throw error
+    return false
+  }
+}
+
+/** False if the file is something else. */
+async function takeKeyLog(file: File): Promise<boolean> {
+  const head = await readHead(file)
+  if (captureForm(head) || storedKind(file.name) || !KEY_LOG_LINE.test(textInBytes(head) ?? '')) return false
+  if (file.size > MOST_BYTES) warn(`${file.name} is larger than 64 MiB, the limit for a key log.`)
+  else {
+    // A running client appends to its log, and browsers refuse to read a file that has changed.
+    const copy = new File([await file.arrayBuffer()], file.name)
+    keyLogStore.setState(({ keyLogs }) => ({ keyLogs: [...keyLogs, copy] }))
+    say(`Added the key log ${file.name}. It decrypts the captures that you open in this tab.`)
+  }
+  return true
+}
+
+async function openOrPaste(
+  files: readonly File[],
+  open: typeof openFiles,
+  { setText, setFile, maxAsText }: FileTarget,
+): Promise<boolean> {
+  const [file] = files
+  if (!file) return false
+  if (files.every(({ size }) => size === 0)) {
+    warn(`${file.name} is empty.`)
+    return false
+  }
+  if (files.length > 1 || (await isConversation(file))) {
+    viewStore.getState().openDialog(null)
+    open(files)
+    return false
+  }
+  if (file.size > MOST_BYTES) {
+    warn(`${file.name} is larger than 64 MiB, the limit for this kind of file.`)
+    return false
+  }
+  const { text, chunks } = await openContent(readWhole(file), (note) => warn(`${file.name}: ${note}`))
+  if (text) {
+    let all = ''
+    for await (const part of text) all += part
+    setText(all, true)
+  } else if (file.size <= maxAsText) setText(hexText(await readBytes(chunks)), true)
+  else setFile(file)
+  return true
+}
+
+async function* readWhole(file: File): AsyncGenerator<Uint8Array> {
+  yield new Uint8Array(await file.arrayBuffer())
+}
+
+const readHead = async (file: File): Promise<Uint8Array> => new Uint8Array(await file.slice(0, HEAD).arrayBuffer())
+
+async function isConversation(file: File): Promise<boolean> {
+  const head = await readHead(file)
+  if (captureForm(head) !== undefined || storedKind(file.name) !== undefined) return true
+  const text = file.size > MAX_LOG_IN_BOX ? textInBytes(head) : undefined
+  return text !== undefined && (file.size > MOST_BYTES || LINE_BASED.test(text))
+}
+
+/** The file itself unless it is compressed. Undefined after a warning. Rejects with Stopped if the user cancels. */
+async function decompress(file: File): Promise<File | undefined> {
+  if (detectCompression(await readHead(file)) === undefined) return file
+  const controller = new AbortController()
+  const { update, close } = showProgress(`Decompressing ${file.name}`, () => controller.abort())
+  const { content, problem } = await decompressFileInWorker(file, controller.signal, update).finally(close)
+  if (problem !== undefined) warn(`${file.name}: ${problem}`)
+  if (!content || (content.size === 0 && problem !== undefined)) return undefined
+  return new File([content], decompressedName(file.name))
+}
