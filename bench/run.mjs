@@ -21,6 +21,7 @@ const GROUPS = [
   'diagnosis',
   'compare',
   'captures',
+  'tls',
   'values',
   'segment',
 ]

@@ -1,0 +1,57 @@
+/** Measures the CLI as a whole process, alone and against tshark. */
+import { spawnSync } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+
+export const ROUNDS = 3
+export const CLI = fileURLToPath(new URL('../lib/cli/wirescope.js', import.meta.url))
+
+/** The resource usage of one run of the CLI. */
+export function measureUsage(args) {
+  const report = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`
+  const { status, stderr } = spawnSync(process.execPath, ['--import', report, CLI, ...args], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'ignore', 'pipe'],
+  })
+  if (status !== 0) throw new Error(stderr)
+  return JSON.parse(stderr.trim().split('\n').at(-1))
+}
+
+/** Runs the two commands alternately, and takes the best times of each. */
+export function compareWithTshark(file, { input, goal, options = [], tsharkOptions }) {
+  if (spawnSync('tshark', ['--version']).status !== 0) {
+    console.error('tshark is not installed, so it is not compared.')
+    return []
+  }
+  const commands = [
+    [process.execPath, CLI, 'frames', file, ...options],
+    ['tshark', '-n', '-r', file, '-Y', 'kafka', ...tsharkOptions],
+  ]
+  const rounds = Array.from({ length: ROUNDS }, () => commands.map(timeCommand))
+  const [ours, theirs] = commands.map((_, i) => ({
+    value: Math.min(...rounds.map((round) => round[i].cpu)),
+    clock: Math.min(...rounds.map((round) => round[i].wall)),
+  }))
+  const what = `wirescope frames, ${input}`
+  return [
+    { what, ...ours, unit: 's' },
+    { what: `tshark, ${input}`, ...theirs, unit: 's' },
+    {
+      what,
+      against: 'tshark',
+      value: theirs.value / ours.value,
+      clock: theirs.clock / ours.clock,
+      unit: 'times as fast',
+      goal,
+      isLeast: true,
+    },
+  ]
+}
+
+/** CPU time and wall time of a command, in seconds. Node does not report the CPU time of a child process, so bash does. */
+function timeCommand(command) {
+  const script = `LC_NUMERIC=C; TIMEFORMAT='%U %S %R'; time "$@" > /dev/null`
+  const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', ...command], { encoding: 'utf8' })
+  if (status !== 0) throw new Error(`${command.join(' ')}: ${stderr}`)
+  const [user, system, wall] = stderr.trim().split(/\s/).slice(-3).map(Number)
+  return { cpu: user + system, wall }
+}

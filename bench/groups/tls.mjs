@@ -1,0 +1,95 @@
+/** Lists 100 MB of TLS 1.3 traffic with the CLI and with tshark: once with small frames, once with full batches. Needs openssl. */
+import { execFileSync } from 'node:child_process'
+import { appendFileSync, closeSync, createReadStream, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createServer } from 'node:tls'
+import { sendOverTls } from '../../codec/testdata/traffic/tls-pair.mjs'
+import { encodeFrame, encodeRecords } from '../../lib/codec.js'
+import { FrameList, PcapngWriter, readConversation } from '../../lib/index.js'
+import { CLI, compareWithTshark, measureUsage } from '../commands.mjs'
+
+const SIZE = 100e6
+const FRAMES_PER_CONNECTION = 2000
+const CERTIFICATE = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout -'
+
+export async function rows() {
+  const folder = mkdtempSync(join(tmpdir(), 'wirescope-bench-'))
+  try {
+    return [
+      ...(await measure(join(folder, 'batches'), '16 kB batches', await produceBatch())),
+      ...(await measure(join(folder, 'small'), 'small frames', await readJavaExchanges())),
+    ]
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+async function measure(file, name, frames) {
+  const keyLog = `${file}.keylog`
+  const requests = await writeEncrypted(file, keyLog, frames)
+  const options = ['--keylog', keyLog]
+  const listed = execFileSync(process.execPath, [CLI, 'frames', file, ...options], {
+    encoding: 'utf8',
+    maxBuffer: SIZE,
+  })
+  if (listed.match(/ → 10\.0\.0\.1:9092/g)?.length !== requests) throw new Error(`${name}: exchanges are missing`)
+  const input = `100 MB of TLS, ${name}`
+  const tsharkOptions = ['-o', `tls.keylog_file:${keyLog}`, '-d', 'tcp.port==9092,tls', '-d', 'tls.port==9092,kafka']
+  const { maxRSS } = measureUsage(['frames', file, ...options])
+  return [
+    ...compareWithTshark(file, { input, goal: 3, options, tsharkOptions }),
+    { what: `wirescope frames, ${input}: peak memory`, value: (maxRSS * 1024) / 1e6, unit: 'MB' },
+  ]
+}
+
+/** Repeats pairs of request and response, and returns their number. */
+async function writeEncrypted(file, keyLog, frames) {
+  const pem = execFileSync('openssl', CERTIFICATE.split(' '), { stdio: 'pipe' })
+  const server = createServer({ key: pem, cert: pem })
+  const [list, writer, output] = [new FrameList(), new PcapngWriter(), openSync(file, 'w')]
+  let [written, time, sent] = [writeSync(output, writer.head), Date.now() * 1000, 0]
+  function* repeat() {
+    for (let i = 0; i < FRAMES_PER_CONNECTION && (written < SIZE || i % 2 === 1); i++) {
+      const frame = frames[sent++ % frames.length]
+      // The correlation id.
+      frame.bytes.writeInt32BE(i >> 1, frame.isResponse ? 4 : 8)
+      yield frame
+    }
+  }
+  while (written < SIZE) {
+    const connection = list.connect()
+    const result = await sendOverTls(server, { ca: pem }, repeat(), (isResponse, bytes) => {
+      written += writeSync(output, writer.frame(connection, isResponse, (time += 100), bytes))
+    })
+    appendFileSync(keyLog, result.keyLog)
+  }
+  closeSync(output)
+  return sent / 2
+}
+
+/** Of Java's default batch.size, in a version that tshark 4.0 dissects. */
+async function produceBatch() {
+  const record = { key: Buffer.from('order-1042'), value: Buffer.alloc(140, 'tea ') }
+  const records = await encodeRecords([{ records: Array(100).fill(record) }])
+  const bodies = {
+    request: { acks: 1, topicData: [{ name: 'orders', partitionData: [{ index: 0, records }] }] },
+    response: { responses: [{ name: 'orders', partitionResponses: [{ index: 0 }] }] },
+  }
+  return Object.entries(bodies).map(([side, body]) => ({
+    isResponse: side === 'response',
+    bytes: Buffer.from(encodeFrame({ side, apiKey: 0, version: 7, header: { correlationId: 0 }, body })),
+  }))
+}
+
+/** The traffic of the group `captures`. */
+async function readJavaExchanges() {
+  const chunks = createReadStream(new URL('../../codec/testdata/captures/java-client.pcap.gz', import.meta.url))
+  const list = new FrameList()
+  const frames = []
+  const sink = (index, bytes) => frames.push({ isResponse: list.isResponse(index), bytes: Buffer.from(bytes) })
+  await readConversation({ name: 'java-client', chunks }, list, { sink })
+  return frames.flatMap((frame, i) =>
+    frame.isResponse && list.partner(i) >= 0 ? [frames[list.partner(i)], frame] : [],
+  )
+}
