@@ -1,5 +1,5 @@
 /** Collects TLS secrets before captures are read: from key logs, however they are encoded, and from pcapng files. */
-import { plural } from '../output/format-value.ts'
+import { formatCount } from '../conversation/wording.ts'
 import { FrameList } from '../conversation/frame-list.ts'
 import { KEY_LOG_LINE } from '../input/key-log-line.ts'
 import { textInBytes } from '../input/text-in-bytes.ts'
@@ -30,7 +30,7 @@ export async function readKeys(
     }
     if (captureForm(head) || !KEY_LOG_LINE.test(textInBytes(head.subarray(0, HEAD_BYTES)) ?? '')) return 'other'
     const malformed = keys.addLines(await readText({ name, chunks }))
-    if (malformed > 0) onRemark(`${name}: skipped ${plural(malformed, 'malformed line')} of the key log.`)
+    if (malformed > 0) onRemark(`${name}: skipped ${formatCount(malformed, 'malformed line')} of the key log.`)
     return 'key-log'
   } finally {
     await iterator.return?.()

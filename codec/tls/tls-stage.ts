@@ -22,7 +22,7 @@ export interface Decryption {
   /** Without it nothing is decrypted. */
   readonly crypto?: TlsCrypto | undefined
   /** Gets the records of both peers, for those who read frames again. */
-  readonly indexes?: Map<Connection, readonly RecordIndex[]> | undefined
+  readonly indexes?: Map<Connection, readonly [RecordIndex, RecordIndex]> | undefined
 }
 
 export class TlsStage implements ByteStream {

@@ -1,4 +1,5 @@
 /** Takes what is pasted outside a field, or dropped anywhere, and shows it. */
+import { tryToLoad } from '../../ui/load-code.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { captureConversation } from '../conversation/conversation-store.ts'
 import { warn } from '../../ui/messages.ts'
@@ -6,7 +7,7 @@ import { navigate, PASTE_HREF } from '../router.ts'
 import { listDroppedFiles } from './dropped-files.ts'
 import { pasteStore } from './paste-store.ts'
 import { showPasteBox } from './show-paste-box.ts'
-import { loadFileReader, take } from './take.ts'
+import { take } from './take.ts'
 
 /** Listens until `signal` is given; `isTyping` tells whether a paste belongs to a field. */
 export function takePastes(isTyping: (target: EventTarget | null) => boolean, signal: AbortSignal): void {
@@ -32,7 +33,7 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
       isPrepared = true
       captureConversation.prepare()
       // The drop reports a failure.
-      loadFileReader().catch(() => undefined)
+      tryToLoad(() => import('./take-files.ts')).catch(() => undefined)
     }
   }
   const onDrop = (event: DragEvent): void => {

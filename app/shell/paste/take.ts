@@ -43,12 +43,10 @@ export async function take(
     box.setText(withLineFeeds(from), true)
     return true
   }
-  const { takeFiles } = await loadCode(loadFileReader, 'The file reader')
+  const { takeFiles } = await loadCode(() => import('./take-files.ts'), 'The file reader')
   const setText = (text: string): void => box.setText(withLineFeeds(text), true)
   return takeFiles(from, open, { setText, setFile: box.setFile, maxAsText: MOST_AS_TEXT })
 }
-
-export const loadFileReader = () => import('./take-files.ts')
 
 /** A text box does the same, and offsets in its text must match those in the store. */
 const withLineFeeds = (text: string): string => text.replace(/\r\n?/g, '\n')

@@ -54,7 +54,7 @@ class WantedFrame extends Collected {
     this.connection = list.connections[list.connection(index)] as TcpConnection
     const { client = 0 } = this.connection
     const peer = list.isResponse(index) ? otherPeer(client) : client
-    this.#encrypted = tls?.indexes?.get(this.connection)?.[peer]?.find(list.mark(index), list.place(index), this.#size)
+    this.#encrypted = tls?.indexes?.get(this.connection)?.[peer].find(list.mark(index), list.place(index), this.#size)
     const start = this.#encrypted?.records[0]!.mark ?? list.mark(index)
     const last = this.#encrypted?.records.at(-1)
     if (last) this.left = distance(start, last.mark) + last.length

@@ -2,6 +2,7 @@
 // @ts-check
 import { once } from 'node:events'
 import { Duplex } from 'node:stream'
+import { setImmediate } from 'node:timers'
 import { connect } from 'node:tls'
 
 /**
