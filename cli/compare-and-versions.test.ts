@@ -72,6 +72,10 @@ describe('versions', () => {
     return `${frameLine({ ...spec, bytes: encodeFrame({ ...spec, header: { clientId }, body: {} }) })}\n`
   }
 
+  it('takes a release with a leading v', async () => {
+    expect((await runWith(['versions', '--release', 'v4.0.0'])).out).toMatch(/^Kafka 4\.0\.0\n/)
+  })
+
   it.each([
     ['4.0.0', [{ id: 'old', refused: [{ apiName: 'JoinGroup', version: 1, minVersion: 2, requests: 1 }] }]],
     ['4.0.1', []],

@@ -50,7 +50,7 @@ export function AlignedTree({ pairs, shown, selected, slot }: AlignedTreeProps) 
   // The ancestors of a difference in a record would fill a laptop's screen.
   const first = active < 0 ? pairs.findIndex(isRealDifference) : -1
   useEffect(() => {
-    if (first >= 0) scroller.current?.scrollToIndex(first, { align: 'center' })
+    if (first > 0) scroller.current?.scrollToIndex(first - 1, { align: 'start' })
   }, [first])
 
   const select = (pair: Pair | undefined, wanted = slot, edits = false): boolean => {
@@ -224,5 +224,5 @@ function summarize({ layout, row, shape }: ComparedNode): string {
     .find((child) =>
       /^(\w*Name|Topic|Partition(Index)?|Index|key|(Node|Group|Member)Id)$/.test(layout.shape(child).name),
     )
-  return key === undefined ? '' : labelValue(layout, key).text
+  return key === undefined || layout.value(key) === null ? '' : labelValue(layout, key).text
 }
