@@ -14,6 +14,7 @@ test('figures are edited in place and reset, and the lesson has its programs', a
   await expect(size).toHaveText('114 bytes')
   await page.keyboard.type('{"a":1} ')
   await expect(size).toHaveText('122 bytes')
+  await expect(page.locator('#produce').getByText('Open in editor')).toHaveAttribute('href', /7b2261223a317d/)
   // Compression removes fields that the text is about.
   await frame
     .getByRole('link', { name: /^attributes/ })

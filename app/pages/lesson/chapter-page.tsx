@@ -4,6 +4,7 @@ import { LESSONS, STORY } from '../../text/lessons.ts'
 import { Prose } from '../../shell/article/prose.tsx'
 import { OpenLink } from '../../shell/open-link.tsx'
 import { apiHref, lessonHref, type Visit } from '../../shell/router.ts'
+import { useFigure } from '../../viewer/figure/figure-editor.tsx'
 import { Legend } from '../../viewer/legend.tsx'
 import { chapterFrame, type Chapter } from './chapters.ts'
 import { FrameText } from './frame-text.tsx'
@@ -22,6 +23,7 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
   const [place, setPlace] = usePlace(visit)
   // One object for all renders: its rows are kept with it.
   const { frame, opened } = useMemo(() => chapterFrame(chapter), [chapter])
+  const edited = { ...opened, [side]: { ...frame, bytes: useFigure(frame).layout.bytes } }
   const at = LESSONS.findIndex((lesson) => lesson.id === id)
   const { title, apis } = LESSONS[at]!
   const next = LESSONS[at + 1]
@@ -48,7 +50,7 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
         />
       </div>
       <p className="lesson-actions">
-        <OpenLink {...opened} />
+        <OpenLink {...edited} />
         <a href={`captures/${recording}.pcap`} download="">
           {recording}.pcap
         </a>

@@ -3,6 +3,7 @@ import type { Side } from '../../../codec/index.ts'
 import { OpenLink } from '../../shell/open-link.tsx'
 import { lessonHref } from '../../shell/router.ts'
 import { Icon } from '../../ui/icons.tsx'
+import { useFigure } from '../../viewer/figure/figure-editor.tsx'
 import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'
 import { fillText } from './fill-text.ts'
 import { FrameText, layoutOf } from './frame-text.tsx'
@@ -22,6 +23,10 @@ interface ExchangeProps extends StoryExchange {
 
 export function Exchange({ id, number, recorded, isOpen, onToggle, place, setPlace, ...story }: ExchangeProps) {
   const { request, response } = recorded
+  const edited = {
+    request: { ...request, bytes: useFigure(request).layout.bytes },
+    response: { ...response, bytes: useFigure(response).layout.bytes },
+  }
   const client = fillText('{header.clientId}', layoutOf(request)) === 'writer' ? 'producer' : 'consumer'
   const frameText = (side: Side) => (
     <FrameText
@@ -53,7 +58,7 @@ export function Exchange({ id, number, recorded, isOpen, onToggle, place, setPla
           <SizedStrip frame={request} />
           <SizedStrip frame={response} />
         </span>
-        <OpenLink {...recorded} />
+        <OpenLink {...edited} />
       </div>
       <div className="exchange-text">
         {frameText('request')}

@@ -1,5 +1,5 @@
 /** The tree's editors inside a figure. */
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef } from 'react'
 import { sameBytes, type FrameSpec } from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import { ShownBytesProvider, useDocument } from '../../document/shown-bytes.ts'
@@ -9,9 +9,17 @@ import { FieldEditor } from '../editors/field-editor.tsx'
 import { valueInsteadOfNull } from '../editors/new-value.ts'
 import './figure-fields.css'
 
-/** A document for one figure. Its edits are not stored. */
+const documents = new WeakMap<Uint8Array, ByteDocument>()
+
+function documentFor(bytes: Uint8Array, spec: FrameSpec): ByteDocument {
+  const document = documents.get(bytes) ?? createByteDocument({ id: 'figure', bytes, spec })
+  documents.set(bytes, document)
+  return document
+}
+
+/** The document of a figure, shared by all components that show the same array. Its edits are not stored. */
 export function useFigure({ bytes, spec }: { readonly bytes: Uint8Array; readonly spec: FrameSpec }) {
-  const [document] = useState(() => createByteDocument({ id: 'figure', bytes, spec }))
+  const document = documentFor(bytes, spec)
   const layout = useDocument(document, (state) => state.layout)
   return { document, layout, isEdited: !sameBytes(layout.bytes, bytes), reset: () => document.replace({ bytes }) }
 }
