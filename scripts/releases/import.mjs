@@ -39,7 +39,7 @@ async function fetchJar(artifact, version) {
  * @returns {Promise<[release: string, rangesByKey: string[]][]>}
  */
 async function readRanges(releases) {
-  const libraries = await Promise.all(Object.entries(LIBRARIES).map((library) => fetchJar(...library)))
+  const libraries = await Promise.all(Object.entries(LIBRARIES).map(([name, version]) => fetchJar(name, version)))
   const jars = []
   for (const release of releases) jars.push(await fetchJar(CLIENTS, release))
   const output = execFileSync('java', ['-cp', libraries.join(delimiter), 'scripts/releases/ApiRanges.java', ...jars], {
