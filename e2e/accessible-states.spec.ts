@@ -71,7 +71,7 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'an open diagnosis': async (page) => {
     await paste(page, BROKEN)
     await showFix(page)
-    await expect(page.locator('ins')).toBeVisible()
+    await expect(page.locator('ins').first()).toBeVisible()
   },
   'the panel About': async (page) => {
     await openApi(page, 'OffsetDelete')

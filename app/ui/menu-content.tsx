@@ -43,7 +43,7 @@ export function MenuContent({ label, name, groups, subject }: MenuContentProps) 
         <Icon name="down" size={12} />
       </Dropdown.Trigger>
       <Dropdown.Portal container={document.getElementById('main')}>
-        <Dropdown.Content className="menu" align="end" sideOffset={4} collisionPadding={8}>
+        <Dropdown.Content className="menu" tabIndex={0} align="end" sideOffset={4} collisionPadding={8}>
           <WhileOpen />
           {subject && (
             <Dropdown.RadioGroup

@@ -55,7 +55,7 @@ export function DiagnosisPanel({ layout, diagnosis, failure, onStep, children }:
   /** Shows the bytes again where they are covered. */
   const uncover = (): void => {
     // There the opened part covers the bytes.
-    if (!matchMedia(NARROW).matches) return
+    if (!matchMedia(`${NARROW}, (max-height: 499px)`).matches) return
     setWanted(false)
     title.current?.focus()
   }
