@@ -5,5 +5,3 @@ export { allPaths, decodeAs, diagnose, diagnoseFound, formatRootCause, identifyF
 export type { Candidate, Diagnosis, IdentifiedFrame } from './compatibility.ts'
 export type { Meanings } from '../catalog/meaning-tables.ts'
 export type { StopSignal } from '../find-frames/found-frame.ts'
-export { compareFrames } from '../compare/compare.ts'
-export type { CompareOptions, Comparison, Departure, Difference } from '../compare/compare.ts'
