@@ -70,7 +70,7 @@ test('a long value has several lines, and an editor looks like its value', async
 test('the colours are those of the light theme, also where the browser leaves out backgrounds', async ({ page }) => {
   await openApi(page, 'ApiVersions')
   const colours = () =>
-    page.locator('.run, .row-spine, .swatch, .region-strip rect, body').evaluateAll((elements) =>
+    page.locator('.run, .row-spine, .legend li, .region-strip rect, body').evaluateAll((elements) =>
       elements.map((element) => {
         const { backgroundColor, fill, printColorAdjust } = getComputedStyle(element)
         return `${backgroundColor} ${fill} ${printColorAdjust}`

@@ -35,7 +35,7 @@ describe.each(['frames', 'decode'])('%s', (command) => {
     ['a request log', logLine],
     ['hex', [heartbeat('request', 1), heartbeat('response', 1)].map((bytes) => hexEncode(bytes)).join('\n')],
   ])('prints %s while a pipe is idle', async (_, text) => {
-    const write = vi.fn(() => Promise.resolve())
+    const write = vi.fn<(text: string | Uint8Array) => Promise<void>>(() => Promise.resolve())
     const writes: number[] = []
     async function* chunks(): AsyncGenerator<Uint8Array> {
       for (let i = 0; i < 2; i++) {
@@ -47,7 +47,9 @@ describe.each(['frames', 'decode'])('%s', (command) => {
     expect((await runWith([command], '', { chunks, write })).status).toBe(0)
     expect(writes[0]).toBeGreaterThan(0)
     expect(writes[1]).toBeGreaterThan(writes[0]!)
-    expect(write).toHaveBeenCalledTimes(writes[1]!)
+    // Only decode's list of the text around a log's JSON waits for the end.
+    const last = command === 'decode' && text === logLine ? [[expect.stringMatching(/^\nSkipped text:/)]] : []
+    expect(write.mock.calls.slice(writes[1])).toEqual(last)
   })
 })
 

@@ -8,10 +8,7 @@ export async function openApi(page: Page, name: string, query = ''): Promise<voi
   await page.goto(`api/${name}/${query}`)
   await expect(page.getByRole('heading', { level: 1, name })).toBeVisible()
   await expect(page.getByRole('grid').first()).toBeVisible()
-  await page.waitForFunction(() => {
-    const bytes = document.querySelector('[role="grid"]')
-    return bytes && Object.keys(bytes).some((key) => key.startsWith('__reactProps'))
-  })
+  await page.locator('.object-tree[data-measured=true]').first().waitFor({ state: 'attached' })
   await page.evaluate(() => document.fonts.ready)
 }
 

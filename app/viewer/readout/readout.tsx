@@ -38,8 +38,8 @@ export function Readout({ shown, isExpanded }: ReadoutProps) {
     return (
       <p className="readout-idle">
         {selection !== null && 'The selected field is not in these bytes. '}
-        Click a <span className="row-value is-typable">boxed value</span> to edit it; Tab goes to the next. Values after
-        = are computed. Select any byte or field to see how it is encoded.
+        Click a <code>boxed value</code> to edit it; Tab goes to the next. Values after = are computed. Select any byte
+        or field to see how it is encoded.
       </p>
     )
   const { layout, row } = node
