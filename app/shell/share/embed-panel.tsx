@@ -4,6 +4,7 @@ import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { EmbedFigure } from '../../viewer/figure/embed-figure.tsx'
 import { CopyField, MOST_CHARACTERS } from './copy-field.tsx'
+import { describeSchemas } from './link-panel.tsx'
 import { embedHref, type Shared } from './shared-frame.ts'
 
 /** A picture of this width has at least as many rows as an embed of 640 pixels, the width that most texts leave. */
@@ -18,7 +19,8 @@ const MOST_HEIGHT = 600
 export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared; readonly showSecrets: boolean }) {
   const { layout, part, caption } = subject
   const plain = embedHref(subject, showSecrets)
-  const href = plain && withSchemas(plain, linkSchemas([subject.state]))
+  const schemas = linkSchemas([subject.state])
+  const href = plain && withSchemas(plain, schemas)
   if (href === undefined)
     return <p>This frame is too large for a URL (1 MiB). A picture can show its beginning, or a part of it.</p>
   const { height } = framePicture(layout, { width: WIDTH, ...(part && { range: part }) })
@@ -28,7 +30,7 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared;
   return (
     <>
       <p className="share-what">
-        It shows {caption} without the site around it, in the reader’s theme.{' '}
+        It shows {caption} without the site around it, in the reader’s theme.{describeSchemas(schemas)}{' '}
         <a href={href} target="_blank" rel="noopener">
           Preview in a new tab
         </a>

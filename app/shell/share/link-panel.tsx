@@ -22,7 +22,7 @@ interface LinkPanelProps {
   readonly showSecrets: boolean
 }
 
-function describeSchemas({ files, fragment }: LinkedSchemas): string {
+export function describeSchemas({ files, fragment }: LinkedSchemas): string {
   if (fragment === null) return ' Its schemas are too large for a link (1 MiB); send their files too.'
   return files.length === 0
     ? ''
