@@ -12,6 +12,7 @@ const nodeGlobals = {
   process: 'readonly',
   console: 'readonly',
   URL: 'readonly',
+  fetch: 'readonly',
   Buffer: 'readonly',
   TextEncoder: 'readonly',
   TextDecoder: 'readonly',
@@ -70,7 +71,13 @@ export default defineConfig(
   {
     files: ['public/**/*.js'],
     languageOptions: {
-      globals: { document: 'readonly', localStorage: 'readonly', location: 'readonly', navigator: 'readonly' },
+      globals: {
+        URLSearchParams: 'readonly',
+        document: 'readonly',
+        localStorage: 'readonly',
+        location: 'readonly',
+        navigator: 'readonly',
+      },
     },
   },
   {

@@ -110,7 +110,9 @@ export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpe
     declined.add(path)
     close(path)
   }
-  const settled = async (): Promise<void> => void (await Promise.all([...running.values()].map(({ done }) => done)))
+  const settled = async (): Promise<void> => {
+    await Promise.all([...running.values()].map(({ done }) => done))
+  }
 
   /** Opens a row of the list, or removes it from the list if it is not compressed. */
   const open = async (path: string): Promise<void> => {

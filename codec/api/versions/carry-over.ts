@@ -27,7 +27,7 @@ export function carryOver(struct: ResolvedStruct, old: StructValue, example: Par
     if (value !== undefined && fitted === undefined) dropped.add(value === null ? `null in ${field.name}` : field.name)
   }
   if (struct.flexible && old._unknownTaggedFields) carried._unknownTaggedFields = old._unknownTaggedFields
-  for (const [key, value] of Object.entries(old))
+  for (const [key, value] of Object.entries<Part>(old))
     if (!(key in carried) && value !== undefined && value !== null && !isSameValue(value, []))
       dropped.add(fieldName(key))
   return carried as StructValue
