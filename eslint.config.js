@@ -12,7 +12,6 @@ const nodeGlobals = {
   process: 'readonly',
   console: 'readonly',
   URL: 'readonly',
-  fetch: 'readonly',
   Buffer: 'readonly',
   TextEncoder: 'readonly',
   TextDecoder: 'readonly',
