@@ -36,6 +36,8 @@ export class RecordOpener {
     const maxLost = this.#skippedRecords + Math.ceil(this.#skippedBytes / MIN_RECORD_LENGTH) + 1
     for (let lost = 0; !opened && lost <= maxLost && this.#trials++ < MAX_TRIALS; lost++)
       opened = (key.next && this.#try(record, key.next, lost, lost > 0)) ?? this.#try(record, key, first + lost, true)
+    // A lost KeyUpdate can have been the only record under its key.
+    if (!opened && key.next?.next) opened = this.#try(record, key.next.next, 0, true)
     return opened
   }
 
