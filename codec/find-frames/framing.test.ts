@@ -27,7 +27,8 @@ async function framesIn(input: string | Uint8Array, spec: Partial<FrameSpec> = {
   return frames
 }
 
-const exchanges = someOf(listApis()).map((api) => {
+// UpdateMetadata's request is thirty times as long as its response.
+const exchanges = [...new Set([...someOf(listApis()), getApi('UpdateMetadata')!])].map((api) => {
   const known = { side: 'response', apiKey: api.apiKey, version: api.versions.hi } as const
   return {
     name: api.name,

@@ -78,7 +78,11 @@ function choose(source: Source, forced: boolean): Chosen[] {
   const based = all.filter(({ list }) => list.traits.based === list.count && list.count >= 4)
   if (based.length > 0) return based
   const whole = all.filter((item) => share(item) > 0.9 && (forced || plausible(item.list)))
-  if (whole.length > 0) return whole
+  // A short frame beside a long one is not text around it. The reader for runs of hex takes both.
+  const hexRuns = all.filter(
+    ({ list }) => list.bracket === '' && isBareHex(list.traits) && list.count >= SMALLEST_FRAME,
+  )
+  if (whole.length > 0 && (forced || hexRuns.length < 2)) return whole
   const framed = all.filter(
     ({ list }) =>
       (list.bracket !== '' || !isBareHex(list.traits)) &&
