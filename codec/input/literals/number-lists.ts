@@ -29,6 +29,8 @@ interface Chosen {
 
 /** Shorter lists among words can be frames by chance. */
 const SMALLEST_FRAME = 10
+/** A correlation ID and an error code, without the size. */
+const MIN_RESPONSE_BYTES = 6
 
 export const readNumberLists: FormReader = (source, forced) => {
   const { text } = source
@@ -80,7 +82,7 @@ function choose(source: Source, forced: boolean): Chosen[] {
   const whole = all.filter((item) => share(item) > 0.9 && (forced || plausible(item.list)))
   // A short frame beside a long one is not text around it. The reader for runs of hex takes both.
   const hexRuns = all.filter(
-    ({ list }) => list.bracket === '' && isBareHex(list.traits) && list.count >= SMALLEST_FRAME,
+    ({ list }) => list.bracket === '' && isBareHex(list.traits) && list.count >= MIN_RESPONSE_BYTES,
   )
   if (whole.length > 0 && (forced || hexRuns.length < 2)) return whole
   const framed = all.filter(
