@@ -28,7 +28,7 @@ describe('the cause of a wrong checksum of a batch', () => {
   it.each<[string, RegExp, (bytes: Uint8Array, at: number) => number]>([
     ['zero', /left at zero/, () => 0],
     ['crc-32', /CRC-32C/, (bytes) => crc32(bytes, 21)],
-    ['byte-order', /in reverse/, (bytes) => swap(crc32c(bytes, 21))],
+    ['byte-order', /in little-endian byte order/, (bytes) => swap(crc32c(bytes, 21))],
     ['range-from-batch-start', /very first byte/, (bytes) => crc32c(bytes)],
     ['range-from-batch-start', /very first byte/, (bytes, at) => crc32c(without(bytes, at))],
     ['range-from-epoch', /leader epoch/, (bytes) => crc32c(bytes, 12)],
@@ -50,7 +50,7 @@ describe.each([0, 1] as const)('the cause of a wrong checksum of a message of ma
   it.each<[string, RegExp, (bytes: Uint8Array, at: number) => number]>([
     ['zero', /left at zero/, () => 0],
     ['crc-32c', /CRC-32C over the right bytes/, (bytes) => crc32c(bytes, 16)],
-    ['byte-order', /in reverse/, (bytes) => swap(crc32(bytes, 16))],
+    ['byte-order', /in little-endian byte order/, (bytes) => swap(crc32(bytes, 16))],
     ['range-from-batch-start', /very first byte/, (bytes) => crc32(bytes)],
     ['range-from-crc', /the CRC field on/, (bytes) => crc32(bytes, 12)],
     ['range-records-only', /without the fields before/, (bytes) => crc32(bytes, magic === 0 ? 18 : 26)],
