@@ -69,7 +69,10 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, { fra
   const sure =
     (known && chosen.side !== undefined && !mayBeCut(candidates)) ||
     (believed !== undefined && !doubtful && isSure(candidates))
-  return { spec, sure, candidates }
+  // Bytes that fit only as a truncated body may as well be a truncated frame with its size.
+  const mayHaveSize =
+    known && best?.clean === false && !hasSize(spec) && candidates.some(({ nearly }) => nearly === true)
+  return { spec, sure: sure && !mayHaveSize, candidates }
 }
 
 /** Bytes that the user chose to read as something other than a frame are not checked for other protocols. */
