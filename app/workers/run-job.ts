@@ -34,8 +34,7 @@ export const readInWorker = (
   input: string | Blob,
   form: InputForm | undefined,
   watch: Watch & { readonly schemas?: SchemaSources },
-): Promise<ReadText> =>
-  loadCode(() => run((api) => api.read(input, form, watch.schemas), watch), 'The text parser')
+): Promise<ReadText> => loadCode(() => run((api) => api.read(input, form, watch.schemas), watch), 'The text parser')
 
 /** All bytes of a text in any form. Rejects with a sentence if the text has no bytes. */
 export const bytesInWorker = (input: string, watch: Watch): Promise<Uint8Array> =>

@@ -78,17 +78,15 @@ export async function rows() {
     return [
       { what, value: best(0, 'cpu'), clock: best(0, 'wall'), unit: 's' },
       { what, value: Math.max(...rounds.map(([own]) => own.memory)), unit: 'MB of memory', goal: 200 },
-      ...commands
-        .slice(1)
-        .map(() => ({
-          what,
-          against: 'DumpLogSegments',
-          value: ratio('cpu'),
-          clock: ratio('wall'),
-          unit: 'times as fast',
-          goal: 3,
-          isLeast: true,
-        })),
+      ...commands.slice(1).map(() => ({
+        what,
+        against: 'DumpLogSegments',
+        value: ratio('cpu'),
+        clock: ratio('wall'),
+        unit: 'times as fast',
+        goal: 3,
+        isLeast: true,
+      })),
     ]
   } finally {
     rmSync(folder, { recursive: true })
