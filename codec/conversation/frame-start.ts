@@ -20,7 +20,7 @@ const NEWER_VERSIONS = 5
 
 /** Whether these can be the size of a request, and its API and version. Clients may ask for any version of ApiVersions. */
 export function isRequest(size: number, second: number): boolean {
-  const isSize = size >= REQUEST_HEAD - SIZE_LENGTH && size <= MOST_BYTES
+  const isSize = size >= REQUEST_HEAD - SIZE_LENGTH && size <= MOST_BYTES && !isTls(size)
   const isFirst = second >> 16 === API_VERSIONS && second << 16 >= 0
   return isSize && (isFirst || isNearVersion(second))
 }

@@ -251,7 +251,10 @@ export class KafkaStream implements ByteStream {
     const isFirstRequest = fromClient && this.#probation !== undefined
     const size = half.first
     if (half.size > 0) {
-      if (isFirstRequest && half.headLength === REQUEST_HEAD && isRequest(size, half.second)) this.#accept(half.peer)
+      // Any four zeros, such as those of a TLS 1.2 nonce, read as Produce v0.
+      const isPlausible = size <= MAX_ODD_REQUEST || half.second !== 0 || half.clientId !== 'invalid'
+      if (isFirstRequest && isPlausible && half.headLength === REQUEST_HEAD && isRequest(size, half.second))
+        this.#accept(half.peer)
       else if (isFirstRequest && size > MAX_ODD_REQUEST) this.#reject('other')
       return half.isInStep
     }

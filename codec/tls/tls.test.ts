@@ -21,7 +21,7 @@ import {
 import { runs, someOf } from '../testdata/runs.ts'
 import { pcapFile } from '../testdata/traffic/files.ts'
 import { storedInput, toPackets } from '../testdata/traffic/scripted.ts'
-import { connectionOf, cutInto, FIN, type Segment, segmentsOf } from '../testdata/traffic/segments.ts'
+import { connectionOf, cutInto, FIN, type Segment, segmentsOf, SYN } from '../testdata/traffic/segments.ts'
 import { sendOverTls } from '../testdata/traffic/tls-pair.mjs'
 import { RecordIndex } from './record-index.ts'
 
@@ -222,14 +222,32 @@ describe.each([
         mutate(Buffer.from(file), inFile),
         mutate(Buffer.from(JAVA_KEYS), inLog).toString(),
       )
-      // A changed TCP header can start another connection in the middle of a record, which is not decrypted.
-      const isDecrypted = (_: string, index: number): boolean =>
-        stored.list.connections[stored.list.connection(index)]!.tls !== undefined
-      const found = [frames, await readEachAgain(stored)].flatMap((all) => all.filter(isDecrypted))
+      const found = [frames, await readEachAgain(stored)].flat()
       expect(found.filter((part) => !right.some((frame) => isPartOf(part, frame)))).toEqual([])
     })
     await fc.assert(property, { numRuns: runs(200), seed: 37 })
   })
+})
+
+it('lists no ciphertext after a stray SYN', async () => {
+  const right = (await read(toFile(PRODUCER_12))).frames
+  for (const stray of PRODUCER_12.filter(({ payload }) => payload.length === 0)) {
+    const { frames } = await read(toFile(PRODUCER_12.map((one) => (one === stray ? { ...one, flags: SYN } : one))))
+    expect(frames.filter((part) => !right.some((frame) => frame.startsWith(part)))).toEqual([])
+  }
+})
+
+it('lists no ciphertext if the capture starts inside a record', async () => {
+  const first = PRODUCER_12.find(({ payload }) => payload[0] === 23)!
+  // The low byte of the length and the nonce read as Produce v0.
+  const payload = concat([
+    new Uint8Array(261).fill(99),
+    Buffer.from('17030301000000000000000007', 'hex'),
+    new Uint8Array(248).fill(99),
+  ])
+  const { frames, remarks } = await read(toFile(cutInto([{ ...first, payload }], 261)))
+  expect(frames).toEqual([])
+  expect(remarks).toContain('handshake was not captured')
 })
 
 it('takes close_notify for the close, even if the other side sends the first FIN', async () => {
