@@ -1,4 +1,5 @@
 /** The help of `wirescope decode`, and the part of it that `wirescope picture` has too. */
+import { KEYLOG_HELP } from '../frames/tls-keys.ts'
 import { columns } from '../help.ts'
 import { KNOWN_TOPICS, listInputForms } from '../../codec/index.ts'
 import { SCHEMA_HELP } from '../schemas/schema-options.ts'
@@ -22,13 +23,14 @@ export const READ_HELP: readonly (readonly [option: string, meaning: string])[] 
   ],
   ['--topic NAME', `the topic of records, if it is one of Kafka's own:\n${wrapped(KNOWN_TOPICS)}`],
   ...SCHEMA_HELP,
+  KEYLOG_HELP,
   ['--limit BYTES', 'the maximum size of one batch after decompression: 64MiB by default'],
 ]
 
 export const DECODE_HELP = `Usage: wirescope decode [OPTIONS] [FILE]
 
-Decodes Kafka frames, record batches and values from FILE or from standard input. The input can be raw bytes, or text
-in nearly any format: hex, dumps, source code literals, base64, log lines. It detects the format, and the
+Decodes Kafka frames, record batches and values from FILE or from standard input. The input can be raw bytes, a capture,
+or text in nearly any format: hex, dumps, source code literals, base64, log lines. It detects the format, and the
 API, version and side of each frame. Options override this.
 
 Options:

@@ -1,7 +1,6 @@
 /** The input of `wirescope decode` and `wirescope picture`: the options that say how to read it, and its frames. */
 import type { FindProgress, Format, FoundFrame, FoundSection, FrameSpec, ParsedInput } from '../../codec/index.ts'
 import {
-  captureForm,
   decodeAs,
   findFramesInFile,
   formatDamagedLine,
@@ -13,20 +12,21 @@ import {
   apiNamed,
   checkVersion,
   choiceOption,
-  fileOf,
   integerOption,
   sideOption,
   sizeOption,
   textOption,
 } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
-import { openInput, SECTION_LENGTH } from '../input.ts'
+import { KEYLOG_OPTION } from '../frames/tls-keys.ts'
+import { SECTION_LENGTH } from '../input.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
 import { openSchemas, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import { UsageError } from '../usage-error.ts'
 import { type DecodedFrame, decodeFrames } from './decode-frames.ts'
-import { inputNotes } from './input-notes.ts'
+import { captureNotes, inputNotes } from './input-notes.ts'
+import { openFrames } from './open-frames.ts'
 
 /** The options that `readFrames` understands. */
 export const READ_OPTIONS = {
@@ -38,6 +38,7 @@ export const READ_OPTIONS = {
   topic: { type: 'string' },
   limit: { type: 'string' },
   ...SCHEMA_OPTIONS,
+  ...KEYLOG_OPTION,
 } as const
 
 const FORM_NAMES = listInputForms().map(({ form }) => form)
@@ -66,7 +67,6 @@ export interface ReadFrames {
 
 /** Reads the file or standard input, and prints notes on it. Throws UsageError before it reads if an option is wrong. */
 export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
-  const file = fileOf(args)
   const form = choiceOption(args, 'form', FORM_NAMES)
   const chosen = chosenSpec(args)
   const limit = sizeOption(args, 'limit')
@@ -75,21 +75,16 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
   const topic = supply.isGiven ? textOption(args, 'topic') : choiceOption(args, 'topic', KNOWN_TOPICS)
 
   const progress = new Progress(io)
-  const content = await openInput(file, io, progress, form === 'binary')
-  const capture = captureForm(content.head)
-  if (capture !== undefined)
-    throw new UsageError(
-      `this is a ${capture} capture: network packets and not frames. To see the frames in it: wirescope frames ${file ?? '-'}`,
-    )
+  const content = await openFrames(args, io, progress, form === 'binary')
   const onProgress = (now: FindProgress): void => progress.step(progressWords(now))
   const sections = findFramesInFile(
     content,
-    { spec: chosen, schemas: supply.schemas, onProgress, ...(form && { form }) },
+    { spec: chosen, schemas: supply.schemas, onProgress, form: content.isCapture ? 'frame-lines' : form },
     SECTION_LENGTH,
   )
   const first = (await sections.next()).value!
   const found: InputSummary = {
-    form: isInputProblem(first.input) ? null : first.input.form,
+    form: content.isCapture ? 'capture' : isInputProblem(first.input) ? null : first.input.form,
     count: first.isLast ? first.count : undefined,
     skipped: [],
     moreSkipped: 0,
@@ -100,7 +95,7 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
     for (let section: FoundSection | undefined = first; section; section = (await sections.next()).value) {
       const { input, refused } = section
       progress.clear()
-      for (const note of inputNotes(section)) io.note(note)
+      for (const note of content.isCapture ? captureNotes(section) : inputNotes(section)) io.note(note)
       found.isIncomplete ||= isInputProblem(input) || refused.length > 0 || content.isDamaged()
       for (const part of isInputProblem(input) ? [] : input.skipped)
         if (found.skipped.length < MAX_LISTED_SKIPS) found.skipped.push(part)

@@ -268,9 +268,9 @@ it('masks a password in the metadata log, as text and as JSON', async () => {
   expect(json.out).not.toContain(Buffer.from('hunter2').toString('hex'))
 })
 
-it('wirescope decode says that a file is a capture, and names this command', async () => {
-  const { status, out, notes } = await runWith(['decode', 'trace.pcap'], session)
-  expect({ status, out }).toEqual({ status: 2, out: '' })
-  expect(notes).toContain('pcap capture')
-  expect(notes).toContain('wirescope frames trace.pcap')
+it('wirescope decode reads a capture like the JSON Lines of this command', async () => {
+  const lines = await runWith(['frames', '-f', 'jsonl'], session)
+  const { out } = await runWith(['decode'], session)
+  expect(out).toContain('Produce request')
+  expect(out).toBe((await runWith(['decode'], lines.out)).out)
 })

@@ -33,12 +33,27 @@ it.each(['trace --keylog keys --keylog other', 'trace keys', 'windows trace', 'f
   },
 )
 
-it.each(['summary', 'records', 'versions'])('%s gives the same as for the saved plaintext', async (command) => {
-  const saved = await run('frames trace keys -f pcapng')
-  const { status, out } = await run(`${command} trace --keylog keys`)
-  expect(status).toBe(0)
-  expect(out).not.toBe((await run(`${command} trace`)).out)
-  expect(out).toBe((await runWith([command, '-'], saved.bytes)).out)
+it.each(['summary', 'records', 'versions', 'decode', 'picture'])(
+  '%s gives the same as for the saved plaintext',
+  async (command) => {
+    const saved = await run('frames trace keys -f pcapng')
+    const { status, out } = await run(`${command} trace --keylog keys`)
+    expect(status).toBe(0)
+    expect(out).not.toBe((await run(`${command} trace`)).out)
+    expect(out).toBe((await runWith([command, '-'], saved.bytes)).out)
+  },
+)
+
+it('decode takes a key log among its files, masks secrets, and says why it cannot decrypt', async () => {
+  const { out } = await run('decode keys trace -f json')
+  expect(JSON.parse(out)).toMatchObject({ form: 'capture', frames: { length: 94 } })
+  const [proof] = /(?<=,p=)[\w+/]{40}/.exec(
+    Buffer.from((await run('frames keys trace -f raw --show-secrets')).bytes).toString(),
+  )!
+  expect([proof, Buffer.from(proof).toString('hex')].filter((text) => out.includes(text))).toEqual([])
+  const { status, notes } = await run('decode trace')
+  expect(status).toBe(1)
+  expect(notes).toContain('no key log was given')
 })
 
 it.each(['pcapng', 'jsonl', 'raw'])('writes no embedded secret to %s', async (format) => {
