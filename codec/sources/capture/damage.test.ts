@@ -105,3 +105,14 @@ it('never throws on any bytes behind the start of a capture', async () => {
     { numRuns: runs(400) },
   )
 })
+
+it.each([0, 1])('notices a wrong length that ends exactly at a later packet (%i)', async (highByteOfOriginal) => {
+  const file = pcapFile(packets)
+  // The third packet is an ACK without data.
+  const [start, end] = [pcapFile(packets.slice(0, 2)).length, pcapFile(packets.slice(0, 40)).length]
+  new DataView(file.buffer, file.byteOffset).setUint32(start + 8, end - start - 16, true)
+  file[start + 15] = highByteOfOriginal
+  const { frames, remarks } = await readFrames(file, 1 << 20)
+  expect(frames).toHaveLength(known.length)
+  expect(remarks.join()).toContain(`damaged at offset ${start}`)
+})

@@ -56,6 +56,11 @@ const FORMAT: PacketFormat = {
       if (next + kind.packetHeader > end || isFile(bytes, next, end)) return true
       return isPacket(bytes, next) && Math.abs(uint32(bytes, next) - uint32(bytes, at)) < NEAR
     }
+    const hasUsualLength = (bytes: Uint8Array, at: number): boolean => {
+      const captured = uint32(bytes, at + 8)
+      const original = uint32(bytes, at + 12)
+      return captured === original || captured === original + excess || captured === cutLength
+    }
     /** Where two packets follow one another. */
     const findPacket = (bytes: Uint8Array, from: number, end: number, isLast: boolean): number => {
       const look = (at: number): Look => {
@@ -63,15 +68,21 @@ const FORMAT: PacketFormat = {
         const next = at + kind.packetHeader + length
         if (isFile(bytes, at, end)) return 'record'
         if (at + kind.packetHeader > end) return 'start'
-        const isWhole =
-          length === uint32(bytes, at + 12) || length === uint32(bytes, at + 12) + excess || length === cutLength
-        if (!isWhole || length < LEAST_BYTES || !isPacket(bytes, at) || !isNear(uint32(bytes, at))) return 'nothing'
+        if (!hasUsualLength(bytes, at) || length < LEAST_BYTES || !isPacket(bytes, at) || !isNear(uint32(bytes, at)))
+          return 'nothing'
         if (next + kind.packetHeader > end) return isLast && next === end ? 'record' : 'start'
         return isFollowed(bytes, at, end) ? 'record' : 'nothing'
       }
       const found = findRecord(look, from, end, isLast)
       isLost = found === end || look(found) !== 'record'
       return found
+    }
+    /** A damaged length can end exactly at a later packet. Where the original length is always 0, nothing shows that. */
+    const hidesPackets = (bytes: Uint8Array, at: number, stop: number): boolean => {
+      if (hasUsualLength(bytes, at) || (uint32(bytes, at + 12) === 0 && excess > 0)) return false
+      const next = findPacket(bytes, at + 1, stop, true)
+      isLost = false
+      return next < stop
     }
     const isStillLost = (): boolean => isLost
 
@@ -103,7 +114,7 @@ const FORMAT: PacketFormat = {
         const stop = start + uint32(bytes, at + 8)
         const isRight = isPacket(bytes, at)
         if (isRight && stop > end && !isLast) return at
-        if (!isRight || stop > end || !isFollowed(bytes, at, end)) {
+        if (!isRight || stop > end || !isFollowed(bytes, at, end) || hidesPackets(bytes, at, stop)) {
           // This packet or the next one is damaged: if packets begin inside this one, its length is wrong.
           // The times of the others are compared with the first, so that one has to be right.
           const next = findPacket(bytes, at + 1, end, isLast)
