@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { concat } from '../../codec/bytes/byte-arrays.ts'
-import { encodeRecords, type RecordBatch, utf8Encode } from '../../codec/index.ts'
+import { encodeFrame, encodeRecords, type RecordBatch, utf8Encode } from '../../codec/index.ts'
 import { capturePath, SCHEMA_FOLDER, schemaText, trueRecords, VALUE_CAPTURES } from '../../codec/testdata/values.ts'
 import { runWith } from '../fake-io.ts'
 import { type Io, plainBytes, processIo } from '../io.ts'
@@ -177,6 +177,24 @@ describe('a segment', () => {
     const batch = await encodeRecords([{ records: ['first', 'second'].map(textRecord) }])
     const { notes } = await run([command, SEGMENT, '--filter', 'value:third'], concat([batch, batch.subarray(0, -3)]))
     expect(notes).toContain('Not fully searched: 1 truncated batch.')
+  })
+
+  it('exits with 1 for a truncated frame, but not for a Fetch response that ends inside a batch', async () => {
+    const batch = await encodeRecords([{ records: ['first', 'second'].map(textRecord) }])
+    const records = concat([batch, batch.subarray(0, -3)])
+    const fetch = concat([
+      encodeFrame({ side: 'request', apiKey: 1, version: 4, body: {} }),
+      encodeFrame({
+        side: 'response',
+        apiKey: 1,
+        version: 4,
+        body: { responses: [{ topic: 'a', partitions: [{ records }] }] },
+      }),
+    ])
+    const topicData = [{ name: 'a', partitionData: [{ records: batch }] }]
+    const produce = encodeFrame({ side: 'request', apiKey: 0, version: 7, body: { topicData } })
+    expect(await list([], fetch)).toMatchObject({ status: 0, rows: { length: 3 } })
+    for (const bytes of [fetch, produce]) expect((await list([], bytes.subarray(0, -5))).status).toBe(1)
   })
 
   it('keeps CSV cells from becoming formulas, and long numbers exact', async () => {

@@ -94,7 +94,9 @@ async function records(args: Arguments, io: Io): Promise<number> {
   scan.end()
   await print(scan.drain())
   for (const note of [formatSkipped(list.skipped) ?? [], printer.listNotes()].flat()) io.note(note)
-  return hasUnreadableInput(list.skipped) || list.connections.length === 0 ? EXIT.broken : supply.status
+  return reader.hasLostRecords || hasUnreadableInput(list.skipped) || list.connections.length === 0
+    ? EXIT.broken
+    : supply.status
 }
 
 const dependsOnLaterFrames = (reader: RecordReader, exchanges: readonly RecordExchange[]): boolean =>

@@ -68,6 +68,8 @@ export interface RecordReaderOptions {
 }
 
 export class RecordReader {
+  /** Whether `read` has met records that are truncated, malformed or over a limit. */
+  hasLostRecords = false
   /** Replaced when a registry has supplied more. */
   schemas: Schemas
   readonly topicNames = new Map([[METADATA_TOPIC_ID, '__cluster_metadata']])
@@ -118,6 +120,8 @@ export class RecordReader {
     const resultOf = new Map(results?.map((result) => [partitionKeyOf(result), result]))
     const faults = new Set<RecordFault>()
     const report = (fault: RecordFault): void => {
+      // A broker ends a Fetch response at the size limit, even inside a batch.
+      this.hasLostRecords ||= fault !== 'truncated' || frame.spec.side !== 'response' || !scanned.isComplete
       faults.add(fault)
       onFault?.(fault)
     }
