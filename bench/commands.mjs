@@ -16,8 +16,8 @@ export function measureUsage(args) {
   return JSON.parse(stderr.trim().split('\n').at(-1))
 }
 
-/** Runs the two commands alternately, and takes the best times of each. */
-export function compareWithTshark(file, { input, goal, options = [], tsharkOptions }) {
+/** Runs the two commands alternately, and takes the best times of each. With `frames`, tshark must first dissect that many. */
+export function compareWithTshark(file, { input, goal, options = [], tsharkOptions, frames }) {
   if (spawnSync('tshark', ['--version']).status !== 0) {
     console.error('tshark is not installed, so it is not compared.')
     return []
@@ -26,6 +26,7 @@ export function compareWithTshark(file, { input, goal, options = [], tsharkOptio
     [process.execPath, CLI, 'frames', file, ...options],
     ['tshark', '-n', '-r', file, '-Y', 'kafka', ...tsharkOptions],
   ]
+  if (frames !== undefined && countDissected(commands[1]) !== frames) throw new Error(`${input}: tshark misses frames`)
   const rounds = Array.from({ length: ROUNDS }, () => commands.map(timeCommand))
   const [ours, theirs] = commands.map((_, i) => ({
     value: Math.min(...rounds.map((round) => round[i].cpu)),
@@ -47,10 +48,18 @@ export function compareWithTshark(file, { input, goal, options = [], tsharkOptio
   ]
 }
 
+function countDissected([tshark, ...args]) {
+  const { stdout } = spawnSync(tshark, args, { encoding: 'utf8', maxBuffer: Infinity })
+  // A frame that it gives up on has a remark at the end of its line.
+  return stdout.match(/ v\d+ (?:Request|Response) *$/gm)?.length
+}
+
 /** CPU time and wall time of a command, in seconds. Node does not report the CPU time of a child process, so bash does. */
 function timeCommand(command) {
   const script = `LC_NUMERIC=C; TIMEFORMAT='%U %S %R'; time "$@" > /dev/null`
-  const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', ...command], { encoding: 'utf8' })
+  // With this variable, Node parses a file of certificates at every start.
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined }
+  const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', ...command], { encoding: 'utf8', env })
   if (status !== 0) throw new Error(`${command.join(' ')}: ${stderr}`)
   const [user, system, wall] = stderr.trim().split(/\s/).slice(-3).map(Number)
   return { cpu: user + system, wall }

@@ -1,12 +1,13 @@
 /** Lists 100 MB of TLS 1.3 traffic with the CLI and with tshark: once with small frames, once with full batches. Needs openssl. */
 import { execFileSync } from 'node:child_process'
-import { appendFileSync, closeSync, createReadStream, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs'
+import { createCipheriv, createDecipheriv, createSecretKey } from 'node:crypto'
+import { appendFileSync, closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createServer } from 'node:tls'
 import { sendOverTls } from '../../codec/testdata/traffic/tls-pair.mjs'
 import { encodeFrame, encodeRecords } from '../../lib/codec.js'
-import { FrameList, PcapngWriter, readConversation } from '../../lib/index.js'
+import { FrameList, PcapngWriter } from '../../lib/index.js'
 import { CLI, compareWithTshark, measureUsage } from '../commands.mjs'
 
 const SIZE = 100e6
@@ -17,8 +18,8 @@ export async function rows() {
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-bench-'))
   try {
     return [
-      ...(await measure(join(folder, 'batches'), '16 kB batches', await produceBatch())),
-      ...(await measure(join(folder, 'small'), 'small frames', await readJavaExchanges())),
+      ...(await measure(join(folder, 'batches'), '16 kB batches', await produceBatch(100))),
+      ...(await measure(join(folder, 'small'), 'small frames', await produceBatch(1))),
     ]
   } finally {
     rmSync(folder, { recursive: true })
@@ -38,7 +39,8 @@ async function measure(file, name, frames) {
   const tsharkOptions = ['-o', `tls.keylog_file:${keyLog}`, '-d', 'tcp.port==9092,tls', '-d', 'tls.port==9092,kafka']
   const { maxRSS } = measureUsage(['frames', file, ...options])
   return [
-    ...compareWithTshark(file, { input, goal: 3, options, tsharkOptions }),
+    ...compareWithTshark(file, { input, goal: 3, options, tsharkOptions, frames: 2 * requests }),
+    { what: `node:crypto alone, ${input}`, value: timeCipher(frames, requests), unit: 's' },
     { what: `wirescope frames, ${input}: peak memory`, value: (maxRSS * 1024) / 1e6, unit: 'MB' },
   ]
 }
@@ -68,10 +70,10 @@ async function writeEncrypted(file, keyLog, frames) {
   return sent / 2
 }
 
-/** Of Java's default batch.size, in a version that tshark 4.0 dissects. */
-async function produceBatch() {
+/** In a version that tshark 4.0 dissects. 100 records fill Java's default batch.size. */
+async function produceBatch(count) {
   const record = { key: Buffer.from('order-1042'), value: Buffer.alloc(140, 'tea ') }
-  const records = await encodeRecords([{ records: Array(100).fill(record) }])
+  const records = await encodeRecords([{ records: Array(count).fill(record) }])
   const bodies = {
     request: { acks: 1, topicData: [{ name: 'orders', partitionData: [{ index: 0, records }] }] },
     response: { responses: [{ name: 'orders', partitionResponses: [{ index: 0 }] }] },
@@ -82,14 +84,20 @@ async function produceBatch() {
   }))
 }
 
-/** The traffic of the group `captures`. */
-async function readJavaExchanges() {
-  const chunks = createReadStream(new URL('../../codec/testdata/captures/java-client.pcap.gz', import.meta.url))
-  const list = new FrameList()
-  const frames = []
-  const sink = (index, bytes) => frames.push({ isResponse: list.isResponse(index), bytes: Buffer.from(bytes) })
-  await readConversation({ name: 'java-client', chunks }, list, { sink })
-  return frames.flatMap((frame, i) =>
-    frame.isResponse && list.partner(i) >= 0 ? [frames[list.partner(i)], frame] : [],
-  )
+/** CPU seconds that `node:crypto` alone takes to open these frames as records: a lower bound for the CLI. */
+function timeCipher(frames, repeats) {
+  const [key, nonce, header] = [createSecretKey(Buffer.alloc(32)), Buffer.alloc(12), Buffer.alloc(5)]
+  const records = frames.map(({ bytes }) => {
+    const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(header)
+    return { sealed: Buffer.concat([cipher.update(bytes), cipher.final()]), tag: cipher.getAuthTag() }
+  })
+  const start = process.cpuUsage()
+  for (let i = 0; i < repeats; i++)
+    for (const { sealed, tag } of records) {
+      const decipher = createDecipheriv('aes-256-gcm', key, nonce).setAAD(header).setAuthTag(tag)
+      decipher.update(sealed)
+      decipher.final()
+    }
+  const { user, system } = process.cpuUsage(start)
+  return (user + system) / 1e6
 }
