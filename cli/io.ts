@@ -19,6 +19,8 @@ export interface Io {
   readonly filesIn: (name: string) => Promise<readonly string[] | undefined>
   /** Whether it is a readable regular file, which unlike a pipe can be read twice. */
   readonly isFile?: (name: string) => boolean
+  /** The current size of such a file. */
+  readonly sizeOf?: (name: string) => number | undefined
   /** Writes to standard output; resolves when more can be written. */
   readonly write: (text: string | Uint8Array) => Promise<void>
   /** Writes a message for the user to standard error. */
@@ -87,6 +89,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean } {
       return (name === '-' ? stdin.isTTY : isFile(name)) ? chunks : markIdle(chunks)
     },
     isFile,
+    sizeOf: (name) => (isFile(name) ? statSync(name).size : undefined),
     filesIn: async (name) => {
       try {
         return (await readdir(name)).map((file) => join(name, file))

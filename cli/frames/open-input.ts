@@ -22,18 +22,32 @@ export interface Inputs {
 }
 
 /** One input for each file; folders give their files. Without names it is standard input. `onDamage` is told of truncated or corrupt compression. */
-export async function* openInputs(
-  { names, keyLogs }: Inputs,
-  io: Io,
-  onDamage?: () => void,
-): AsyncGenerator<SourceInput> {
+export async function* openInputs(inputs: Inputs, io: Io, onDamage?: () => void): AsyncGenerator<SourceInput> {
+  const { names, keyLogs } = inputs
   for await (const name of listInputs(names.length === 0 ? ['-'] : names, io, keyLogs)) {
     const isNamed = names.length > 1 || name !== (names[0] ?? '-')
     const chunks = decompressFile(io.chunks(name, true), (text) => {
       onDamage?.()
       io.note(isNamed ? `${name}: ${text}` : text)
     })
-    yield { name, chunks, isNamed }
+    yield { name, chunks: io.isFile?.(name) === true ? chunks : followKeyLogs(chunks, inputs, io), isNamed }
+  }
+}
+
+/** Before each chunk of a pipe, reads the lines that running programs have added to their key logs. */
+async function* followKeyLogs(chunks: SourceInput['chunks'], { keyLogs, tls }: Inputs, io: Io): SourceInput['chunks'] {
+  const known = new Map<string, Buffer>()
+  for await (const chunk of chunks) {
+    for (const name of keyLogs) {
+      const before = known.get(name) ?? Buffer.alloc(0)
+      if ((io.sizeOf?.(name) ?? before.length) === before.length) continue
+      const now = Buffer.from(await io.read(name))
+      // A restarted client may have replaced its log, and the last line may have been incomplete.
+      const start = before.equals(now.subarray(0, before.length)) ? before.lastIndexOf('\n') + 1 : 0
+      tls.keys.addLines(now.toString('latin1', start, now.lastIndexOf('\n') + 1))
+      known.set(name, now)
+    }
+    yield chunk
   }
 }
 
@@ -80,9 +94,12 @@ export async function* listInputs(
     else files.push({ name })
     for (const path of inside ?? []) if (!keyLogs.has(path)) files.push({ name: path, folder: name })
   }
-  const isSingle = files.length === 1 && folders.length === 0
+  if (files.length === 1 && folders.length === 0) {
+    yield files[0]!.name
+    return
+  }
   const { captures, stored, others } = await orderInputs(files, ({ name }) =>
-    isSingle || name === '-' || io.isFile?.(name) === false ? undefined : decompressFile(headOf(name, io)),
+    name === '-' || io.isFile?.(name) === false ? undefined : decompressFile(headOf(name, io)),
   )
   const isWanted = ({ name, folder }: (typeof files)[number]): boolean =>
     folder === undefined || CAPTURE_NAME.test(name)

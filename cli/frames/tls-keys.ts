@@ -4,7 +4,7 @@ import { decompressFile, KeyLog, readKeys, storedKind, type TlsCrypto, visibleTe
 import type { Arguments } from '../command.ts'
 import { type Io, plainBytes } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
-import type { Inputs } from './open-input.ts'
+import { canReadTwice, type Inputs } from './open-input.ts'
 
 export const KEYLOG_OPTION = { keylog: { type: 'string', multiple: true } } as const
 export const KEYLOG_HELP = ['--keylog FILE', 'decrypt TLS with this key log (SSLKEYLOGFILE); can be repeated'] as const
@@ -34,10 +34,11 @@ export const NODE_CRYPTO: TlsCrypto = {
 export async function resolveInputs({ values, positionals }: Arguments, io: Io): Promise<Inputs> {
   const keys = new KeyLog()
   const keyLogs = new Set<string>()
+  const isLive = !(await canReadTwice(positionals, io))
   const note = (text: string): void => io.note(visibleText(text))
   const read = async (name: string): Promise<void> => {
     const damage: string[] = []
-    const chunks = decompressFile(io.chunks(name), (text) => damage.push(text))
+    const chunks = (): AsyncIterable<Uint8Array> => decompressFile(io.chunks(name, true), (text) => damage.push(text))
     if ((await readKeys({ name, chunks }, keys, note)) !== 'key-log') return
     keyLogs.add(name)
     for (const text of damage) note(`${name}: ${text}`)
@@ -45,7 +46,9 @@ export async function resolveInputs({ values, positionals }: Arguments, io: Io):
   for (const name of [values.keylog ?? []].flat().map(String)) {
     if (name === '-' && (positionals.length === 0 || positionals.includes('-')))
       throw new UsageError('the capture and the key log cannot both be standard input')
-    await read(name)
+    // The capture has to start before the client, and so before the first secret.
+    if (isLive && io.sizeOf?.(name) === 0) keyLogs.add(name)
+    else await read(name)
     if (!keyLogs.has(name))
       throw new UsageError(
         `${name} is not a TLS key log: it has no line such as CLIENT_RANDOM or CLIENT_TRAFFIC_SECRET_0`,
@@ -57,5 +60,7 @@ export async function resolveInputs({ values, positionals }: Arguments, io: Io):
   const names = positionals.filter((name) => !keyLogs.has(name))
   const tls = { keys, crypto: NODE_CRYPTO }
   // A key log alone stays an input, whose reader says what it is for.
-  return names.length === 0 ? { names: positionals, keyLogs: new Set(), tls } : { names, keyLogs, tls }
+  return names.length === 0 && positionals.length > 0
+    ? { names: positionals, keyLogs: new Set(), tls }
+    : { names, keyLogs, tls }
 }

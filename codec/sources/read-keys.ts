@@ -1,35 +1,38 @@
 /** Collects TLS secrets before captures are read: from key logs, however they are encoded, and from pcapng files. */
 import { formatCount } from '../conversation/wording.ts'
 import { FrameList } from '../conversation/frame-list.ts'
-import { KEY_LOG_LINE } from '../input/key-log-line.ts'
+import type { StopSignal } from '../find-frames/found-frame.ts'
+import { isKeyLog, KEY_LOG_LINE } from '../input/key-log-line.ts'
 import { textInBytes } from '../input/text-in-bytes.ts'
 import type { KeyLog } from '../tls/key-log.ts'
 import { captureForm } from './capture/capture-form.ts'
 import { PCAPNG } from './capture/pcapng.ts'
 import { peek } from './peek.ts'
 import { InputError, openContent } from './read-file.ts'
-import type { PacketSink, SourceInput } from './source.ts'
+import type { PacketSink, SourceInput, StoredInput } from './source.ts'
 
 const HEAD_BYTES = 1 << 16
 const MAX_KEY_LOG_LENGTH = 256 << 20
-/** Secrets belong before their packets, but some programs append them. Looking further would delay every large capture. */
-const MAX_LOOKAHEAD = 16 << 20
 
 /** Adds the secrets of a decompressed input to `keys`, and says what it is. Throws InputError. */
 export async function readKeys(
-  { name, chunks: input }: SourceInput,
+  { name, chunks: open }: Pick<StoredInput, 'name' | 'chunks'>,
   keys: KeyLog,
   onRemark: (text: string) => void,
+  signal?: StopSignal,
 ): Promise<'key-log' | 'pcapng' | 'other'> {
-  const iterator = input[Symbol.asyncIterator]()
+  const iterator = open()[Symbol.asyncIterator]()
   try {
     const { head, chunks } = await peek({ [Symbol.asyncIterator]: () => iterator }, HEAD_BYTES)
     if (captureForm(head) === 'pcapng') {
-      await readEmbeddedKeys({ name, chunks }, keys)
+      // Secrets belong before their packets, where the reader finds them, but some programs append them.
+      keys.defer(() => readEmbeddedKeys({ name, chunks: open() }, keys, signal))
       return 'pcapng'
     }
-    if (captureForm(head) || !KEY_LOG_LINE.test(textInBytes(head.subarray(0, HEAD_BYTES)) ?? '')) return 'other'
-    const malformed = keys.addLines(await readText({ name, chunks }))
+    if (captureForm(head) || !isKeyLog(textInBytes(head.subarray(0, HEAD_BYTES)) ?? '')) return 'other'
+    const text = await readText({ name, chunks })
+    if (!KEY_LOG_LINE.test(text)) onRemark(`${name} has no secrets yet. They are logged during each TLS handshake.`)
+    const malformed = keys.addLines(text)
     if (malformed > 0) onRemark(`${name}: skipped ${formatCount(malformed, 'malformed line')} of the key log.`)
     return 'key-log'
   } finally {
@@ -47,14 +50,7 @@ async function readText({ name, chunks }: SourceInput): Promise<string> {
   return text
 }
 
-function readEmbeddedKeys({ name, chunks }: SourceInput, keys: KeyLog): Promise<void> {
-  async function* readStart(): AsyncGenerator<Uint8Array> {
-    let length = 0
-    for await (const chunk of chunks) {
-      yield chunk
-      if ((length += chunk.length) >= MAX_LOOKAHEAD) return
-    }
-  }
+function readEmbeddedKeys(input: SourceInput, keys: KeyLog, signal?: StopSignal): Promise<void> {
   const sink: PacketSink = { hasStart: true, keys, take: () => undefined, nameHost: () => undefined }
-  return PCAPNG.readPackets!({ name, chunks: readStart() }, new FrameList(), {}, sink)
+  return PCAPNG.readPackets!(input, new FrameList(), { signal }, sink)
 }

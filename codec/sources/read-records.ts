@@ -23,10 +23,11 @@ export async function readRecords(input: SourceInput, read: RecordReader, option
   /** Chunks that wait, because the rest is long and longer than they are: so long records are not copied with each chunk. */
   let waiting: Uint8Array[] = []
   let waitingLength = 0
+  const keys = options.tls?.keys
   /** Reads records that begin before `until`; returns where the next one begins. */
   const readUntil = (bytes: Uint8Array, from: number, until: number, isLast = false): number => {
     let at = from
-    for (let next = -1; at < until && next !== at;) {
+    for (let next = -1; at < until && next !== at && (isLast || !keys?.mustLoad);) {
       next = at
       at = read(bytes, at, bytes.length, place + at, isLast)
     }
@@ -48,6 +49,12 @@ export async function readRecords(input: SourceInput, read: RecordReader, option
     rest = bytes.slice(at)
     options.onProgress?.(place)
   }
+  const readWithKeys = async (chunk: Uint8Array): Promise<void> => {
+    readChunk(chunk)
+    if (!keys?.mustLoad) return
+    await keys.loadDeferred()
+    readChunk(NOTHING)
+  }
   for await (const chunk of input.chunks) {
     options.signal?.throwIfAborted()
     waitingLength += chunk.length
@@ -55,10 +62,10 @@ export async function readRecords(input: SourceInput, read: RecordReader, option
       waiting.push(chunk.slice())
       continue
     }
-    readChunk(waiting.length === 0 ? chunk : concat([...waiting, chunk]))
+    await readWithKeys(waiting.length === 0 ? chunk : concat([...waiting, chunk]))
     waiting = []
     waitingLength = 0
   }
-  if (waiting.length > 0) readChunk(concat(waiting))
+  if (waiting.length > 0) await readWithKeys(concat(waiting))
   if (rest.length > 0) readUntil(rest, 0, rest.length, true)
 }

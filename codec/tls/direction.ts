@@ -57,6 +57,11 @@ export class Direction implements RecordSink {
     else onAlert(peer, origin.time)
   }
 
+  truncated(bytes: Uint8Array): void {
+    const { handshake, role } = this.#context
+    if (!this.isEncrypted && bytes[0] === HANDSHAKE) handshake.push(role, bytes.subarray(HEADER_LENGTH))
+  }
+
   lose(length: number, isOneRecord: boolean, time: number): void {
     this.hasGap = true
     this.#context.handshake.lose(this.#context.role)

@@ -72,7 +72,10 @@ export class Handshake {
     this.#partial[role] = bytes
   }
 
+  /** A hello can span packets, but what the keys depend on is in its first bytes. */
   lose(role: Role): void {
+    const partial = this.#partial[role]
+    if (partial?.[0] === CLIENT_HELLO || partial?.[0] === SERVER_HELLO) this.#readHello(partial[0], partial.subarray(4))
     this.#partial[role] = undefined
   }
 
@@ -124,6 +127,7 @@ export class Handshake {
     const random = hexEncode(body.subarray(2, SESSION_ID_OFFSET))
     if (type === CLIENT_HELLO) {
       this.#clientRandom = random
+      this.#keys.expect(random)
       this.#offeredTicket = hexEncode(findTicket(body, suites))
       return
     }

@@ -16,6 +16,8 @@ export type SecretLabel =
 export class KeyLog {
   readonly #secrets = new Map<string, string>()
   readonly #parent: KeyLog | undefined
+  readonly #deferred: (() => Promise<void>)[] = []
+  #mustLoad = false
 
   /** It also has the secrets of `parent`, which it leaves unchanged. */
   constructor(parent?: KeyLog) {
@@ -24,6 +26,29 @@ export class KeyLog {
 
   get isEmpty(): boolean {
     return this.#secrets.size === 0 && (this.#parent?.isEmpty ?? true)
+  }
+
+  /** Whether a reader has to await `loadDeferred` before its next packet. */
+  get mustLoad(): boolean {
+    return this.#mustLoad
+  }
+
+  /** Takes a slow source of secrets, such as a search through a whole file. It runs only if a session lacks its keys. */
+  defer(load: () => Promise<void>): void {
+    this.#deferred.push(load)
+  }
+
+  /** Says that a session has started. */
+  expect(clientRandom: string): void {
+    const has = (label: SecretLabel): boolean => this.find(label, clientRandom) !== undefined
+    if (has('CLIENT_RANDOM') || (has('CLIENT_TRAFFIC_SECRET_0') && has('SERVER_TRAFFIC_SECRET_0'))) return
+    this.#mustLoad = this.#deferred.length > 0
+    this.#parent?.expect(clientRandom)
+  }
+
+  async loadDeferred(): Promise<void> {
+    this.#mustLoad = false
+    for (const load of this.#deferred.splice(0)) await load()
   }
 
   /** Returns how many lines are malformed. Comments and unknown labels are not. */

@@ -12,6 +12,8 @@ const MAX_FRAGMENT = (1 << 14) + 2048
 export interface RecordSink {
   /** With its header. `origin` has the time of its last byte, its earliest packet and its TCP sequence number. */
   record(bytes: Uint8Array, origin: Origin): void
+  /** The bytes of a record before its first gap. `lose` follows. */
+  truncated(bytes: Uint8Array): void
   /** Bytes that cannot be read: one incomplete record, or an unknown number of them. */
   lose(length: number, isOneRecord: boolean, time: number): void
 }
@@ -54,6 +56,7 @@ export class RecordSplitter {
   miss(length: number, time: number): void {
     const inRecord = this.#length > 0 ? Math.min(length, this.#length - this.#filled) : 0
     if (inRecord > 0) {
+      if (!this.#hasHole) this.#sink.truncated(this.#buffer.subarray(0, this.#filled))
       this.#hasHole = true
       this.#filled += inRecord
       if (this.#filled === this.#length) this.#finish(time)

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { type ConnectionOptions, createServer } from 'node:tls'
 import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { NODE_CRYPTO } from '../../cli/frames/tls-keys.ts'
 import { TEST_CERTIFICATE, TEST_KEY } from '../../cli/tap/forward/test-certificate.ts'
 import { concat, sameBytes } from '../bytes/byte-arrays.ts'
@@ -58,7 +58,7 @@ async function read(file: Uint8Array, keyLog = JAVA_KEYS, crypto = NODE_CRYPTO) 
   const [frames, remarks]: [string[], string[]] = [[], []]
   const onRemark = (text: string): void => void remarks.push(text)
   keys.addLines(keyLog)
-  await readKeys({ name: input.name, chunks: input.chunks() }, keys, onRemark)
+  await readKeys(input, keys, onRemark)
   const stored = new StoredConversation()
   await stored.add(input, { tls: { keys, crypto }, sink: collect(frames), onRemark })
   return { stored, list: stored.list, frames, remarks: remarks.join('\n') }
@@ -125,12 +125,28 @@ it('needs no handshake secrets', async () => {
   expect([list.length, list.skipped]).toEqual([50, { tls: 2 }])
 })
 
-it('finds secrets that are embedded after their packets', async () => {
+it('finds secrets that are embedded long after their packets', async () => {
   const file = load('tls13-chacha20-injected.pcapng')
   const start = file.indexOf('KSLT') - 8
   const end = start + file.readUInt32LE(start + 4)
-  const moved = concat([file.subarray(0, start), file.subarray(end), file.subarray(start, end)])
+  const unknownBlock = Buffer.alloc(1 << 20, Uint8Array.of(0, 0, 0x10, 0))
+  const filler = Array<Uint8Array>(17).fill(unknownBlock)
+  const moved = concat([file.subarray(0, start), ...filler, file.subarray(end), ...filler, file.subarray(start, end)])
   expect((await read(moved, '')).frames).toHaveLength(46)
+})
+
+it('searches for more secrets only if a session lacks its keys', async () => {
+  for (const [known, searches] of [
+    [JAVA_KEYS, 0],
+    ['', 1],
+  ] as const) {
+    const [keys, stored] = [new KeyLog(), new StoredConversation()]
+    const search = vi.fn(() => Promise.resolve(void keys.addLines(JAVA_KEYS)))
+    keys.addLines(known)
+    keys.defer(search)
+    await stored.add(storedInput(toFile(PRODUCER)), { tls: { keys, crypto: NODE_CRYPTO } })
+    expect([search.mock.calls.length, stored.list.length]).toEqual([searches, 10])
+  }
 })
 
 describe('with OpenSSL', () => {
@@ -206,6 +222,12 @@ describe.each([
         expect(list.skipped['tls-record'] ?? 0).toBe(replacement.length)
         expect(await readEachAgain(stored)).toEqual(frames)
       }
+  })
+
+  it('needs only the first packet of each hello', async () => {
+    const isHello = ({ payload }: Segment): boolean => payload[0] === 22 && [1, 2].includes(payload[5]!)
+    const damaged = whole.map((one) => (isHello(one) ? { ...one, payload: one.payload.subarray(0, 90) } : one))
+    expect((await read(toFile(damaged))).frames).toEqual((await read(toFile(whole))).frames)
   })
 
   it('never throws or invents bytes, whatever changes in capture and key log', async () => {

@@ -5,7 +5,7 @@ import {
   detectCompression,
   hexText,
   InputError,
-  KEY_LOG_LINE,
+  isKeyLog,
   openContent,
   plural,
   readBytes,
@@ -60,7 +60,7 @@ export async function takeFiles(from: readonly File[], open: typeof openFiles, b
 /** False if the file is something else. */
 async function takeKeyLog(file: File): Promise<boolean> {
   const head = await readHead(file)
-  if (captureForm(head) || storedKind(file.name) || !KEY_LOG_LINE.test(textInBytes(head) ?? '')) return false
+  if (captureForm(head) || storedKind(file.name) || !isKeyLog(textInBytes(head) ?? '')) return false
   if (file.size > MOST_BYTES) warn(`${file.name} is larger than 64 MiB, the limit for a key log.`)
   else {
     // A running client appends to its log, and browsers refuse to read a file that has changed.

@@ -19,6 +19,7 @@ export class FileReading implements Reading {
   #bytesRead = 0
   #hasKeys = false
   #withoutKey = 0
+  #lacksCiphers = false
 
   constructor(parts: ReadingParts, files: readonly File[], name?: string) {
     this.#parts = parts
@@ -46,6 +47,7 @@ export class FileReading implements Reading {
     this.#withoutKey = stored.list.connections.filter(
       ({ tls }) => tls?.problem === 'no-key' || tls?.problem === 'wrong-key',
     ).length
+    if (this.#lacksCiphers && this.#withoutKey > 0) this.#parts.remark(NO_CIPHERS)
     // A reset connection ends a little later.
     contents.closes.sort((a, b) => a.closed!.time - b.closed!.time)
     shown.grow()
@@ -106,7 +108,7 @@ export class FileReading implements Reading {
     for (const file of [...keyLogs.toReversed(), ...this.#files]) {
       const { name, read, chunks } = storedFile(file)
       if (captureForm(await read(0, MAGIC_BYTES)) === 'pcap') continue
-      const kind = await readKeys({ name, chunks: chunks() }, keys, remark)
+      const kind = await readKeys({ name, chunks }, keys, remark, this.#stop.signal)
       // A large pcapng can bring secrets at any point, and reading cannot wait for the ciphers then.
       mayHaveKeys ||= kind !== 'other'
       this.#hasKeys ||= kind === 'key-log' && !keyLogs.includes(file)
@@ -115,7 +117,7 @@ export class FileReading implements Reading {
     try {
       return { keys, crypto: (await tryToLoad(() => import('./noble-crypto.ts'))).NOBLE_CRYPTO }
     } catch {
-      if (!keys.isEmpty) remark(NO_CIPHERS)
+      this.#lacksCiphers = true
       return undefined
     }
   }

@@ -95,7 +95,10 @@ export function Nothing({ state }: { readonly state: ConversationState }) {
     <div className="list-nothing">
       {filter === '' ? (
         <p>
-          This file has no readable Kafka frame. Check that it has the traffic of a broker port. TLS needs a key log.
+          This file has no readable Kafka frame.{' '}
+          {state.withoutKey
+            ? 'Add the key log to decrypt its TLS connections.'
+            : 'Check that it has the traffic of a broker port.'}
         </p>
       ) : (
         <>
