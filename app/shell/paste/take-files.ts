@@ -6,6 +6,7 @@ import {
   hexText,
   InputError,
   isKeyLog,
+  KEY_LOG_LINE,
   openContent,
   plural,
   readBytes,
@@ -60,8 +61,10 @@ export async function takeFiles(from: readonly File[], open: typeof openFiles, b
 /** False if the file is something else. */
 async function takeKeyLog(file: File): Promise<boolean> {
   const head = await readHead(file)
-  if (captureForm(head) || storedKind(file.name) || !isKeyLog(textInBytes(head) ?? '')) return false
-  if (file.size > MOST_BYTES) warn(`${file.name} is larger than 64 MiB, the limit for a key log.`)
+  const text = textInBytes(head) ?? ''
+  if (captureForm(head) || storedKind(file.name) || !isKeyLog(text)) return false
+  if (!KEY_LOG_LINE.test(text)) warn(`${file.name} has no secrets yet. Add it again after the client has connected.`)
+  else if (file.size > MOST_BYTES) warn(`${file.name} is larger than 64 MiB, the limit for a key log.`)
   else {
     // A running client appends to its log, and browsers refuse to read a file that has changed.
     const copy = new File([await file.arrayBuffer()], file.name)
