@@ -116,5 +116,5 @@ function isSame(a: readonly number[], b: readonly number[]): boolean {
 }
 
 /** `error 999` for a code without a name. */
-const errorName = (code: number): string =>
+export const errorName = (code: number): string =>
   MEANINGS.table('errors')?.values[String(code)]?.name ?? `error ${String(code)}`

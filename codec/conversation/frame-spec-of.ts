@@ -36,11 +36,16 @@ export function specOf(list: FrameList, index: number, bytes?: Uint8Array): List
   }
   const side = list.isResponse(index) ? 'response' : 'request'
   const apiKey = list.apiKey(index)
-  // A broker that does not know the version of ApiVersions answers in the first one.
-  const isOldForm =
-    apiKey === API_VERSIONS && side === 'response' && bytes && uint16At(bytes, RESPONSE_HEAD) === UNSUPPORTED_VERSION
   const format = 'size+header+body'
-  return apiKey < 0 ? { format, side } : { format, side, apiKey, version: isOldForm ? 0 : list.version(index) }
+  if (apiKey < 0) return { format, side }
+  const version = list.version(index)
+  return side === 'response' && bytes ? responseSpec({ apiKey, version }, bytes) : { format, side, apiKey, version }
+}
+
+/** How to read the response to a request. A broker that lacks the request's version of ApiVersions responds at v0. */
+export function responseSpec({ apiKey, version }: Pick<FrameSpec, 'apiKey' | 'version'>, bytes: Uint8Array): FrameSpec {
+  const isOldForm = apiKey === API_VERSIONS && uint16At(bytes, RESPONSE_HEAD) === UNSUPPORTED_VERSION
+  return { format: 'size+header+body', side: 'response', apiKey, version: isOldForm ? 0 : version }
 }
 
 /** The topic of the partition whose folder a file is in. Only the metadata log has `.checkpoint` files. */

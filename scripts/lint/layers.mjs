@@ -31,6 +31,7 @@ export const CODEC_LAYERS = [
   'picture',
   'compare',
   'releases',
+  'send',
   'api',
   'public',
   'index',
@@ -57,6 +58,9 @@ export const APP_LAYERS = [
 
 /** Packages that `codec/` may import: pure libraries that run anywhere. */
 export const CODEC_PACKAGES = ['pako', 'jsonc-parser', 'protobufjs', 'diff-sequences']
+
+/** Packages that `cli/` may import. They are bundled too. */
+export const CLI_PACKAGES = ['dot-properties']
 
 /**
  * Files of `codec/` that run only in Node and are not part of the library: tests, the code that loads their fixtures,
@@ -123,8 +127,8 @@ function commandObjection(file, target) {
 
 /** @param {string} file @param {string} specifier */
 function commandPackageObjection(file, specifier) {
-  if (specifier.startsWith('node:') || file.endsWith('.test.ts')) return undefined
-  return `cli/ imports no package, and Node's own modules by their node: names, not ${specifier}`
+  if (specifier.startsWith('node:') || CLI_PACKAGES.includes(specifier) || file.endsWith('.test.ts')) return undefined
+  return `cli/ imports no package but ${CLI_PACKAGES.join(', ')}, and Node's own modules by their node: names, not ${specifier}`
 }
 
 /** @param {string} file @param {string} specifier */
