@@ -1,12 +1,14 @@
 /** The builds of the library, `codec/` as ES modules with their types, and of the command, which needs only Node. */
 import { defineConfig } from 'tsdown'
-import { CODEC_PACKAGES } from './scripts/lint/layers.mjs'
+import { CLI_PACKAGES, CODEC_PACKAGES } from './scripts/lint/layers.mjs'
 import { LIBRARY_ALIASES } from './scripts/site/library-aliases.ts'
+
+const BUNDLED = [...CODEC_PACKAGES, ...CLI_PACKAGES]
 
 const shared = {
   format: 'esm' as const,
   // Part of what is built, so that using it fetches no package.
-  deps: { alwaysBundle: CODEC_PACKAGES, onlyBundle: CODEC_PACKAGES },
+  deps: { alwaysBundle: BUNDLED, onlyBundle: BUNDLED },
   alias: LIBRARY_ALIASES,
   logLevel: 'warn' as const,
 }

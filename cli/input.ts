@@ -1,6 +1,6 @@
 /** Connects the codec's file reader to files and standard input. */
-import { decompressFile, type FileContent, openContent } from '../codec/index.ts'
-import type { Io } from './io.ts'
+import { decompressFile, InputError, openContent, readBytes, textInBytes, type FileContent } from '../codec/index.ts'
+import { type Io, plainBytes } from './io.ts'
 import type { Progress } from './progress.ts'
 
 /** Text up to this length is read at once, so its frames are counted before the first is printed. */
@@ -31,4 +31,29 @@ export async function openInput(file: string | undefined, io: Io, progress: Prog
     note(text)
   })
   return { ...(await openContent(chunks, note)), isDamaged: () => isDamaged }
+}
+
+const MAX_SETTINGS_BYTES = 4 << 20
+
+/** Throws InputError as soon as the limit is exceeded. */
+export async function readAtMost(
+  chunks: AsyncIterable<Uint8Array>,
+  maxBytes: number,
+  name: string,
+): Promise<Uint8Array> {
+  async function* limited(): AsyncGenerator<Uint8Array> {
+    let length = 0
+    for await (const chunk of chunks) {
+      if ((length += chunk.length) > maxBytes)
+        throw new InputError(`${name} exceeds the limit of ${Math.round(maxBytes / 2 ** 20)} MiB.`)
+      yield plainBytes(chunk)
+    }
+  }
+  return readBytes(limited())
+}
+
+/** The text of a small file, such as properties or PEM, in any encoding. Undefined if it is binary. */
+export async function readSettingsFile(file: string, io: Io): Promise<string | undefined> {
+  const bytes = await readAtMost(io.chunks(file), MAX_SETTINGS_BYTES, file)
+  return bytes.length === 0 ? '' : textInBytes(bytes)?.replace(/\r\n?/g, '\n')
 }

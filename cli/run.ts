@@ -15,6 +15,7 @@ import { OutputClosed } from './io.ts'
 import { PICTURE } from './picture.ts'
 import { RECORDS } from './records/records.ts'
 import { SCHEMA } from './schema.ts'
+import { SEND } from './send/send.ts'
 import { SERVE } from './serve/serve.ts'
 import { SUMMARY } from './summary.ts'
 import { TAP } from './tap/tap.ts'
@@ -28,6 +29,7 @@ const COMMANDS: readonly Command[] = [
   RECORDS,
   TAP,
   SERVE,
+  SEND,
   ENCODE,
   COMPARE,
   DIFF,

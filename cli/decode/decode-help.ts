@@ -27,15 +27,7 @@ export const READ_HELP: readonly (readonly [option: string, meaning: string])[] 
   ['--limit BYTES', 'the maximum size of one batch after decompression: 64MiB by default'],
 ]
 
-export const DECODE_HELP = `Usage: wirescope decode [OPTIONS] [FILE]
-
-Decodes Kafka frames, record batches and values from FILE or from standard input. The input can be raw bytes, a capture,
-or text in nearly any format: hex, dumps, source code literals, base64, log lines. It detects the format, and the
-API, version and side of each frame. Options override this.
-
-Options:
-${columns([
-  ...READ_HELP,
+export const PRINT_HELP: typeof READ_HELP = [
   [
     '-f, --format FORMAT',
     'tree (default), json, jsonl (one frame per line), hex (bytes with their fields),\nmarkdown (a table of the fields)',
@@ -43,7 +35,16 @@ ${columns([
   ['--explain', 'add field descriptions to the tree'],
   ['--show-secrets', 'show passwords and tokens; by default they are masked'],
   ['--color WHEN', 'auto (on a terminal, unless NO_COLOR is set), always, never'],
-])}
+]
+
+export const DECODE_HELP = `Usage: wirescope decode [OPTIONS] [FILE]
+
+Decodes Kafka frames, record batches and values from FILE or from standard input. The input can be raw bytes, a capture,
+or text in nearly any format: hex, dumps, source code literals, base64, log lines. It detects the format, and the
+API, version and side of each frame. Options override this.
+
+Options:
+${columns([...READ_HELP, ...PRINT_HELP])}
 
 Exit status: 0 decoded, remarks and warnings included; 1 truncated or malformed input; 2 usage error.
 

@@ -22,30 +22,32 @@ import { frameJson } from './frame-json.ts'
 import { treeLines } from './frame-tree.ts'
 import { skippedIn, skippedText } from './input-notes.ts'
 import { jsonPieces } from './json-pieces.ts'
-import { type InputSummary, READ_OPTIONS, readFrames } from './read-frames.ts'
+import { READ_OPTIONS, readFrames, type InputSummary, type ReadFrames } from './read-frames.ts'
+
+export const PRINT_OPTIONS = {
+  format: { type: 'string', short: 'f' },
+  color: { type: 'string' },
+  explain: { type: 'boolean' },
+  'show-secrets': { type: 'boolean' },
+} as const
 
 export const DECODE: Command = {
   name: 'decode',
   summary: 'decode bytes in any format, and diagnose errors',
   help: DECODE_HELP,
-  options: {
-    ...READ_OPTIONS,
-    format: { type: 'string', short: 'f' },
-    color: { type: 'string' },
-    explain: { type: 'boolean' },
-    'show-secrets': { type: 'boolean' },
-  },
-  run: decode,
+  options: { ...READ_OPTIONS, ...PRINT_OPTIONS },
+  run: (args, io) => printFrames(args, io, () => readFrames(args, io)),
 }
 
-async function decode(args: Arguments, io: Io): Promise<number> {
+/** Calls `read` once the options are known to be right. Resolves to the exit status. */
+export async function printFrames(args: Arguments, io: Io, read: () => Promise<ReadFrames>): Promise<number> {
   const format = choiceOption(args, 'format', ['tree', 'json', 'jsonl', 'hex', 'markdown']) ?? 'tree'
   const paint = painter(choiceOption(args, 'color', COLOUR_CHOICES) ?? 'auto', io)
   const showSecrets = flagOption(args, 'show-secrets')
   const words = flagOption(args, 'explain') ? await loadWords() : undefined
-  const { found, frames, progress } = await readFrames(args, io)
+  const { found, frames, progress } = await read()
   if (format === 'json') return writeJson(found, frames, showSecrets, progress, io)
-  let status: number = EXIT.broken
+  let status: number = found.mayBeEmpty ? EXIT.decoded : EXIT.broken
   let hide = false
   for await (const frame of frames) {
     progress.clear()
@@ -79,7 +81,7 @@ async function writeJson(
   }
   const skipped = visibleJson(skippedIn(found, hide), 2).replace(/\n/g, '\n  ')
   await io.write(`${worst === undefined ? '' : '\n  '}],\n  "skipped": ${skipped}\n}\n`)
-  return found.isIncomplete ? EXIT.broken : (worst ?? EXIT.broken)
+  return found.isIncomplete ? EXIT.broken : (worst ?? (found.mayBeEmpty ? EXIT.decoded : EXIT.broken))
 }
 
 /** The lines of a frame, part by part: one generator for all of them would take longer than the lines themselves. */

@@ -54,6 +54,8 @@ export interface InputSummary {
   skippedLines: number
   /** Whether a part of the input could not be read. A note has said why. */
   isIncomplete: boolean
+  /** Whether it is no failure that there are no frames. */
+  readonly mayBeEmpty?: boolean
 }
 
 const MAX_LISTED_SKIPS = 5000

@@ -21,6 +21,8 @@ export interface BodyDocument {
   readonly apiKey?: number
   readonly version?: number
   readonly side?: Side
+  /** The bytes that `decode` read the body from. */
+  readonly hex?: string
 }
 
 /** A frame that is already encoded. */
@@ -78,10 +80,16 @@ function parseValues({ source, line, isLast }: Section): unknown[] | undefined {
   return isLast ? [parseExactJson(source.text)] : undefined
 }
 
-/** A line of `wirescope frames --format jsonl`. */
-function readListedFrame({ dir, apiKey, version, hex, complete }: JsonObject): LoggedDocument {
+/** A masked byte becomes an asterisk. */
+export function parseFrameHex(hex: unknown): Uint8Array {
   const bytes = typeof hex === 'string' ? hexDecode(hex.replaceAll('**', '2a')) : null
   if (!bytes) throw new InputError('The "hex" of a frame must be pairs of hexadecimal digits.')
+  return bytes
+}
+
+/** A line of `wirescope frames --format jsonl`. */
+function readListedFrame({ dir, apiKey, version, hex, complete }: JsonObject): LoggedDocument {
+  const bytes = parseFrameHex(hex)
   return {
     kind: 'logged',
     side: dir === 'response' ? dir : 'request',
@@ -99,13 +107,14 @@ function framesIn(json: unknown): Document[] {
   if (!isObject(json)) return [{ kind: 'body', body: json }]
   if (Array.isArray(json.frames)) return json.frames.flatMap(framesIn)
   if ('dir' in json && 'hex' in json && !('body' in json)) return [readListedFrame(json)]
-  const { apiKey, version, side, header, body } = json
+  const { apiKey, version, side, header, body, hex } = json
   const isFrame = 'header' in json && 'body' in json
   if (!isFrame) return [{ kind: 'body', body: json }]
   return [
     {
       kind: 'body',
       body,
+      ...(typeof hex === 'string' && { hex }),
       ...(isObject(header) && { header }),
       ...(typeof apiKey === 'number' && { apiKey }),
       ...(typeof version === 'number' && { version }),

@@ -71,13 +71,11 @@ export const ENCODE: Command = {
   run: encode,
 }
 
-async function encode(args: Arguments, io: Io): Promise<number> {
-  const file = fileOf(args)
-  const form = choiceOption(args, 'to', FORMS) ?? 'hex'
+export function readEncodeOptions(args: Arguments): EncodeOptions {
   const [api, version, side] = [textOption(args, 'api'), integerOption(args, 'version', 0, 32767), sideOption(args)]
   const [clientId, layout] = [textOption(args, 'client-id'), choiceOption(args, 'layout', LAYOUTS)]
   const correlationId = integerOption(args, 'correlation-id', -(2 ** 31), 2 ** 31 - 1)
-  const options: EncodeOptions = {
+  return {
     ...(api !== undefined && { api }),
     ...(version !== undefined && { version }),
     ...(side !== undefined && { side }),
@@ -85,6 +83,13 @@ async function encode(args: Arguments, io: Io): Promise<number> {
     ...(clientId !== undefined && { clientId }),
     ...(correlationId !== undefined && { correlationId }),
   }
+}
+
+async function encode(args: Arguments, io: Io): Promise<number> {
+  const file = fileOf(args)
+  const form = choiceOption(args, 'to', FORMS) ?? 'hex'
+  const options = readEncodeOptions(args)
+  const { side } = options
   const progress = new Progress(io)
   const input = await openInput(file, io, progress)
   if (!input.text)

@@ -14,9 +14,11 @@ import { Progress } from '../progress.ts'
 import { readWithSchemas } from '../schemas/read-with-schemas.ts'
 import { openSchemas, SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
+import { BROKER_HELP, BROKER_OPTIONS, hasBrokerOptions, readBrokerOptions } from '../send/broker-options.ts'
 import { openPage } from '../tap/page/open-page.ts'
-import { newSecret, type Route, type Routes } from '../tap/page/page-server.ts'
+import { newSecret, type Page, type PageOptions, type Route, type Routes } from '../tap/page/page-server.ts'
 import { UsageError } from '../usage-error.ts'
+import { startBrokerSession } from './broker-session.ts'
 
 /** Browsers store documents and settings by port, so it stays the same. `npm start` has 4180 and the tap 4181. */
 const DEFAULT_PORT = 4182
@@ -26,6 +28,7 @@ const HELP = `Usage: wirescope serve [OPTIONS] [FILE...]
 Serves the site on 127.0.0.1 until Ctrl+C, and opens the files in it: captures, log segments, hex dumps or logs, also
 compressed with gzip or zstd. A folder stands for its captures or log segments, and - for standard input.
 Reading the files takes the token in the printed URL, which is new for each run. No other local file is served.
+With --broker, every request in the page can be sent to that broker; only read-only ones without --allow-writes.
 
 Options:
 ${columns([
@@ -33,18 +36,26 @@ ${columns([
   ['-p, --port N', `the port; by default ${DEFAULT_PORT}, or a free one if that is in use`],
   ...SCHEMA_HELP,
   KEYLOG_HELP,
+  ...BROKER_HELP,
 ])}
 
 Examples:
   wirescope serve --open
   wirescope serve kafka.pcap.gz --open
+  wirescope serve --broker localhost:9092 --open
 `
 
 export const SERVE: Command = {
   name: 'serve',
   summary: 'serve the site on this machine, and open captures or dumps in it',
   help: HELP,
-  options: { open: { type: 'boolean' }, port: { type: 'string', short: 'p' }, ...SCHEMA_OPTIONS, ...KEYLOG_OPTION },
+  options: {
+    open: { type: 'boolean' },
+    port: { type: 'string', short: 'p' },
+    ...SCHEMA_OPTIONS,
+    ...KEYLOG_OPTION,
+    ...BROKER_OPTIONS,
+  },
   run: serve,
 }
 
@@ -57,6 +68,7 @@ interface ServedFile {
 
 async function serve(args: Arguments, io: Io): Promise<number> {
   const port = integerOption(args, 'port', 1, 65535)
+  const broker = hasBrokerOptions(args) ? await readBrokerOptions(args, io) : undefined
   const supply = await openSchemas(args, io)
   const inputs = await resolveInputs(args, io)
   if (inputs.names.length === 0 && !inputs.tls.keys.isEmpty) throw new UsageError('--keylog needs a capture to decrypt')
@@ -67,18 +79,31 @@ async function serve(args: Arguments, io: Io): Promise<number> {
     files.push({ name: 'keys.keylog', read: () => Readable.from([Buffer.from(inputs.tls.keys.toLines())]) })
   // Before the URL is printed, so that a signal right after it ends the server cleanly.
   const stopped = io.stopped()
-  const page = await openPage(io, {
-    port,
-    defaultPort: DEFAULT_PORT,
-    opensBrowser: flagOption(args, 'open'),
-    secret: newSecret(),
-    query: files.length > 0 ? 'serve' : supply.isGiven ? 'schemas' : undefined,
-    routes: { ...supply.routes, ...fileRoutes(files) },
-  })
-  io.note('Press Ctrl+C to stop.')
-  await stopped
+  const session = broker && startBrokerSession(broker, io.note)
+  let page: Page
+  try {
+    page = await openPage(io, {
+      port,
+      defaultPort: DEFAULT_PORT,
+      opensBrowser: flagOption(args, 'open'),
+      secret: newSecret(),
+      ...firstPage(files.length > 0, supply.isGiven, broker !== undefined),
+      routes: { ...supply.routes, ...fileRoutes(files), ...session?.routes },
+    })
+    io.note('Press Ctrl+C to stop.')
+    await stopped
+  } finally {
+    session?.close()
+  }
   await page.close()
   return EXIT.decoded
+}
+
+function firstPage(hasFiles: boolean, hasSchemas: boolean, hasBroker: boolean): Pick<PageOptions, 'path' | 'query'> {
+  if (!hasBroker) return { query: hasFiles ? 'serve' : hasSchemas ? 'schemas' : undefined }
+  if (hasFiles) return { query: 'serve&broker' }
+  // Every broker responds to this request as it is.
+  return { path: '/api/ApiVersions/', query: `v=3&values=example${hasSchemas ? '&schemas' : ''}&broker` }
 }
 
 /** The page never calls the registry, so the files are searched for schema ids first. The page reports what is wrong with them. */

@@ -1,42 +1,19 @@
 /** The options of `wirescope tap` that say where it listens, and how it reaches the brokers. All functions throw UsageError. */
-import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { flagOption, integerOption, textOption } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
 import type { Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
 import { nodeMemory } from './forward/node-memory.ts'
 import type { TapOptions } from './forward/tap.ts'
+import { checkTlsFiles, readTlsOptions, TLS_OPTIONS } from './tls-options.ts'
 
 export const FORWARD_OPTIONS = {
   listen: { type: 'string' },
   port: { type: 'string', short: 'p' },
   transparent: { type: 'boolean' },
-  tls: { type: 'boolean' },
-  ca: { type: 'string' },
-  cert: { type: 'string' },
-  key: { type: 'string' },
-  servername: { type: 'string' },
+  ...TLS_OPTIONS,
   'allow-remote': { type: 'boolean' },
 } as const
-
-/** Options with files in PEM format. */
-const FILES = ['ca', 'cert', 'key'] as const
-
-/** Throws if a client would see only later that a file is of no use. */
-function checkFiles(tls: NonNullable<TapOptions['tls']>): void {
-  for (const name of FILES)
-    try {
-      if (tls[name] === undefined) continue
-      if (name === 'key') createPrivateKey(tls[name])
-      else new X509Certificate(tls[name])
-    } catch {
-      const content = name === 'key' ? 'unencrypted private key' : 'certificate'
-      throw new UsageError(`the file of --${name} has no ${content} in PEM format`)
-    }
-  const { cert, key } = tls
-  if (cert !== undefined && key !== undefined && !new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
-    throw new UsageError('the key of --key does not match the certificate of --cert')
-}
 
 /** `example` takes the place of brokers. */
 export async function forwardOptions(
@@ -51,29 +28,20 @@ export async function forwardOptions(
     throw new UsageError('which broker? Name one or more: wirescope tap kafka-1:9092. Or try it with --example')
   const listen = textOption(args, 'listen') ?? '127.0.0.1'
   const port = integerOption(args, 'port', 1, 65535)
-  const servername = textOption(args, 'servername')
-  const tls: { -readonly [Name in keyof NonNullable<TapOptions['tls']>]: string } = {}
-  for (const name of FILES) {
-    const file = textOption(args, name)
-    if (file !== undefined) tls[name] = Buffer.from(await io.read(file)).toString('utf8')
-  }
-  if (servername !== undefined) tls.servername = servername
-  if ((tls.cert === undefined) !== (tls.key === undefined))
-    throw new UsageError('--cert and --key must be given together')
-  if (tls.cert !== undefined && !isLoopback(listen) && !flagOption(args, 'allow-remote'))
+  const tls = await readTlsOptions(args, io)
+  if (tls?.cert !== undefined && !isLoopback(listen) && !flagOption(args, 'allow-remote'))
     throw new UsageError(
       `anyone who can reach ${listen} could authenticate with the certificate of --cert. To allow that, add --allow-remote`,
     )
-  checkFiles(tls)
-  const isEncrypted = flagOption(args, 'tls') || Object.keys(tls).length > 0
-  if (example && isEncrypted) throw new UsageError('the broker of --example does not use TLS')
+  if (tls) checkTlsFiles(tls)
+  if (example && tls) throw new UsageError('the broker of --example does not use TLS')
   // The recorded answers name brokers that are not there, or are others.
   const transparent = example !== undefined || flagOption(args, 'transparent')
   const memory = port === undefined || transparent ? undefined : nodeMemory(io.env, port, brokers)
   return {
     ...{ brokers, listen, transparent, memory },
     ...(port !== undefined && { port }),
-    ...(isEncrypted && { tls }),
+    ...(tls && { tls }),
   }
 }
 

@@ -20,6 +20,7 @@ import type { Page } from './page/page-server.ts'
 import { readKept } from './read-kept.ts'
 import { FORWARD_OPTIONS, forwardOptions } from './tap-options.ts'
 import { TappedConversation } from './tapped-conversation.ts'
+import { CERTIFICATE_HELP } from './tls-options.ts'
 
 const HELP = `Usage: wirescope tap [OPTIONS] HOST:PORT[,HOST:PORT...]
 
@@ -32,11 +33,7 @@ ${columns([
   ['-p, --port N', 'the bootstrap port (default: a free one). Each broker gets a further port'],
   ['--listen ADDRESS', 'the address that clients connect to (default: 127.0.0.1)'],
   ['--tls', 'use TLS to the brokers. Clients connect without it'],
-  [
-    '--ca, --cert, --key FILE',
-    'for TLS, in PEM format: the CA certificate; the client certificate and its private key',
-  ],
-  ['--servername NAME', 'the host name for SNI and certificate verification'],
+  ...CERTIFICATE_HELP,
   ['--allow-remote', 'let other machines use the certificate of --cert'],
   ['--transparent', 'do not rewrite advertised addresses; clients bypass the tap after bootstrap'],
   ['--open', 'open the page in the browser'],

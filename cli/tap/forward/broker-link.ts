@@ -11,6 +11,8 @@ export interface TlsOptions {
   readonly cert?: string
   readonly key?: string
   readonly servername?: string
+  /** Accepts any host name. The certificate chain is still verified. */
+  readonly checkServerIdentity?: () => undefined
 }
 
 /** Each side can end before the other, nothing waits for more bytes, and little waits for a slow reader. */

@@ -2,8 +2,8 @@
 import type { PeerCertificate } from 'node:tls'
 import type { TlsOptions } from './broker-link.ts'
 
-const UNTRUSTED = 'the tap does not trust its certificate. Pass its CA certificate with --ca'
-const WITHOUT_TLS = 'it does not seem to use TLS. If so, start the tap without --tls'
+const UNTRUSTED = 'its certificate is not trusted. Pass its CA certificate with --ca'
+const WITHOUT_TLS = 'it does not seem to use TLS. If so, leave out --tls'
 
 /** Errors of connections in words; others have a message of their own. */
 const REASONS: Readonly<Record<string, string>> = {

@@ -21,7 +21,9 @@ export interface PageOptions {
   readonly port: number
   readonly secret: string
   /** Tells the page what to show. Without it the URL is that of the front page, which needs no token. */
-  readonly query: 'live' | 'serve' | 'schemas' | undefined
+  readonly query: string | undefined
+  /** Of the first page. */
+  readonly path?: string
   readonly routes: Routes
 }
 
@@ -47,7 +49,14 @@ const SAFE: Readonly<Record<string, string>> = {
 }
 
 /** Rejects if the port is taken. */
-export async function servePage({ site, port, secret, query, routes }: PageOptions): Promise<Page> {
+export async function servePage({
+  site,
+  port,
+  secret,
+  query,
+  path: firstPath = '/',
+  routes,
+}: PageOptions): Promise<Page> {
   const files = filesOf(site, { page: 'index.html', headers: SAFE })
   const tickets = new Set<string>()
   const server = createServer((request, response) => {
@@ -62,7 +71,7 @@ export async function servePage({ site, port, secret, query, routes }: PageOptio
   await once(server.listen(port, '127.0.0.1'), 'listening')
   const { port: own } = server.address() as AddressInfo
   const hosts = hostsOf(own)
-  const place = query === undefined ? '/' : `/?${query}#secret=${secret}`
+  const place = query === undefined ? '/' : `${firstPath}?${query}#secret=${secret}`
 
   return {
     address: `http://${hosts[0]!}${place}`,

@@ -1,0 +1,167 @@
+/** The requests in the input of `wirescope send`: bytes as `decode` reads them, or JSON as `encode` does. */
+import { Readable } from 'node:stream'
+import {
+  decodeRequest,
+  encodeFrame,
+  InputError,
+  isBroken,
+  isInputProblem,
+  parseInput,
+  partOf,
+  sameBytes,
+  textInBytes,
+  toKafkaJson,
+} from '../../codec/index.ts'
+import type { FoundFrame, InputForm } from '../../codec/index.ts'
+import { apiNamed, fileOf, textOption } from '../arguments.ts'
+import type { Arguments } from '../command.ts'
+import { readFrames } from '../decode/read-frames.ts'
+import { type BodyDocument, parseFrameHex, readDocuments } from '../encode/documents.ts'
+import { encodeDocument, type EncodeOptions } from '../encode/encode-document.ts'
+import { readEncodeOptions } from '../encode/encode.ts'
+import { openInput, readAtMost } from '../input.ts'
+import { type Io, plainBytes } from '../io.ts'
+import { Progress } from '../progress.ts'
+import { UsageError } from '../usage-error.ts'
+
+/** All of it is checked before anything is sent, so it is in memory. */
+const MAX_INPUT_BYTES = 256 * 2 ** 20
+/** JSON that is no body, whatever `--api` says. */
+const JSON_WITH_BYTES: readonly InputForm[] = ['request-log', 'node-buffer-json', 'frame-lines']
+
+const NOT_WHOLE =
+  'Nothing was sent: a request in the input is incomplete, or its secrets are masked (see --show-secrets).'
+
+type Frame = Uint8Array | 'response'
+
+/** Throws InputError unless every request is in the input with its real bytes. */
+export async function readRequests(args: Arguments, io: Io): Promise<Uint8Array[]> {
+  const options = readEncodeOptions(args)
+  if (options.side === 'response' || (options.api !== undefined && apiNamed(options.api).side === 'response'))
+    throw new UsageError('only requests can be sent')
+  const form = textOption(args, 'form')
+  const progress = new Progress(io)
+  const input = await openInput(fileOf(args), io, progress, form === 'binary')
+  const bytes = await readAtMost(input.chunks, MAX_INPUT_BYTES, 'The input')
+  progress.clear()
+  if (input.isDamaged()) throw new InputError('Nothing was sent, because the file is damaged.')
+
+  const text = form === undefined ? textInBytes(bytes) : undefined
+  const frames =
+    text !== undefined && hasBodies(text, options)
+      ? encodeBodies(text, options, io)
+      : findRequests(bytes, args, options, io)
+  const requests: Uint8Array[] = []
+  let responses = 0
+  for await (const frame of frames)
+    if (frame === 'response') responses++
+    else requests.push(frame)
+  if (responses > 0) io.note(`Skipped ${responses} ${responses === 1 ? 'response' : 'responses'} in the input.`)
+  if (requests.length === 0)
+    throw new InputError('The input has no request. To send its bytes as one, add --side request.')
+  return requests
+}
+
+function hasBodies(text: string, { api }: EncodeOptions): boolean {
+  if (!/^\s*(?:\[\s*)?\{\s*["}]/.test(text)) return false
+  const parsed = parseInput(text)
+  if (isInputProblem(parsed)) return true
+  // Only that reader tells masks from real asterisks.
+  if (parsed.form === 'frame-lines' && text.includes('**')) return true
+  if (parsed.form !== 'request-log' && /"body"\s*:/.test(text)) return true
+  return api !== undefined && !JSON_WITH_BYTES.includes(parsed.form)
+}
+
+async function* encodeBodies(text: string, options: EncodeOptions, io: Io): AsyncGenerator<Frame> {
+  for await (const { documents } of readDocuments(Readable.from([text])))
+    for (const document of documents) {
+      if (document.side === 'response') yield 'response'
+      else if (document.kind === 'body') yield encodeRequest(document, options, io)
+      else if (document.warning === undefined && document.leftOut.length === 0) yield document.bytes
+      else throw new InputError(NOT_WHOLE)
+    }
+}
+
+/** The JSON of `decode` has a frame twice. Its `hex` is exact, so that is sent unless header or body say otherwise. */
+function encodeRequest(document: BodyDocument, options: EncodeOptions, io: Io): Uint8Array {
+  const original = document.hex === undefined ? undefined : parseFrameHex(document.hex)
+  if (original && document.body === null) {
+    if (document.hex?.includes('*')) throw new InputError(NOT_WHOLE)
+    return original
+  }
+  const { bytes } = encodeDocument(document, { ...options, side: 'request', layout: 'size+header+body' })
+  if (!original) return bytes
+  if (sameBytes(bytes, reencode(original))) return original
+  io.note('A request\'s "header" and "body" differ from its "hex". They are sent, and "hex" is ignored.')
+  return bytes
+}
+
+/** What `decode` and then `encode` make of a request; no bytes if it has no body. */
+function reencode(bytes: Uint8Array): Uint8Array {
+  const layout = decodeRequest(bytes)
+  const { schema, apiKey, version, readAs } = layout.subject
+  const value = partOf(layout, 'body')
+  if (!schema || version === undefined || readAs !== undefined || value === undefined) return new Uint8Array(0)
+  const body = toKafkaJson(schema, version, value)
+  return encodeDocument({ kind: 'body', side: 'request', apiKey, version, header: partOf(layout, 'header'), body }, {})
+    .bytes
+}
+
+async function* findRequests(
+  bytes: Uint8Array,
+  args: Arguments,
+  options: EncodeOptions,
+  io: Io,
+): AsyncGenerator<Frame> {
+  if (options.layout !== 'body' && (options.clientId ?? options.correlationId) !== undefined)
+    throw new UsageError(
+      '--client-id and --correlation-id are for JSON and for --layout body. Other bytes are sent unchanged',
+    )
+  // The options for schemas are about the responses.
+  const { form, api, version, layout, keylog, side = layout && 'request' } = args.values
+  const { found, frames, progress } = await readFrames(
+    { ...args, values: { form, api, version, layout, keylog, side } },
+    { ...io, chunks: (name = '-') => (name === (fileOf(args) ?? '-') ? Readable.from([bytes]) : io.chunks(name)) },
+  )
+  for await (const { index, found: frame } of frames) {
+    progress.clear()
+    if (isResponse(frame)) yield 'response'
+    else if (frame.holes.length + frame.leftOut.length > 0)
+      throw new InputError(`Nothing was sent: the input leaves out or masks bytes of frame ${index + 1}.`)
+    else yield complete(frame, options)
+  }
+  if (found.isIncomplete) throw new InputError('Nothing was sent, because the input could not be read completely.')
+  if (found.skipped.length + found.skippedLines > 0)
+    io.note('Skipped the text around the bytes; "wirescope decode" lists it.')
+}
+
+/** A broken request can look like a broken response. */
+const isResponse = ({ spec, sure, direction, worst }: FoundFrame): boolean =>
+  direction === 'server' ||
+  (spec.side === 'response' && (sure || (!isBroken(worst) && spec.format === 'size+header+body')))
+
+/** Adds the size, and the header, only where `--layout` says that they are missing. */
+function complete(
+  { bytes, spec: { apiKey, version } }: FoundFrame,
+  { layout, clientId = '', correlationId = 0, ...given }: EncodeOptions,
+): Uint8Array {
+  if (layout !== 'header+body' && layout !== 'body') return bytes
+  let head = new Uint8Array(4)
+  if (layout === 'body') {
+    if (given.api === undefined || given.version === undefined)
+      throw new UsageError('--layout body needs --api and --version')
+    const empty = decodeRequest(
+      encodeFrame({
+        side: 'request',
+        apiKey: apiKey!,
+        version: version!,
+        header: { clientId, correlationId },
+        body: {},
+      }),
+    )
+    head = empty.bytes.slice(0, empty.end(empty.row('header')))
+  }
+  const frame = Buffer.concat([head, bytes])
+  frame.writeInt32BE(frame.length - 4)
+  return plainBytes(frame)
+}

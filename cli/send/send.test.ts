@@ -1,0 +1,135 @@
+import type { Socket } from 'node:net'
+import { gzipSync } from 'node:zlib'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { utf8Encode } from '../../codec/index.ts'
+import { runWith } from '../fake-io.ts'
+import type { Io } from '../io.ts'
+import { brokerNamed } from '../tap/tap-options.ts'
+import { requestOf, type ScriptedBroker, startScriptedBroker } from './scripted-broker.ts'
+import { Sender } from './sender.ts'
+
+let broker: ScriptedBroker
+beforeEach(async () => void (broker = await startScriptedBroker()))
+afterEach(() => broker.close())
+
+const send = (input: string | Uint8Array, flags = '', io: Partial<Io> = {}) =>
+  runWith(['send', '--bootstrap-server', broker.address, ...(flags.match(/\S+/g) ?? [])], input, {
+    stopped: () => new Promise(() => undefined),
+    ...io,
+  })
+const convert = async (command: string, bytes: Uint8Array) => (await runWith(command.split(' '), bytes)).out
+const closeConnection = (socket: Socket) => void socket.end()
+
+const REQUEST = requestOf('DescribeGroups', 5, { groups: ['billing'] })
+const withSize = (change: number) => Buffer.from(REQUEST.with(3, REQUEST[3]! + change))
+const HEADER = '--api DescribeGroups --version 5 --client-id test --correlation-id 5'
+
+describe('the input', () => {
+  it.each<[string, () => string | Uint8Array | Promise<string | Uint8Array>, string?]>([
+    ['raw bytes', () => REQUEST],
+    ['gzipped hex', () => gzipSync(REQUEST.toString('hex'))],
+    ['base64 in UTF-16', () => Buffer.from(`\ufeff${REQUEST.toString('base64')}\r\n`, 'utf16le')],
+    ['a Buffer as JSON', () => JSON.stringify(REQUEST)],
+    ['the JSON of decode', () => convert('decode -f json', REQUEST)],
+    ['the JSON Lines of frames', () => convert('frames -f jsonl', REQUEST)],
+    ['a capture', async () => (await runWith(['frames', '-f', 'pcapng'], REQUEST)).bytes],
+    ['a JSON body', () => '{"groups": ["billing"], "includeAuthorizedOperations": false}', HEADER],
+    ['bytes without size', () => REQUEST.subarray(4), '--layout header+body'],
+    ['the bytes of a body', () => REQUEST.subarray(19).toString('hex'), `--layout body ${HEADER}`],
+  ])('can be %s', async (_, input, flags) => {
+    const { status, out, notes } = await send(await input(), flags)
+    expect(notes).toContain(`${broker.address} responded in`)
+    expect([status, broker.received]).toEqual([0, [REQUEST]])
+    expect(out).toMatch(/^DescribeGroups response v5, correlation id 5/)
+  })
+
+  it('is the edited body of decoded JSON, and otherwise its exact bytes', async () => {
+    const oddBoolean = Buffer.from(REQUEST.with(-2, 2))
+    await send(await convert('decode -f jsonl', oddBoolean), '--allow-writes')
+    await send((await convert('decode -f jsonl', REQUEST)).replace('["billing"]', '["audit"]'))
+    expect(broker.received).toEqual([oddBoolean, requestOf('DescribeGroups', 5, { groups: ['audit'] })])
+  })
+
+  it('can have responses, which are skipped', async () => {
+    const { hex } = JSON.parse((await send(REQUEST, '-f jsonl')).out) as { hex: string }
+    const { notes, out } = await send(Buffer.concat([REQUEST, Buffer.from(hex, 'hex'), REQUEST]), '-f json')
+    expect(notes).toContain('Skipped 1 response')
+    expect(JSON.parse(out)).toMatchObject({ frames: [{ hex }, { hex }] })
+  })
+
+  it('is refused as a whole if one request writes', async () => {
+    const { status, notes } = await send(Buffer.concat([REQUEST, requestOf('DeleteTopics', 1)]))
+    expect(notes).toContain('Request 2 of 2: DeleteTopics is not a read-only API')
+    expect([status, broker.received, broker.lookups]).toEqual([1, [], []])
+  })
+
+  it.each(['decode -f json', 'decode -f hex', 'frames -f jsonl', 'frames -f raw'])(
+    'is refused if %s has masked it',
+    async (command) => {
+      const login = requestOf('SaslAuthenticate', 1, { authBytes: utf8Encode('\0user\0password') })
+      const { status, notes } = await send((await runWith(command.split(' '), login)).bytes, '--allow-writes')
+      expect(notes).toContain('mask')
+      expect([status, broker.received]).toEqual([1, []])
+    },
+  )
+})
+
+describe('a failure', () => {
+  it.each([
+    withSize(4),
+    withSize(-3),
+    REQUEST.subarray(4),
+    Buffer.from(REQUEST.with(4, 9)),
+    Buffer.from(REQUEST.with(20, 99)),
+  ])('of broken request %# comes with a diagnosis', async (bytes) => {
+    broker.respond = closeConnection
+    const { status, notes } = await send(bytes, '--allow-writes')
+    expect(notes).toContain('closed the connection without a response. Likely cause: ')
+    expect([status, broker.received]).toEqual([1, [bytes]])
+  })
+
+  it('names an unsupported version, and stops the requests after it', async () => {
+    broker.respond = closeConnection
+    const { notes } = await send(Buffer.concat([requestOf('Metadata', 13), REQUEST]))
+    expect(notes).toContain('it supports Metadata v0-12, not v13.\nNot sent: 1 further request.')
+    expect(broker.received).toHaveLength(1)
+  })
+
+  it.each([
+    ['', 'may require SASL'],
+    ['000000100000', 'truncated response (6 of 20 bytes)'],
+    ['15030300020250', 'expects TLS'],
+    ['485454502f312e31', 'over the limit of 128 MiB'],
+  ])('explains the reply "%s"', async (hex, message) => {
+    broker.respond = (socket) => void socket.end(hex, 'hex')
+    const { status, notes } = await send(REQUEST)
+    expect([status, notes]).toEqual([1, expect.stringContaining(message)])
+  })
+
+  it('can be a timeout, Ctrl+C or a refused connection', async () => {
+    const arrived = new Promise<void>((resolve) => (broker.respond = () => void resolve()))
+    expect((await send(REQUEST, '', { stopped: () => arrived })).notes).toContain(
+      'Cancelled. The request was already sent',
+    )
+    expect((await send(REQUEST, '--timeout 20ms')).notes).toContain('Timed out after 0.02 s without a response')
+    await broker.close()
+    expect((await send(REQUEST)).notes).toBe(`Not sent. Cannot connect to ${broker.address}: connection refused.`)
+  })
+})
+
+it('expects no response to acks=0, and explains a close', async () => {
+  const produce = requestOf('Produce', 9, { acks: 0 })
+  broker.respond = () => undefined
+  const { status, out, notes } = await send(produce, '--allow-writes')
+  expect([status, out, notes]).toEqual([0, '', expect.stringContaining('With acks=0 there is no response')])
+  broker.respond = closeConnection
+  const sender = new Sender({ broker: brokerNamed(broker.address), allowsWrites: true, timeoutMs: 1e6, silenceMs: 1e6 })
+  expect((await sender.send(produce, undefined, new AbortController().signal)).message).toContain('Set Acks to 1')
+})
+
+it('offers the coordinator without retrying, and knows only the nodes of the metadata', async () => {
+  broker.respond = () => ({ groups: [{ groupId: 'billing', errorCode: 16 }] })
+  expect((await send(REQUEST)).notes).toMatch(/NOT_COORDINATOR. The coordinator of "billing" is node 7 .* --node 7/)
+  expect((await send(REQUEST, '--node 8')).notes).toContain('The cluster has no node 8, only 7')
+  expect(broker.received).toHaveLength(1)
+})

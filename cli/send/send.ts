@@ -1,0 +1,124 @@
+/** `wirescope send`: sends the requests of a file to a broker, and prints the responses as `decode` does. */
+import { findFrames, findSendRefusal, type FoundFrame, InputError, plural } from '../../codec/index.ts'
+import { sizeOption, textOption } from '../arguments.ts'
+import type { Arguments, Command } from '../command.ts'
+import { decodeFrames } from '../decode/decode-frames.ts'
+import { PRINT_HELP } from '../decode/decode-help.ts'
+import { PRINT_OPTIONS, printFrames } from '../decode/decode.ts'
+import { type InputSummary, READ_OPTIONS, type ReadFrames } from '../decode/read-frames.ts'
+import { KEYLOG_HELP } from '../frames/tls-keys.ts'
+import { columns } from '../help.ts'
+import type { Io } from '../io.ts'
+import { Progress } from '../progress.ts'
+import { openSchemas, SCHEMA_HELP } from '../schemas/schema-options.ts'
+import { BROKER_HELP, BROKER_OPTIONS, readBrokerOptions } from './broker-options.ts'
+import { readRequests } from './read-requests.ts'
+import { Sender } from './sender.ts'
+
+const HELP = `Usage: wirescope send [OPTIONS] [FILE] --broker HOST:PORT
+
+Sends the requests in FILE or standard input to a broker, in order, and prints the responses. The input is whatever
+"wirescope decode" or "wirescope encode" reads. Bytes go out unchanged, and nothing is retried.
+Without --allow-writes, nothing is sent unless all requests are read-only.
+
+Options:
+${columns([
+  ...BROKER_HELP,
+  ['--api NAME|KEY', 'the API of a body'],
+  ['--version N', 'its version'],
+  ['--client-id TEXT', 'the client id for its header'],
+  ['--correlation-id N', 'the correlation id for its header'],
+  ['--layout LAYOUT', 'header+body or body: the bytes lack the size, or the header too, which are then added'],
+  ['--side request', 'send bytes that look like a response'],
+  ['--form NAME', 'the input format, as for decode'],
+  KEYLOG_HELP,
+  ...PRINT_HELP,
+  ['--topic NAME', 'the topic of the records in the responses'],
+  ...SCHEMA_HELP,
+  ['--limit BYTES', 'the maximum size of one batch after decompression: 64MiB by default'],
+])}
+
+Exit status: 0 all sent, also if a response has an error code; 1 refused, no response, or a malformed one; 2 usage error.
+
+Examples:
+  echo '0000000f 0012 0000 00000001 0005 68656c6c6f' | wirescope send --broker localhost:9092
+  echo '{"topics": null}' | wirescope send --broker localhost:9092 --api Metadata --version 1 --format json
+  wirescope send produce.hex --broker kafka-1:9093 --command-config client.properties --allow-writes
+`
+
+export const SEND: Command = {
+  name: 'send',
+  summary: 'send requests to a broker, and decode its responses',
+  help: HELP,
+  options: {
+    ...BROKER_OPTIONS,
+    ...READ_OPTIONS,
+    ...PRINT_OPTIONS,
+    'client-id': { type: 'string' },
+    'correlation-id': { type: 'string' },
+  },
+  run: (args, io) => printFrames(args, io, () => startSending(args, io)),
+}
+
+async function startSending(args: Arguments, io: Io): Promise<ReadFrames> {
+  const options = await readBrokerOptions(args, io)
+  const decoding = {
+    limit: sizeOption(args, 'limit'),
+    topic: textOption(args, 'topic'),
+    supply: await openSchemas(args, io),
+  }
+  const requests = await readRequests(args, io)
+  for (const [index, request] of requests.entries()) {
+    const refusal = findSendRefusal(request, options.allowsWrites)
+    if (refusal !== undefined) throw new InputError(`Nothing was sent. ${label(index, requests)}${refusal}`)
+  }
+  const count = requests.length === 1 ? 1 : undefined
+  const found: InputSummary = {
+    form: 'binary',
+    count,
+    skipped: [],
+    moreSkipped: 0,
+    skippedLines: 0,
+    isIncomplete: decoding.supply.status !== 0,
+    mayBeEmpty: true,
+  }
+  const fail = (message: string): void => {
+    found.isIncomplete = true
+    io.note(message)
+  }
+  const progress = new Progress(io)
+  const frames = sendAll(requests, new Sender(options), io, fail)
+  return { found, progress, frames: decodeFrames({ count, frames }, {}, progress, { ...decoding, onLimit: fail }) }
+}
+
+const label = (index: number, { length }: readonly unknown[]): string =>
+  length > 1 ? `Request ${index + 1} of ${length}: ` : ''
+
+/** Stops at the first failure, because later requests may depend on it. */
+async function* sendAll(
+  requests: readonly Uint8Array[],
+  sender: Sender,
+  io: Io,
+  fail: (message: string) => void,
+): AsyncGenerator<FoundFrame> {
+  const cancel = new AbortController()
+  void io.stopped().then(() => cancel.abort())
+  let remaining = requests.length
+  try {
+    for (const [index, request] of requests.entries()) {
+      io.status?.('Waiting for the broker. Ctrl+C cancels.')
+      const { outcome, message, response, redirect } = await sender.send(request, sender.options.nodeId, cancel.signal)
+      io.status?.('')
+      remaining--
+      if (outcome !== 'response' && outcome !== 'sent') return fail(label(index, requests) + message)
+      io.note(
+        `${label(index, requests)}${message}${redirect ? ` To send it there, use --node ${redirect.nodeId}.` : ''}`,
+      )
+      if (response) yield* (await findFrames(response.bytes, { form: 'binary', spec: response.spec })).frames
+    }
+  } finally {
+    sender.close()
+    // Also when the output is closed early, as by `| head`.
+    if (remaining > 0) fail(`Not sent: ${plural(remaining, 'further request')}.`)
+  }
+}

@@ -1,0 +1,64 @@
+/** The TLS options of `tap`, `send` and `serve`. All functions throw UsageError. */
+import { createPrivateKey, X509Certificate } from 'node:crypto'
+import { flagOption, textOption } from '../arguments.ts'
+import type { Arguments } from '../command.ts'
+import { readSettingsFile } from '../input.ts'
+import type { Io } from '../io.ts'
+import { UsageError } from '../usage-error.ts'
+import type { TlsOptions } from './forward/broker-link.ts'
+
+export const TLS_OPTIONS = {
+  tls: { type: 'boolean' },
+  ca: { type: 'string' },
+  cert: { type: 'string' },
+  key: { type: 'string' },
+  servername: { type: 'string' },
+} as const
+
+export const CERTIFICATE_HELP = [
+  [
+    '--ca, --cert, --key FILE',
+    'for TLS, in PEM format: the CA certificate; the client certificate and its private key',
+  ],
+  ['--servername NAME', 'the host name for SNI and certificate verification'],
+] as const
+
+/** Options with files in PEM format. */
+const FILES = ['ca', 'cert', 'key'] as const
+
+/** Undefined without any of the options. */
+export async function readTlsOptions(args: Arguments, io: Io): Promise<TlsOptions | undefined> {
+  const servername = textOption(args, 'servername')
+  let tls: TlsOptions = servername === undefined ? {} : { servername }
+  for (const name of FILES) {
+    const file = textOption(args, name)
+    if (file !== undefined) tls = { ...tls, [name]: (await readSettingsFile(file, io)) ?? '' }
+  }
+  return flagOption(args, 'tls') || Object.keys(tls).length > 0 ? tls : undefined
+}
+
+/** Finds useless files before the first connection does. `sourceOf` names where a part came from. */
+export function checkTlsFiles(tls: TlsOptions, sourceOf = (part: (typeof FILES)[number]): string => `--${part}`): void {
+  const { cert, key } = tls
+  if ((cert === undefined) !== (key === undefined))
+    throw new UsageError(`${sourceOf('cert')} and ${sourceOf('key')} must be given together`)
+  for (const name of FILES)
+    try {
+      if (tls[name] === undefined) continue
+      if (name === 'key') createPrivateKey(tls[name])
+      else new X509Certificate(tls[name])
+    } catch {
+      const content = name === 'key' ? 'unencrypted private key' : 'certificate'
+      throw new UsageError(`the file of ${sourceOf(name)} has no ${content} in PEM format. ${explainConversion(name)}`)
+    }
+  if (cert !== undefined && key !== undefined && !new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
+    throw new UsageError(`the key of ${sourceOf('key')} does not match the certificate of ${sourceOf('cert')}`)
+}
+
+export const explainConversion = (part: (typeof FILES)[number]): string =>
+  part === 'ca'
+    ? `Convert a JKS or PKCS12 truststore, then pass --ca ca.pem:
+  keytool -list -rfc -keystore TRUSTSTORE > ca.pem`
+    : `Convert a JKS or PKCS12 keystore, then pass --cert client.pem --key client.pem:
+  keytool -importkeystore -srckeystore KEYSTORE -destkeystore client.p12 -deststoretype PKCS12
+  openssl pkcs12 -in client.p12 -nodes -out client.pem`
