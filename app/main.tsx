@@ -2,6 +2,7 @@
 import { StrictMode } from 'react'
 import { createRoot, hydrateRoot } from 'react-dom/client'
 import { startSchemas } from './shell/schemas/start-schemas.ts'
+import { startBroker } from './shell/send/broker-client.ts'
 import { provideSummary } from './text/use-words.ts'
 import { ErrorBoundary } from './ui/error-boundary.tsx'
 import { keepKeys } from './ui/keep-keys.ts'
@@ -35,6 +36,7 @@ if (!document.querySelector('base')) {
   document.head.append(base)
 }
 
+startBroker()
 const schemas = startSchemas()
 const { route } = beginVisits()
 if (route.page === 'api') provideSummary(route.api, place.querySelector('.title-summary')?.textContent ?? '')

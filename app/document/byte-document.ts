@@ -42,6 +42,8 @@ export interface ByteDocument {
   edit(edit: Edit): Promise<void>
   /** Says that a field was left: what was typed stays, its refusal goes, and the next keystroke is an undo step of its own. */
   settle(): void
+  /** Resolves when the edits so far are in the bytes. */
+  flush(): Promise<void>
   /** Takes back all that was typed into a field since it was last left, as if it had not been typed. */
   cancel(path: string): Promise<void>
   /** Shows other bytes or reads them in another way: a step that can be undone. */
@@ -198,6 +200,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     settle() {
       void queue.add(leaveField)
     },
+    flush: () => queue.add(() => undefined),
     async cancel(path) {
       await queue.add(() => takeBack(path))
       await rows.settled()

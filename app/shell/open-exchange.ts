@@ -1,6 +1,7 @@
 /** Takes frames to the page of their API, where they can be edited beside their partner and shared by a link. */
 import { getApi, headerVersionOf, type FrameSpec, type Side } from '../../codec/index.ts'
-import type { Source } from '../document/source.ts'
+import type { Attempt } from '../document/broker-store.ts'
+import { NO_FORMATS, type Source } from '../document/source.ts'
 import { apiHref, navigate } from './router.ts'
 
 /** A frame that the page of an API can show. */
@@ -32,3 +33,16 @@ const fitsBeside = (frame: WholeFrame, partner: WholeFrame): boolean =>
   partner.spec.apiKey === frame.spec.apiKey &&
   partner.spec.version === frame.spec.version &&
   partner.spec.side !== frame.spec.side
+
+/** Shows a request that was sent from another page beside the broker's response. */
+export function openSentExchange(request: Source, attempt: Attempt): void {
+  const { bytes, spec } = attempt.result?.response ?? {}
+  const api = getApi(spec?.apiKey ?? -1)
+  if (!bytes || !spec || !api) return
+  const version = Math.min(request.spec.version ?? 0, api.versions.hi)
+  navigate(apiHref(api.name, `?v=${version}&side=response`), {
+    request: { bytes: attempt.bytes, spec: { ...spec, side: 'request', version }, formats: request.formats },
+    response: { bytes, spec, formats: NO_FORMATS },
+    attempt,
+  })
+}

@@ -1,6 +1,7 @@
 /** Which page the address names, and how one moves to another without loading the site again. */
 import { useSyncExternalStore } from 'react'
 import { getApi, type ApiInfo, type Side } from '../../codec/index.ts'
+import type { Attempt } from '../document/broker-store.ts'
 import { keepNow } from '../ui/keep-now.ts'
 import type { Source } from '../document/source.ts'
 import { rootUrl } from './root-url.ts'
@@ -8,7 +9,10 @@ import { asksForExample, routeOf, type Route } from './route-of.ts'
 import { returnBorrowedSchemas, takeLinkedSchemas } from './schemas/start-schemas.ts'
 
 /** Frames that the next page shows instead of what its address says. */
-export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', Source>>>
+export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', Source>>> & {
+  /** How the request was sent, if the response is a broker's. */
+  readonly attempt?: Attempt | undefined
+}
 
 /** One arrival at a page. A page that changes its own query or fragment stays the same visit. */
 export interface Visit {

@@ -6,7 +6,7 @@ import './shortcuts-dialog.css'
 const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: string }[] = [
   { keys: ['/'], does: 'Find an API, a field, an error code or a concept' },
   { keys: ['V', 'Ctrl V'], does: 'Paste bytes: open the box, or open it with what was copied' },
-  { keys: ['Ctrl Enter'], does: 'Read the text in the paste box' },
+  { keys: ['Ctrl Enter'], does: 'Send the request to a broker. In the paste box: decode the text' },
   { keys: [',', '.'], does: 'Previous or next version' },
   { keys: ['[', ']'], does: 'Previous or next field' },
   { keys: ['u'], does: 'Parent field' },
@@ -19,6 +19,7 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
   { keys: ['Ctrl Shift Z', 'Ctrl Y'], does: 'Redo' },
   { keys: ['←', '→', '↑', '↓'], does: 'Move in the bytes, the tree or the version stepper' },
   { keys: ['Enter'], does: 'Edit the selected field' },
+  { keys: ['Alt ↓'], does: 'In a field: go to the list of its named values or topics' },
   { keys: ['0 – f'], does: 'In the grid: overwrite bytes' },
   { keys: ['I', 'T'], does: 'In the grid: insert, or write text' },
   { keys: ['Shift →', 'Ctrl A'], does: 'In the grid: extend the selection' },

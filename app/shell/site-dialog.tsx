@@ -4,6 +4,7 @@ import type { DialogName } from '../ui/view-store.ts'
 import { ApiDrawer } from './apis/api-drawer.tsx'
 import { PasteBox } from './paste/paste-box.tsx'
 import { SchemaDialog } from './schemas/schema-dialog.tsx'
+import { SendDialog } from './send/send-dialog.tsx'
 import { ShortcutsDialog } from './shortcuts-dialog.tsx'
 
 interface SiteDialogProps {
@@ -20,6 +21,8 @@ export function SiteDialog({ name, current, onClose }: SiteDialogProps) {
       return <ApiDrawer current={current} onClose={onClose} />
     case 'schemas':
       return <SchemaDialog onClose={onClose} />
+    case 'send':
+      return <SendDialog onClose={onClose} />
     case 'help':
       return <ShortcutsDialog onClose={onClose} />
     case 'paste':

@@ -5,7 +5,7 @@ import { recall, remember } from './local-memory.ts'
 
 export type Theme = 'system' | 'light' | 'dark'
 /** The dialogs that any page can open. */
-export type DialogName = 'apis' | 'help' | 'paste' | 'schemas' | 'share'
+export type DialogName = 'apis' | 'help' | 'paste' | 'schemas' | 'send' | 'share'
 
 export interface ViewState {
   /** The reader's choice of colours; `system` follows the device. */

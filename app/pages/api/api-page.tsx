@@ -1,10 +1,12 @@
 /** The page of one API: a low head, request and response in panes that fill the window, and the readout at the foot. */
 import { SIDES } from '../../../codec/index.ts'
 import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { setAttempt } from '../../document/broker-store.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { usePageCommands } from '../../shell/page-commands.ts'
 import { Rail } from '../../shell/apis/rail.tsx'
 import type { Visit } from '../../shell/router.ts'
+import { BrokerBar } from '../../shell/send/broker-bar.tsx'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { announce } from '../../ui/messages.ts'
 import { Awaited } from '../../ui/overlay.ts'
@@ -15,7 +17,7 @@ import { Facts } from './facts.tsx'
 import { followVersion } from './follow-version.ts'
 import { Notice } from './notice.tsx'
 import { beginExchange, followAddress } from './follow-address.ts'
-import { shownSide } from './pane.tsx'
+import { sendExchange, shownSide } from './pane.tsx'
 import { Panes } from './panes.tsx'
 import { TitleBlock } from './title-block.tsx'
 import './api-page.css'
@@ -39,6 +41,10 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
       }),
     [exchange],
   )
+  useEffect(() => {
+    const { attempt } = visit.handover
+    if (attempt) setAttempt(exchange.request, attempt)
+  }, [exchange, visit])
   usePageCommands(
     useMemo(
       () => ({
@@ -60,6 +66,7 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
           <main id="main" className="workbench" tabIndex={-1} data-page="api">
             <TitleBlock api={api} />
             <Facts api={api} />
+            <BrokerBar request={exchange.request} onSend={() => void sendExchange(exchange)} />
             <Panes api={api} />
             <Notice />
           </main>

@@ -161,7 +161,7 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
         kind === 'smallest' || kind === 'example'
           ? sourceOf(side, version(), kind).bytes
           : filledFrame(api, side, version(), kind, headerOf(sides[side].store.getState().layout))
-      replaceSide(side, { bytes })
+      replaceSide(side, { bytes, spec: sourceOf(side, version()).spec })
     },
     reset() {
       history.group(() => {

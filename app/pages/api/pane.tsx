@@ -4,9 +4,13 @@ import { hasSecrets, isBroken, SIDES, type ApiInfo, type Side } from '../../../c
 import { ShownBytesProvider, useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
 import { CompareMenu } from '../../shell/compare/compare-menu.tsx'
 import { RecordsButton } from '../../shell/records/records-button.tsx'
+import { sendRequest } from '../../shell/send/broker-client.ts'
+import { ResponseOrigin } from '../../shell/send/response-origin.tsx'
+import { SendButton } from '../../shell/send/send-button.tsx'
 import { IconButton } from '../../ui/button.tsx'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { Menu, type MenuWords } from '../../ui/menu.tsx'
+import { ONE_SIDE } from '../../ui/use-media.ts'
 import { CopyMenu } from '../../viewer/copy/copy-menu.tsx'
 import { FramePane, PaneMessage } from '../../viewer/frame-pane.tsx'
 import { ProblemList } from '../../viewer/problem-list.tsx'
@@ -34,6 +38,18 @@ export const shownSide = (exchange: Exchange, side: Side): ShownBytes => ({
     return { href: currentLink(exchange, side, true).href, documents }
   },
 })
+
+/** Sends the request, and puts the broker's response in place of the shown one, as a step that can be undone. */
+export async function sendExchange(exchange: Exchange): Promise<void> {
+  const version = exchange.version()
+  const { response } = (await sendRequest(exchange.request)) ?? {}
+  // After a version step it no longer fits the page, and is only in the conversation.
+  if (!response || exchange.version() !== version) return
+  exchange.response.replace({ bytes: response.bytes, spec: response.spec })
+  exchange.store.setState({ shownSide: 'response', isAlone: false })
+  if (matchMedia(ONE_SIDE).matches) document.getElementById('tab-response')?.focus()
+  await exchange.response.openSmall()
+}
 
 const BrokenSide = lazyPart(async () => (await import('./broken-side.tsx')).default, 'The diagnosis')
 
@@ -98,7 +114,9 @@ function PaneHead({ api, side }: PaneProps) {
       <span className="pane-size">
         <b>{layout.bytes.length.toLocaleString('en')}</b> bytes
       </span>
+      {side === 'response' && <ResponseOrigin request={exchange.request} />}
       <span className="pane-tools">
+        {side === 'request' && <SendButton onSend={() => void sendExchange(exchange)} />}
         {hasSecrets(layout) && <SecretsButton />}
         <Menu label="Fill with" name={`Fill the ${side} with`} Open={FillMenu} />
         <Menu label="Copy as" name={`Copy the ${side} as`} Open={CopyMenu} />

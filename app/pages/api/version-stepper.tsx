@@ -1,6 +1,7 @@
 /** The version stepper: one cell a version, one tab stop, arrows to step. */
 import { useLayoutEffect, useMemo, useRef, type KeyboardEvent } from 'react'
-import { describeLifetime, type ApiInfo } from '../../../codec/index.ts'
+import { describeLifetime, formatRange, type ApiInfo } from '../../../codec/index.ts'
+import { useBroker } from '../../document/broker-store.ts'
 import { compareVersions } from '../../shell/compare/compare-menu.tsx'
 import { isWhole } from '../../shell/open-exchange.ts'
 import { IconButton } from '../../ui/button.tsx'
@@ -22,6 +23,10 @@ export function VersionStepper({ api }: { api: ApiInfo }) {
   const track = useRef<HTMLDivElement>(null)
   const cells = useRef<HTMLDivElement>(null)
   const { lo, hi } = api.versions
+  const apis = useBroker(({ cluster }) => (cluster?.apis.length ? cluster.apis : undefined))
+  const range = apis?.find(({ apiKey }) => apiKey === api.apiKey)
+  const isSupported = (mark: VersionMark): boolean =>
+    apis ? range !== undefined && mark.version >= range.minVersion && mark.version <= range.maxVersion : !mark.gone
 
   useLayoutEffect(() => {
     const box = track.current
@@ -76,11 +81,13 @@ export function VersionStepper({ api }: { api: ApiInfo }) {
                 type="button"
                 role="radio"
                 aria-checked={mark.version === version}
-                aria-label={versionWords(mark)}
+                aria-label={
+                  versionWords(mark) + (apis ? `, ${isSupported(mark) ? '' : 'not '}supported by this broker` : '')
+                }
                 tabIndex={mark.version === version ? 0 : -1}
                 data-version={mark.version}
                 title={[`Kafka: ${describeLifetime(api.apiKey, mark.version)}.`, titles[index]].join(' ').trim()}
-                className={cellClass(mark, marks[index - 1])}
+                className={cellClass({ ...mark, gone: !isSupported(mark) }, marks[index - 1])}
                 onClick={() => setVersion(mark.version)}
               >
                 {mark.version}
@@ -108,6 +115,7 @@ export function VersionStepper({ api }: { api: ApiInfo }) {
         )}
       </div>
       <p className="version-changes" title={titles[version - lo]}>
+        {apis && <b className="version-support">This broker: {range ? `v${formatRange(range)}` : 'not supported'}</b>}
         {version > lo && (
           <b>
             v{version - 1} to v{version}

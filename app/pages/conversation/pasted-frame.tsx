@@ -2,10 +2,14 @@
 import { type ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { hasSecrets, isFramed, specTitle, type Layout } from '../../../codec/index.ts'
+import { brokerStore, useBroker } from '../../document/broker-store.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { CompareMenu } from '../../shell/compare/compare-menu.tsx'
-import { isWhole, openExchange } from '../../shell/open-exchange.ts'
+import { isWhole, openExchange, openSentExchange } from '../../shell/open-exchange.ts'
 import { RecordsButton } from '../../shell/records/records-button.tsx'
+import { BrokerBar } from '../../shell/send/broker-bar.tsx'
+import { sendRequest } from '../../shell/send/broker-client.ts'
+import { SendButton } from '../../shell/send/send-button.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { Menu } from '../../ui/menu.tsx'
 import { viewStore } from '../../ui/view-store.ts'
@@ -29,12 +33,25 @@ interface PastedFrameProps {
 export function PastedFrame({ shown, isGuess, partner, notes, isListed = false }: PastedFrameProps) {
   const { document, title } = shown
   const id = `head-${document.id}`
+  const isRequest = useDocument(document, ({ spec }) => isFramed(spec) && spec.side !== 'response')
+  const send = async (): Promise<void> => {
+    await sendRequest(document)
+    const attempt = brokerStore.getState().attempts.get(document)
+    // Unless the user has moved on. The pasted or captured response stays as it was.
+    if (attempt && window.document.getElementById(id)) openSentExchange(document.store.getState(), attempt)
+  }
+  const onSend = isRequest ? () => void send() : undefined
   return (
     <ShownBytesProvider value={shown}>
       <FramePane
         headId={id}
-        head={<FrameHead {...{ id, shown, isGuess, partner, isListed }} />}
-        notes={notes}
+        head={<FrameHead {...{ id, shown, isGuess, partner, isListed, onSend }} />}
+        notes={
+          <>
+            {onSend && <BrokerBar request={document} onSend={onSend} />}
+            {notes}
+          </>
+        }
         treeTools={
           <>
             <Menu label="Compare" name={`Compare ${title} with`} Open={CompareMenu} />
@@ -49,13 +66,15 @@ export function PastedFrame({ shown, isGuess, partner, notes, isListed = false }
 
 interface FrameHeadProps extends PastedFrameProps {
   readonly id: string
+  readonly onSend: (() => void) | undefined
 }
 
 /** What it is, how much of it decodes, and what can be done with it as a whole. */
-function FrameHead({ id, shown: { document, title }, isGuess, partner, isListed }: FrameHeadProps) {
+function FrameHead({ id, shown: { document, title }, isGuess, partner, isListed, onSend }: FrameHeadProps) {
   const state = useDocument(document, (now) => now)
   const { bytes, layout, spec } = state
   const { canUndo, canRedo } = useStore(document.history.store)
+  const hasBroker = useBroker(({ isEnabled }) => isEnabled)
   const lost = layout.problems.length === 0 ? 0 : undecodedBytes(layout)
   return (
     <>
@@ -66,6 +85,7 @@ function FrameHead({ id, shown: { document, title }, isGuess, partner, isListed 
       />
       {isGuess && <span className="exchange-guess">best guess</span>}
       <span className="pane-tools" role="group" aria-label="Edits">
+        {onSend && hasBroker && <SendButton onSend={onSend} />}
         {hasSecrets(layout) && <SecretsButton />}
         <IconButton icon="undo" label="Undo" disabled={!canUndo} onClick={() => document.undo()} />
         <IconButton icon="redo" label="Redo" disabled={!canRedo} onClick={() => document.redo()} />

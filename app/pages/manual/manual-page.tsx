@@ -3,7 +3,7 @@ import { Article } from '../../shell/article/article.tsx'
 import type { Visit } from '../../shell/router.ts'
 import type { ArticleInfo } from '../../text/reference/articles.ts'
 
-const FIRST_PAGES = ['', 'site', 'cli', 'tap', 'library']
+const FIRST_PAGES = ['', 'site', 'cli', 'send', 'tap', 'library']
 const rank = ({ id }: ArticleInfo): number => (FIRST_PAGES.includes(id) ? FIRST_PAGES.indexOf(id) : FIRST_PAGES.length)
 
 export const MANUAL = Object.values(

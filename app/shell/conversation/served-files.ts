@@ -2,10 +2,9 @@
 import { keptDocuments } from '../kept.ts'
 import { pasteStore } from '../paste/paste-store.ts'
 import { take } from '../paste/take.ts'
-import { rootUrl } from '../root-url.ts'
 import type { Visit } from '../router.ts'
 import { rememberFiles } from './kept-files.ts'
-import { tapSecret } from './tap-secret.ts'
+import { fetchFromCli } from './tap-secret.ts'
 
 /** Which view shows the files, and the visit to give it. */
 export interface ServedView {
@@ -14,8 +13,6 @@ export interface ServedView {
 }
 
 const ERRORS = {
-  token: 'The token is missing or from an earlier run. Open the full URL that wirescope serve printed.',
-  server: 'wirescope serve is not running here. Start it, and open the URL that it prints.',
   transfer: 'The transfer stopped, or the browser has no room for the file. Reload, or drop the file on this page.',
   size: 'The file is empty or too large for the page. Try wirescope frames.',
 }
@@ -43,17 +40,12 @@ export async function openServedFiles(visit: Visit, signal: AbortSignal): Promis
 }
 
 async function fetchFiles(signal: AbortSignal): Promise<File[]> {
-  // Encoded because fetch() throws on a mistyped token that is not Latin-1.
-  const headers = { 'x-wirescope-secret': encodeURIComponent(tapSecret()) }
   const get = async (path: string): Promise<Blob> => {
-    const response = await fetch(new URL(path, rootUrl), { headers, signal }).catch(() => undefined)
-    if (response?.status === 403) throw new Error(ERRORS.token)
-    if (response?.status === 500) throw new Error(`${await response.text()}.`)
-    if (!response?.ok) throw new Error(ERRORS.server)
+    const response = await fetchFromCli(path, { signal })
     return response.blob().catch(() => Promise.reject(new Error(ERRORS.transfer)))
   }
-  const names = JSON.parse(await (await get('live/files')).text()) as string[]
+  const names = JSON.parse(await (await get('files')).text()) as string[]
   const files: File[] = []
-  for (const [index, name] of names.entries()) files.push(new File([await get(`live/files/${index}`)], name))
+  for (const [index, name] of names.entries()) files.push(new File([await get(`files/${index}`)], name))
   return files
 }

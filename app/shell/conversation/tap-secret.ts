@@ -2,6 +2,7 @@
  * The token of `wirescope tap` or `serve`. The URL that the CLI prints has it in the fragment. It leaves the address at once, so
  * that nobody copies it along, and stays in this tab for a reload.
  */
+import { rootUrl } from '../root-url.ts'
 
 const KEY = 'wirescope.tap'
 let known = ''
@@ -17,4 +18,16 @@ export function tapSecret(): string {
   }
   if (found !== null) history.replaceState(history.state, '', location.pathname + location.search)
   return known
+}
+
+/** Calls a route of `wirescope serve` or `tap` with the token. Rejects with a message for the user. */
+export async function fetchFromCli(route: string, init: RequestInit = {}): Promise<Response> {
+  // Encoded because fetch() throws on a mistyped token that is not Latin-1.
+  const headers = { 'x-wirescope-secret': encodeURIComponent(tapSecret()) }
+  const response = await fetch(new URL(`live/${route}`, rootUrl), { ...init, headers }).catch(() => undefined)
+  if (response?.status === 403)
+    throw new Error('The token is missing or from an earlier run. Open the full URL that wirescope serve printed.')
+  if (response?.status === 500) throw new Error((await response.text()).replace(/\.?$/, '.'))
+  if (!response?.ok) throw new Error('wirescope serve is not running here. Start it, and open the URL that it prints.')
+  return response
 }

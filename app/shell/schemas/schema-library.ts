@@ -6,9 +6,8 @@ import { loadSchemas, type SchemaBinding, type SchemaFile, utf8Decode } from '..
 import { schemaStore } from '../../document/schema-store.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
-import { tapSecret } from '../conversation/tap-secret.ts'
+import { fetchFromCli } from '../conversation/tap-secret.ts'
 import { decodeFragment } from '../../document/link-fragment.ts'
-import { rootUrl } from '../root-url.ts'
 import {
   EMPTY_SET,
   parseSchemaSet,
@@ -103,9 +102,8 @@ export function borrowFromLink(fragment: string): Promise<void> {
 
 /** Takes the schemas of `wirescope serve` or `tap`. If that is not running, the page says so when it asks for frames. */
 export async function borrowFromCli(previous = ''): Promise<void> {
-  const headers = { 'x-wirescope-secret': encodeURIComponent(tapSecret()) }
-  const json = await fetch(new URL('live/schemas', rootUrl), { headers })
-    .then((response) => (response.ok ? response.text() : previous))
+  const json = await fetchFromCli('schemas')
+    .then((response) => response.text())
     .catch(() => previous)
   const set = parseSchemaSet(json)
   if (!set) return compile()

@@ -1,15 +1,18 @@
 /** One line of text for a number, a text or a uuid, and beside it the names that the value may have. */
-import { useState } from 'react'
+import { useState, type KeyboardEvent } from 'react'
 import {
   base64UrlEncode,
   bitsOf,
+  entityTypeOf,
   meaningsOf,
+  plural,
   utf8Encode,
+  type Cluster,
   type MeaningChoice,
   type NodeShape,
   type Value,
-  plural,
 } from '../../../codec/index.ts'
+import { useBroker } from '../../document/broker-store.ts'
 import { layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { BitSwitches } from './bit-switches.tsx'
 import { DraftField } from './draft-field.tsx'
@@ -36,7 +39,7 @@ const asText = (value: Value): string => (typeof value === 'object' ? '' : Strin
 /** A value by its name in either case of letters, or what the text means by itself. */
 function parseNamed(code: NodeShape['code'], choices: readonly MeaningChoice[], text: string): Parsed {
   const typed = plain(text)
-  const named = choices.find(({ name }) => plain(name) === typed)
+  const named = choices.find(({ name }) => name === text) ?? choices.find(({ name }) => plain(name) === typed)
   return named === undefined ? parseText(code, text) : { value: named.value }
 }
 
@@ -46,6 +49,27 @@ const plain = (name: string): string =>
     .toLowerCase()
     .replaceAll(/[\s_-]+/g, ' ')
 
+/** The cluster's topics, for a field that names one. */
+function topicChoices(
+  topics: Cluster['topics'] | undefined,
+  entityType: string | undefined,
+): MeaningChoice[] | undefined {
+  if (entityType !== 'topicName' && entityType !== 'topicId') return undefined
+  return topics?.flatMap(({ name, topicId }) => {
+    const value = entityType === 'topicName' ? name : topicId
+    return value === undefined ? [] : [{ name, value }]
+  })
+}
+
+/** Tab goes on to the next field, so the list of names needs a key of its own. */
+function openChoices(event: KeyboardEvent): void {
+  const list = event.currentTarget.querySelector('select')
+  if (!list || event.target === list || !event.altKey || event.key !== 'ArrowDown') return
+  event.preventDefault()
+  event.stopPropagation()
+  list.focus()
+}
+
 /** The input, the names or bits of its value, and what it amounts to or why it does not fit. */
 export function LineEditor({ shape, path, label, value }: LineEditorProps) {
   const { code, field, role } = shape
@@ -54,7 +78,9 @@ export function LineEditor({ shape, path, label, value }: LineEditorProps) {
   const row = layout.row(path)
   // The names come with the words.
   const ready = row >= 0
-  const choices = ready ? (meaningsOf(layout, row)?.values ?? []) : []
+  const topics = useBroker(({ cluster }) => cluster?.topics)
+  const ownTopics = ready ? topicChoices(topics, entityTypeOf(layout, row)) : undefined
+  const choices = ready ? (ownTopics ?? meaningsOf(layout, row)?.values ?? []) : []
   const bits = ready ? bitsOf(layout, row) : undefined
   const tagged = role === 'field' && field !== undefined && field.tag >= 0
   const textual = TEXTUAL.has(code)
@@ -73,7 +99,7 @@ export function LineEditor({ shape, path, label, value }: LineEditorProps) {
   const [long, setLong] = useState(textual && part.value.length > ONE_LINE)
   if (!long && textual && /[\n\r]/.test(draft.text)) setLong(true)
   return (
-    <span className="editor">
+    <span className="editor" onKeyDown={openChoices}>
       <DraftField
         long={long}
         draft={draft}
@@ -88,6 +114,7 @@ export function LineEditor({ shape, path, label, value }: LineEditorProps) {
             label={label}
             value={value}
             choices={choices}
+            unnamed={ownTopics ? 'Choose a topic' : 'no name'}
             onChoose={(chosen) => draft.change(asText(chosen))}
           />
         )}

@@ -7,11 +7,13 @@ interface NamedValueProps {
   readonly label: string
   readonly value: Value
   readonly choices: readonly MeaningChoice[]
+  /** What the list shows for any other value. */
+  readonly unnamed: string
   readonly onChoose: (value: Value) => void
 }
 
 /** One choice. A value without a name does not change. */
-export function NamedValue({ path, label, value, choices, onChoose }: NamedValueProps) {
+export function NamedValue({ path, label, value, choices, unnamed, onChoose }: NamedValueProps) {
   if (typeof value !== 'number' && typeof value !== 'bigint' && typeof value !== 'string') return null
   // A text that is its own name is not repeated.
   const options = choices.map((choice) => ({
@@ -26,7 +28,7 @@ export function NamedValue({ path, label, value, choices, onChoose }: NamedValue
       options={options}
       onChoose={onChoose}
       first={false}
-      unnamed="no name"
+      unnamed={unnamed}
     />
   )
 }

@@ -1,10 +1,19 @@
 /** What to do until the first frame comes: the address for the client, and commands that send something. */
 import { visibleText } from '../../../../codec/index.ts'
-import { Button } from '../../../ui/button.tsx'
-import { copyAndSay } from '../../../ui/copy-text.ts'
+import { useBroker } from '../../../document/broker-store.ts'
+import { CopiedLine } from '../../../ui/copied-line.tsx'
 import type { TapState } from '../../../workers/conversation/types.ts'
 
 export function FirstFrames({ tap: { address, brokers } }: { readonly tap: TapState }) {
+  if (useBroker((broker) => broker.isEnabled))
+    return (
+      <div className="first-frames">
+        <h2>Nothing sent yet</h2>
+        <p>
+          Open a request, such as <a href="api/Metadata/">Metadata</a>, and press Send. Every exchange is listed here.
+        </p>
+      </div>
+    )
   const examples = [
     { name: 'kcat', command: `kcat -L -b ${address}` },
     { name: 'Apache Kafka', command: `kafka-topics.sh --bootstrap-server ${address} --list` },
@@ -16,22 +25,11 @@ export function FirstFrames({ tap: { address, brokers } }: { readonly tap: TapSt
         Set a client’s bootstrap.servers to this address. The tap forwards its traffic to{' '}
         {visibleText(brokers.join(', '))} and shows it here.
       </p>
-      <Copied what="The address" text={address} />
+      <CopiedLine what="The address" text={address} />
       <p>Or try a command that lists the topics:</p>
       {examples.map(({ name, command }) => (
-        <Copied key={name} what={`The command for ${name}`} text={command} />
+        <CopiedLine key={name} what={`The command for ${name}`} text={command} />
       ))}
-    </div>
-  )
-}
-
-function Copied({ what, text }: { readonly what: string; readonly text: string }) {
-  return (
-    <div className="copied-line">
-      <code>{visibleText(text)}</code>
-      <Button look="line" aria-label={`Copy ${what.toLowerCase()}`} onClick={() => void copyAndSay(what, text)}>
-        Copy
-      </Button>
     </div>
   )
 }

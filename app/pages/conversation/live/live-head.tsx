@@ -1,6 +1,7 @@
 /** The head of the list of live traffic: where it comes from, whether it goes on, and what can be done about it. */
 import { useEffect, useRef } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
+import { useBroker } from '../../../document/broker-store.ts'
 import { useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { numberText } from '../../../ui/number-text.ts'
@@ -18,10 +19,9 @@ interface LiveHeadProps {
 
 /** What is said of a tap that gives no more frames. */
 const ENDS: Readonly<Partial<Record<TapState['status'], string>>> = {
-  ended: 'The tap has ended. The frames received so far stay here.',
-  away: 'The tap still does not respond. The frames received so far stay here.',
-  refused:
-    'The tap was restarted with a new secret: open the URL that it printed. The frames received so far stay here.',
+  ended: 'has ended. The frames received so far stay here.',
+  away: 'still does not respond. The frames received so far stay here.',
+  refused: 'was restarted with a new secret: open the URL that it printed. The frames received so far stay here.',
 }
 
 export function LiveHead({ state, tap }: LiveHeadProps) {
@@ -32,6 +32,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
   useEffect(() => {
     if (document.activeElement === document.body) title.current?.focus({ preventScroll: true })
   }, [])
+  const server = useBroker(({ isEnabled }) => (isEnabled ? 'server' : 'tap'))
   const end = ENDS[status]
   const isOpen = status === 'open'
   const isRunning = isOpen && !isPaused
@@ -62,7 +63,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
             </Button>
           )}
           <Button
-            title="Discard all frames, here and in the tap"
+            title={`Discard all frames, here and in the ${server}`}
             onClick={() => {
               conversation.clear()
               focusList()
@@ -75,7 +76,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
       </header>
       {end !== undefined && (
         <p className="list-note live-end">
-          {end}
+          The {server} {end}
           <Button
             look="line"
             onClick={() => {

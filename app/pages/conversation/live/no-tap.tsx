@@ -1,25 +1,27 @@
 /** The page of live traffic where no tap gives any. */
+import { useBroker } from '../../../document/broker-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import type { TapState } from '../../../workers/conversation/types.ts'
 import { connectAgain } from './connect.ts'
 
 export function NoTap({ status }: Pick<TapState, 'status'>) {
+  const command = useBroker(({ isEnabled }) => (isEnabled ? 'serve' : 'tap'))
   return (
     <main id="main" className="missing-file" tabIndex={-1} data-page="conversation">
       {status === 'refused' ? (
         <>
           <h1 tabIndex={-1}>The secret is missing or wrong</h1>
           <p>
-            <code>wirescope tap</code> prints a URL with a secret, so that nobody else can see the frames. The secret
-            can change when the tap restarts: open the URL that it printed last.
+            <code>wirescope {command}</code> prints a URL with a secret, so that nobody else can see the frames. The
+            secret can change when it restarts: open the URL that it printed last.
           </p>
         </>
       ) : (
         <>
-          <h1 tabIndex={-1}>No tap is running here</h1>
+          <h1 tabIndex={-1}>No {command === 'tap' ? 'tap' : 'server'} is running here</h1>
           <p>
-            Live traffic comes from <code>wirescope tap</code>, which also serves this page. If it has ended, start it
-            again and open the URL that it prints.
+            Live traffic comes from <code>wirescope {command}</code>, which also serves this page. If it has ended,
+            start it again and open the URL that it prints.
           </p>
         </>
       )}

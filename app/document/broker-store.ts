@@ -1,0 +1,38 @@
+/** The cluster behind `wirescope serve --broker`, and what this tab has sent to it. */
+import { useStore } from 'zustand'
+import { createStore } from 'zustand/vanilla'
+import type { Cluster, SendResult } from '../../codec/index.ts'
+import type { ByteDocument } from './byte-document.ts'
+
+export interface Attempt {
+  /** The request as it was sent. */
+  readonly bytes: Uint8Array
+  readonly cancel: () => void
+  /** Undefined while it is pending. */
+  readonly result?: SendResult
+}
+
+interface BrokerState {
+  /** False on the static site. */
+  readonly isEnabled: boolean
+  readonly cluster?: Cluster
+  readonly isLoading: boolean
+  /** Why the CLI did not give the cluster. */
+  readonly failure?: string | undefined
+  /** Where requests go; undefined for the given broker. */
+  readonly nodeId?: number | undefined
+  /** The last one of each request. */
+  readonly attempts: ReadonlyMap<ByteDocument, Attempt>
+}
+
+export const brokerStore = createStore<BrokerState>()(() => ({
+  isEnabled: false,
+  isLoading: false,
+  attempts: new Map(),
+}))
+
+export const useBroker = <T>(pick: (state: BrokerState) => T): T => useStore(brokerStore, pick)
+
+export function setAttempt(request: ByteDocument, attempt: Attempt): void {
+  brokerStore.setState(({ attempts }) => ({ attempts: new Map(attempts).set(request, attempt) }))
+}

@@ -1,0 +1,90 @@
+/** Send, against a scripted broker. scripts/kafka/send.test.ts does it against the real one. */
+import { readFile } from 'node:fs/promises'
+import { test as base, expect, type Page } from '@playwright/test'
+import { requestOf, type ScriptedBroker, startScriptedBroker, TOPIC_ID } from '../cli/send/scripted-broker.ts'
+import { graveFindings } from './support/axe.ts'
+import { startCli } from './support/start-cli.ts'
+import { expectValue, hex, openApi, row, type } from './support/workbench.ts'
+
+const status = (page: Page) => page.getByRole('region', { name: 'Broker' }).getByRole('status')
+const sendButton = (page: Page) => page.getByRole('button', { name: 'Send', exact: true })
+const origin = (page: Page) => page.locator('.response-origin')
+const go = (page: Page, path: string) => page.goto(new URL(path, page.url()).href)
+
+const test = base.extend<{ broker: ScriptedBroker }>({
+  broker: async ({ page }, provide) => {
+    const broker = await startScriptedBroker()
+    const { child, url } = await startCli(['serve', '--broker', broker.address])
+    await page.goto(url.href)
+    await expect(status(page)).toContainText('This broker supports ApiVersions v0-')
+    await provide(broker)
+    child.kill()
+    await broker.close()
+  },
+})
+
+test('the static site shows the command', async ({ page }) => {
+  await openApi(page, 'Metadata')
+  await sendButton(page).click()
+  await expect(page.getByRole('dialog')).toContainText('wirescope serve --broker localhost:9092 --open')
+})
+
+test('edits, sends, follows the leader and saves the conversation', async ({ page, broker }) => {
+  expect(page.url()).not.toContain('secret')
+  const lookups = broker.lookups.length
+  await go(page, '/api/Fetch/?v=13&values=example')
+  await expect(page.getByRole('radio', { name: /not supported by this broker/ }).first()).toHaveText('13')
+  await row(page, 'request', 'body.Topics[0].TopicId').click()
+  await row(page, 'request', 'body.Topics[0].TopicId').getByRole('combobox').waitFor()
+  await row(page, 'request', 'body.Topics[0].TopicId').getByRole('textbox').press('Alt+ArrowDown')
+  await page.keyboard.press('ArrowDown')
+  await expectValue(page, 'request', 'body.Topics[0].TopicId', TOPIC_ID)
+  await type(page, 'request', 'body.MaxWaitMs', '12x')
+  await page.keyboard.press('Control+Enter')
+  await expect(page.getByText('Not sent: this value does not fit').first()).toBeVisible()
+  expect([broker.received, broker.lookups.length]).toEqual([[], lookups])
+
+  broker.respond = () => ({ responses: [{ topicId: TOPIC_ID, partitions: [{ errorCode: 6 }] }] })
+  await page.keyboard.press('Backspace')
+  await page.keyboard.press('Control+Enter')
+  await expect(status(page)).toContainText('The leader of invoices-0 is node 7')
+  expect(broker.received.map((bytes) => bytes.toString('hex'))).toEqual([await hex(page, 'request')])
+  expect(await graveFindings(page)).toEqual([])
+
+  broker.respond = () => ({ throttleTimeMs: 77 })
+  await page.getByRole('button', { name: 'Send to node 7' }).click()
+  await expectValue(page, 'response', 'body.ThrottleTimeMs', '77')
+  await expect(origin(page)).toHaveText(/^Real · [\d.]+ m?s$/)
+  await type(page, 'response', 'body.ThrottleTimeMs', '1')
+  await expect(origin(page)).toHaveText('Edited')
+
+  await page.getByRole('link', { name: 'Conversation' }).click()
+  await expect(page.getByRole('tab', { name: /Exchanges/ })).toContainText('2')
+  await page.getByRole('button', { name: /^Save/ }).click()
+  const download = page.waitForEvent('download')
+  await page
+    .getByRole('menuitem', { name: /JSON Lines/ })
+    .first()
+    .click()
+  expect((await readFile(await (await download).path(), 'utf8')).match(/"dir":/g)).toHaveLength(4)
+})
+
+test('sends a pasted request on a phone, cancels, and is refused a write', async ({ page, broker }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  const request = requestOf('DescribeGroups', 5, { groups: ['billing'] })
+  await go(page, `/#hex=${request.toString('hex')}`)
+  broker.respond = () => undefined
+  await sendButton(page).dblclick()
+  await expect.poll(() => broker.received).toEqual([request])
+  await page.getByRole('button', { name: 'Cancel' }).click()
+  await expect(status(page)).toContainText('Cancelled')
+  broker.respond = () => ({})
+  await sendButton(page).click()
+  await expect(origin(page)).toContainText('Real')
+  await expect(origin(page)).toBeVisible()
+
+  await go(page, '/api/DeleteTopics/')
+  await sendButton(page).click()
+  await expect(status(page)).toContainText('needs --allow-writes')
+  expect(broker.received).toEqual([request, request])
+})
