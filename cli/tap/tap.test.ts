@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { Readable } from 'node:stream'
 import { gunzipSync } from 'node:zlib'
 import { afterEach, describe, expect, it } from 'vitest'
 import { encodeFrame, FrameList, readConversation } from '../../codec/index.ts'
@@ -180,8 +181,8 @@ it('refuses a key that does not match the certificate', async () => {
     cert: TEST_CERTIFICATE,
     key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
   }
-  const read = (name?: string) => Promise.resolve(Buffer.from(files[name!]!))
-  const { status, notes } = await runWith(['tap', 'kafka-1:9092', '--cert', 'cert', '--key', 'key'], '', { read })
+  const chunks = (name?: string) => Readable.from([Buffer.from(files[name!]!)])
+  const { status, notes } = await runWith(['tap', 'kafka-1:9092', '--cert', 'cert', '--key', 'key'], '', { chunks })
   expect(status).toBe(2)
   expect(notes).toContain('does not match the certificate')
 })
