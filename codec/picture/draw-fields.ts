@@ -1,4 +1,5 @@
 /** The figure: each field is a column of its name, its bytes and its value. The columns wrap like words. */
+import { BRACKET, drawBrackets } from './brackets.ts'
 import { type Colours, coloursOf, type RegionColours } from './colours.ts'
 import { fittingText, MONO, textWidth, type Area, type Shape, type Text } from './shapes.ts'
 import type { ShownPart } from './shown-parts.ts'
@@ -18,7 +19,6 @@ const GAP = { x: 8, y: 18 }
 /** Lines of bytes that a field has; the rest is left out. */
 const MOST_LINES = 4
 const DENSE = { maxBytes: 8, gap: 4 }
-const BRACKET = { pitch: 9, arm: 6, stroke: 1.5, labelHeight: 16 }
 
 /** Draws the parts from the top of the area on; returns where they end. */
 export function drawFields(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: Shape[]): number {
@@ -86,15 +86,9 @@ function drawColumn(column: Column, left: number, y: number, colours: Colours, s
   shapes.push({ x, y: bottom, width: boxWidth, height: UNDERLINE, fill: part.isHighlighted ? colours.ink : inks.line })
   text(value, VALUE, bottom + UNDERLINE + 15, colours.dim)
   const end = bottom + UNDERLINE + VALUE_HEIGHT
-  const { pitch, arm, stroke } = BRACKET
-  const bracket = (from: number, stem: number, fill: string): void => {
-    shapes.push({ x: from + stem, y, width: stroke, height: end - y, fill })
-    for (const armTop of [y, end - stroke]) shapes.push({ x: from, y: armTop, width: arm, height: stroke, fill })
-  }
-  opens.forEach((region, i) => bracket(left + i * pitch, 0, colours.regions[region].line))
-  closes.forEach((region, i) =>
-    bracket(left + width - arm - (closes.length - 1 - i) * pitch, arm - stroke, colours.regions[region].line),
-  )
+  const box = { x: left, y, width, height: end - y }
+  const fillsOf = (regions: typeof opens): string[] => regions.map((region) => colours.regions[region].line)
+  shapes.push(...drawBrackets('left', fillsOf(opens), box), ...drawBrackets('right', fillsOf(closes), box))
   return end
 }
 

@@ -134,7 +134,8 @@ function valueOf(layout: Layout, row: number, showSecrets: boolean): string {
   const text = label.encoding === undefined ? label.text : `${label.text} (${label.encoding})`
   const meaning = valueWords(layout, row)?.name ?? ''
   const date = DATE.exec(meaning)
-  if (date) return `${date[1]!} ${date[2]!}`
+  // A timestamp delta holds only a difference, so a date alone would contradict its bytes.
+  if (date) return label.encoding === undefined ? `${date[1]!} ${date[2]!}` : `${text}, ${date[2]!}`
   const words = meaning.length > MOST_LETTERS ? (NAME.exec(meaning)?.[0] ?? '') : meaning
   return words === '' || text.includes(words) ? text : `${text}, ${words}`
 }

@@ -29,9 +29,9 @@ export interface PictureOptions {
   readonly width?: number
   /** Scales the picture to fill a 16:9 slide, by default 1920 pixels wide. */
   readonly slide?: boolean
-  /** Names the colours that the picture uses. */
+  /** Names the colours that the picture uses. The default on a slide. */
   readonly legend?: boolean
-  /** Brackets around headers, structs, batches and records, in the look `fields`. */
+  /** Brackets around headers, structs, batches and records. The default on a slide. */
   readonly brackets?: boolean
   /** Dims the fields outside these bytes. */
   readonly highlight?: Range
@@ -57,7 +57,7 @@ export function framePicture(layout: Layout, options: PictureOptions = {}): Pict
   const colours = COLOURS[theme === 'both' ? 'light' : theme]
   const range = options.range ?? { start: 0, end: layout.bytes.length }
   let parts = shownParts(layout, range, showSecrets, options.secrets)
-  if (options.brackets) parts = addBrackets(layout, parts)
+  if (options.brackets ?? options.slide) parts = addBrackets(layout, parts)
   if (highlight)
     parts = parts.map((part) => ({ ...part, isHighlighted: part.start < highlight.end && part.end > highlight.start }))
   const title = visibleText(caption.trim())
@@ -77,6 +77,7 @@ function drawContent(parts: readonly ShownPart[], colours: Colours, title: strin
     top: MARGIN,
     width: width - 2 * MARGIN,
     isDense: slide && parts.length > MAX_ROOMY_PARTS,
+    hasPanels: slide,
   }
   const shapes: Shape[] = []
   let bottom = (look === 'fields' ? drawFields : drawDiagram)(parts, colours, area, shapes)
@@ -85,7 +86,7 @@ function drawContent(parts: readonly ShownPart[], colours: Colours, title: strin
     width = Math.ceil(Math.min(width, Math.max(LEAST_WIDTH, needed + 2 * MARGIN)))
     area.width = width - 2 * MARGIN
   }
-  if (options.legend) bottom = drawLegend(parts, colours, { ...area, top: bottom + 10 }, shapes)
+  if (options.legend ?? slide) bottom = drawLegend(parts, colours, { ...area, top: bottom + 10 }, shapes)
   if (title !== '') {
     bottom += 14
     shapes.push({ x: MARGIN, y: bottom, width: area.width, height: 1, fill: colours.rule })

@@ -20,6 +20,8 @@ export interface Area {
   readonly width: number
   /** Saves height: array elements share lines, and long fields are truncated. */
   readonly isDense?: boolean
+  /** A diagram continues in further panels to the right, as many as fit. */
+  readonly hasPanels?: boolean
 }
 
 export interface Box {

@@ -67,6 +67,13 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
   const [flags, setFlags] = useState({ slide: false, legend: false, brackets: false, transparent: false })
   const [width, setWidth] = useState('')
   const [highlighted, setHighlighted] = useState(-1)
+  // Caption and highlight belong to one frame. The other settings stay for the next slide.
+  const [previous, setPrevious] = useState(subject)
+  if (previous !== subject) {
+    setPrevious(subject)
+    setCaption(subject.caption)
+    setHighlighted(-1)
+  }
   const fields = useMemo(() => frameParts(layout, part), [layout, part])
   const highlight = fields[highlighted]
   const chooseSize = (size: string): void => {
@@ -105,7 +112,7 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
         <Segmented label="Picture theme" options={THEMES} value={theme} onChange={setTheme} />
       </div>
       <div className="share-choices share-options">
-        {SWITCHES.filter(([flag]) => flag !== 'brackets' || look === 'fields').map(([flag, label]) => (
+        {SWITCHES.map(([flag, label]) => (
           <label key={flag}>
             <input
               type="checkbox"

@@ -57,7 +57,7 @@ export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
         <LinkPanel link={link(showSecrets)} showSecrets={showSecrets} frames={subjects.filter(({ part }) => !part)} />
       )}
       {way === 'embed' && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
-      {way === 'picture' && <PicturePanel key={chosen} subject={subject} />}
+      {way === 'picture' && <PicturePanel subject={subject} />}
       {way === 'present' && <Presentation key={chosen} subject={subject} />}
     </Dialog>
   )
