@@ -1,11 +1,10 @@
 /** One frame or one field in the page of somebody else, with a link back. */
 import { useLayoutEffect, type ComponentType, type ReactNode } from 'react'
 import { captionFor } from '../../../codec/index.ts'
-import { bytesInAddress } from '../../shell/link/bytes-in-address.ts'
+import { siteHrefOfEmbed } from '../../shell/share/shared-frame.ts'
 import { LoadFailure } from '../../ui/load-code.ts'
-import { EmbedFigure } from '../../viewer/figure/embed-figure.tsx'
+import { EmbedFigure, EmbedFooter } from '../../viewer/figure/embed-figure.tsx'
 import { embeddedFrame, type EmbeddedFrame } from './embedded-frame.ts'
-import './embed.css'
 
 interface EmbedProps {
   /** Called when the page takes input. */
@@ -38,15 +37,7 @@ function Embed({ layout, spec, row, bytes, onDrawn }: EmbeddedFrame & EmbedProps
   )
 }
 
-/** The page of the site that shows the same, with a field selected. */
-function siteHref(path?: string): string {
-  const url = new URL(window.location.href)
-  url.searchParams.delete('embed')
-  url.searchParams.delete('bytes')
-  if (path !== undefined) url.searchParams.set('at', path)
-  if (bytesInAddress(url.hash)) url.search = '?paste'
-  return url.href
-}
+const siteHref = (path?: string): string => siteHrefOfEmbed(window.location.href, path)
 
 interface FrameProps extends EmbedProps {
   /** What is shown, or why nothing is. */
@@ -63,12 +54,9 @@ function Frame({ title, children, onDrawn }: FrameProps) {
   return (
     <main className="embed">
       {children}
-      <footer>
+      <EmbedFooter href={siteHref()}>
         <h1>{title}</h1>
-        <a href={siteHref()} target="_blank" rel="noopener">
-          Open in Wirescope
-        </a>
-      </footer>
+      </EmbedFooter>
     </main>
   )
 }

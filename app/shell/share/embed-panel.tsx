@@ -2,10 +2,10 @@
 import { framePicture } from '../../../codec/index.ts'
 import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
-import { EmbedFigure } from '../../viewer/figure/embed-figure.tsx'
+import { EmbedFigure, EmbedFooter } from '../../viewer/figure/embed-figure.tsx'
 import { CopyField, MOST_CHARACTERS } from './copy-field.tsx'
 import { describeSchemas } from './link-panel.tsx'
-import { embedHref, type Shared } from './shared-frame.ts'
+import { embedHref, siteHrefOfEmbed, type Shared } from './shared-frame.ts'
 
 /** A picture of this width has at least as many rows as an embed of 640 pixels, the width that most texts leave. */
 const WIDTH = 700
@@ -26,6 +26,7 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared;
   const { height } = framePicture(layout, { width: WIDTH, ...(part && { range: part }) })
   const isField = part !== undefined && part.row >= 0 && layout.isLeaf(part.row)
   const size = Math.min(MOST_HEIGHT, Math.ceil(height * ROWS) + FOOT + (isField ? EXPLANATION : 0))
+  const siteHref = siteHrefOfEmbed(href)
   const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;')
   return (
     <>
@@ -35,16 +36,6 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared;
           Preview in a new tab
         </a>
       </p>
-      <div className="share-preview share-embed" role="region" aria-label="Preview">
-        <EmbedFigure
-          layout={layout}
-          range={part}
-          row={part?.row ?? -1}
-          secrets={documentSecrets(subject.state, layout)}
-          hrefOf={() => href}
-        />
-        <p className="share-note">{caption}</p>
-      </div>
       <CopyField
         label="Code"
         frames={[subject]}
@@ -54,6 +45,20 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared;
       {href.length > MOST_CHARACTERS && (
         <p className="share-note">Some programs truncate URLs of more than 8,000 characters. Use a picture there.</p>
       )}
+      <div className="share-preview share-embed" style={{ height: size }} role="region" aria-label="Preview">
+        <div className="embed">
+          <EmbedFigure
+            layout={layout}
+            range={part}
+            row={part?.row ?? -1}
+            secrets={documentSecrets(subject.state, layout)}
+            hrefOf={() => siteHref}
+          />
+          <EmbedFooter href={siteHref}>
+            <p>{caption}</p>
+          </EmbedFooter>
+        </div>
+      </div>
     </>
   )
 }

@@ -17,6 +17,7 @@ import { sharedBytes } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutShown, layoutWith, type ShownBytes } from '../../document/shown-bytes.ts'
 import { bytesHref, fileNameOf, partOfFrame, type SelectedPart } from '../../viewer/copy/copy-forms.ts'
+import { bytesInAddress } from '../link/bytes-in-address.ts'
 import { encodeLink } from '../link/link.ts'
 import { LINK_LIMIT } from '../../document/link-fragment.ts'
 import { isWhole } from '../open-exchange.ts'
@@ -86,6 +87,16 @@ export function embedHref({ state, layout, part }: Shared, showSecrets: boolean)
     formats: [...formats].map(([path, format]) => ({ side, path, format })),
   })
   return omitted === undefined ? wholeAddress(apiHref(api.name, `${search}${range}&embed`)) + hash : undefined
+}
+
+/** The page of the site that shows the same as an embed, with a field selected. */
+export function siteHrefOfEmbed(href: string, path?: string): string {
+  const url = new URL(href)
+  url.searchParams.delete('embed')
+  url.searchParams.delete('bytes')
+  if (path !== undefined) url.searchParams.set('at', path)
+  if (bytesInAddress(url.hash)) url.search = '?paste'
+  return url.href
 }
 
 /** A file that the page opens again: lines that name API and version, or only bytes where these are not known. */

@@ -1,8 +1,9 @@
-/** What an embed shows above its caption. The share dialog previews it. */
-import { useState } from 'react'
+/** What an embed shows. The share dialog previews it with the same parts, because the CLI's server forbids iframes. */
+import { useState, type ReactNode } from 'react'
 import { bySeverity, formatProblem, frameParts, isBroken, type Layout, type Range } from '../../../codec/index.ts'
 import { Legend } from '../legend.tsx'
 import { FigureFields } from './figure-fields.tsx'
+import './embed-figure.css'
 
 interface EmbedFigureProps {
   readonly layout: Layout
@@ -22,5 +23,17 @@ export function EmbedFigure({ layout, range, row, ...fields }: EmbedFigureProps)
       <Legend />
       {problem && <p className="embed-problem bad-news">{formatProblem(problem)}</p>}
     </>
+  )
+}
+
+/** The caption, and the link back to the site. */
+export function EmbedFooter({ href, children }: { readonly href: string; readonly children: ReactNode }) {
+  return (
+    <footer className="embed-footer">
+      {children}
+      <a href={href} target="_blank" rel="noopener">
+        Open in Wirescope
+      </a>
+    </footer>
   )
 }
