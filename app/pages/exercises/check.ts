@@ -6,11 +6,15 @@ import {
   formatRootCause,
   hexEncode,
   isBroken,
+  isInputProblem,
   labelValue,
   openAllCompressed,
+  parseInput,
   quotedText,
   utf8Decode,
+  type Diagnosis,
   type Layout,
+  type Problem,
 } from '../../../codec/index.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 import type { Exercise } from './exercises.ts'
@@ -20,33 +24,65 @@ const SIZE_BYTES = 4
 /** Brokers respond with INVALID_REQUEST to any other software name or version (KIP-511). */
 const SOFTWARE = /^[a-z\d]([a-z\d.-]*[a-z\d])?$/i
 
-/** The frame with the typed hex in its gap; null if the text is not hex. */
-export function buildFrame({ around }: Exercise, text: string): Uint8Array | null {
-  if (!around) return parseTypedHex(text)
-  const message = parseTypedHex(`${around[0]} ${text} ${around[1]}`)
-  return message && Uint8Array.from([...encodeScalar('int32', message.length), ...message])
+/** Mistyped hex also fits these forms, but would turn into other bytes. */
+const AMBIGUOUS_FORM = /^base64|^decimal|text$/
+
+/** Hex with optional comments, or a dump or literal as the learner's own program prints it. */
+function parseSolution(text: string): Uint8Array | null {
+  const hex = parseTypedHex(text.replace(/(#|\/\/).*/g, ''))
+  if (hex || /^[\da-f\s]*$/i.test(text)) return hex
+  const input = parseInput(text)
+  if (isInputProblem(input) || AMBIGUOUS_FORM.test(input.form) || input.chunks.length !== 1) return null
+  return input.skipped.some(({ why }) => why !== 'comment' && why !== 'code') ? null : input.chunks[0]!.bytes
 }
+
+/** The frame with the typed bytes in its gap; null if the text has none. */
+export function buildFrame({ around }: Exercise, text: string): Uint8Array | null {
+  const typed = parseSolution(text)
+  if (!around || !typed) return typed
+  const message = [...parseTypedHex(around[0])!, ...typed, ...parseTypedHex(around[1])!]
+  return Uint8Array.from([...encodeScalar('int32', message.length), ...message])
+}
+
+export const findGapOffset = (before: string): number => SIZE_BYTES + parseTypedHex(before)!.length
 
 /** The inverse of `buildFrame`, for edits made in the pane. */
 export function extractHex({ around }: Exercise, frame: Uint8Array): string {
   if (!around) return hexEncode(frame, ' ')
-  const [before, after] = around.map((hex) => parseTypedHex(hex)!.length)
-  return hexEncode(frame.subarray(SIZE_BYTES + before!, frame.length - after!), ' ')
+  return hexEncode(frame.subarray(findGapOffset(around[0]), frame.length - parseTypedHex(around[1])!.length), ' ')
 }
 
 /** What is wrong with a solution; undefined if it is correct. */
 export async function findMistake(
-  { field, values = {} }: Exercise,
+  exercise: Exercise,
   frame: Uint8Array,
   selected?: string,
 ): Promise<string | undefined> {
-  if (frame.length === 0) return 'Write some bytes first.'
-  const { layout, problems, rootCause, explanations } = diagnose(frame, SPEC)
-  if (field !== undefined) return selected === field ? undefined : describeSelection(layout, selected)
+  const { field, slips = [] } = exercise
+  const typed = extractHex(exercise, frame).replaceAll(' ', '')
+  if (typed === '') return 'Write some bytes first.'
+  const diagnosis = diagnose(frame, SPEC)
+  if (field !== undefined) return selected === field ? undefined : describeSelection(diagnosis.layout, selected)
+  const mistake = await checkFrame(exercise, diagnosis)
+  return mistake && (slips.find(([pattern]) => pattern.test(typed))?.[1] ?? mistake)
+}
+
+function explain({ spec, rootCause, explanations: [best] }: Diagnosis, problem: Problem, hasGap: boolean): string {
+  if (!rootCause) return formatProblem(problem)
+  // The usual advice, to decode the bytes as that version, is no option here.
+  if (rootCause.code === 'other-version')
+    return `These bytes fit v${best!.version!}, but the header says v${spec.version!}. ${formatProblem(problem)}`
+  const text = formatRootCause(rootCause, best)
+  // The size around a gap follows by itself.
+  return hasGap ? text.replace(/ The size becomes \d+\./, '') : text
+}
+
+async function checkFrame({ values = {}, around }: Exercise, diagnosis: Diagnosis): Promise<string | undefined> {
+  const { layout, problems } = diagnosis
   const problem = problems.find(
     ({ severity, code }) => isBroken(severity) || (severity === 'warning' && code !== 'long-varint'),
   )
-  if (problem) return rootCause ? formatRootCause(rootCause, explanations[0]) : formatProblem(problem)
+  if (problem) return explain(diagnosis, problem, around !== undefined)
   const layouts = await openAllCompressed(layout)
   for (const [path, expected] of Object.entries(values)) {
     const mistake = compareValue(

@@ -1,6 +1,6 @@
 /** An exercise: its task, the frame pane, and the verdict. */
-import { useEffect, useMemo, useState } from 'react'
-import { plural, sameBytes } from '../../../codec/index.ts'
+import { useEffect, useMemo, useState, type SyntheticEvent } from 'react'
+import { hexDigits, plural, sameBytes } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { ShownBytesProvider, useDocument } from '../../document/shown-bytes.ts'
@@ -14,9 +14,11 @@ import { Button } from '../../ui/button.tsx'
 import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
 import { FramePane } from '../../viewer/frame-pane.tsx'
 import { Legend } from '../../viewer/legend.tsx'
-import { buildFrame, extractHex, findMistake, SPEC } from './check.ts'
+import { buildFrame, extractHex, findGapOffset, findMistake, SPEC } from './check.ts'
 import { EXERCISE_PAGES, EXERCISES, type Exercise } from './exercises.ts'
 import './exercises-page.css'
+
+const MAX_ROWS = 12
 
 export default function ExercisesPage({ visit }: { readonly visit: Visit }) {
   const isHydrated = useIsTakenOver()
@@ -74,14 +76,21 @@ function Attempt({ exercise }: { readonly exercise: Exercise }) {
     readonly solution: string | undefined
     readonly mistake: string | undefined
   }>()
-  const verdict = checked?.solution === solution ? checked : undefined
+  // A field that was found stays found while the learner explores the tree.
+  const isKept = action === 'select' && checked?.mistake === undefined
+  const verdict = isKept || checked?.solution === solution ? checked : undefined
   const isSolved = verdict !== undefined && verdict.mistake === undefined
   const next = EXERCISES[EXERCISES.indexOf(exercise) + 1]
-  const check = async (): Promise<void> =>
+  const check = async (): Promise<void> => {
+    const path = selectionStore.getState().selected?.path
     setChecked({
-      solution,
-      mistake: buildFrame(exercise, text) ? await findMistake(exercise, bytes, selected) : HEX_HINT,
+      solution: action === 'select' ? path : text,
+      mistake: buildFrame(exercise, text) ? await findMistake(exercise, bytes, path) : HEX_HINT,
     })
+  }
+  const checkSelection = ({ target }: SyntheticEvent): void => {
+    if (action === 'select' && !isSolved && (target as Element).closest('[role="grid"]')) void check()
+  }
   const reset = (): void => {
     setText(start)
     setChecked(undefined)
@@ -91,21 +100,26 @@ function Attempt({ exercise }: { readonly exercise: Exercise }) {
     <>
       {action === 'type' && (
         <label className="exercise-hex">
-          {around ? 'The missing bytes, in hex' : 'The whole frame, in hex'}
+          {around
+            ? `The missing bytes at offset 0x${hexDigits(findGapOffset(around[0]))}, in hex`
+            : 'The whole frame, in hex. # starts a comment; Ctrl+Enter checks.'}
           <textarea
             className="code-input"
-            rows={around ? 1 : 3}
+            rows={around ? 1 : Math.min(MAX_ROWS, text.split('\n').length + 2)}
             autoCapitalize="off"
             spellCheck={false}
             value={text}
             onChange={({ target }) => setText(target.value)}
             onKeyDown={(event) => {
-              if (event.key !== 'Enter' || event.shiftKey) return
+              if (event.key !== 'Enter' || event.shiftKey || !(around || event.ctrlKey || event.metaKey)) return
               event.preventDefault()
               void check()
             }}
           />
         </label>
+      )}
+      {action === 'select' && (
+        <p className="exercise-hex">By keyboard: Tab to the bytes, move with the arrow keys and press Enter.</p>
       )}
       <div className="exercise-actions">
         <Button look="solid" onClick={() => void check()}>
@@ -133,7 +147,12 @@ function Attempt({ exercise }: { readonly exercise: Exercise }) {
         </div>
       </div>
       {bytes.length > 0 && (
-        <div className="exercise-frame" data-action={isSolved ? undefined : action}>
+        <div
+          className="exercise-frame"
+          data-action={isSolved ? undefined : action}
+          onClick={checkSelection}
+          onKeyDownCapture={(event) => event.key === 'Enter' && checkSelection(event)}
+        >
           <ShownBytesProvider value={shown}>
             <FramePane
               headId="exercise-frame"

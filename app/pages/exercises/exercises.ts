@@ -15,6 +15,8 @@ export interface Exercise extends ArticleInfo {
   readonly field?: string
   /** The values that the frame must decode to, by path. Bytes are compared as UTF-8. */
   readonly values?: Readonly<Record<string, string | number | null>>
+  /** Hints for failed solutions, by a pattern for the typed hex. They add what the diagnosis cannot know: the intended value. */
+  readonly slips?: readonly (readonly [typed: RegExp, hint: string])[]
 }
 
 /** Correlation id 7 and client id "lab". */
@@ -25,6 +27,9 @@ const METADATA_V9 = `0003 0009 ${IDS} 00`
 const METADATA_V9_END = '00 01 00 00 00'
 const TOPIC = 'body.Topics[0].Name'
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
+
+const NO_TERMINATOR = 'Remove the last 00. Kafka strings have a length, and no terminator.'
+const NO_LENGTH = 'Those are the right characters. Their length goes in front.'
 
 const UNNUMBERED: readonly Exercise[] = [
   {
@@ -57,6 +62,10 @@ const UNNUMBERED: readonly Exercise[] = [
     start: '',
     around: ['0012 0000', '0003 6c6162'],
     values: { 'header.correlationId': 1000, 'header.clientId': 'lab' },
+    slips: [
+      [/^e803/, 'That is little-endian, so it is not 1000 to Kafka. Put the most significant byte first.'],
+      [/^(00)*1000$/, 'The bytes are hex, and 0x1000 is 4096. Convert 1000 to hex first.'],
+    ],
   },
   {
     id: 'string',
@@ -68,6 +77,13 @@ const UNNUMBERED: readonly Exercise[] = [
     start: '',
     around: ['0012 0000 00000007', ''],
     values: { 'header.clientId': 'café' },
+    slips: [
+      [/^0004636166c3a9$/, 'The length counts bytes, not characters, and é takes two.'],
+      [/^0006636166c3a9$/, 'Only compact strings store their length plus one.'],
+      [/^636166c3a9/, NO_LENGTH],
+      [/c3a900$/, NO_TERMINATOR],
+      [/66e9$/, 'e9 is é in Latin-1. Kafka strings are UTF-8.'],
+    ],
   },
   {
     id: 'compact-string',
@@ -79,6 +95,10 @@ const UNNUMBERED: readonly Exercise[] = [
     start: '',
     around: [`${METADATA_V9} 02`, METADATA_V9_END],
     values: { [TOPIC]: 'feed' },
+    slips: [
+      [/^66656564/, NO_LENGTH],
+      [/656400$/, NO_TERMINATOR],
+    ],
   },
   {
     id: 'varint',
@@ -90,6 +110,14 @@ const UNNUMBERED: readonly Exercise[] = [
     start: '',
     around: [`${METADATA_V9} 02`, `${'61'.repeat(200)} ${METADATA_V9_END}`],
     values: { [TOPIC]: 'a'.repeat(200) },
+    slips: [
+      [
+        /^[89a-f].$/,
+        'A varint byte holds only 7 bits. Its top bit says that another byte follows, so this length needs two.',
+      ],
+      [/^(01c[89]|814[89])$/, 'A varint is not big-endian: the least significant 7 bits come first.'],
+      [/^4[89]01$/, 'Set the continuation bit (0x80) in every byte but the last.'],
+    ],
   },
   {
     id: 'tagged-field',
@@ -101,6 +129,13 @@ const UNNUMBERED: readonly Exercise[] = [
     start: '',
     around: [`${METADATA_V9} 01 01 00 00`, ''],
     values: { 'body._tags': 1, 'body._tags[0].tag': 5, 'body._tags[0].data': 'hi' },
+    slips: [
+      [
+        /^(02050[23]|010503)6869$/,
+        'Unlike compact lengths, the count and the size in a tag buffer are not stored plus one.',
+      ],
+      [/^(01)?056869$/, 'The size of the data goes between the tag and the data.'],
+    ],
   },
   {
     id: 'tombstone',
@@ -136,6 +171,10 @@ const UNNUMBERED: readonly Exercise[] = [
     hint: 'Version 0 has no body. Write the int32 size and the [header](headers/#request): int16 key, int16 version, int32 correlation id, and the client id as a string.',
     start: '',
     values: { 'header.apiKey': 18 },
+    slips: [
+      [/^0012/, 'The size is missing. Start with an int32 that counts the bytes after it.'],
+      [/^0000....0018/, 'The bytes are hex, and 0x18 is 24. API key 18 is 00 12.'],
+    ],
   },
 ]
 
