@@ -1,7 +1,7 @@
 /** Tells the service worker (public/offline.js) which files the site needs without a network. */
 import { createHash } from 'node:crypto'
 import { readdir, readFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 
 /** The page that is shown for every address without a network. */
 export const OFFLINE_PAGE = 'offline.html'
@@ -12,7 +12,9 @@ const OTHERS = [OFFLINE_PAGE, 'before-paint.js', 'favicon.svg', 'manifest.webman
 /** The service worker for the built site in `folder`. Any other content of any file gives another worker, and so a new release. */
 export async function offlineWorker(folder: string): Promise<string> {
   const assets = (await readdir(join(folder, 'assets'))).sort().map((file) => `assets/${file}`)
-  const files = [...assets, ...OTHERS]
+  // The lessons' recordings, and the samples of the front page.
+  const captures = (await readdir(join(folder, 'captures'), { recursive: true })).filter((file) => file.includes('.'))
+  const files = [...assets, ...captures.sort().map((file) => `captures/${file.replaceAll(sep, '/')}`), ...OTHERS]
   const hash = createHash('sha256')
   for (const file of files) hash.update(file).update(await readFile(join(folder, file)))
   const release = { id: hash.digest('hex').slice(0, 12), files, page: OFFLINE_PAGE }

@@ -9,6 +9,7 @@ import { Legend } from '../../viewer/legend.tsx'
 import { chapterFrame, type Chapter } from './chapters.ts'
 import { FrameText } from './frame-text.tsx'
 import { placeText, usePlace } from './use-place.ts'
+import { RecordingLink } from './recording-link.tsx'
 
 interface ChapterPageProps {
   readonly visit: Visit
@@ -51,9 +52,7 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
       </div>
       <p className="lesson-actions">
         <OpenLink {...edited} />
-        <a href={`captures/${recording}.pcap`} download="">
-          {recording}.pcap
-        </a>
+        <RecordingLink name={recording} />
       </p>
       <p>
         APIs:{' '}

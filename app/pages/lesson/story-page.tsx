@@ -11,6 +11,7 @@ import { layoutOf } from './frame-text.tsx'
 import { recordedExchanges } from './recording.ts'
 import { STORY } from './story.ts'
 import { usePlace } from './use-place.ts'
+import { RecordingLink } from './recording-link.tsx'
 
 const RECORDED = recordedExchanges('ping')
 const BYTES = RECORDED.reduce((sum, { request, response }) => sum + request.bytes.length + response.bytes.length, 0)
@@ -88,9 +89,7 @@ export function StoryPage({ visit }: { readonly visit: Visit }) {
         >
           {isAllOpen ? 'Close all' : 'Open all'}
         </button>
-        <a href="captures/ping.pcap" download="">
-          ping.pcap
-        </a>
+        <RecordingLink name="ping" />
         <a href={`${lessonHref()}#run`}>Run it yourself</a>
         <a href="exercises/">Exercises</a>
         <span className="lesson-keys">
