@@ -1,8 +1,17 @@
 /** Live figures, the reference, the exercises and slides. */
 import { readFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { expect, test, type Locator } from '@playwright/test'
 import { graveFindings } from './support/axe.ts'
 import { grid, openApi, row } from './support/workbench.ts'
+
+const MAX_TAB_STOPS = 40
+
+/** Reaches a control as a keyboard user does. */
+async function tabTo(target: Locator, key = 'Tab'): Promise<void> {
+  for (let i = 0; i < MAX_TAB_STOPS && !(await target.evaluate((element) => element.matches(':focus'))); i++)
+    await target.page().keyboard.press(key)
+  await expect(target).toBeFocused()
+}
 
 test('figures are edited in place and reset, and the lesson has its programs', async ({ page }) => {
   await page.goto('learn/#produce')
@@ -29,6 +38,13 @@ test('figures are edited in place and reset, and the lesson has its programs', a
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Download write.mjs' }).click()
   expect(readFileSync(await (await download).path())).toEqual(readFileSync('examples/write.mjs'))
+  // Only what the page fetches itself can come from the offline cache.
+  const [recording] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('link', { name: 'ping.pcap' }).click(),
+  ])
+  expect(recording.url()).toMatch(/^blob:/)
+  expect(readFileSync('dist/offline.js', 'utf8')).toContain('"captures/ping.pcap"')
 
   await page.getByRole('link', { name: 'Wirescope, front page' }).click()
   await page.getByRole('textbox', { name: 'client id' }).fill('my-app')
@@ -50,6 +66,16 @@ test('on a phone, a term leads to its calculator, and the menu to the manual', a
   await calculator.getByLabel('Bytes').fill('03')
   await expect(calculator.getByLabel('Value')).toHaveValue('-2')
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+  for (const name of ['KIPs', 'Request and response headers']) {
+    await page.getByRole('link', { name, exact: true }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(name)
+    expect(
+      await page
+        .locator('.prose-table')
+        .last()
+        .evaluate((table) => table.scrollWidth - table.clientWidth),
+    ).toBe(0)
+  }
   await page.getByRole('button', { name: 'Show all APIs and pages' }).click()
   await page.getByRole('link', { name: 'CLI', exact: true }).click()
   await expect(page.getByRole('heading', { name: 'picture' })).toBeVisible()
@@ -95,15 +121,59 @@ test('each of the ten exercises refuses a wrong solution and accepts a right one
   expect(await graveFindings(page)).toEqual([])
 })
 
+test('exercises are solved by keyboard alone', async ({ page }) => {
+  const result = page.getByRole('status', { name: 'Result' })
+  const { keyboard } = page
+  await page.goto('exercises/correlation-id/')
+  await tabTo(grid(page, 'request'))
+  for (let i = 0; i < 9; i++) await keyboard.press('ArrowRight')
+  await expect(page.getByText('correlation_id', { exact: true })).toBeHidden()
+  await keyboard.press('Enter')
+  await expect(result).toContainText('Correct.')
+  await keyboard.press('ArrowDown')
+  await expect(result).toContainText('Correct.')
+
+  await tabTo(page.getByRole('link', { name: /^8\./ }))
+  await keyboard.press('Enter')
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('tombstone')
+  await tabTo(grid(page, 'request'))
+  // Offset 0x80 is inside the first record's value.
+  for (let i = 0; i < 8; i++) await keyboard.press('ArrowDown')
+  await tabTo(page.getByLabel('ProduceRequest object tree'))
+  await keyboard.press('Delete')
+  await tabTo(page.getByRole('button', { name: 'Check' }), 'Shift+Tab')
+  await keyboard.press('Enter')
+  await expect(result).toContainText('Correct.')
+
+  await tabTo(page.getByRole('link', { name: /^10\./ }))
+  await keyboard.press('Enter')
+  await tabTo(page.getByLabel(/in hex/))
+  await keyboard.type('0000000a # size\n0012000000000001ffff')
+  await keyboard.press('Control+Enter')
+  await expect(result).toContainText('Correct.')
+})
+
 test('a teacher previews an embed, copies a slide and presents the frame', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openApi(page, 'Produce', '?v=9&values=example')
   const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter')
   for (const name of ['Share', 'Embed']) await press(name)
-  await expect(page.getByRole('region', { name: 'Preview' })).toContainText('"orders"')
-  for (const name of ['Picture', '16:9 slide']) await press(name)
+  const preview = page.getByRole('region', { name: 'Preview' })
+  const code = await page.getByRole('textbox', { name: 'Code' }).inputValue()
+  expect(code).toContain(`height="${await preview.evaluate((element) => element.clientHeight)}"`)
+  const embed = await context.newPage()
+  await embed.setViewportSize({ width: 640, height: 600 })
+  await embed.goto(/src="(.*?)"/.exec(code)![1]!.replaceAll('&amp;', '&'))
+  await expect(embed.getByRole('main')).toContainText('"orders"')
+  await expect(embed.getByRole('main')).toHaveText((await preview.textContent())!)
+  await embed.getByRole('link', { name: /^Acks/ }).press('Enter')
+  await expect(embed.getByRole('region', { name: 'About this field' })).toBeInViewport()
+  await embed.close()
+  // The preset stays when another frame is chosen.
+  for (const name of ['Picture', '16:9 slide', 'Response', 'Request']) await press(name)
   await page.getByLabel('Width', { exact: true }).fill('640')
-  await press('Copy image')
+  await tabTo(page.getByRole('button', { name: 'Copy image' }))
+  await page.keyboard.press('Enter')
   await expect(page.getByText('The image is copied').first()).toBeVisible()
   const size = await page.evaluate(async () => {
     const [item] = await navigator.clipboard.read()

@@ -1,8 +1,12 @@
 /** Turns the KIP numbers in a text into links. */
+import pages from './kip-pages.json' with { type: 'json' }
 
-/** The wiki names its pages by their full titles, so a number can only be searched for. */
+const WIKI = 'https://cwiki.apache.org/confluence/'
+/** The wiki's URLs hold full titles. These are as other projects cite them, most in the KIP list of franz-go 1.22. */
+const PAGES: Readonly<Record<string, string>> = pages
+
 export const kipHref = (kip: string): string =>
-  `https://cwiki.apache.org/confluence/dosearchsite.action?queryString=title:%22${kip}%22`
+  WIKI + (PAGES[kip] ?? `dosearchsite.action?where=KAFKA&queryString=${kip}`)
 
 export const linkKips = (text = '') =>
   text.split(/(KIP-\d+)/).map((part, i) =>

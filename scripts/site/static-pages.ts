@@ -6,7 +6,7 @@ import react from '@vitejs/plugin-react'
 import { build, minify, type Plugin, type ResolvedConfig } from 'vite'
 import type * as Renderer from '../../app/render-page.tsx'
 import { LESSONS, STORY } from '../../app/text/lessons.ts'
-import { articleHref } from '../../app/text/reference/articles.ts'
+import { articleHref, articleTitle } from '../../app/text/reference/articles.ts'
 import { filesOf } from './bundle-files.ts'
 import { policyViolations } from './content-security-policy.ts'
 import { manualPages } from './manual.ts'
@@ -159,7 +159,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
           const path = articleHref(section, id)
           const root = (await renderChapter(section, id)).html
           const head = {
-            title: `${title} · Wirescope ${section}`,
+            title: articleTitle(section, title),
             description: about,
             base: id === '' ? '../' : '../../',
           }

@@ -2,6 +2,7 @@
 import { useState } from 'react'
 import { hexDigits, hexEncode } from '../../../codec/index.ts'
 import type { WireType } from '../../text/reference/wire-types.ts'
+import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
 import { decodeBytes, encodeText, readHex, type BitGroup } from './convert.ts'
 
 const MAX_SHOWN_BYTES = 32
@@ -14,18 +15,25 @@ interface Conversion {
   readonly error?: string
 }
 
+const toSentence = (message: string): string =>
+  message
+    .replace(/^body\.Value: /, '')
+    .replace(/^./, (first) => first.toUpperCase())
+    .replace(/\.?$/, '.')
+
 function convert(wire: WireType, from: keyof typeof LABELS, typed: string): Conversion {
   try {
     const bytes = from === 'hex' ? readHex(typed) : encodeText(wire, typed)
     const { text, groups } = decodeBytes(wire, bytes)
     return { value: text, hex: hexEncode(bytes, ' '), groups, [from]: typed }
   } catch (error) {
-    return { value: '', hex: '', groups: [], [from]: typed, error: (error as Error).message }
+    return { value: '', hex: '', groups: [], [from]: typed, error: toSentence((error as Error).message) }
   }
 }
 
 export function Calculator({ wire }: { readonly wire: WireType }) {
   const [shown, setShown] = useState(() => convert(wire, 'value', wire.example ?? ''))
+  const isHydrated = useIsTakenOver()
   return (
     <div className="calculator" role="group" aria-label={`${wire.name} calculator`}>
       {(['value', 'hex'] as const).map((side) => (
@@ -36,6 +44,7 @@ export function Calculator({ wire }: { readonly wire: WireType }) {
             autoComplete="off"
             autoCapitalize="off"
             spellCheck={false}
+            readOnly={!isHydrated}
             value={shown[side]}
             onChange={({ target }) => setShown(convert(wire, side, target.value))}
           />

@@ -33,6 +33,16 @@ export interface Decoded {
   readonly groups: readonly BitGroup[]
 }
 
+const JSON_STRING = /^"([^"\\\t]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*"$/
+const THOUSANDS = /^\s*-?\d{1,3}(,\d{3})+\s*$/
+const MAX_COMPACT_LENGTH = 2 ** 32 - 2
+/** The decoder tolerates these, but the value would not encode to the same bytes. */
+const LOSSY: Readonly<Record<string, string>> = {
+  'bad-utf8': 'These bytes are not valid UTF-8.',
+  'duplicate-tag': 'Each tag may occur only once.',
+  'tags-out-of-order': 'Tags must be in ascending order.',
+}
+
 const isVarintType = (type: string) => type === 'uvarint' || type === 'varint' || type === 'varlong'
 const splitList = (text: string): string[] => text.split(',').filter((item) => item.trim() !== '')
 
@@ -44,10 +54,11 @@ export function readHex(text: string): Uint8Array {
 
 function parseValue(type: string, text: string): Value {
   if (type === 'bytes') return readHex(text)
-  if (type === '[]int32') return splitList(text).map((item) => parseValue('int32', item))
+  if (type === '[]int32')
+    return splitList(text.replace(/^\s*\[(.*)\]\s*$/, '$1')).map((item) => parseValue('int32', item))
   // Quotes tell the string "null" from null.
-  if (type === 'string') return /^".*"$/.test(text) ? (JSON.parse(text) as string) : text
-  const parsed = parseText(type as ValueCode, text)
+  if (type === 'string') return JSON_STRING.test(text) ? (JSON.parse(text) as string) : text
+  const parsed = parseText(type as ValueCode, THOUSANDS.test(text) ? text.replaceAll(',', '') : text)
   if (parsed.message !== undefined) throw new Error(parsed.message)
   return parsed.value
 }
@@ -69,13 +80,22 @@ function schemaFor({ type, isCompact, isNullable }: WireType): MessageSchema {
 
 export function encodeText(wire: WireType, text: string): Uint8Array {
   const { type = '', isCompact, isNullable } = wire
-  const isNull = isNullable === true && text === 'null'
+  const isNull = (type === 'string' ? text : text.trim()) === 'null'
+  if (isNull && !isNullable)
+    throw new Error(`${wire.name} cannot be null.${type === 'string' ? ' For the word, write "null" in quotes.' : ''}`)
   if (type === 'tags') return encodeTags(text)
-  if (type === 'length') return encodeScalar('uvarint', isNull ? 0 : Number(parseValue('uvarint', text)) + 1, 'N+1')
+  if (type === 'length') return encodeScalar('uvarint', isNull ? 0 : parseLength(text) + 1)
   if (isVarintType(type)) return encodeScalar(type, parseValue(type, text))
   const bytes = encodeMessage(schemaFor(wire), 0, { value: isNull ? null : parseValue(type, text) })
   // A flexible message ends with an empty tag buffer.
   return isCompact ? bytes.subarray(0, -1) : bytes
+}
+
+function parseLength(text: string): number {
+  const length = Number(parseValue('int64', text))
+  if (length < 0 || length > MAX_COMPACT_LENGTH)
+    throw new Error(`Write a length from 0 to ${MAX_COMPACT_LENGTH}, or null.`)
+  return length
 }
 
 function encodeTags(text: string): Uint8Array {
@@ -100,10 +120,16 @@ export function decodeBytes(wire: WireType, bytes: Uint8Array): Decoded {
   if (type === 'length' || isVarintType(type)) return decodeVarint(type, bytes)
   const schema = schemaFor(wire)
   const layout = decodeMessage(schema, 0, bytes)
-  const problem = layout.problems.find(({ path, severity }) =>
-    type === 'tags' ? severity !== 'info' : path.includes('Value') && (isBroken(severity) || severity === 'warning'),
+  const problem = layout.problems.find(({ path, severity, code }) =>
+    type === 'tags'
+      ? severity !== 'info' && code !== 'trailing-bytes'
+      : path.includes('Value') && (isBroken(severity) || severity === 'warning'),
   )
-  if (problem) throw new Error(describeProblem(problem))
+  // The advice after the first sentence is about whole frames.
+  if (problem)
+    throw new Error(`${wire.name} ${describeProblem(problem).split('. ')[0]!.replace('this version', 'this type')}`)
+  const lossy = layout.problems.find(({ code }) => code in LOSSY)
+  if (lossy) throw new Error(LOSSY[lossy.code])
   if (type === 'tags') return describeTags(layout)
   requireEnd(bytes, layout.end(findRows(layout, 'field')[0]!))
   const whole = isCompact ? decodeMessage(schema, 0, Uint8Array.from([...bytes, 0])) : layout
@@ -139,6 +165,10 @@ function describeTags(layout: Layout): Decoded {
     groups.push(varintAt('tag', layout.start(row)), size, { label: 'data', bytes: data, isVarint: false })
     return `${uvarlongAt(bytes, layout.start(row))}=${hexEncode(data, ' ')}`
   })
+  requireEnd(
+    bytes,
+    groups.reduce((end, group) => end + group.bytes.length, 0),
+  )
   return { text: fields.join(', '), groups }
 }
 

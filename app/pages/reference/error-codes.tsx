@@ -4,6 +4,7 @@ import { placesOf } from '../../shell/search/error-places.ts'
 import type { SearchIndex } from '../../shell/search/search-index.ts'
 import { linkKips } from '../../text/kip-links.tsx'
 import { Entry } from './entry.tsx'
+import { describeCause } from './error-causes.ts'
 
 /** `UnknownTopicIdException` is that of UNKNOWN_TOPIC_ID. */
 const exceptionOf = ({ name, exception }: MeaningValue): string =>
@@ -17,23 +18,19 @@ export function ErrorCodes({ errors, fields }: SearchIndex) {
   return errors.map(([code, meaning]) => {
     const { name, about, retriable, formerly } = meaning
     const places = placesOf(name, fields)
-    const usual = places.find(({ why }) => why !== undefined)
+    const cause = describeCause(name, places)
     return (
       <Entry key={code} page="errors" id={name} title={`${code} ${name}`}>
         <p>
           {linkKips(about)} {code !== 0 && <b>{retriable ? 'Retriable.' : 'Not retriable.'}</b>}
         </p>
-        {usual && (
-          <p>
-            Usual cause in {usual.api.name}: {linkKips(usual.why)}
-          </p>
-        )}
+        {cause !== undefined && <p>{linkKips(cause)}</p>}
         <p className="reference-links">
           {code <= 0
             ? 'Any response with an error code can have it.'
             : places.length > 0
-              ? 'Returned by, among others:'
-              : 'Not typical of any one API.'}
+              ? 'Known to occur in:'
+              : 'No API of Kafka 4.4 is known to put it on the wire.'}
           {places.map(({ api, href }) => (
             <a key={api.apiKey} href={href}>
               {api.name}

@@ -9,7 +9,7 @@ import { KIPS } from '../../shell/search/kips.ts'
 import { loadIndex, type SearchIndex } from '../../shell/search/search-index.ts'
 import { linkKips } from '../../text/kip-links.tsx'
 import { REFERENCE } from '../../text/reference/articles.ts'
-import { GLOSSARY, termId } from '../../text/reference/glossary.ts'
+import { GLOSSARY, INDIRECT_SETTINGS, termId } from '../../text/reference/glossary.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
 import { Calculator } from './calculator.tsx'
 import { Entry, Table } from './entry.tsx'
@@ -23,7 +23,12 @@ const CONTENTS: Readonly<Record<(typeof REFERENCE)[number]['id'], ComponentType<
   headers: Headers,
   'record-batch': RecordBatch,
   errors: ErrorCodes,
-  settings: Settings,
+  settings: (index) => (
+    <>
+      <Settings {...index} />
+      <IndirectSettings />
+    </>
+  ),
   kips: Kips,
   glossary: Glossary,
 }
@@ -107,6 +112,14 @@ function Settings({ words }: SearchIndex) {
   ))
 }
 
+function IndirectSettings() {
+  return Object.entries(INDIRECT_SETTINGS).map(([name, about]) => (
+    <Entry key={name} page="settings" id={name}>
+      <p>Not sent itself. {about}</p>
+    </Entry>
+  ))
+}
+
 function Kips({ words }: SearchIndex) {
   const added = listApis().flatMap(({ name }) => {
     const { kip, summary = '' } = words.api(name)
@@ -122,7 +135,11 @@ function Kips({ words }: SearchIndex) {
       </a>,
       about,
     ])
-  return <Table columns={['KIP', 'API', 'Change']} rows={rows} />
+  return (
+    <div className="reference-kips">
+      <Table columns={['KIP', 'API', 'Change']} rows={rows} />
+    </div>
+  )
 }
 
 function Glossary() {

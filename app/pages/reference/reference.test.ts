@@ -1,9 +1,23 @@
 import { expect, it } from 'vitest'
-import { decodeFrame, exampleFrame, getApi, hexEncode, listClientSettings, loadWords } from '../../../codec/index.ts'
+import {
+  decodeFrame,
+  exampleFrame,
+  getApi,
+  hexEncode,
+  listApis,
+  listClientSettings,
+  loadWords,
+} from '../../../codec/index.ts'
 import { defaultVersion } from '../../shell/route-of.ts'
+import { placesOf } from '../../shell/search/error-places.ts'
+import { loadIndex } from '../../shell/search/search-index.ts'
+import { searchAll } from '../../shell/search/search-all.ts'
+import { KIPS } from '../../shell/search/kips.ts'
+import { kipHref } from '../../text/kip-links.tsx'
 import { describeNode } from '../../text/node-place.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
 import { decodeBytes, encodeText, readHex } from './convert.ts'
+import { describeCause } from './error-causes.ts'
 
 const typeNamed = (name: string) => WIRE_TYPES.find((wire) => wire.name === name)!
 
@@ -56,4 +70,54 @@ it('names each client setting in the description of its field', async () => {
     })
     expect.soft(describeNode(layout, layout.row(path), words), `${api} ${path}`).toContain(config)
   }
+})
+
+it.each([
+  ['COMPACT_ARRAY', '[]', '01'],
+  ['COMPACT_ARRAY', '[1,200]', '0300000001000000c8'],
+  ['INT16', '1,000', '03e8'],
+  ['COMPACT_STRING', '"a"b"', '062261226222'],
+])('takes the %s %s as people write it', (name, text, hex) => {
+  expect(hexEncode(encodeText(typeNamed(name), text))).toBe(hex)
+})
+
+it.each([
+  ['STRING', 'null', 'cannot be null'],
+  ['COMPACT_ARRAY', 'null', 'cannot be null'],
+  ['compact-length', '-1', '4294967294, or null'],
+  ['compact-length', '4294967295', '4294967294, or null'],
+])('explains why %s cannot hold %s', (name, text, message) => {
+  expect(() => encodeText(typeNamed(name), text)).toThrow(message)
+})
+
+it.each([
+  ['STRING', '0001 ff', /UTF-8/],
+  ['STRING', '0005 61', /^STRING declares 5 bytes but only 1 is left$/],
+  ['TAG_BUFFER', '02 0500 0100', /ascending/],
+  ['TAG_BUFFER', '02 0100 0100', /only once/],
+])('explains why %s is not %s', (name, hex, message) => {
+  expect(() => decodeBytes(typeNamed(name), readHex(hex))).toThrow(message)
+})
+
+it('has a usual cause for every error', async () => {
+  const { errors, fields } = await loadIndex()
+  const without = errors.filter(([, { name }]) => describeCause(name, placesOf(name, fields)) === undefined)
+  expect(without.map(([code]) => code)).toEqual([0])
+})
+
+it.each([
+  ['header v2', 'headers/#request'],
+  ['big endian', 'types/#big-endian'],
+  ['batch.size', 'settings/#batch.size'],
+  ['linger.ms', 'settings/#linger.ms'],
+  ['keyLength', 'record-batch/#record'],
+])('the search for %s leads to %s', async (query, entry) => {
+  expect(searchAll(query, await loadIndex())[0]?.href).toBe(`reference/${entry}`)
+})
+
+it('links each listed KIP to its own wiki page, and others to the search', async () => {
+  const words = await loadWords()
+  for (const { kip } of [...KIPS, ...listApis().map(({ name }) => words.api(name))].filter(({ kip }) => kip))
+    expect.soft(kipHref(`KIP-${kip!}`)).toMatch(new RegExp(`/KIP-${kip!}[%:+].|pageId=\\d+$`))
+  expect(kipHref('KIP-9999')).toMatch(/queryString=KIP-9999$/)
 })

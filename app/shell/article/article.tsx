@@ -1,6 +1,6 @@
 /** The layout of the reference, the manual and the exercises: a page beside the list of its section. */
 import { useEffect, type ReactNode } from 'react'
-import { articleHref, type ArticleInfo, type Section } from '../../text/reference/articles.ts'
+import { articleHref, articleTitle, type ArticleInfo, type Section } from '../../text/reference/articles.ts'
 import type { Visit } from '../router.ts'
 import './article.css'
 
@@ -16,7 +16,7 @@ export function Article<T extends ArticleInfo>({ visit: { route }, section, arti
   const article = articles.find(({ id }) => id === wanted)
   const title = article?.title ?? 'Page not found'
   useEffect(() => {
-    document.title = `${title} · Wirescope ${section}`
+    document.title = articleTitle(section, title)
     // The browser has looked for the fragment before this page was rendered.
     const target = document.getElementById(location.hash.slice(1))
     target?.scrollIntoView()

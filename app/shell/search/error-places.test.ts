@@ -13,6 +13,8 @@ const fieldOf = (error: string, name: string): string | undefined =>
     ?.href.replace(/.*&at=body\./, '')
 
 it.each([
+  ['NOT_COORDINATOR', 'ConsumerGroupHeartbeat'],
+  ['TRANSACTION_ABORTABLE', 'EndTxn'],
   ['INVALID_RECORD', 'Produce'],
   ['REBOOTSTRAP_REQUIRED', 'Metadata'],
   ['UNKNOWN_TOPIC_OR_PARTITION', 'Fetch'],

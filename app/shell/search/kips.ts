@@ -1,5 +1,5 @@
 /** Kafka Improvement Proposals that changed a message, with the version and the field that they brought. */
-import type { Idea } from './ideas.ts'
+import { RECORD, type Idea } from './ideas.ts'
 
 /** Those that added a whole API are in the catalog. */
 export interface Kip extends Omit<Idea, 'name' | 'terms'> {
@@ -19,16 +19,17 @@ const row = (kip: number, about: string, api: string, version: number, path: str
 const answer = (...of: Parameters<typeof row>): Kip => ({ ...row(...of), side: 'response' })
 
 export const KIPS: readonly Kip[] = [
-  answer(13, 'Quotas for bytes: the client learns for how long it is throttled.', 'Produce', 1, 'body.ThrottleTimeMs'),
+  answer(13, 'Byte-rate quotas: the response has the throttle time.', 'Produce', 1, 'body.ThrottleTimeMs'),
   answer(32, 'Records have timestamps, and the log can set them.', 'Produce', 2, `${ANSWER}.LogAppendTimeMs`),
   row(62, 'A rebalance has a timeout of its own.', 'JoinGroup', 1, 'body.RebalanceTimeoutMs'),
   row(74, 'A limit for the size of the whole response.', 'Fetch', 3, 'body.MaxBytes'),
   answer(78, 'Clusters have an id.', 'Metadata', 2, 'body.ClusterId'),
   row(79, 'Finds the first offset at or after a timestamp.', 'ListOffsets', 1, `${PARTITION}.Timestamp`),
+  row(82, 'Record headers.', 'Produce', 3, `${RECORD}.headers[0]`),
   row(98, 'Transactions: records of a producer belong to one.', 'Produce', 3, 'body.TransactionalId'),
   answer(
     112,
-    'A broker goes on when one of its disks fails.',
+    'A broker keeps running when one of its disks fails.',
     'Metadata',
     5,
     'body.Topics[0].Partitions[0].OfflineReplicas',
@@ -59,10 +60,10 @@ export const KIPS: readonly Kip[] = [
     `${PARTITION}.CurrentLeaderEpoch`,
   ),
   row(345, 'Static membership: a consumer keeps its place after a restart.', 'JoinGroup', 5, 'body.GroupInstanceId'),
-  row(360, 'A producer goes on with its id after an error.', 'InitProducerId', 3, 'body.ProducerId'),
+  row(360, 'A producer bumps its epoch to recover from an error.', 'InitProducerId', 3, 'body.ProducerId'),
   answer(
     368,
-    'Connections are authenticated again before they expire.',
+    'Connections re-authenticate before their session expires.',
     'SaslAuthenticate',
     1,
     'body.SessionLifetimeMs',
@@ -82,6 +83,7 @@ export const KIPS: readonly Kip[] = [
   row(447, 'Consumers wait for the offsets of open transactions.', 'OffsetFetch', 7, 'body.RequireStable'),
   row(460, 'Unclean leader election on request.', 'ElectLeaders', 1, 'body.ElectionType'),
   answer(467, 'The response names the records that were refused.', 'Produce', 8, `${ANSWER}.RecordErrors`),
+  row(482, 'Flexible versions: compact types and tagged fields.', 'Metadata', 9, 'body._tags'),
   row(511, 'Clients report their software name and version.', 'ApiVersions', 3, 'body.ClientSoftwareName'),
   answer(516, 'Topics have ids, which are never used again.', 'Metadata', 10, 'body.Topics[0].TopicId'),
   row(518, 'Groups are listed by their state.', 'ListGroups', 4, 'body.StatesFilter'),
@@ -102,6 +104,7 @@ export const KIPS: readonly Kip[] = [
   answer(814, 'A static leader that comes back need not assign again.', 'JoinGroup', 9, 'body.SkipAssignment'),
   answer(827, 'Size and free space of a log directory.', 'DescribeLogDirs', 4, 'body.Results[0].TotalBytes'),
   row(890, 'Brokers check that a transaction is open.', 'AddPartitionsToTxn', 4, 'body.Transactions[0].VerifyOnly'),
+  answer(893, 'Nullable structs.', 'ConsumerGroupHeartbeat', 0, 'body.Assignment'),
   row(
     903,
     'A replica that has lost its disk cannot get back into the ISR unnoticed.',

@@ -1,7 +1,7 @@
 /** The pages and reference entries that the search finds. */
 import { listClientSettings } from '../../../codec/index.ts'
 import { articleHref, REFERENCE } from '../../text/reference/articles.ts'
-import { GLOSSARY, termId } from '../../text/reference/glossary.ts'
+import { GLOSSARY, INDIRECT_SETTINGS, termId } from '../../text/reference/glossary.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
 import { COMPARE_HREF, RELEASES_HREF } from '../router.ts'
 
@@ -15,6 +15,21 @@ export const SEARCHED_PAGES: readonly (readonly [name: string, href: string, abo
       ({ config, api, path }) =>
         [config, `reference/settings/#${config}`, `Client setting for ${path.split('.').at(-1)!} in ${api}.`] as const,
     ),
+  ...Object.entries(INDIRECT_SETTINGS).map(([name, about]) => [name, `reference/settings/#${name}`, about] as const),
+  ['Big-endian', 'reference/types/#big-endian', 'The byte order of fixed-width numbers; little-endian is the reverse.'],
+  ['Request header versions', 'reference/headers/#request', 'The fields of v0, v1, v2 and v3.'],
+  ['Response header versions', 'reference/headers/#response', 'The fields of v0 and v1.'],
+  [
+    'Batch header',
+    'reference/record-batch/#batch',
+    'baseOffset, batchLength, partitionLeaderEpoch, magic, crc, attributes, lastOffsetDelta, baseTimestamp, maxTimestamp, producerId, producerEpoch, baseSequence, recordCount.',
+  ],
+  [
+    'Record fields',
+    'reference/record-batch/#record',
+    'timestampDelta, offsetDelta, keyLength, valueLength, headerCount.',
+  ],
+  ['TLS captures', 'manual/tls/', 'Decrypt SSL traffic with a key log.'],
   ['Exercises', 'exercises/', 'Practice on real requests.'],
   ['Compare', COMPARE_HREF, 'A diff of two frames, versions or clients.'],
   ['Kafka releases', RELEASES_HREF, 'The API versions of each release, for an upgrade.'],

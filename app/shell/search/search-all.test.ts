@@ -56,7 +56,7 @@ describe('the search', () => {
     ['client id', 'idea Client id'],
     ['producer id', 'idea Producer id'],
     ['ClientSoftwareName', 'field ClientSoftwareName'],
-    ['kip482', 'idea Request header'],
+    ['kip482', 'kip KIP-482'],
     ['kip1152', 'kip KIP-1152'],
     ['KIP-219', 'kip KIP-219'],
     ['error FENCED_LEADER_EPOCH', 'error FENCED_LEADER_EPOCH'],

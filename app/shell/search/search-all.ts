@@ -140,8 +140,10 @@ function rankOf(query: string, name: string, terms: string): Pick<Ranked, 'rank'
 
 /** Errors by their code, their name, an older one, or their exception: `UnknownTopicOrPartitionException`. */
 function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
-  // Logs have the names of exceptions with those of their packages.
-  const wanted = query.trim().replace(/^(error code\s|error\s|code\s|[\w.]*\.(?=[a-z]))\s*(?=\S)/i, '')
+  // Logs have the names of exceptions with those of their packages. Other dotted names are configs.
+  const wanted = query
+    .trim()
+    .replace(/^(error code\s|error\s|code\s|(?:org\.[\w.]*|[\w.]*(?:errors?|kafka\w*))\.(?=[a-z]))\s*(?=\S)/i, '')
   const word = squeezed(wanted).replace(/exception$/, '')
   return errors.flatMap(([code, { name, about = '', exception = '', formerly = '' }]): Ranked[] => {
     const href = `reference/errors/#${name}`

@@ -12,6 +12,7 @@ import {
 } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useShownBytes } from '../../document/shown-bytes.ts'
+import { KipText } from '../../text/kip-text.tsx'
 import { Button } from '../../ui/button.tsx'
 import { say } from '../../ui/messages.ts'
 import { NARROW } from '../../ui/use-media.ts'
@@ -85,7 +86,7 @@ export function DiagnosisPanel({ layout, diagnosis, failure, onStep, children }:
           className={open || !hasMore ? 'is-whole' : undefined}
           onClick={() => setWanted(hasMore)}
         >
-          {diagnosis ? headline(diagnosis, layout) : 'Diagnosing…'}
+          {diagnosis ? <KipText text={headline(diagnosis, layout)} /> : 'Diagnosing…'}
         </h3>
         {diagnosis && !bad && !fixable && <Verdict diagnosis={diagnosis} layout={layout} />}
         <div className="diagnosis-actions">

@@ -1,7 +1,7 @@
 /** What a row is for, what its value means, and the same bytes read as other types. */
 import { useMemo } from 'react'
 import { type Layout, valueWords } from '../../../codec/index.ts'
-import { linkKips } from '../../text/kip-links.tsx'
+import { KipText } from '../../text/kip-text.tsx'
 import { useWords } from '../../text/use-words.ts'
 import { describeNode } from '../../text/node-place.ts'
 import { otherTypes } from './other-types.ts'
@@ -39,11 +39,13 @@ export function NodeMeaning({ layout, row, masked, isExpanded }: NodeMeaningProp
       <h3 className="visually-hidden">{silent ? 'The same bytes' : 'Meaning'}</h3>
       {value !== undefined && (
         <p>
-          <b>{value.name}</b> {linkKips(value.about)}{' '}
+          <b>{value.name}</b> <KipText text={value.about} />{' '}
         </p>
       )}
       {description !== undefined && (
-        <p className={value === undefined ? undefined : 'is-field'}>{linkKips(description)}</p>
+        <p className={value === undefined ? undefined : 'is-field'}>
+          <KipText text={description} />
+        </p>
       )}
       <dl>
         {others

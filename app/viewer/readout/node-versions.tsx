@@ -2,7 +2,7 @@
 import { useMemo } from 'react'
 import type { Layout } from '../../../codec/index.ts'
 import { fieldHistory, spanVersions } from './field-history.ts'
-import { linkKips } from '../../text/kip-links.tsx'
+import { KipText } from '../../text/kip-text.tsx'
 import { schemaPlace } from '../../text/node-place.ts'
 import { recordFormat } from './record-format.ts'
 
@@ -20,7 +20,9 @@ export function NodeVersions({ layout, row }: { readonly layout: Layout; readonl
     return format === undefined ? null : (
       <section className="node-versions">
         <h3 className="visually-hidden">Versions</h3>
-        <p>{linkKips(format)}</p>
+        <p>
+          <KipText text={format} />
+        </p>
       </section>
     )
   const own = schema === layout.subject.schema

@@ -1,0 +1,21 @@
+/** A text with linked KIP numbers, for code in the first script: the URLs load when a text first needs them. */
+import { Suspense } from 'react'
+import { lazyPart } from '../ui/lazy-part.tsx'
+
+interface KipTextProps {
+  readonly text: string
+}
+
+const Linked = lazyPart<KipTextProps>(async () => {
+  const { linkKips } = await import('./kip-links.tsx')
+  return ({ text }) => linkKips(text)
+}, 'This description')
+
+export const KipText = ({ text }: KipTextProps) =>
+  text.includes('KIP-') ? (
+    <Suspense fallback={text}>
+      <Linked text={text} />
+    </Suspense>
+  ) : (
+    text
+  )
