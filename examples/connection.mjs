@@ -1,4 +1,4 @@
-/** A connection to a broker, with nothing but this project's codec: one request at a time, and its answer. */
+/** A connection to a broker, with nothing but this project's codec: one request at a time, and its response. */
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { decodeFrame, encodeFrame, getApi, valueOf } from 'wirescope'
@@ -11,20 +11,20 @@ export async function openConnection(address, clientId) {
   const frames = framesFrom(socket)
   let correlationId = 0
 
-  /** Sends bytes, and gives those of the answer. */
+  /** Sends bytes, and gives those of the response. */
   async function send(frame) {
     socket.write(frame)
-    const { value: answer } = await frames.next()
-    if (answer === undefined) throw new Error('The broker closed the connection instead of an answer.')
-    return answer
+    const { value: response } = await frames.next()
+    if (response === undefined) throw new Error('The broker closed the connection without a response.')
+    return response
   }
 
-  /** Sends a request at a version, and gives the body of the answer. */
+  /** Sends a request at a version, and gives the body of the response. */
   async function ask(name, version, body) {
     const { apiKey } = getApi(name)
     const header = { correlationId: ++correlationId, clientId }
-    const answer = await send(encodeFrame({ side: 'request', apiKey, version, header, body }))
-    return valueOf(decodeFrame(answer, { side: 'response', apiKey, version })).body
+    const response = await send(encodeFrame({ side: 'request', apiKey, version, header, body }))
+    return valueOf(decodeFrame(response, { side: 'response', apiKey, version })).body
   }
 
   return { ask, send, close: () => socket.end() }

@@ -31,7 +31,7 @@ export async function findTopic(address, clientId, topic) {
   return { ask, close: () => connection.close() }
 }
 
-/** The first question for a topic that is missing creates it. */
+/** The first request for a topic that is missing creates it. */
 async function findLeader(ask, topic) {
   for (let tries = 1; ; tries++) {
     const { brokers, topics } = await ask('Metadata', { topics: [{ name: topic }] })

@@ -25,7 +25,7 @@ for await (const { value } of recordsIn(responses[0].partitions[0].records))
   console.log(value === null ? 'null' : new TextDecoder().decode(value))
 broker.close()
 
-/** The records of all whole batches: the answer can end in the middle of one. */
+/** The records of all whole batches: the response can end in the middle of one. */
 async function* recordsIn(bytes) {
   const layout = decodeRecords(bytes)
   const batches = valueOf(layout)
