@@ -17,7 +17,7 @@ function printTable(name: string): string[][] {
 
 it('has every type and error code of the protocol guide', { timeout: TIMEOUT_MS }, () => {
   for (const [type] of printTable('types.Type')) expect(WIRE_TYPES.map(({ name }) => name)).toContain(type)
-  const errors = Object.entries(MEANINGS.table('errors')!.values!)
+  const errors = Object.entries(MEANINGS.table('errors')!.values)
   expect(errors.map(([code, { name, retriable }]) => [name, code, retriable ? 'True' : 'False']).sort()).toEqual(
     printTable('Errors')
       .map((row) => row.slice(0, 3))
