@@ -152,3 +152,9 @@ it('draws a slide with legend, brackets and a highlight', async () => {
   for (const part of ['viewBox="0 0 1920 1080"', '>rpc header<', '>header<']) expect(out).toContain(part)
   expect(out).not.toContain('<rect x="0" y="0"')
 })
+
+it('draws brackets in a diagram too', async () => {
+  const draw = (...flags: string[]) =>
+    runWith(['picture', '--look', 'diagram', ...flags], '00000010001200000000000100066d792d617070')
+  expect((await draw('--brackets')).out.length).toBeGreaterThan((await draw()).out.length)
+})

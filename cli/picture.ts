@@ -45,7 +45,7 @@ ${columns([
   ['--width N', `in pixels, from ${LEAST_WIDTH} to ${MAX_PICTURE_WIDTH}; the height follows`],
   ['--slide', 'fill a 16:9 slide, by default 1920 pixels wide'],
   ['--legend', 'name the colours'],
-  ['--brackets', 'bracket headers, structs, batches and records; not with --look diagram'],
+  ['--brackets', 'bracket headers, structs, batches and records'],
   ['--highlight PATH', 'dim everything but this field or structure'],
   ['--transparent', 'omit the background'],
   ['--show-secrets', 'show passwords and tokens; by default they are masked'],
@@ -94,8 +94,6 @@ async function picture(args: Arguments, io: Io): Promise<number> {
   const showSecrets = flagOption(args, 'show-secrets')
   const [at, to] = [textOption(args, 'at'), textOption(args, 'to')]
   if (to !== undefined && at === undefined) throw new UsageError('--to needs --at, the first field of the picture')
-  const brackets = flagOption(args, 'brackets')
-  if (brackets && look === 'diagram') throw new UsageError('--brackets needs --look fields')
   const frame = await frameNumber(await readFrames(args, io), number, io)
   if (!frame) return EXIT.broken
 
@@ -114,7 +112,7 @@ async function picture(args: Arguments, io: Io): Promise<number> {
   const drawn = framePicture(layout, {
     look,
     theme,
-    brackets,
+    brackets: flagOption(args, 'brackets'),
     highlight,
     slide: flagOption(args, 'slide'),
     legend: flagOption(args, 'legend'),
