@@ -4,6 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { configDefaults, defineConfig } from 'vitest/config'
+import { bindImports } from './scripts/testing/bind-imports.ts'
 
 const built = 'scripts/built/**/*.test.ts'
 const kafka = 'scripts/kafka/**/*.test.ts'
@@ -17,6 +18,7 @@ const isolated = UNIT_FOLDERS.flatMap((folder) =>
 ).filter((path) => /\.test\.tsx?$/.test(path) && NEEDS_ISOLATION.test(readFileSync(path, 'utf8')))
 
 export default defineConfig({
+  plugins: [bindImports],
   test: {
     // No test may fail because a machine is slow.
     testTimeout: 180_000,
