@@ -10,8 +10,13 @@ import { expectHex, grid, openApi, type } from './support/workbench.ts'
 test.use({ serviceWorkers: 'allow' })
 
 /** Waits until the service worker has all files and serves the page. */
-const keptBy = (page: Page) =>
-  page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', undefined, { timeout: 50_000 })
+async function keptBy(page: Page): Promise<void> {
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', undefined, {
+    timeout: 50_000,
+  })
+  // Otherwise the HTTP cache could supply a file that the service worker lacks.
+  await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache')
+}
 
 test('after the first visit every page works without a network', async ({ page, context }) => {
   await page.goto('')

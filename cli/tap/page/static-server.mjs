@@ -27,6 +27,10 @@ const CONTENT_TYPES = {
   '.wasm': 'application/wasm',
 }
 
+/** Vite puts a hash of the content in these names, so a browser can cache the files and their compiled code. */
+const HASHED_ASSET = /[\\/]assets[\\/][^\\/]+-[\w-]{7,8}\.\w+$/
+const IMMUTABLE = { 'cache-control': 'max-age=31536000, immutable' }
+
 /**
  * A server for everything in `folder`, as a public host has it. It does not listen yet.
  * @param {string} folder
@@ -123,7 +127,8 @@ async function fileReply(status, file) {
   const found = await stat(file).catch(() => undefined)
   if (found?.isFile() !== true) return undefined
   const type = CONTENT_TYPES[extname(file).toLowerCase()] ?? 'application/octet-stream'
-  return { status, headers: { 'content-type': type, 'content-length': found.size }, file, changed: found.mtimeMs }
+  const headers = { 'content-type': type, 'content-length': found.size, ...(HASHED_ASSET.test(file) && IMMUTABLE) }
+  return { status, headers, file, changed: found.mtimeMs }
 }
 
 /** Compressed files by name and time of change. @type {Map<string, Buffer>} */

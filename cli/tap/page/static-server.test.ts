@@ -13,6 +13,7 @@ const FILES = {
   'site/about.html': 'about',
   'site/api/Fetch/index.html': 'fetch',
   'site/assets/main.js': 'export {}',
+  'site/assets/worker-C5CCK-C-.js': 'export {}',
   'site/assets/font.woff2': 'font',
   'secret.txt': 'secret',
   'site-of-another/secret.txt': 'secret',
@@ -63,6 +64,16 @@ describe('the static server', () => {
   it('answers a folder with its index', async () => {
     expect(await get('/')).toMatchObject({ status: 200, type: 'text/html; charset=utf-8', text: 'front' })
     expect(await get('/api/Fetch/?v=9')).toMatchObject({ status: 200, text: 'fetch' })
+  })
+
+  it.each([
+    ['/assets/worker-C5CCK-C-.js', 'max-age=31536000, immutable'],
+    ['/assets/missing-1234567.js', 'no-cache'],
+    ['/assets/main.js', 'no-cache'],
+    ['/api/Fetch/', 'no-cache'],
+  ])('lets browsers cache only files with a hash in their name: %s', async (path, expected) => {
+    const response = await fetch(`http://127.0.0.1:${servers.get('/')!.port}${path}`, { method: 'HEAD' })
+    expect(response.headers.get('cache-control')).toBe(expected)
   })
 
   it('adds the slash that a folder lacks and keeps the query', async () => {
