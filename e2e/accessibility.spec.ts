@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { graveFindings } from './support/axe.ts'
+import { test } from './support/shared-tab.ts'
 import { grid, tree } from './support/workbench.ts'
 
 for (const colorScheme of ['light', 'dark'] as const)
@@ -8,9 +9,8 @@ for (const colorScheme of ['light', 'dark'] as const)
     ['OffsetDelete', 'api/OffsetDelete/?v=0&side=request&at=body.GroupId'],
     ['Fetch v17', 'api/Fetch/?v=17'],
   ] as const)
-    test(`axe finds nothing serious on ${what} in the ${colorScheme} theme`, async ({ browser, baseURL }) => {
-      const context = await browser.newContext({ colorScheme, baseURL })
-      const page = await context.newPage()
+    test(`axe finds nothing serious on ${what} in the ${colorScheme} theme`, async ({ page }) => {
+      await page.emulateMedia({ colorScheme })
       await page.goto(address)
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
       // The complete page, not its state while parts are being loaded.
@@ -21,7 +21,6 @@ for (const colorScheme of ['light', 'dark'] as const)
         await expect(tree(page, 'response').getByRole('treeitem').first()).toBeVisible()
       }
       expect(await graveFindings(page)).toEqual([])
-      await context.close()
     })
 
 test('the theme that is chosen stays', async ({ page }) => {

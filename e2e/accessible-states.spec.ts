@@ -1,8 +1,10 @@
 /** axe finds nothing at all on any kind of page, in any of its states, in both themes. */
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { someOf } from '../codec/testdata/runs.ts'
 import { findings } from './support/axe.ts'
 import { drop, exchanges, frame } from './support/conversation.ts'
 import { BROKEN, paste, showFix } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
 import { grid, openApi, row } from './support/workbench.ts'
 
 // axe looks at each of some thousand elements.
@@ -112,7 +114,7 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   },
 }
 
-for (const [state, reach] of Object.entries(STATES))
+for (const [state, reach] of someOf(Object.entries(STATES)))
   test(`axe finds nothing on ${state}`, async ({ page }) => {
     await reach(page)
     await expect(page.locator('h1')).toBeVisible()

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { expectHex, openApi, row, tree, type } from './support/workbench.ts'
 
 const head = (size: string) => `${size} 002f 0000 00000000 0000 0000`

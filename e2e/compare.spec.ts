@@ -1,7 +1,8 @@
 /** Comparing two frames, two versions and two clients. */
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { encodeFrame, hexEncode } from '../codec/index.ts'
 import { graveFindings } from './support/axe.ts'
+import { test } from './support/shared-tab.ts'
 import { openApi, type } from './support/workbench.ts'
 
 const CAPTURES = 'codec/testdata/captures'

@@ -1,8 +1,9 @@
 /** URLs, browser storage and saved files of earlier releases still open. See scripts/built/compat/README.md. */
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { type Names, readFixture, readJson, RELEASES } from '../scripts/built/compat/fixtures.ts'
 import { drop, exchanges, frame, selected, showExchanges } from './support/conversation.ts'
 import { expectBytes, paste, pastedGrid } from './support/paste.ts'
+import { freshTest, test } from './support/shared-tab.ts'
 import { expectHex, expectValue, openApi, row } from './support/workbench.ts'
 
 interface SiteFixture extends Record<'link' | 'nestedLink' | 'request' | 'response', string> {
@@ -121,20 +122,20 @@ test.describe('since fea7e06', () => {
     await expect(exchanges(page).nth(1)).toHaveAttribute('aria-selected', 'true')
   })
 
-  test('a stored exchange opens with both edited frames', async ({ page }) => {
+  freshTest('a stored exchange opens with both edited frames', async ({ page }) => {
     await openStored(page, /^Heartbeat v3/)
     await expectHex(page, 'request', site.request)
     await expectHex(page, 'response', site.response)
   })
 
-  test('a stored paste opens with its edited frame and its untouched one', async ({ page }) => {
+  freshTest('a stored paste opens with its edited frame and its untouched one', async ({ page }) => {
     await openStored(page, /^Pasted bytes/)
     await expectBytes(pastedGrid(page, /Metadata/), '00000015 0003 0001 00000007 0007 636c69656e7473 00000000')
     await page.getByRole('main').getByText('ApiVersions').first().click()
     await expectBytes(pastedGrid(page, /ApiVersions/), '0000000f 0012 0000 00000001 0005 68656c6c6f')
   })
 
-  test('a stored capture opens with all its exchanges', async ({ page }) => {
+  freshTest('a stored capture opens with all its exchanges', async ({ page }) => {
     await openStored(page, /^ping\.pcap/)
     await expectPingCapture(page)
   })

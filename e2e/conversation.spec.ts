@@ -1,9 +1,10 @@
 /** The page of a capture: dropped, filtered, read, saved, cancelled; by keyboard alone, and on a phone. */
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { FrameList, readConversation } from '../codec/index.ts'
 import { captureBytes, drop, exchanges, frame, selected, startDrop } from './support/conversation.ts'
+import { freshTest, test } from './support/shared-tab.ts'
 
 const filter = 'Filter exchanges'
 
@@ -186,7 +187,7 @@ async function* one(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield await Promise.resolve(bytes)
 }
 
-test('decompression shows progress and can be cancelled, and all gzip members are read', async ({ page }) => {
+freshTest('decompression shows progress and can be cancelled, and all gzip members are read', async ({ page }) => {
   await page.goto('')
   const bytes = captureBytes('kcat-group-sll.pcap')
   const members = Buffer.concat([gzipSync(bytes.subarray(0, 3000)), gzipSync(bytes.subarray(3000))])

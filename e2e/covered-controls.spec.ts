@@ -1,9 +1,11 @@
 /** Nothing covers a control, whatever the font and the size of the window. */
-import { expect, test, type Page, type Route } from '@playwright/test'
+import { expect, type Page, type Route } from '@playwright/test'
 import { encodeFrame } from '../codec/index.ts'
+import { someOf } from '../codec/testdata/runs.ts'
 import { exchanges } from './support/conversation.ts'
 import { linkedRequest } from './support/link.ts'
 import { BROKEN, showFix } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
 import { openApi, row, type } from './support/workbench.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
@@ -34,49 +36,53 @@ async function expectUncovered(page: Page, state: string): Promise<void> {
   expect.soft(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), state).toBe(0)
 }
 
-for (const [font, serve] of Object.entries({
+const FONTS = Object.entries({
   'no web font': (route: Route) => route.abort(),
   'a wide font': (route: Route) => route.fulfill({ path: WIDE_FONT }),
-}))
-  for (const [width, height] of [
-    [1440, 900],
-    [720, 450], // The same window at 200 % zoom.
-    [390, 844],
-  ] as const)
-    test(`nothing covers a control at ${width}x${height} with ${font}`, async ({ page }) => {
-      await page.setViewportSize({ width, height })
-      await page.route('**/*.woff2', serve)
-      await page.goto('')
-      await expectUncovered(page, 'front page')
+})
+const WINDOWS = [
+  [1440, 900],
+  [720, 450], // The same window at 200 % zoom.
+  [390, 844],
+] as const
 
-      await openApi(page, 'Produce', '?v=13&values=example')
-      for (const path of [
-        'body.TopicData[0].TopicId',
-        `${BATCH}.attributes`,
-        `${BATCH}.records[0].value`,
-        'body.TimeoutMs',
-      ]) {
-        await row(page, 'request', path).locator('.row-name').click()
-        await page.locator('.is-editing').evaluate((editing) => editing.scrollIntoView({ block: 'center' }))
-        await expectUncovered(page, path)
-        expect(await page.locator('.is-editing').evaluate((e) => e.scrollWidth - e.clientWidth), path).toBe(0)
-      }
-      await page.locator('.editor-input').fill('soon')
-      await expect(page.locator('.editor-message')).toBeInViewport({ ratio: 0.5 })
-      await expectUncovered(page, 'invalid value')
+for (const [font, serve, width, height] of someOf(
+  FONTS.flatMap((font) => WINDOWS.map((size) => [...font, ...size] as const)),
+))
+  test(`nothing covers a control at ${width}x${height} with ${font}`, async ({ page }) => {
+    await page.setViewportSize({ width, height })
+    await page.route('**/*.woff2', serve)
+    await page.goto('')
+    await expectUncovered(page, 'front page')
 
-      await page.goto('?capture=missing-records&filter=colour:red')
-      await expect(page.locator('.list-filter .is-bad')).toBeVisible()
-      await expectUncovered(page, 'invalid filter')
-      await page.getByRole('button', { name: /^With records \d/ }).click()
-      await exchanges(page).first().click()
-      await expect(page.getByRole('grid').first()).toBeVisible()
-      await expectUncovered(page, 'exchange')
+    await openApi(page, 'Produce', '?v=13&values=example')
+    for (const path of [
+      'body.TopicData[0].TopicId',
+      `${BATCH}.attributes`,
+      `${BATCH}.records[0].value`,
+      'body.TimeoutMs',
+    ]) {
+      await row(page, 'request', path).locator('.row-name').click()
+      await page.locator('.is-editing').evaluate((editing) => editing.scrollIntoView({ block: 'center' }))
+      await expectUncovered(page, path)
+      expect(await page.locator('.is-editing').evaluate((e) => e.scrollWidth - e.clientWidth), path).toBe(0)
+    }
+    await page.locator('.editor-input').fill('soon')
+    await expect(page.locator('.editor-message')).toBeInViewport({ ratio: 0.5 })
+    await expectUncovered(page, 'invalid value')
 
-      await page.goto(`./#hex=${BROKEN.replaceAll(' ', '')}`)
-      await showFix(page)
-      await expectUncovered(page, 'diagnosis')
-    })
+    await page.goto('?capture=missing-records&filter=colour:red')
+    await expect(page.locator('.list-filter .is-bad')).toBeVisible()
+    await expectUncovered(page, 'invalid filter')
+    await page.getByRole('button', { name: /^With records \d/ }).click()
+    await exchanges(page).first().click()
+    await expect(page.getByRole('grid').first()).toBeVisible()
+    await expectUncovered(page, 'exchange')
+
+    await page.goto(`./#hex=${BROKEN.replaceAll(' ', '')}`)
+    await showFix(page)
+    await expectUncovered(page, 'diagnosis')
+  })
 
 for (const [kind, topics] of [
   ['short', 1],

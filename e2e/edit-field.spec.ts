@@ -1,6 +1,7 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { encodeFrame } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
+import { freshTest, test } from './support/shared-tab.ts'
 import { expectHex, grid, openApi, row, type } from './support/workbench.ts'
 
 // size, header (key 47, version 0, correlation id 0, client id ""), group "", one topic "" with partition 0
@@ -62,7 +63,7 @@ test('an unknown tagged field is added by its number', async ({ page }) => {
   await expectHex(page, 'request', '00000012 0012 0003 00000000 0000 00 01 01 01 64 02 cafe')
 })
 
-test('bytes that the last edit changed are marked for a moment', async ({ page }) => {
+freshTest('bytes that the last edit changed are marked for a moment', async ({ page }) => {
   await page.clock.install({ time: 0 })
   await openApi(page, 'OffsetDelete')
   const marks = grid(page, 'request').locator('.mark-changed')

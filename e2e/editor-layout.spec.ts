@@ -1,5 +1,6 @@
 /** The editor has room on a laptop, shows what can be edited, and changes its layout only on request. */
-import { expect, test, type Locator } from '@playwright/test'
+import { expect, type Locator } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { expectHex, grid, hex, openApi, row, tree } from './support/workbench.ts'
 
 const LAPTOP = { width: 1280, height: 720 }

@@ -1,6 +1,7 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import apis from '../codec/catalog/apis.json' with { type: 'json' }
 import { someOf } from '../codec/testdata/runs.ts'
+import { test } from './support/shared-tab.ts'
 import { grid } from './support/workbench.ts'
 
 /** Few enough that a slow machine is far from the time limit. */

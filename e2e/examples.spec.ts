@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { expectHex, expectValue, hex, openApi, row } from './support/workbench.ts'
 
 test('Example fills both sides with an exchange that fits together, and the address keeps the choice', async ({

@@ -1,5 +1,6 @@
 /** The focus never falls on the body: whoever uses the keyboard goes on where they were. */
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { fill, hex, openApi, row, tree } from './support/workbench.ts'
 
 /** What has the focus, in a few words: its role or element, and its name. */

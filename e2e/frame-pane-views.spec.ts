@@ -1,7 +1,8 @@
 /** The frame pane on paper, magnified, and in windows that are too low for everything. */
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { encodeFrame } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
+import { test } from './support/shared-tab.ts'
 import { fill, grid, openApi, row, tree } from './support/workbench.ts'
 
 const readout = (page: Page): Locator => page.getByRole('complementary', { name: 'Selected field' })

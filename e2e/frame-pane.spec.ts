@@ -1,7 +1,8 @@
 /** Bytes and tree are always in view together: what is clicked does not move, and the other part shows it whole. */
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { listApis } from '../codec/index.ts'
 import { someOf } from '../codec/testdata/runs.ts'
+import { test } from './support/shared-tab.ts'
 import { fill, grid, openApi, row, tree } from './support/workbench.ts'
 
 const WIDTHS = [390, 768, 1440, 2560] as const
@@ -99,9 +100,8 @@ for (const { name } of someOf(APIS))
           const where = `${name} at ${String(width)} px, ${part} at ${String(x)}, ${String(y)}`
           const other = part === 'grid' ? 'row' : 'bytes'
           await expect.poll(async () => (await selected(page))[other], where).toBe(true)
-          expect((await selected(page)).editor, where).toBe(true)
+          expect(await selected(page), where).toMatchObject({ editor: true, page: 0 })
           expect(await moved(page), where).toBeLessThan(2)
-          expect((await selected(page)).page, where).toBe(0)
         }
       }
     }

@@ -1,8 +1,9 @@
 /** What was pasted outlives going to another page, pasting something else, and loading the page again. */
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { encodeFrame } from '../codec/index.ts'
 import { expectKept } from './support/kept.ts'
 import { BROKEN, expectBytes, MENDED, paste, pastedGrid } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
 
 const METADATA = '00000014 0003 0001 00000007 0006 636c69656e74 00000000'
 const EDITED = '00000015 0003 0001 00000007 0007 636c69656e7473 00000000'

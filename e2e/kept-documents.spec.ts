@@ -1,8 +1,9 @@
 /** What was edited outlives going to another page, and loading the page again. */
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { deflateRaw } from 'pako'
 import { encodeFrame, encodeRecords } from '../codec/index.ts'
 import { expectKept } from './support/kept.ts'
+import { freshTest, test } from './support/shared-tab.ts'
 import { expectHex, openApi, row, type } from './support/workbench.ts'
 
 const request = (length: string, groupId: string): string =>
@@ -57,17 +58,20 @@ test('a link that only names an API shows the edits that this tab has there; a n
   await expectHex(page, 'request', SMALLEST)
 })
 
-test('a link that is clicked before the scripts are there leads to the edits of this tab too', async ({ page }) => {
-  await openApi(page, 'OffsetDelete')
-  await editGroup(page, 'shop')
-  await goHome(page)
-  await expectKept(page, [/^OffsetDelete v0, request edited/])
-  await page.route('**/assets/*.js', (route) => route.abort())
-  await page.reload()
-  await page.unroute('**/assets/*.js')
-  await page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0 A short request' }).click()
-  await expectHex(page, 'request', SHOP)
-})
+freshTest(
+  'a link that is clicked before the scripts are there leads to the edits of this tab too',
+  async ({ page }) => {
+    await openApi(page, 'OffsetDelete')
+    await editGroup(page, 'shop')
+    await goHome(page)
+    await expectKept(page, [/^OffsetDelete v0, request edited/])
+    await page.route('**/assets/*.js', (route) => route.abort())
+    await page.reload()
+    await page.unroute('**/assets/*.js')
+    await page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0 A short request' }).click()
+    await expectHex(page, 'request', SHOP)
+  },
+)
 
 test('a document that is too large for its address is there again after another API, and after a reload', async ({
   page,
@@ -198,7 +202,7 @@ for (const [how, deny] of [
   ['is missing', () => Object.defineProperty(window, 'indexedDB', { value: undefined })],
   ['never answers', () => Object.defineProperty(window, 'indexedDB', { value: { open: () => ({}) } })],
 ] as const)
-  test(`where the storage ${how}, edits survive another API, and a reload by the address`, async ({ page }) => {
+  freshTest(`where the storage ${how}, edits survive another API, and a reload by the address`, async ({ page }) => {
     const errors: Error[] = []
     page.on('pageerror', (error) => errors.push(error))
     await page.addInitScript(deny)

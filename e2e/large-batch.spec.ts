@@ -1,6 +1,7 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { encodeFrame, encodeRecords } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
+import { test } from './support/shared-tab.ts'
 import { openApi, row } from './support/workbench.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'

@@ -1,6 +1,7 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { encodeFrame, encodeRecords } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
+import { freshTest, test } from './support/shared-tab.ts'
 import { openApi, row } from './support/workbench.ts'
 
 const PRODUCE = 0
@@ -66,7 +67,7 @@ test('the address of the page leaves out a large value, and a reload still shows
   await expect(row(page, 'request', `${BATCH}.records[0].valueLength`)).toContainText(String(SIZE))
 })
 
-test('the address has a large value where the browser stores nothing', async ({ page }) => {
+freshTest('the address has a large value where the browser stores nothing', async ({ page }) => {
   await page.addInitScript(() => Object.defineProperty(window, 'indexedDB', { value: undefined }))
   await openLarge(page)
   await row(page, 'request', VALUE).locator('.row-value').click()

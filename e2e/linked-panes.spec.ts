@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { grid, openApi, row, tree } from './support/workbench.ts'
 
 test('hovering a row marks its bytes, and hovering bytes marks their row', async ({ page }) => {

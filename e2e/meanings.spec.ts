@@ -1,5 +1,6 @@
 /** Names of codes and words on APIs: in the tree, in the readout, in editors and under the title. */
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { fill, openApi, row, type } from './support/workbench.ts'
 
 const readout = (page: Page) => page.getByRole('complementary', { name: 'Selected field' })

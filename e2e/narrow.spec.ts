@@ -1,4 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { someOf } from '../codec/testdata/runs.ts'
+import { freshTest, test } from './support/shared-tab.ts'
 import { openApi, row } from './support/workbench.ts'
 
 const PAGES = [
@@ -21,7 +23,7 @@ for (const [width, fonts] of [
   test(`nothing overflows at ${width} px with ${fonts}`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 })
     if (fonts !== 'the fonts of the site') await page.route('**/*.woff2', (route) => route.abort())
-    for (const address of PAGES) {
+    for (const address of someOf(PAGES)) {
       await page.goto(address)
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
       if (address !== '') {
@@ -55,9 +57,9 @@ for (const width of [390, 1440])
   })
 
 test.describe('with a finger', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  freshTest.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('every control takes taps in a height of 24 px', async ({ page }) => {
+  freshTest('every control takes taps in a height of 24 px', async ({ page }) => {
     for (const address of ['', 'api/Metadata/?values=example', 'learn/']) {
       await page.goto(address)
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible()

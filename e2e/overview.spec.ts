@@ -1,10 +1,11 @@
 /** The overview of a capture, and the ways from it to the bytes. */
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { pcapFile } from '../codec/testdata/traffic/files.ts'
 import { exchanges as heartbeats, scripted, toPackets } from '../codec/testdata/traffic/scripted.ts'
 import { findings as violations } from './support/axe.ts'
 import { captureBytes, exchanges, frame, selected, startDrop } from './support/conversation.ts'
+import { freshTest, test } from './support/shared-tab.ts'
 
 test('an operator finds out which clients fail, and sees the proof', async ({ page }) => {
   await page.goto('')
@@ -50,33 +51,34 @@ test('an operator finds out which clients fail, and sees the proof', async ({ pa
   await expect(page.getByRole('separator', { name: 'Width of the list' })).toBeHidden()
 })
 
-test('a dropped folder of rotated files is one capture, and its empty and truncated files are named', async ({
-  page,
-}, info) => {
-  const folder = info.outputPath('parts')
-  mkdirSync(`${folder}/older`, { recursive: true })
-  const packets = toPackets(scripted([...heartbeats(1, 2), ['client', 'FIN']]))
-  const files = {
-    'older/b.pcap': pcapFile(packets.slice(0, 3)),
-    'a.pcap': pcapFile(packets.slice(3)).subarray(0, -1),
-    'c.pcap': '',
-    '.lock': '',
-  }
-  for (const [name, content] of Object.entries(files)) writeFileSync(`${folder}/${name}`, content)
-  await page.goto('?capture=first-steps')
-  await expect(page.getByRole('heading', { name: 'No findings', exact: true })).toBeVisible()
-  // A DataTransfer made by a script cannot hold a folder.
-  const session = await page.context().newCDPSession(page)
-  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-    await session.send('Input.dispatchDragEvent', {
-      type,
-      x: 400,
-      y: 400,
-      data: { items: [], files: [folder], dragOperationsMask: 1 },
-    })
-  await expect(page.getByText('1 client · 1 broker · 1 connection')).toBeVisible()
-  await expect(page.getByRole('row', { name: /^app 2 / })).toBeVisible()
-  await page.getByText('1 empty file').click()
-  await expect(page.getByText('parts/c.pcap is empty.')).toBeVisible()
-  await expect(page.getByText('parts/a.pcap: The capture is truncated')).toBeVisible()
-})
+freshTest(
+  'a dropped folder of rotated files is one capture, and its empty and truncated files are named',
+  async ({ page }, info) => {
+    const folder = info.outputPath('parts')
+    mkdirSync(`${folder}/older`, { recursive: true })
+    const packets = toPackets(scripted([...heartbeats(1, 2), ['client', 'FIN']]))
+    const files = {
+      'older/b.pcap': pcapFile(packets.slice(0, 3)),
+      'a.pcap': pcapFile(packets.slice(3)).subarray(0, -1),
+      'c.pcap': '',
+      '.lock': '',
+    }
+    for (const [name, content] of Object.entries(files)) writeFileSync(`${folder}/${name}`, content)
+    await page.goto('?capture=first-steps')
+    await expect(page.getByRole('heading', { name: 'No findings', exact: true })).toBeVisible()
+    // A DataTransfer made by a script cannot hold a folder.
+    const session = await page.context().newCDPSession(page)
+    for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+      await session.send('Input.dispatchDragEvent', {
+        type,
+        x: 400,
+        y: 400,
+        data: { items: [], files: [folder], dragOperationsMask: 1 },
+      })
+    await expect(page.getByText('1 client · 1 broker · 1 connection')).toBeVisible()
+    await expect(page.getByRole('row', { name: /^app 2 / })).toBeVisible()
+    await page.getByText('1 empty file').click()
+    await expect(page.getByText('parts/c.pcap is empty.')).toBeVisible()
+    await expect(page.getByText('parts/a.pcap: The capture is truncated')).toBeVisible()
+  },
+)

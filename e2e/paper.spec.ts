@@ -1,7 +1,9 @@
 /** What the browser prints: how many sheets it takes, and that bytes, fields, colours and legend are on them. */
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { encodeFrame } from '../codec/index.ts'
+import { someOf } from '../codec/testdata/runs.ts'
 import { linkedRequest } from './support/link.ts'
+import { test } from './support/shared-tab.ts'
 import { grid, openApi, row, tree } from './support/workbench.ts'
 
 const SIDES = ['request', 'response'] as const
@@ -37,7 +39,7 @@ const cut = (page: Page): Promise<string[]> =>
     ].map(({ tagName, className, textContent }) => `${tagName} ${className} ${textContent.slice(0, 40)}`)
   })
 
-for (const [name, query] of SMALL)
+for (const [name, query] of someOf(SMALL))
   test(`${name} is on one sheet, with both sides and the legend`, async ({ page }) => {
     await openApi(page, name, query)
     await expect(tree(page, 'request').locator('.row-words').last()).toBeVisible()

@@ -1,18 +1,17 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { graveFindings } from './support/axe.ts'
 import { BROKEN, paste, showFix } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
 
 for (const colorScheme of ['light', 'dark'] as const)
-  test(`axe finds nothing serious on a broken paste in the ${colorScheme} theme`, async ({ browser, baseURL }) => {
-    const context = await browser.newContext({ colorScheme, baseURL })
-    const page = await context.newPage()
+  test(`axe finds nothing serious on a broken paste in the ${colorScheme} theme`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme })
     // A frame that is well and one that is not, and a fix that is looked at.
     await paste(page, `00000012 0012 0000 00000007 0008 64656d6f2d617070 ${BROKEN}`)
     await page.getByRole('region', { name: 'Frames' }).getByRole('button').last().click()
     await showFix(page)
     await expect(page.locator('ins').first()).toBeVisible()
     expect(await graveFindings(page)).toEqual([])
-    await context.close()
   })
 
 test('a narrow screen shows pasted bytes without scrolling sideways', async ({ page }) => {

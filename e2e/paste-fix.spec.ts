@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { box, BROKEN, COMPACT, expectBytes, MENDED, paste, pastedGrid, showFix } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
 
 test('a broken frame says what is wrong, and its fix shows the bytes it changes before it changes them', async ({
   page,

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { box, expectBytes, paste, pastedGrid } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
 
 // Ten numbers that are bytes in decimal as well as in hexadecimal.
 const NUMBERS = '10, 20, 30, 40, 50, 60, 70, 80, 90, 11'

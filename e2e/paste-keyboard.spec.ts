@@ -1,5 +1,6 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { BROKEN, box, expectBytes, MENDED, pastedGrid } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
 
 /** Puts a text on the clipboard, as copying it elsewhere does. */
 async function copy(page: Page, text: string): Promise<void> {

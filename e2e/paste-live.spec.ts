@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { box, expectBytes, pastedGrid } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { box, expectBytes, paste, pastedGrid } from './support/paste.ts'
+import { freshTest, test } from './support/shared-tab.ts'
 
 test('what is not Kafka is named, and nothing of it is claimed', async ({ page }) => {
   await paste(page, '47 45 54 20 2f 20 48 54 54 50 2f 31 2e 31 0d 0a 48 6f 73 74 3a 20 78 0d 0a 0d 0a')
@@ -81,7 +82,7 @@ test('a compressed batch of a record set opens in its tree', async ({ page }) =>
   await expect(page.getByRole('tree').locator('[data-path="records.batch[0].records[1].value"]')).toBeVisible()
 })
 
-test('reading a text is shown and can be stopped', async ({ page }) => {
+freshTest('reading a text is shown and can be stopped', async ({ page }) => {
   // The worker never starts, so that the reading takes as long as it has to.
   await page.route('**/paste-worker*.js', () => undefined)
   await page.goto('')

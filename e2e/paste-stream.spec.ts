@@ -1,6 +1,7 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { readFileSync } from 'node:fs'
 import { expectBytes, paste, pastedGrid } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
 
 const REQUEST = '00000012 0012 0000 00000007 0008 64656d6f2d617070'
 const RESPONSE = '00000010 00000007 0000 00000001 0012 0000 0004'

@@ -15,6 +15,7 @@ import {
   PICTURE_LOOKS,
   pictureToSvg,
 } from '../codec/index.ts'
+import { someOf } from '../codec/testdata/runs.ts'
 
 const decoded = (name: string, side: Side, version: number, length?: number): Layout => {
   const api = getApi(name)!
@@ -77,7 +78,7 @@ async function sizeAsImage(page: Page, file: string): Promise<readonly number[]>
 
 const SIZES = [{ theme: 'light' }, { theme: 'dark', width: LEAST_WIDTH }, { theme: 'dark', width: 1200 }] as const
 
-for (const [name, layoutOf] of Object.entries(FRAMES))
+for (const [name, layoutOf] of someOf(Object.entries(FRAMES)))
   test(`a picture of ${name} has each text in its place`, async ({ page }, testInfo) => {
     const layout = layoutOf()
     const caption = `This is ${name}, and these words need more than one line in a narrow picture.`

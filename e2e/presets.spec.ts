@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { expectHex, hex, openApi, row } from './support/workbench.ts'
 
 test('presets fill a side: nulls, believable values, and the smallest again', async ({ page }) => {

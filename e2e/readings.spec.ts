@@ -1,5 +1,6 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { linkedRequest } from './support/link.ts'
+import { test } from './support/shared-tab.ts'
 import { fill, grid, hex, openApi, row } from './support/workbench.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'

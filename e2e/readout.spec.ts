@@ -1,5 +1,6 @@
 /** The strip at the foot of the page: where the selected row is, its bytes, and how they become its value. */
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { fill, openApi, row, type } from './support/workbench.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'

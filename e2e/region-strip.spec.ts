@@ -1,5 +1,6 @@
 /** The strip above a grid is its map: it shows which bytes are in view, and scrolls to others. */
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { fill, grid, openApi } from './support/workbench.ts'
 
 const strip = (page: Page): Locator => page.locator('[data-side=request] .strip-view')

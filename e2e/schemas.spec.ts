@@ -1,6 +1,7 @@
 /** Records and their schemas: from a capture to a field's bytes, an edit, a link, and a value alone. */
 import { readFile } from 'node:fs/promises'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 
 const FOLDER = 'codec/testdata/values'
 const table = (page: Page) => page.getByRole('grid', { name: 'Records' })

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import apis from '../codec/catalog/apis.json' with { type: 'json' }
+import { test } from './support/shared-tab.ts'
 import { openApi, row } from './support/workbench.ts'
 
 test('a slash reaches the search, which finds by name, key and initials', async ({ page }) => {

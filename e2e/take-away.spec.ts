@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { hex, openApi, row } from './support/workbench.ts'
 import { paste } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
 
 const copied = (page: Page): Promise<string> => page.evaluate(() => navigator.clipboard.readText())
 

@@ -1,6 +1,7 @@
 /** A field for a secret can be typed in to its end, and is masked when it is left. */
 import { readFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { grid, openApi, row, type } from './support/workbench.ts'
 
 test('a token stays open while it is typed and is masked afterwards, also for copying', async ({ page }) => {

@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { expectHex, openApi, row } from './support/workbench.ts'
 
 // size, header (key 47, version 0, correlation id, client id ""), group, one topic "" with partition 0

@@ -1,5 +1,6 @@
 /** A step to another version: the selection stays or goes to the successor, and rows say what the step did to them. */
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { openApi, row, type } from './support/workbench.ts'
 
 const step = (page: Page, version: number) =>

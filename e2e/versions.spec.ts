@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './support/shared-tab.ts'
 import { expectHex, openApi, row } from './support/workbench.ts'
 
 test('from Fetch v11 to v12 compact encodings and tag counts appear', async ({ page }) => {

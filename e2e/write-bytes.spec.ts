@@ -1,5 +1,6 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { holdLaterScripts } from './support/late-parts.ts'
+import { freshTest, test } from './support/shared-tab.ts'
 import { expectHex, expectValue, grid, hex, openApi, row } from './support/workbench.ts'
 
 const CLIENT = 'header.clientId'
@@ -166,7 +167,7 @@ test('G goes to an offset, and says which there are', async ({ page }) => {
   await expectValue(page, 'request', 'body.GroupId', '"Shop"')
 })
 
-test('the keys of the grid need only the first script', async ({ page }) => {
+freshTest('the keys of the grid need only the first script', async ({ page }) => {
   await holdLaterScripts(page, 'api/OffsetDelete/')
   await openApi(page, 'OffsetDelete')
   await grid(page, 'request').focus()
