@@ -95,7 +95,7 @@ for (const { name, enabled, prepare } of SOURCES)
       for (const file of ['main.js', 'main.ts']) writeFileSync(join(project, file), PROGRAM)
       expect(await run(project, process.execPath, 'main.js')).toBe('19')
       const options = ['--strict', '--noEmit', '--skipDefaultLibCheck', '--module', 'nodenext']
-      expect(await run(project, resolve('node_modules/.bin/tsc'), ...options, 'main.ts')).toBe('')
+      expect(await run(project, resolve('node_modules/typescript/bin/tsc'), ...options, 'main.ts')).toBe('')
     })
 
     it('serves the site and a capture', async () => {

@@ -45,16 +45,19 @@ const vitest = (name) => ({
 /** @type {Stage} */
 const BUILD = { name: 'build', script: 'prepare' }
 
-/** They depend only on the build. The longest starts first. @type {readonly Stage[]} */
+/**
+ * They depend only on the build. Stages that wait or use one core run beside the longest; the last can fill all cores.
+ * @type {readonly Stage[]}
+ */
 const STAGES = [
   { name: 'e2e', script: 'test:e2e', count: countPlaywright },
   { name: 'types', script: 'typecheck' },
-  { name: 'lint', script: isAll ? 'lint' : 'lint:quick' },
-  { ...vitest('kafka'), isSlow: true },
-  vitest('unit'),
-  vitest('built'),
-  { ...vitest('browsers'), isSlow: true },
+  { name: 'lint', script: 'lint' },
   { name: 'format', script: 'format:check' },
+  { ...vitest('kafka'), isSlow: true },
+  { ...vitest('browsers'), isSlow: true },
+  vitest('built'),
+  vitest('unit'),
 ]
 
 const missing = OPTIONAL_PROGRAMS.filter((program) => spawnSync(program, ['--version']).status !== 0)
@@ -133,7 +136,7 @@ function printSummary() {
   if (missing.length > 0) console.log(`Skipped: the tests that need ${missing.join(', ')} (not installed).`)
   if (!isAll)
     console.log(
-      'Only with `npm test -- --all`: complete sweeps, type-aware lint rules, real Kafka, Firefox and WebKit,' +
+      'Only with `npm test -- --all`: complete sweeps, real Kafka, Firefox and WebKit,' +
         " React's development checks, installs from a fresh clone and a git URL.",
     )
   console.log(`${total.passed} passed, ${total.failed} failed`)
