@@ -176,7 +176,8 @@ function readRows(source: Source, lines: readonly number[], format: Format): Byt
   return sink.length > style.unit ? sink : undefined
 }
 
-const NO_ADDRESS = { line: 0, words: 0, start: 0, digits: '', colon: false, prefixed: false, dataStart: 0 }
+/** It has `end` because V8 is many times slower at a spread that adds a property. */
+const NO_ADDRESS = { line: 0, words: 0, start: 0, end: 0, digits: '', colon: false, prefixed: false, dataStart: 0 }
 
 /** Whether a line has only cells of a format, each at the end of its column. */
 function fits(text: string, row: Row, count: number, { column, style }: Format): boolean {

@@ -34,9 +34,9 @@ export function inferStyle(
   const [next] = following
   let best: Style | undefined
   let bestScore = 0
-  for (const kind of kindsOf(row, hint)) {
+  for (const { kind, width, unit, little } of kindsOf(row, hint)) {
     for (const radix of hint?.radix === undefined ? RADIXES : [hint.radix]) {
-      const style = { ...kind, radix }
+      const style = { kind, width, unit, little, radix }
       const score = next
         ? scoreWith(source.text, row, next, squeezed, style)
         : radix === 16
