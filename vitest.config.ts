@@ -26,6 +26,8 @@ export default defineConfig({
     expect: { poll: { timeout: 120_000 } },
     // By default one processor is left free.
     maxWorkers: '100%',
+    // Property tests allocate many short-lived objects.
+    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     setupFiles: ['./scripts/testing/setup.ts'],
     projects: [
       {

@@ -1,11 +1,24 @@
 /** The work of `wirescope decode` for each row, counted by how often it asks the tape of a layout where rows are. */
-import { afterEach, expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { decodeRecords, encodeFrame, encodeRecords, utf8Encode, type Layout } from '../../codec/index.ts'
 import { runWith } from '../fake-io.ts'
 
 const TAPE = Object.getPrototypeOf(decodeRecords(new Uint8Array(0)).tape) as Layout['tape']
 
-afterEach(() => void vi.restoreAllMocks())
+/** Not with spies, which would store each of millions of calls. */
+async function countReads(run: () => Promise<void>): Promise<number> {
+  const original = Object.getOwnPropertyDescriptors(TAPE)
+  let count = 0
+  for (const name of ['subtreeEnd', 'start', 'shape'] as const)
+    Object.defineProperty(TAPE, name, {
+      value(this: Layout['tape'], row: number) {
+        count++
+        return Reflect.apply(original[name].value!, this, [row]) as unknown
+      },
+    })
+  await run().finally(() => Object.defineProperties(TAPE, original))
+  return count
+}
 
 interface Sizes {
   readonly batches: number
@@ -31,11 +44,10 @@ async function produce({ batches, records, attributes = 0, broken = false }: Siz
 
 async function workFor(sizes: Sizes, format: string): Promise<number> {
   const input = await produce(sizes)
-  const reads = [vi.spyOn(TAPE, 'subtreeEnd'), vi.spyOn(TAPE, 'start'), vi.spyOn(TAPE, 'shape')]
-  const { out } = await runWith(['decode', '--format', format], input)
-  expect(out).toContain(sizes.broken === true ? 'crc' : `records`)
-  const count = reads.reduce((sum, { mock }) => sum + mock.calls.length, 0)
-  vi.restoreAllMocks()
+  const count = await countReads(async () => {
+    const { out } = await runWith(['decode', '--format', format], input)
+    expect(out).toContain(sizes.broken === true ? 'crc' : `records`)
+  })
   return count / (sizes.batches * sizes.records)
 }
 

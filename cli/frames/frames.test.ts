@@ -198,7 +198,7 @@ describe('wirescope frames', () => {
     const world: Partial<Io> = {
       chunks: async function* () {
         yield new Uint8Array(head)
-        await expect.poll(() => lines, { timeout: 20_000 }).toBe(expected.length)
+        await expect.poll(() => lines).toBe(expected.length)
         yield new Uint8Array(session.subarray(head.length))
       },
       write: (text) => {

@@ -1,6 +1,7 @@
 /** What is recognised, where problems point, and that a chosen form is used. */
 import { describe, expect, it } from 'vitest'
 import { hexEncode } from '../bytes/hex.ts'
+import { someOf } from '../testdata/runs.ts'
 import { formatInputProblem, formatUnderstood, isInputProblem, listInputForms, parseInput } from './parse-input.ts'
 import type { InputForm, InputProblem, ParsedInput } from './parsed-input.ts'
 
@@ -191,20 +192,22 @@ describe('a form that was chosen', () => {
 
 describe('work', () => {
   // If any of these were scanned again for each of its parts, the test would run out of its time.
-  it.each([
-    '00:',
-    '0000: 00\n',
-    '/*',
-    '<<0,',
-    '<00 ',
-    '"\\x00" x ',
-    '{"requestHeader":',
-    '...\n',
-    ';',
-    '"""',
-    '[0 ',
-    '00 .. ',
-  ])('is in proportion to the text: %j', (part) => {
+  it.each(
+    someOf([
+      '00:',
+      '0000: 00\n',
+      '/*',
+      '<<0,',
+      '<00 ',
+      '"\\x00" x ',
+      '{"requestHeader":',
+      '...\n',
+      ';',
+      '"""',
+      '[0 ',
+      '00 .. ',
+    ]),
+  )('is in proportion to the text: %j', (part) => {
     const answer = parseInput(part.repeat(300_000))
     expect(isInputProblem(answer) ? answer.alternatives : answer.alternatives).toEqual([])
   })

@@ -178,7 +178,7 @@ describe('tshark', () => {
     return stdout.toString().split('\n').slice(0, -1)
   }
 
-  it.runIf(there)('finds nothing wrong in the packets', { timeout: 60_000 }, async () => {
+  it.runIf(there)('finds nothing wrong in the packets', async () => {
     for (const name of someOf(captures))
       expect(linesOf(write(await captured(name)), `-Y '${FAULTS}'`), name).toEqual([])
   })
