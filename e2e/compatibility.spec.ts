@@ -155,3 +155,24 @@ test.describe('since fea7e06', () => {
       await expect(page.getByRole('main')).toContainText('"ping"')
     })
 })
+
+test.describe('267ac80', () => {
+  const site = readJson('267ac80', 'site.json') as Pick<SiteFixture, 'localStorage'> &
+    Record<'schemaLink' | 'compareLink', string>
+
+  test('links restore a schema and a comparison', async ({ page }) => {
+    await page.goto(site.schemaLink)
+    await expect(page.getByRole('treeitem', { name: /^shop\b.*"north"/ })).toBeVisible()
+    await page.goto(site.compareLink)
+    await expect(page.locator('.aligned-row[data-kind]').last()).toContainText('GroupInstanceId')
+  })
+
+  test('stored schemas and splitters apply', async ({ page }) => {
+    await page.goto('robots.txt')
+    await page.evaluate((items) => void Object.assign(localStorage, items), site.localStorage)
+    await page.goto(site.schemaLink.replace(/&schemas=.*/, ''))
+    await expect(page.getByRole('treeitem', { name: /^shop\b.*"north"/ })).toBeVisible()
+    await openApi(page, 'Heartbeat')
+    await expect(page.getByRole('separator', { name: 'Request width' })).toHaveAttribute('aria-valuenow', '42')
+  })
+})

@@ -4,6 +4,9 @@ import { readFileSync } from 'node:fs'
 export const RELEASES = ['a2f8dc3', 'fea7e06'] as const
 export type Release = (typeof RELEASES)[number]
 
+/** Later releases have only the formats that they added. */
+type Folder = Release | '267ac80'
+
 /** The content of `names.json`. */
 export interface Names {
   /** By command. A flag that takes a value is followed by ` VALUE`. */
@@ -13,10 +16,10 @@ export interface Names {
   readonly pages: readonly string[]
 }
 
-export const readFixture = (release: Release, name: string): Buffer =>
+export const readFixture = (release: Folder, name: string): Buffer =>
   readFileSync(new URL(`${release}/${name}`, import.meta.url))
 
-export const readJson = (release: Release, name: string): unknown => JSON.parse(readFixture(release, name).toString())
+export const readJson = (release: Folder, name: string): unknown => JSON.parse(readFixture(release, name).toString())
 
 export const parseJsonLines = (text: string | Buffer): unknown[] =>
   text
