@@ -56,7 +56,7 @@ test('edits, sends, follows the leader and saves the conversation', async ({ pag
   await expectValue(page, 'response', 'body.ThrottleTimeMs', '77')
   await expect(origin(page)).toHaveText(/^Real · [\d.]+ m?s$/)
   await type(page, 'response', 'body.ThrottleTimeMs', '1')
-  await expect(origin(page)).toHaveText('Edited')
+  await expect(origin(page)).toHaveText('Changed')
 
   await page.getByRole('link', { name: 'Conversation' }).click()
   await expect(page.getByRole('tab', { name: /Exchanges/ })).toContainText('2')
@@ -67,6 +67,12 @@ test('edits, sends, follows the leader and saves the conversation', async ({ pag
     .first()
     .click()
   expect((await readFile(await (await download).path(), 'utf8')).match(/"dir":/g)).toHaveLength(4)
+
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await page.getByText('NOT_LEADER_OR_FOLLOWER').first().click()
+  await page.getByRole('tab', { name: /^Response/ }).click()
+  await page.keyboard.press('Control+Enter')
+  await expect(page.getByText('Not sent: show the request first').first()).toBeVisible()
 })
 
 test('sends a pasted request on a phone, cancels, and is refused a write', async ({ page, broker }) => {
@@ -86,5 +92,6 @@ test('sends a pasted request on a phone, cancels, and is refused a write', async
   await go(page, '/api/DeleteTopics/')
   await sendButton(page).click()
   await expect(status(page)).toContainText('needs --allow-writes')
+  await expect(origin(page)).toHaveText('Not sent')
   expect(broker.received).toEqual([request, request])
 })

@@ -1,5 +1,5 @@
 /** Connects and logs in to the given broker or to a node of its metadata, and looks up what the cluster has. */
-import { API, errorName, quotedText } from '../../codec/index.ts'
+import { API, ERROR, errorName, quotedText } from '../../codec/index.ts'
 import type { BrokerAddress, Cluster, ClusterNode, Misrouting, StructValue, SupportedApi } from '../../codec/index.ts'
 import { addressText } from '../tap/forward/broker-link.ts'
 import { BrokerConnection, type ConnectionOptions, SendError } from './connection.ts'
@@ -95,6 +95,11 @@ export class ClusterClient {
       connection.call<Coordinator | { coordinators: Coordinator[] }>(API.FindCoordinator, bodyAt, signal),
     )
     const found = 'coordinators' in response ? response.coordinators[0] : response
+    if (found?.errorCode === ERROR.COORDINATOR_NOT_AVAILABLE)
+      throw new SendError(
+        'unreachable',
+        `${quotedText(key)} has no coordinator yet. Send the request again in a moment.`,
+      )
     if (found?.errorCode !== 0)
       throw new SendError('unreachable', `FindCoordinator failed with ${errorName(found?.errorCode ?? -1)}.`)
     return found

@@ -57,6 +57,8 @@ export class BrokerConnection {
     const address = addressText(broker)
     let connecting: Socket | undefined
     const cancel = (): unknown => connecting?.destroy()
+    const timeOut = (): unknown => connecting?.destroy(new Error(`timed out after ${options.timeoutMs / 1000} s`))
+    const timer = setTimeout(timeOut, options.timeoutMs)
     signal.addEventListener('abort', cancel)
     try {
       signal.throwIfAborted()
@@ -68,6 +70,7 @@ export class BrokerConnection {
     } catch (error) {
       throw new SendError('unreachable', `Cannot connect to ${address}: ${reasonOf(error, options.tls)}.`)
     } finally {
+      clearTimeout(timer)
       signal.removeEventListener('abort', cancel)
     }
   }

@@ -32,10 +32,19 @@ const JSON_WITH_BYTES: readonly InputForm[] = ['request-log', 'node-buffer-json'
 const NOT_WHOLE =
   'Nothing was sent: a request in the input is incomplete, or its secrets are masked (see --show-secrets).'
 
-type Frame = Uint8Array | 'response'
+/** Size, API key, version and correlation id. */
+const MIN_REQUEST_BYTES = 12
+
+export interface InputRequest {
+  readonly bytes: Uint8Array
+  /** Its connection in the input, if that has any. */
+  readonly connectionId?: number | undefined
+}
+
+type Frame = InputRequest | 'response'
 
 /** Throws InputError unless every request is in the input with its real bytes. */
-export async function readRequests(args: Arguments, io: Io): Promise<Uint8Array[]> {
+export async function readRequests(args: Arguments, io: Io): Promise<InputRequest[]> {
   const options = readEncodeOptions(args)
   if (options.side === 'response' || (options.api !== undefined && apiNamed(options.api).side === 'response'))
     throw new UsageError('only requests can be sent')
@@ -51,16 +60,32 @@ export async function readRequests(args: Arguments, io: Io): Promise<Uint8Array[
     text !== undefined && hasBodies(text, options)
       ? encodeBodies(text, options, io)
       : findRequests(bytes, args, options, io)
-  const requests: Uint8Array[] = []
+  const requests: InputRequest[] = []
   let responses = 0
   for await (const frame of frames)
     if (frame === 'response') responses++
-    else requests.push(frame)
+    else addRequest(requests, frame)
   if (responses > 0) io.note(`Skipped ${responses} ${responses === 1 ? 'response' : 'responses'} in the input.`)
   if (requests.length === 0)
-    throw new InputError('The input has no request. To send its bytes as one, add --side request.')
+    throw new InputError('The input has no request. If its bytes only look like a response, add --side request.')
   return requests
 }
+
+/** A size that is too small splits a request in two. The broker would close the connection before it got the rest. */
+function addRequest(requests: InputRequest[], next: InputRequest): void {
+  const last = requests.at(-1)
+  if (last && last.connectionId === next.connectionId && isRestOf(last.bytes, next.bytes))
+    requests[requests.length - 1] = { ...last, bytes: plainBytes(Buffer.concat([last.bytes, next.bytes])) }
+  else requests.push(next)
+}
+
+function isRestOf(request: Uint8Array, next: Uint8Array): boolean {
+  if (!hasRightSize(request) || hasRightSize(next)) return false
+  return next.length < MIN_REQUEST_BYTES || decodeRequest(request).problems.some(({ severity }) => isBroken(severity))
+}
+
+const hasRightSize = ({ buffer, byteOffset, length }: Uint8Array): boolean =>
+  length >= 4 && new DataView(buffer).getInt32(byteOffset) === length - 4
 
 function hasBodies(text: string, { api }: EncodeOptions): boolean {
   if (!/^\s*(?:\[\s*)?\{\s*["}]/.test(text)) return false
@@ -76,8 +101,8 @@ async function* encodeBodies(text: string, options: EncodeOptions, io: Io): Asyn
   for await (const { documents } of readDocuments(Readable.from([text])))
     for (const document of documents) {
       if (document.side === 'response') yield 'response'
-      else if (document.kind === 'body') yield encodeRequest(document, options, io)
-      else if (document.warning === undefined && document.leftOut.length === 0) yield document.bytes
+      else if (document.kind === 'body') yield { bytes: encodeRequest(document, options, io) }
+      else if (document.warning === undefined && document.leftOut.length === 0) yield { bytes: document.bytes }
       else throw new InputError(NOT_WHOLE)
     }
 }
@@ -85,12 +110,13 @@ async function* encodeBodies(text: string, options: EncodeOptions, io: Io): Asyn
 /** The JSON of `decode` has a frame twice. Its `hex` is exact, so that is sent unless header or body say otherwise. */
 function encodeRequest(document: BodyDocument, options: EncodeOptions, io: Io): Uint8Array {
   const original = document.hex === undefined ? undefined : parseFrameHex(document.hex)
-  if (original && document.body === null) {
+  if (original && (document.body === null || (options.api ?? document.apiKey) === undefined)) {
     if (document.hex?.includes('*')) throw new InputError(NOT_WHOLE)
     return original
   }
   const { bytes } = encodeDocument(document, { ...options, side: 'request', layout: 'size+header+body' })
   if (!original) return bytes
+  if (sameBytes(bytes.subarray(4), original)) return options.layout === 'header+body' ? bytes : original
   if (sameBytes(bytes, reencode(original))) return original
   io.note('A request\'s "header" and "body" differ from its "hex". They are sent, and "hex" is ignored.')
   return bytes
@@ -125,10 +151,10 @@ async function* findRequests(
   )
   for await (const { index, found: frame } of frames) {
     progress.clear()
-    if (isResponse(frame)) yield 'response'
+    if (isResponse(frame, found.count === 1)) yield 'response'
     else if (frame.holes.length + frame.leftOut.length > 0)
       throw new InputError(`Nothing was sent: the input leaves out or masks bytes of frame ${index + 1}.`)
-    else yield complete(frame, options)
+    else yield { bytes: complete(frame, options), connectionId: frame.connection?.id }
   }
   if (found.isIncomplete) throw new InputError('Nothing was sent, because the input could not be read completely.')
   if (found.skipped.length + found.skippedLines > 0)
@@ -136,9 +162,13 @@ async function* findRequests(
 }
 
 /** A broken request can look like a broken response. */
-const isResponse = ({ spec, sure, direction, worst }: FoundFrame): boolean =>
-  direction === 'server' ||
-  (spec.side === 'response' && (sure || (!isBroken(worst) && spec.format === 'size+header+body')))
+function isResponse({ spec, sure, direction, worst, correlationId = 0 }: FoundFrame, isAlone: boolean): boolean {
+  if (direction === 'server') return true
+  if (spec.side !== 'response') return false
+  // An unknown API key and its version read as a very large correlation id.
+  const mayBeUnknownApi = isAlone && correlationId >>> 16 !== 0
+  return sure || (!mayBeUnknownApi && !isBroken(worst) && spec.format === 'size+header+body')
+}
 
 /** Adds the size, and the header, only where `--layout` says that they are missing. */
 function complete(

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { gzipSync } from 'node:zlib'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { utf8Encode } from '../../codec/index.ts'
 import { runWith } from '../fake-io.ts'
 import type { Io } from '../io.ts'
@@ -50,6 +50,27 @@ describe('the input', () => {
     expect(broker.received).toEqual([oddBoolean, requestOf('DescribeGroups', 5, { groups: ['audit'] })])
   })
 
+  it.each(['0000000a0012000000000005000474657374', '0012000000000005000474657374'])(
+    'keeps the wrong or missing size of %s in decoded JSON',
+    async (hex) => {
+      const bytes = Buffer.from(hex, 'hex')
+      broker.respond = closeConnection
+      await send(await convert('decode -f json', utf8Encode(hex)), '--allow-writes')
+      expect(broker.received).toEqual([bytes])
+    },
+  )
+
+  it('keeps its connections apart', async () => {
+    const sockets: Socket[] = []
+    broker.respond = (socket) => {
+      sockets.push(socket)
+      return {}
+    }
+    const line = JSON.parse(await convert('frames -f jsonl', REQUEST)) as object
+    await send([0, 1, 0].map((stream) => JSON.stringify({ ...line, stream })).join('\n'))
+    expect(sockets.map((socket) => sockets.indexOf(socket))).toEqual([0, 1, 0])
+  })
+
   it('can have responses, which are skipped', async () => {
     const { hex } = JSON.parse((await send(REQUEST, '-f jsonl')).out) as { hex: string }
     const { notes, out } = await send(Buffer.concat([REQUEST, Buffer.from(hex, 'hex'), REQUEST]), '-f json')
@@ -78,6 +99,9 @@ describe('a failure', () => {
   it.each([
     withSize(4),
     withSize(-3),
+    Buffer.from(REQUEST.with(3, 8)),
+    Buffer.concat([REQUEST, Buffer.alloc(2)]),
+    Buffer.from('0000000f0912000000000001000568656c6c6f', 'hex'),
     REQUEST.subarray(4),
     Buffer.from(REQUEST.with(4, 9)),
     Buffer.from(REQUEST.with(20, 99)),
@@ -106,12 +130,26 @@ describe('a failure', () => {
     expect([status, notes]).toEqual([1, expect.stringContaining(message)])
   })
 
-  it('can be a timeout, Ctrl+C or a refused connection', async () => {
-    const arrived = new Promise<void>((resolve) => (broker.respond = () => void resolve()))
+  it.each([
+    ['', 'Timed out after 2 s without a response'],
+    ['--tls', 'timed out after 2 s.'],
+  ])('can be a timeout %s', async (flags, message) => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
+    broker.respond = () => void vi.advanceTimersByTime(2000)
+    expect((await send(REQUEST, `--timeout 2s ${flags}`)).notes).toContain(message)
+  })
+
+  it('can be Ctrl+C or a refused connection', async () => {
+    const arrived = new Promise<void>((resolve) => {
+      broker.respond = () => {
+        resolve()
+        return undefined
+      }
+    })
     expect((await send(REQUEST, '', { stopped: () => arrived })).notes).toContain(
       'Cancelled. The request was already sent',
     )
-    expect((await send(REQUEST, '--timeout 20ms')).notes).toContain('Timed out after 0.02 s without a response')
     await broker.close()
     expect((await send(REQUEST)).notes).toBe(`Not sent. Cannot connect to ${broker.address}: connection refused.`)
   })

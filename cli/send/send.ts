@@ -12,8 +12,8 @@ import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
 import { openSchemas, SCHEMA_HELP } from '../schemas/schema-options.ts'
 import { BROKER_HELP, BROKER_OPTIONS, readBrokerOptions } from './broker-options.ts'
-import { readRequests } from './read-requests.ts'
-import { Sender } from './sender.ts'
+import { type InputRequest, readRequests } from './read-requests.ts'
+import { Sender, type SenderOptions } from './sender.ts'
 
 const HELP = `Usage: wirescope send [OPTIONS] [FILE] --broker HOST:PORT
 
@@ -69,7 +69,7 @@ async function startSending(args: Arguments, io: Io): Promise<ReadFrames> {
   }
   const requests = await readRequests(args, io)
   for (const [index, request] of requests.entries()) {
-    const refusal = findSendRefusal(request, options.allowsWrites)
+    const refusal = findSendRefusal(request.bytes, options.allowsWrites)
     if (refusal !== undefined) throw new InputError(`Nothing was sent. ${label(index, requests)}${refusal}`)
   }
   const count = requests.length === 1 ? 1 : undefined
@@ -87,7 +87,7 @@ async function startSending(args: Arguments, io: Io): Promise<ReadFrames> {
     io.note(message)
   }
   const progress = new Progress(io)
-  const frames = sendAll(requests, new Sender(options), io, fail)
+  const frames = sendAll(requests, options, io, fail)
   return { found, progress, frames: decodeFrames({ count, frames }, {}, progress, { ...decoding, onLimit: fail }) }
 }
 
@@ -96,28 +96,37 @@ const label = (index: number, { length }: readonly unknown[]): string =>
 
 /** Stops at the first failure, because later requests may depend on it. */
 async function* sendAll(
-  requests: readonly Uint8Array[],
-  sender: Sender,
+  requests: readonly InputRequest[],
+  options: SenderOptions,
   io: Io,
   fail: (message: string) => void,
 ): AsyncGenerator<FoundFrame> {
   const cancel = new AbortController()
   void io.stopped().then(() => cancel.abort())
   let remaining = requests.length
+  // A login in the input holds only for its own connection.
+  const senders = new Map<number | undefined, Sender>()
+  const lastIndexes = new Map(requests.map(({ connectionId }, index) => [connectionId, index]))
   try {
-    for (const [index, request] of requests.entries()) {
+    for (const [index, { bytes, connectionId }] of requests.entries()) {
+      const sender = senders.get(connectionId) ?? new Sender(options)
+      senders.set(connectionId, sender)
       io.status?.('Waiting for the broker. Ctrl+C cancels.')
-      const { outcome, message, response, redirect } = await sender.send(request, sender.options.nodeId, cancel.signal)
+      const { outcome, message, response, redirect } = await sender.send(bytes, options.nodeId, cancel.signal)
       io.status?.('')
       remaining--
-      if (outcome !== 'response' && outcome !== 'sent') return fail(label(index, requests) + message)
+      if (lastIndexes.get(connectionId) === index) sender.close()
+      if (outcome !== 'response' && outcome !== 'sent') {
+        fail(label(index, requests) + message)
+        return
+      }
       io.note(
         `${label(index, requests)}${message}${redirect ? ` To send it there, use --node ${redirect.nodeId}.` : ''}`,
       )
       if (response) yield* (await findFrames(response.bytes, { form: 'binary', spec: response.spec })).frames
     }
   } finally {
-    sender.close()
+    for (const sender of senders.values()) sender.close()
     // Also when the output is closed early, as by `| head`.
     if (remaining > 0) fail(`Not sent: ${plural(remaining, 'further request')}.`)
   }

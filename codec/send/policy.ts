@@ -1,5 +1,6 @@
 /** Decides from its bytes alone whether a request may go to a real broker. */
 import { API, apiName } from '../conversation/api-keys.ts'
+import { findField } from '../conversation/message-body.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
 import { formatForeign, formatRootCause } from '../diagnose/format-diagnosis.ts'
 import { partOf } from '../frame/value-of.ts'
@@ -48,6 +49,8 @@ export const READ_ONLY_APIS: readonly string[] = [
 
 const REQUEST = { format: 'size+header+body', side: 'request' } as const
 const CONSUMER_REPLICA_ID = -1
+/** What Kafka logs in place of a config value that may be secret. */
+const KAFKA_MASKS: readonly unknown[] = ['[hidden]', 'REDACTED']
 
 interface CheckedFields {
   readonly topics?: readonly { readonly name?: string | null }[] | null
@@ -66,8 +69,14 @@ export function findSendRefusal(bytes: Uint8Array, allowsWrites: boolean): strin
   const layout = decodeRequest(bytes)
   if (hasMasks(layout))
     return 'The secrets of this request are masked: asterisks have replaced them. Enter them again, or export the request with its secrets (--show-secrets).'
+  if (hasMaskedConfig(layout))
+    return "A config value of this request is masked: Kafka's log has replaced it with [hidden] or REDACTED. Enter the real value."
   return allowsWrites ? undefined : explainWrite(layout)
 }
+
+const hasMaskedConfig = (layout: Layout): boolean =>
+  apiName(layout.subject.apiKey ?? -1).endsWith('AlterConfigs') &&
+  findField(layout, /^value$/i, (value) => KAFKA_MASKS.includes(value)) >= 0
 
 function hasMasks(layout: Layout): boolean {
   const { bytes, problems } = layout
@@ -102,6 +111,8 @@ function explainWrite(layout: Layout): string | undefined {
 export function diagnoseRequest({ bytes, problems }: Layout): string | undefined {
   const error = problems.find(({ severity }) => isBroken(severity))
   if (!error) return undefined
+  if (decodeAs(bytes, { ...REQUEST, format: 'header+body' }).problems.length === 0)
+    return `The request lacks its size. Put ${bytes.length} before it as an int32 (--layout header+body in wirescope send).`
   const { foreign, rootCause, explanations } = diagnose(bytes, REQUEST)
   if (foreign) return formatForeign(foreign)
   return rootCause ? formatRootCause(rootCause, explanations[0]) : formatProblem(error)

@@ -72,6 +72,18 @@ it.each(['SaslAuthenticate', 'AlterUserScramCredentials', 'RenewDelegationToken'
   },
 )
 
+it.each(['AlterConfigs', 'IncrementalAlterConfigs'])("refuses %s with a mask of Kafka's log", (api) => {
+  const refusal = (value: string) =>
+    findSendRefusal(frame(api, 1, { resources: [{ configs: [{ name: 'ssl.key.password', value }] }] }), true)
+  expect(refusal('[hidden]')).toContain('masked')
+  expect(refusal('REDACTED')).toContain('masked')
+  expect(refusal('hidden')).toBeUndefined()
+})
+
+it('diagnoses a missing size', () => {
+  expect(findSendRefusal(harmless.subarray(4), false)).toContain('lacks its size. Put 10 before it')
+})
+
 const ID = 'AQIDBAUGBwgJCgsMDQ4PEA'
 const both = { transactionalId: 't', groupId: 'g' }
 it.each<[string, number, StructValue, StructValue, unknown]>([

@@ -1,9 +1,16 @@
 /** Marks a response as the broker's, for as long as it has the bytes that the broker sent. */
 import { formatDuration, sameBytes } from '../../../codec/index.ts'
-import { useBroker } from '../../document/broker-store.ts'
+import { type Attempt, useBroker } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import './send.css'
+
+function describeAttempt(attempt: Attempt | undefined): string {
+  if (!attempt || attempt.result?.outcome === 'refused') return 'Not sent'
+  if (!attempt.result) return 'Waiting…'
+  // By an edit, a version step or undo.
+  return attempt.result.response ? 'Changed' : 'No response'
+}
 
 export function ResponseOrigin({ request }: { readonly request: ByteDocument }) {
   const isEnabled = useBroker((broker) => broker.isEnabled)
@@ -21,10 +28,9 @@ export function ResponseOrigin({ request }: { readonly request: ByteDocument }) 
         Real · {formatDuration(response.latencyMs * 1000)}
       </span>
     )
-  const label = !attempt ? 'Not sent yet' : !attempt.result ? 'Waiting…' : response ? 'Edited' : 'No response'
   return (
     <span className="response-origin" title="These bytes are not the broker's response to this request">
-      {label}
+      {describeAttempt(attempt)}
     </span>
   )
 }

@@ -26,6 +26,8 @@ export function SendButton({ onSend }: { readonly onSend: () => void }) {
     // A value's editor gets the key first, to accept what was typed.
     if (isInvalid || !target.matches('[data-editor]')) event.stopPropagation()
     if (isInvalid) say('Not sent: this value does not fit its field')
+    // Behind the Response tab of a conversation, neither the request nor a failure would be seen.
+    else if (document.querySelector('.broker-bar')?.clientHeight === 0) say('Not sent: show the request first')
     else if (!event.repeat) setTimeout(press)
   })
   useEffect(() => {
