@@ -1,6 +1,7 @@
 /** Send, against a scripted broker. scripts/kafka/send.test.ts does it against the real one. */
 import { readFile } from 'node:fs/promises'
 import { test as base, expect, type Page } from '@playwright/test'
+import { runWith } from '../cli/fake-io.ts'
 import { requestOf, type ScriptedBroker, startScriptedBroker, TOPIC_ID } from '../cli/send/scripted-broker.ts'
 import { graveFindings } from './support/axe.ts'
 import { startCli } from './support/start-cli.ts'
@@ -70,12 +71,18 @@ test('edits, sends, follows the leader and saves the conversation', async ({ pag
 
   await page.setViewportSize({ width: 1280, height: 720 })
   await page.getByText('NOT_LEADER_OR_FOLLOWER').first().click()
-  await page.getByRole('tab', { name: /^Response/ }).click()
+  await page
+    .getByRole('group', { name: 'Side' })
+    .getByRole('button', { name: /^Response/ })
+    .click()
   await page.keyboard.press('Control+Enter')
   await expect(page.getByText('Not sent: show the request first').first()).toBeVisible()
 })
 
-test('sends a pasted request on a phone, cancels, and is refused a write', async ({ page, broker }) => {
+test('sends a pasted request on a phone, cancels, and is refused a write and a masked login', async ({
+  page,
+  broker,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 })
   const request = requestOf('DescribeGroups', 5, { groups: ['billing'] })
   await go(page, `/#hex=${request.toString('hex')}`)
@@ -93,5 +100,12 @@ test('sends a pasted request on a phone, cancels, and is refused a write', async
   await sendButton(page).click()
   await expect(status(page)).toContainText('needs --allow-writes')
   await expect(origin(page)).toHaveText('Not sent')
+
+  const login = requestOf('SaslAuthenticate', 1, { authBytes: new TextEncoder().encode('\0user\0password') })
+  await go(page, '/#hex=00')
+  await page.locator('textarea').fill((await runWith(['decode', '-f', 'hex'], login)).out)
+  await expect(status(page)).toContainText('SaslAuthenticate')
+  await sendButton(page).click()
+  await expect(status(page)).toContainText('leaves out or masks bytes')
   expect(broker.received).toEqual([request, request])
 })

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { gzipSync } from 'node:zlib'
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { utf8Encode } from '../../codec/index.ts'
 import { runWith } from '../fake-io.ts'
 import type { Io } from '../io.ts'
@@ -130,14 +130,17 @@ describe('a failure', () => {
     expect([status, notes]).toEqual([1, expect.stringContaining(message)])
   })
 
-  it.each([
-    ['', 'Timed out after 2 s without a response'],
-    ['--tls', 'timed out after 2 s.'],
-  ])('can be a timeout %s', async (flags, message) => {
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
-    onTestFinished(() => void vi.useRealTimers())
-    broker.respond = () => void vi.advanceTimersByTime(2000)
-    expect((await send(REQUEST, `--timeout 2s ${flags}`)).notes).toContain(message)
+  it('can be a timeout of the response or of connecting', async () => {
+    const options = { broker: brokerNamed(broker.address), allowsWrites: false, timeoutMs: 1e6 }
+    const [sender, { signal }] = [new Sender(options), new AbortController()]
+    await sender.send(REQUEST, undefined, signal)
+    // Only once connected, which can take longer on a slow machine.
+    options.timeoutMs = 20
+    broker.respond = () => undefined
+    expect((await sender.send(REQUEST, undefined, signal)).message).toContain(
+      'Timed out after 0.02 s without a response',
+    )
+    expect((await send(REQUEST, '--tls --timeout 20ms')).notes).toMatch(/Cannot connect .* timed out after 0.02 s/)
   })
 
   it('can be Ctrl+C or a refused connection', async () => {

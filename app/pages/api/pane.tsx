@@ -46,7 +46,7 @@ export async function sendExchange(exchange: Exchange): Promise<void> {
   // After a version step it no longer fits the page, and is only in the conversation.
   if (!response || exchange.version() !== version) return
   exchange.response.replace({ bytes: response.bytes, spec: response.spec })
-  exchange.store.setState({ shownSide: 'response', isAlone: false })
+  exchange.store.setState({ shownSide: 'response', isAlone: false, notice: null })
   if (matchMedia(ONE_SIDE).matches) document.getElementById('tab-response')?.focus()
   await exchange.response.openSmall()
 }

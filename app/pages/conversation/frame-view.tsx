@@ -106,7 +106,7 @@ function DiagnosedFrame({ frame, plain, partner }: DiagnosedFrameProps) {
   )
   // A value alone is no frame, and the pane itself names its problems.
   const isValue = spec.format === 'reading:record-value'
-  return <PastedFrame shown={shown} isGuess={isGuess} partner={partner} notes={!isValue && notes} />
+  return <PastedFrame frame={frame} shown={shown} isGuess={isGuess} partner={partner} notes={!isValue && notes} />
 }
 
 /** The bytes that caused the error, if they are before the place where reading stops. */

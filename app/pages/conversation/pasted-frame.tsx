@@ -16,8 +16,10 @@ import { viewStore } from '../../ui/view-store.ts'
 import { CopyMenu } from '../../viewer/copy/copy-menu.tsx'
 import { FramePane, PaneMessage } from '../../viewer/frame-pane.tsx'
 import { SecretsButton } from '../../viewer/secrets-button.tsx'
+import type { FoundFrame } from '../../workers/paste-types.ts'
 
 interface PastedFrameProps {
+  readonly frame: FoundFrame
   readonly shown: ShownBytes
   /** Whether the bytes do not show what they are. */
   readonly isGuess: boolean
@@ -30,12 +32,12 @@ interface PastedFrameProps {
 }
 
 /** The pane. */
-export function PastedFrame({ shown, isGuess, partner, notes, isListed = false }: PastedFrameProps) {
+export function PastedFrame({ frame, shown, isGuess, partner, notes, isListed = false }: PastedFrameProps) {
   const { document, title } = shown
   const id = `head-${document.id}`
   const isRequest = useDocument(document, ({ spec }) => isFramed(spec) && spec.side !== 'response')
   const send = async (): Promise<void> => {
-    await sendRequest(document)
+    await sendRequest(document, frame.holes.length + frame.leftOut.length > 0 ? frame.bytes : undefined)
     const attempt = brokerStore.getState().attempts.get(document)
     // Unless the user has moved on. The pasted or captured response stays as it was.
     if (attempt && window.document.getElementById(id)) openSentExchange(document.store.getState(), attempt)
@@ -64,7 +66,7 @@ export function PastedFrame({ shown, isGuess, partner, notes, isListed = false }
   )
 }
 
-interface FrameHeadProps extends PastedFrameProps {
+interface FrameHeadProps extends Omit<PastedFrameProps, 'frame'> {
   readonly id: string
   readonly onSend: (() => void) | undefined
 }

@@ -1,10 +1,14 @@
 /** The page's calls to `wirescope serve --broker`. The CLI decides what may be sent, and has the credentials. */
-import { base64Decode, getApi, type Cluster, type SendResult } from '../../../codec/index.ts'
+import { base64Decode, getApi, sameBytes, type Cluster, type SendResult } from '../../../codec/index.ts'
 import { brokerStore, setAttempt } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { fetchFromCli, tapSecret } from '../conversation/tap-secret.ts'
 
 const STORAGE_KEY = 'wirescope.broker.1'
+const INCOMPLETE: SendResult = {
+  outcome: 'refused',
+  message: 'Not sent. The input leaves out or masks bytes of this request. Enter them first.',
+}
 
 let firstLoad: Promise<void> | undefined
 let newestLoad = 0
@@ -28,7 +32,9 @@ export function startBroker(): void {
 
 /** Makes the CLI look up the cluster again, with the API versions of this node. */
 export function chooseNode(nodeId: number | undefined): void {
-  brokerStore.setState({ nodeId })
+  // An earlier connection failure would hide the result of the lookup.
+  const attempts = [...brokerStore.getState().attempts].filter(([, { result }]) => result?.outcome !== 'unreachable')
+  brokerStore.setState({ nodeId, attempts: new Map(attempts) })
   void loadCluster('POST')
 }
 
@@ -49,8 +55,11 @@ async function loadCluster(method: 'GET' | 'POST'): Promise<void> {
   if (load === newestLoad) brokerStore.setState({ ...update, isLoading: false })
 }
 
-/** Sends the document's bytes once. Resolves to undefined if it is being sent already. */
-export async function sendRequest(request: ByteDocument): Promise<SendResult | undefined> {
+/**
+ * Sends the document's bytes once. Resolves to undefined if it is being sent already. `incomplete` are bytes from an input with
+ * gaps, which the CLI cannot tell from a request that is broken on purpose.
+ */
+export async function sendRequest(request: ByteDocument, incomplete?: Uint8Array): Promise<SendResult | undefined> {
   await request.flush()
   const previous = brokerStore.getState().attempts.get(request)
   if (previous && !previous.result) return undefined
@@ -58,7 +67,7 @@ export async function sendRequest(request: ByteDocument): Promise<SendResult | u
   const abort = new AbortController()
   const attempt = { bytes, cancel: () => abort.abort() }
   setAttempt(request, attempt)
-  const result = await post(bytes, abort.signal)
+  const result = incomplete && sameBytes(bytes, incomplete) ? INCOMPLETE : await post(bytes, abort.signal)
   setAttempt(request, { ...attempt, result })
   if (isClusterStale(result)) void loadCluster('POST')
   return result

@@ -204,5 +204,14 @@ function ListedFrame({ shown, frame, partner }: ListedFrameProps) {
       <DiagnosisPanel layout={layout} {...state} onStep={(next) => document.replace(next)} />
     </ShownBytesProvider>
   ) : undefined
-  return <PastedFrame shown={shown} isGuess={!frame.sure} notes={notes} isListed {...(partner && { partner })} />
+  return (
+    <PastedFrame
+      frame={frame}
+      shown={shown}
+      isGuess={!frame.sure}
+      notes={notes}
+      isListed
+      {...(partner && { partner })}
+    />
+  )
 }
