@@ -35,8 +35,11 @@ export const kafkaTestsProblem = () =>
   kafkaProblem() ??
   (spawnSync('kcat', ['-V']).error && 'The client kcat was not found: install it (`apt-get install kcat`).')
 
+/** Kafka's class path, and options for programs that run only briefly. */
+export const JVM_OPTIONS = ['-cp', join(LIBRARIES, '*'), '-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1']
+
 /** @param {string} program a Java source of this folder @param {string[]} [options] of the virtual machine */
 export const javaArguments = (program, options = []) => [
-  ...['-cp', join(LIBRARIES, '*'), '-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
+  ...JVM_OPTIONS,
   ...[`-Dlog4j2.configurationFile=${join(HERE, 'log4j2.properties')}`, ...options, join(HERE, program)],
 ]

@@ -102,8 +102,11 @@ it(
   'answers a sample of each request at each version',
   async () => {
     for (const api of APIS)
-      for (let version = api.brokerVersions!.lo; version <= newest(api); version++)
-        await ask(api, version, sampleValue(getMessage(api.request), version, 'populated') as StructValue)
+      for (let version = api.brokerVersions!.lo; version <= newest(api); version++) {
+        const body = sampleValue(getMessage(api.request), version, 'populated') as StructValue
+        // In one group, each new member would wait for the session of the one before it to expire.
+        await ask(api, version, api.name === 'JoinGroup' ? { ...body, groupId: `joined-v${version}` } : body)
+      }
   },
   PATIENCE,
 )

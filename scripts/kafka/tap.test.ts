@@ -1,6 +1,6 @@
 /** Real clients and the real Kafka with the tap between them. */
-import { join } from 'node:path'
 import { PassThrough, type Readable } from 'node:stream'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { Kafka as KafkaJS, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startTap, type Tap } from '../../cli/tap/forward/tap.ts'
@@ -9,7 +9,7 @@ import { decodeAs, encodeFrame, FrameList, getApi, partOf, specOf, type StructVa
 import { KafkaStream } from '../../codec/conversation/kafka-stream.ts'
 import { askBroker } from './ask.ts'
 import { type Kafka, startKafka } from './brokers.mjs'
-import { LIBRARIES } from './installed.mjs'
+import { JVM_OPTIONS } from './installed.mjs'
 import { SESSIONS, start } from './sessions.mjs'
 
 /** Nothing here may fail because the machine is slow. */
@@ -93,7 +93,7 @@ describe('while a broker restarts and leaders change', () => {
   /** A program of Kafka that reads or prints a line for each record. */
   function tool(name: string, options: readonly string[], input?: Readable) {
     const common = ['--bootstrap-server', tap.address, '--topic', topic]
-    const program = ['-cp', join(LIBRARIES, '*'), `org.apache.kafka.tools.${name}`]
+    const program = [...JVM_OPTIONS, `org.apache.kafka.tools.${name}`]
     return start('java', [...program, ...common, ...options], input)
   }
 
@@ -141,6 +141,8 @@ describe('while a broker restarts and leaders change', () => {
       const enough = new AbortController()
       const writing = (async () => {
         while (!enough.signal.aborted) {
+          // Without a pause, three brokers and six clients would take the CPU from the broker that restarts.
+          await sleep(50)
           const [own, ...others] = ['kafkajs', 'kcat', 'java'].map((name) => `${name}-${String(written.length)}`)
           written.push(own!, ...others)
           for (const [i, input] of Object.values(inputs).entries()) input.write(`${others[i]!}\n`)
