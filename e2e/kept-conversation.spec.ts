@@ -81,6 +81,7 @@ test('a file that is too large for a text is there again after a reload', async 
   await page.reload()
   await expect(frames(page)).toHaveCount(40)
   await expect(pastedGrid(page, REQUEST)).toBeVisible()
+  await expect(page.locator('.exchange-notes')).toContainText(/client "c{255}…"/)
 })
 
 test('a text with a password is not kept, and the page says so', async ({ page }) => {

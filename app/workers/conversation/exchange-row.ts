@@ -12,6 +12,7 @@ import {
   isRoutineError,
   latencyOf,
   outcomeOf,
+  quotedText,
   usualError,
   waitOf,
 } from '../../../codec/index.ts'
@@ -100,13 +101,19 @@ function notesOf(exchange: Exchange): string[] {
   ]
 }
 
+/** Chromium takes seconds to wrap a word of 30,000 characters. The frame's fields have the whole text. */
+const MAX_NAME_LENGTH = 255
+const shortName = (name: string): string => (name.length > MAX_NAME_LENGTH ? quotedText(name, MAX_NAME_LENGTH) : name)
+
 function toldOf({ clientId, brokers, reasons, maxWait, isReadCommitted }: FrameFacts): string[] {
   return [
-    clientId === undefined ? '' : `client ${clientId}`,
+    clientId === undefined ? '' : `client ${shortName(clientId)}`,
     maxWait > 0 ? `maximum wait ${formatDuration(maxWait * 1000)}` : '',
     isReadCommitted ? 'read_committed' : '',
-    reasons.length > 0 ? `reason: ${reasons.join(', ')}` : '',
-    brokers.length > 0 ? `advertises ${brokers.length === 1 ? 'broker' : 'brokers'} ${brokers.join(', ')}` : '',
+    reasons.length > 0 ? `reason: ${reasons.map(shortName).join(', ')}` : '',
+    brokers.length > 0
+      ? `advertises ${brokers.length === 1 ? 'broker' : 'brokers'} ${brokers.map(shortName).join(', ')}`
+      : '',
   ].filter((text) => text !== '')
 }
 
