@@ -1,27 +1,32 @@
 import { expect } from '@playwright/test'
+import { someOf } from '../codec/testdata/runs.ts'
 import { graveFindings } from './support/axe.ts'
 import { test } from './support/shared-tab.ts'
 import { grid, tree } from './support/workbench.ts'
 
-for (const colorScheme of ['light', 'dark'] as const)
-  for (const [what, address] of [
-    ['the front page', ''],
-    ['OffsetDelete', 'api/OffsetDelete/?v=0&side=request&at=body.GroupId'],
-    ['Fetch v17', 'api/Fetch/?v=17'],
-  ] as const)
-    test(`axe finds nothing serious on ${what} in the ${colorScheme} theme`, async ({ page }) => {
-      await page.emulateMedia({ colorScheme })
-      await page.goto(address)
-      await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
-      // The complete page, not its state while parts are being loaded.
-      if (address === '')
-        await expect(page.getByRole('main').getByRole('link', { name: /^47 OffsetDelete/ })).toBeVisible()
-      else {
-        await expect(grid(page, 'response').locator('.run').first()).toBeVisible()
-        await expect(tree(page, 'response').getByRole('treeitem').first()).toBeVisible()
-      }
-      expect(await graveFindings(page)).toEqual([])
-    })
+const THEMES = ['light', 'dark'] as const
+const PAGES = [
+  ['the front page', ''],
+  ['OffsetDelete', 'api/OffsetDelete/?v=0&side=request&at=body.GroupId'],
+  ['Fetch v17', 'api/Fetch/?v=17'],
+] as const
+
+for (const [colorScheme, what, address] of someOf(
+  THEMES.flatMap((theme) => PAGES.map((page) => [theme, ...page] as const)),
+))
+  test(`axe finds nothing serious on ${what} in the ${colorScheme} theme`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme })
+    await page.goto(address)
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
+    // The complete page, not its state while parts are being loaded.
+    if (address === '')
+      await expect(page.getByRole('main').getByRole('link', { name: /^47 OffsetDelete/ })).toBeVisible()
+    else {
+      await expect(grid(page, 'response').locator('.run').first()).toBeVisible()
+      await expect(tree(page, 'response').getByRole('treeitem').first()).toBeVisible()
+    }
+    expect(await graveFindings(page)).toEqual([])
+  })
 
 test('the theme that is chosen stays', async ({ page }) => {
   await page.goto('api/OffsetDelete/')

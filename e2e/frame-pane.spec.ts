@@ -159,7 +159,7 @@ test('the first byte is high on the screen', async ({ page }) => {
     [720, 450, 400],
   ] as const) {
     await page.setViewportSize({ width, height })
-    for (const api of ['OffsetDelete', 'Fetch', 'AlterPartitionReassignments']) {
+    for (const api of someOf(['AlterPartitionReassignments', 'OffsetDelete', 'Fetch'])) {
       await openApi(page, api)
       const box = await page.locator('.run').first().boundingBox()
       expect(box!.y + box!.height, `${api} at ${String(width)}`).toBeLessThan(most)

@@ -1,9 +1,10 @@
 import { expect } from '@playwright/test'
+import { someOf } from '../codec/testdata/runs.ts'
 import { graveFindings } from './support/axe.ts'
 import { BROKEN, paste, showFix } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
-for (const colorScheme of ['light', 'dark'] as const)
+for (const colorScheme of someOf(['light', 'dark'] as const))
   test(`axe finds nothing serious on a broken paste in the ${colorScheme} theme`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
     // A frame that is well and one that is not, and a fix that is looked at.

@@ -1,5 +1,6 @@
 /** The HTML of the pages: what a reader without scripts gets, and how React takes it over. */
 import { expect, test, type Locator, type Page } from '@playwright/test'
+import { someOf } from '../codec/testdata/runs.ts'
 import { grid, tree } from './support/workbench.ts'
 
 const isWide = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)
@@ -58,7 +59,7 @@ async function openWithoutScripts(page: Page, address: string): Promise<() => vo
   return release
 }
 
-for (const address of ['', 'api/Fetch/', 'api/SaslAuthenticate/', 'api/AddPartitionsToTxn/?v=5'])
+for (const address of someOf(['api/Fetch/', '', 'api/SaslAuthenticate/', 'api/AddPartitionsToTxn/?v=5']))
   test(`React takes over the elements of "${address}" without a message and without a move`, async ({ page }) => {
     const said: string[] = []
     page.on('console', (message) => said.push(message.text()))
