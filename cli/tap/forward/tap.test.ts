@@ -219,7 +219,7 @@ describe('a broker with TLS', () => {
   it.each([
     ['has another name', own, { ca }, '--servername (DNS:broker.test)'],
     ['is not trusted', own, {}, '--ca'],
-    ['does not use TLS', undefined, {}, 'without --tls'],
+    ['does not use TLS', undefined, {}, 'leave out --tls'],
   ])('gets no connection if it %s, and the tap names the option that helps', async (_, its, tls, help) => {
     const broker = await used(startServer((socket) => socket.on('data', () => socket.destroy()), its))
     const { tap, remarks } = await tapTo([broker.address], { tls })
