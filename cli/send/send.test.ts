@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { utf8Encode } from '../../codec/index.ts'
+import { encodeRecords, utf8Encode } from '../../codec/index.ts'
 import { runWith } from '../fake-io.ts'
 import type { Io } from '../io.ts'
 import { brokerNamed } from '../tap/tap-options.ts'
@@ -166,6 +166,24 @@ it('expects no response to acks=0, and explains a close', async () => {
   broker.respond = closeConnection
   const sender = new Sender({ broker: brokerNamed(broker.address), allowsWrites: true, timeoutMs: 1e6, silenceMs: 1e6 })
   expect((await sender.send(produce, undefined, new AbortController().signal)).message).toContain('Set Acks to 1')
+})
+
+it.each([
+  { days: 8, attributes: 0, partition: {}, warns: true },
+  { days: 8, attributes: 1, partition: {}, warns: true },
+  { days: 6, attributes: 0, partition: {}, warns: false },
+  { days: 8, attributes: 0, partition: { logAppendTimeMs: 5n }, warns: false },
+  { days: 8, attributes: 0, partition: { errorCode: 3 }, warns: false },
+] as const)('warns of retention only if old timestamps were stored: %#', async (sent) => {
+  const baseTimestamp = BigInt(Date.now() - sent.days * 86_400_000)
+  const records = await encodeRecords([
+    { attributes: sent.attributes, baseTimestamp, records: [{ key: null, value: null }] },
+  ])
+  const produce = requestOf('Produce', 9, { acks: 1, topicData: [{ partitionData: [{ records }] }] })
+  broker.respond = () => ({ responses: [{ partitionResponses: [sent.partition] }] })
+  const { notes } = await send(produce, '--allow-writes')
+  expect(notes).toContain('responded in')
+  expect(notes.includes('retention can delete them')).toBe(sent.warns)
 })
 
 it('offers the coordinator without retrying, and knows only the nodes of the metadata', async () => {

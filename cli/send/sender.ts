@@ -27,6 +27,8 @@ export interface SenderOptions extends ClusterOptions {
 }
 
 const DEFAULT_SILENCE_MS = 500
+/** Kafka's default `retention.ms`. */
+const DEFAULT_RETENTION_MS = 7 * 24 * 3_600_000
 
 function fieldOf(layout: Layout, path: string): unknown {
   const row = layout.row(path)
@@ -38,6 +40,16 @@ const hasNoAcks = (request: Layout): boolean =>
 
 /** Positive if bytes follow the frame, negative if the broker will wait for more. */
 const countExcess = (request: Layout): number => request.bytes.length - 4 - Number(fieldOf(request, 'size') ?? 0)
+
+/** Retention goes by the records' own timestamps, and those of examples and captures are old. */
+function warnOfRetention(request: Layout, response: Layout): string | undefined {
+  if (request.subject.apiKey !== API.Produce) return undefined
+  const isSet = (time: unknown): boolean => Number(time) > 0
+  const isExpired = (time: unknown): boolean => isSet(time) && Number(time) < Date.now() - DEFAULT_RETENTION_MS
+  if (findField(request, /^baseTimestamp$/, isExpired) < 0 || findField(response, /^LogAppendTimeMs$/, isSet) >= 0)
+    return undefined
+  return `The records are over 7 days old, so default retention can delete them within minutes. For current ones, set baseTimestamp to ${Date.now()}.`
+}
 
 export class Sender {
   readonly cluster: ClusterClient
@@ -145,6 +157,8 @@ export class Sender {
     if (sentId !== receivedId) sentences.push("The response does not have the request's correlation id.")
     if (countExcess(request) > 0)
       sentences.push('The bytes after the first frame were sent too, but only one response was read.')
+    const warning = error < 0 ? warnOfRetention(request, layout) : undefined
+    if (warning !== undefined) sentences.push(warning)
 
     const misrouting = findMisrouting(request, layout)
     const located = misrouting && (await orError(this.cluster.locate(misrouting, signal)))

@@ -13,6 +13,7 @@ import { requestOf } from '../../cli/send/scripted-broker.ts'
 import { TEST_CERTIFICATE, TEST_KEY } from '../../cli/tap/forward/test-certificate.ts'
 import {
   decodeFrame,
+  encodeRecords,
   exampleFrame,
   getApi,
   listApis,
@@ -104,6 +105,9 @@ beforeAll(async () => {
       'super.users': `User:ANONYMOUS;User:app;User:${USERNAME}`,
       // On a busy machine, a broker must not be fenced and lose its partitions.
       'broker.session.timeout.ms': TIMEOUT_MS,
+      // Expired records must go at once, not at some point of a later test.
+      'log.initial.task.delay.ms': 0,
+      'log.retention.check.interval.ms': 100,
     },
   })
   plain = ['--broker', kafka.addresses[0]!]
@@ -223,6 +227,19 @@ it(
   TIMEOUT_MS,
 )
 
+it('warns that retention deletes old records, and it does', async () => {
+  await ask('CreateTopics', 7, newTopic('expired'))
+  await untilLeader('expired')
+  const records = await encodeRecords([{ baseTimestamp: 1_000_000n, records: [{ key: null, value: null }] }])
+  const topicData = [{ name: 'expired', partitionData: [{ index: 0, records }] }]
+  const produce = requestOf('Produce', 9, { acks: 1, timeoutMs: TIMEOUT_MS, topicData })
+  expect((await send(produce, [...plain, '--allow-writes'])).notes).toContain('retention can delete them')
+  const startOffset = { replicaId: -1, topics: [{ name: 'expired', partitions: [{ timestamp: -2n }] }] }
+  await expect
+    .poll(() => ask('ListOffsets', 1, startOffset))
+    .toMatchObject({ topics: [{ partitions: [{ offset: 1n }] }] })
+})
+
 it.each(['plain', 'secure'])(
   'creates a topic, produces and fetches in the browser: %s',
   async (topic) => {
@@ -259,9 +276,9 @@ it.each(['plain', 'secure'])(
     await page.goto('/api/Produce/?v=13&values=example')
     await page.getByRole('button', { name: 'Refresh' }).click()
     await chooseTopic('body.TopicData[0].TopicId')
-    await row(page, 'request', 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0].value')
-      .locator('.row-value')
-      .click()
+    const batch = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
+    await type(page, 'request', `${batch}.baseTimestamp`, String(Date.now()))
+    await row(page, 'request', `${batch}.records[0].value`).locator('.row-value').click()
     await page.locator('textarea[data-editor], input[data-editor][aria-label=value]').fill('edited in the page')
     await sendByKey()
 
