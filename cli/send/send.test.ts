@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { encodeRecords, utf8Encode } from '../../codec/index.ts'
+import { encodeRecords, type StructValue, utf8Encode } from '../../codec/index.ts'
 import { runWith } from '../fake-io.ts'
 import type { Io } from '../io.ts'
 import { brokerNamed } from '../tap/tap-options.ts'
@@ -168,13 +168,13 @@ it('expects no response to acks=0, and explains a close', async () => {
   expect((await sender.send(produce, undefined, new AbortController().signal)).message).toContain('Set Acks to 1')
 })
 
-it.each([
+it.each<{ days: number; attributes: number; partition: StructValue; warns: boolean }>([
   { days: 8, attributes: 0, partition: {}, warns: true },
   { days: 8, attributes: 1, partition: {}, warns: true },
   { days: 6, attributes: 0, partition: {}, warns: false },
   { days: 8, attributes: 0, partition: { logAppendTimeMs: 5n }, warns: false },
   { days: 8, attributes: 0, partition: { errorCode: 3 }, warns: false },
-] as const)('warns of retention only if old timestamps were stored: %#', async (sent) => {
+])('warns of retention only if old timestamps were stored: %#', async (sent) => {
   const baseTimestamp = BigInt(Date.now() - sent.days * 86_400_000)
   const records = await encodeRecords([
     { attributes: sent.attributes, baseTimestamp, records: [{ key: null, value: null }] },
