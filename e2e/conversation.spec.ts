@@ -62,6 +62,16 @@ test('the filter answers as one types, and the address has it and the selection'
   await expect(frame(page, 'Request')).toContainText('Fetch')
 })
 
+test('a capture is stored even if it is read before its page has loaded', async ({ page }) => {
+  await page.route('**/conversation-page-*.js', async (route) => {
+    await page.waitForTimeout(1000)
+    await route.continue()
+  })
+  await page.goto('')
+  await drop(page, 'kcat-group-sll.pcap')
+  await expectKept(page, [/^kcat-group-sll\.pcap/])
+})
+
 test('exchanges can be saved as a capture, as JSON Lines, and as raw frames', async ({ page }) => {
   await page.goto('')
   await drop(page, 'kcat-group-sll.pcap')

@@ -51,6 +51,8 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
   const tab = useConversationState((open) => open.tab)
   const exchange = useConversationState((open) => (open.tab === 'overview' ? null : open.exchange))
   const [isMissing, setMissing] = useState(false)
+  /** The visit whose files are open. A small file is read before that is known. */
+  const [opened, setOpened] = useState<Visit>()
   /** On a phone the exchange covers the list. */
   const [isOpen, setOpen] = useState(false)
   const page = useRef<HTMLElement>(null)
@@ -71,15 +73,18 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
     if (document.activeElement === document.body) focusList()
   }, [tab])
   useEffect(() => {
-    void openAddressed(visit).then((isThere) => setMissing(!isThere))
+    void openAddressed(visit).then((isThere) => {
+      setMissing(!isThere)
+      if (isThere) setOpened(visit)
+    })
   }, [visit])
   useEffect(() => followAddress(visit), [visit])
   useEffect(() => listenForKeys(), [])
   const isDone = state?.phase === 'done'
   useEffect(() => {
     const { state: now } = captureConversation.store.getState()
-    if (isDone && now) keepFiles(visit.document, now)
-  }, [visit, isDone])
+    if (opened === visit && isDone && now) keepFiles(visit.document, now)
+  }, [visit, opened, isDone])
   const name = state?.name
   useEffect(() => {
     document.title = `${name === undefined ? 'Conversation' : visibleText(name)} · Wirescope`
