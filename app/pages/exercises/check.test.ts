@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { buildFrame, findMistake } from './check.ts'
+import { applyEdit, decodeFrame } from '../../../codec/index.ts'
+import { buildFrame, extractHex, findGapOffset, findMistake, SPEC, widenGap } from './check.ts'
 import { EXERCISES } from './exercises.ts'
 
 function check(id: string, text: string) {
@@ -51,4 +52,24 @@ it.each([
 
 it.each(['3e8', '0 0 3 32', '00 00 03 g8', '000003g8', 'café'])('does not guess what %s means', (text) => {
   expect(buildFrame(EXERCISES[2]!, text)).toBeNull()
+})
+
+it.each(EXERCISES.filter(({ around }) => around))('$id starts with a frame that ends at its gap', (exercise) => {
+  const frame = buildFrame(exercise, '')!
+  expect(frame).toHaveLength(findGapOffset(exercise.around![0]))
+  expect(widenGap(exercise, frame)).toBe(exercise)
+})
+
+it.each([
+  ['header.clientId', 'another client', undefined],
+  ['body.AllowAutoTopicCreation', false, undefined],
+  ['body.Topics[0].Name', 'food', '05 66 6f 6f 64'],
+])('shows hex that gives the same frame after an edit of %s in the pane', async (path, value, gap) => {
+  const exercise = EXERCISES.find(({ id }) => id === 'compact-string')!
+  const layout = decodeFrame(buildFrame(exercise, '05 66656564')!, SPEC)
+  const frame = await applyEdit(layout, { op: 'set', path, value })
+  const widened = widenGap(exercise, frame)
+  const hex = extractHex(widened, frame)
+  expect(buildFrame(widened, hex)).toEqual(frame)
+  expect(widened.around && hex).toBe(gap)
 })

@@ -11,6 +11,7 @@ import {
   openAllCompressed,
   parseInput,
   quotedText,
+  sameBytes,
   utf8Decode,
   type Diagnosis,
   type Layout,
@@ -40,7 +41,9 @@ function parseSolution(text: string): Uint8Array | null {
 export function buildFrame({ around }: Exercise, text: string): Uint8Array | null {
   const typed = parseSolution(text)
   if (!around || !typed) return typed
-  const message = [...parseTypedHex(around[0])!, ...typed, ...parseTypedHex(around[1])!]
+  // The frame ends at an empty gap. Otherwise the bytes after it would be decoded as the missing field.
+  const after = typed.length === 0 ? [] : parseTypedHex(around[1])!
+  const message = [...parseTypedHex(around[0])!, ...typed, ...after]
   return Uint8Array.from([...encodeScalar('int32', message.length), ...message])
 }
 
@@ -50,6 +53,12 @@ export const findGapOffset = (before: string): number => SIZE_BYTES + parseTyped
 export function extractHex({ around }: Exercise, frame: Uint8Array): string {
   if (!around) return hexEncode(frame, ' ')
   return hexEncode(frame.subarray(findGapOffset(around[0]), frame.length - parseTypedHex(around[1])!.length), ' ')
+}
+
+/** The exercise for a frame that was edited in the pane. After an edit outside the gap, the whole frame is typed. */
+export function widenGap(exercise: Exercise, frame: Uint8Array): Exercise {
+  if (sameBytes(buildFrame(exercise, extractHex(exercise, frame))!, frame)) return exercise
+  return { ...exercise, around: undefined, slips: [] }
 }
 
 /** What is wrong with a solution; undefined if it is correct. */

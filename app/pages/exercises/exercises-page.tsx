@@ -14,7 +14,7 @@ import { Button } from '../../ui/button.tsx'
 import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
 import { FramePane } from '../../viewer/frame-pane.tsx'
 import { Legend } from '../../viewer/legend.tsx'
-import { buildFrame, extractHex, findGapOffset, findMistake, SPEC } from './check.ts'
+import { buildFrame, extractHex, findGapOffset, findMistake, SPEC, widenGap } from './check.ts'
 import { EXERCISE_PAGES, EXERCISES, type Exercise } from './exercises.ts'
 import './exercises-page.css'
 
@@ -34,7 +34,8 @@ export default function ExercisesPage({ visit }: { readonly visit: Visit }) {
               <summary>Hint</summary>
               <Prose text={page.hint} />
             </details>
-            {isHydrated && <Attempt exercise={page} />}
+            {isHydrated && <Attempt original={page} />}
+            <noscript>The exercises need JavaScript to check your solution.</noscript>
           </>
         ) : (
           <div className="prose">
@@ -50,25 +51,27 @@ export default function ExercisesPage({ visit }: { readonly visit: Visit }) {
 }
 
 /** The frame and the hex box, each following the other. */
-function useSolution(exercise: Exercise) {
+function useSolution(original: Exercise) {
   const [document] = useState(() =>
-    createByteDocument({ id: 'exercise', bytes: buildFrame(exercise, exercise.start)!, spec: SPEC }),
+    createByteDocument({ id: 'exercise', bytes: buildFrame(original, original.start)!, spec: SPEC }),
   )
   const bytes = useDocument(document, (state) => state.bytes)
-  const [draft, setDraft] = useState({ text: exercise.start, bytes })
+  const [draft, setDraft] = useState({ exercise: original, text: original.start, bytes })
+  const isTyped = sameBytes(draft.bytes, bytes)
+  const exercise = isTyped ? draft.exercise : widenGap(original, bytes)
   usePageCommands(useMemo(() => ({ undo: (redo) => (redo ? document.redo() : document.undo()) }), [document]))
   useEffect(() => selectionStore.getState().clear, [])
-  const setText = (text: string): void => {
-    const frame = buildFrame(exercise, text) ?? bytes
-    setDraft({ text, bytes: frame })
+  const setText = (text: string, target = exercise): void => {
+    const frame = buildFrame(target, text) ?? bytes
+    setDraft({ exercise: target, text, bytes: frame })
     document.replace({ bytes: frame })
   }
-  return { document, bytes, text: sameBytes(draft.bytes, bytes) ? draft.text : extractHex(exercise, bytes), setText }
+  return { exercise, document, bytes, text: isTyped ? draft.text : extractHex(exercise, bytes), setText }
 }
 
-function Attempt({ exercise }: { readonly exercise: Exercise }) {
+function Attempt({ original }: { readonly original: Exercise }) {
+  const { exercise, document, bytes, text, setText } = useSolution(original)
   const { action, around, start } = exercise
-  const { document, bytes, text, setText } = useSolution(exercise)
   const shown = useMemo(() => ({ document, title: 'Request' }), [document])
   const selected = useSelection((state) => state.selected?.path)
   const solution = action === 'select' ? selected : text
@@ -80,7 +83,7 @@ function Attempt({ exercise }: { readonly exercise: Exercise }) {
   const isKept = action === 'select' && checked?.mistake === undefined
   const verdict = isKept || checked?.solution === solution ? checked : undefined
   const isSolved = verdict !== undefined && verdict.mistake === undefined
-  const next = EXERCISES[EXERCISES.indexOf(exercise) + 1]
+  const next = EXERCISES[EXERCISES.indexOf(original) + 1]
   const check = async (): Promise<void> => {
     const path = selectionStore.getState().selected?.path
     setChecked({
@@ -92,7 +95,7 @@ function Attempt({ exercise }: { readonly exercise: Exercise }) {
     if (action === 'select' && !isSolved && (target as Element).closest('[role="grid"]')) void check()
   }
   const reset = (): void => {
-    setText(start)
+    setText(start, original)
     setChecked(undefined)
     selectionStore.getState().clear()
   }

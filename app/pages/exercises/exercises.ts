@@ -10,7 +10,7 @@ export interface Exercise extends ArticleInfo {
   /** The hex that it starts with. */
   readonly start: string
   /** Set if only a gap is typed: the hex before and after it, without the size. */
-  readonly around?: readonly [before: string, after: string]
+  readonly around?: readonly [before: string, after: string] | undefined
   /** The path to select. */
   readonly field?: string
   /** The values that the frame must decode to, by path. Bytes are compared as UTF-8. */
