@@ -17,6 +17,12 @@ export const SEARCHED_PAGES: readonly (readonly [name: string, href: string, abo
     ),
   ...Object.entries(INDIRECT_SETTINGS).map(([name, about]) => [name, `reference/settings/#${name}`, about] as const),
   ['Big-endian', 'reference/types/#big-endian', 'The byte order of fixed-width numbers; little-endian is the reverse.'],
+  ['Signed integers', 'reference/types/#big-endian', "Negative numbers use two's complement."],
+  [
+    'Batch attributes',
+    'reference/record-batch/#attributes',
+    'Codec, timestamp type, transactional, control and delete horizon (KIP-534).',
+  ],
   ['Request header versions', 'reference/headers/#request', 'The fields of v0, v1, v2 and v3.'],
   ['Response header versions', 'reference/headers/#response', 'The fields of v0 and v1.'],
   [
@@ -44,5 +50,15 @@ export const SEARCHED_PAGES: readonly (readonly [name: string, href: string, abo
   ],
   ['Filters', 'manual/filters/', 'The filter syntax for captures.'],
   ['Avro and Protobuf', 'manual/records/', 'Decode values with schemas from files or a registry.'],
+  ['Send to a broker', 'manual/send/', 'Send a request from the site or the CLI.'],
+  ['Findings', 'manual/findings/', 'What went wrong in a capture, and its traffic figures.'],
+  ['A Produce request', 'manual/produce-request/', 'One request, explained byte by byte.'],
+  ['The site', 'manual/site/', 'How to use these pages.'],
+  ['Comparing', 'manual/compare/', 'How to compare frames, versions and clients.'],
+  ['JSON output', 'manual/json-output/', 'The properties that the CLI prints.'],
+  ['Limits and secrets', 'manual/limits-and-secrets/', 'What cannot be decoded, and what is masked.'],
+  ['Hosting', 'manual/hosting/', 'Serve the site from your own web server.'],
+  ['Compatibility', 'manual/compatibility/', 'What is supported, and what stays stable.'],
+  ['Performance', 'manual/performance/', 'Measured speed and size.'],
   ['Slides', 'manual/site/#slides', 'Pictures, embeds and the presentation mode.'],
 ]

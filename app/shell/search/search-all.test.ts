@@ -1,7 +1,9 @@
+import { readdirSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { decodeFrame, exampleFrame, getApi, type Side } from '../../../codec/index.ts'
 import { IDEAS } from './ideas.ts'
 import { KIPS } from './kips.ts'
+import { SEARCHED_PAGES } from './pages.ts'
 import { RECORD_IDEAS } from './record-ideas.ts'
 import { searchAll, type Match } from './search-all.ts'
 import { loadIndex, type SearchIndex } from './search-index.ts'
@@ -48,6 +50,8 @@ describe('the search', () => {
     ['COMPACT_NULLABLE_STRING', 'page COMPACT_NULLABLE_STRING'],
     ['fetch.max.wait.ms', 'page fetch.max.wait.ms'],
     ['__consumer_offsets', 'page __consumer_offsets'],
+    ['tls', 'page TLS captures'],
+    ['KIP-534', 'page Batch attributes'],
     ['pcap', 'page Input formats'],
     ['compare', 'page Compare'],
     ['0x4b', 'api DescribeTopicPartitions'],
@@ -104,6 +108,18 @@ describe('the search', () => {
 
   it('does not take a part of a word for a field of an API', () => {
     expect(has('client id', 'field', 'ValidateOnly')).toBe(false)
+  })
+
+  it('finds reference entries by their plural', () => {
+    expect(has('consumer groups', 'page', 'Consumer group')).toBe(true)
+    expect(has('compact strings', 'page', 'COMPACT_STRING')).toBe(true)
+  })
+
+  it('finds every page of the manual', () => {
+    const pages = readdirSync('docs').filter((file) => file.endsWith('.md'))
+    expect(SEARCHED_PAGES.map(([, href]) => href)).toEqual(
+      expect.arrayContaining(pages.map((file) => `manual/${file.replace(/\.md$/, '')}/`)),
+    )
   })
 
   it('narrows fields by the name of an API', () => {

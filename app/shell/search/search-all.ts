@@ -138,6 +138,18 @@ function rankOf(query: string, name: string, terms: string): Pick<Ranked, 'rank'
   return isThere ? { rank: all.split(/\s+/).includes(wanted) ? 3 : 7, letters: [] } : undefined
 }
 
+const splitWords = (text: string): string[] => text.toLowerCase().match(/[a-z\d]+/g) ?? []
+
+/** The better rank of the query and of its singular. That must be whole words: `tls` is not about "throttle". */
+function rankWithPlural(query: string, name: string, terms: string): ReturnType<typeof rankOf> {
+  const fit = rankOf(query, name, terms)
+  const singular = query.replace(/(?<=ch)es\b|s\b/gi, '')
+  if (singular === query || singular.trim().length < 2) return fit
+  const words = splitWords(`${name} ${terms}`)
+  const other = splitWords(singular).every((word) => words.includes(word)) ? rankOf(singular, name, terms) : undefined
+  return other && (!fit || other.rank < fit.rank) ? other : fit
+}
+
 /** Errors by their code, their name, an older one, or their exception: `UnknownTopicOrPartitionException`. */
 function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
   // Logs have the names of exceptions with those of their packages. Other dotted names are configs.
@@ -164,11 +176,8 @@ function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
 
 /** Ideas by their names and other words for them, also by the plural of these. */
 function ideasFor(query: string): Ranked[] {
-  const singular = query.replace(/(?<=ch)es\b|s\b/gi, '')
   return [...IDEAS, ...RECORD_IDEAS].flatMap((idea): Ranked[] => {
-    const fit =
-      rankOf(query, idea.name, idea.terms) ??
-      (singular.trim().length > 1 ? rankOf(singular, idea.name, idea.terms) : undefined)
+    const fit = rankWithPlural(query, idea.name, idea.terms)
     return fit ? [{ kind: 'idea', name: idea.name, about: idea.about, href: exampleHref(idea), ...fit }] : []
   })
 }
@@ -177,7 +186,7 @@ function pagesFor(query: string): Ranked[] {
   if (!/[a-z]{3}/i.test(query)) return []
   return SEARCHED_PAGES.flatMap(([name, href, about]): Ranked[] => {
     if (squeezed(name) === squeezed(query)) return [{ kind: 'page', name, about, href, rank: 0, letters: [] }]
-    const fit = rankOf(query, name, about)
+    const fit = rankWithPlural(query, name, about)
     // After concepts and fields that match about as well.
     return fit ? [{ kind: 'page', name, about, href, ...fit, rank: fit.rank + 5 }] : []
   })
