@@ -6,10 +6,18 @@ const SCALE = 2
 /** Browsers draw nothing on a canvas that is higher. */
 const MOST_HEIGHT = 16_000
 
+const scaleFor = (height: number): number => Math.min(SCALE, MOST_HEIGHT / height)
+
+/** The size of the PNG in pixels. */
+export const measurePng = ({ width, height }: Picture): readonly [width: number, height: number] => [
+  Math.floor(width * scaleFor(height)),
+  Math.floor(height * scaleFor(height)),
+]
+
 /** The picture as PNG. Rejects with an Error whose message is a sentence for the reader. */
 export async function pictureToPng({ width, height, shapes }: Picture): Promise<Blob> {
   const canvas = document.createElement('canvas')
-  const scale = Math.min(SCALE, MOST_HEIGHT / height)
+  const scale = scaleFor(height)
   canvas.width = width * scale
   canvas.height = height * scale
   const context = canvas.getContext('2d')!

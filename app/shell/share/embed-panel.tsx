@@ -31,7 +31,7 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared;
   return (
     <>
       <p className="share-what">
-        It shows {caption} without the site around it, in the reader’s theme.{describeSchemas(schemas)}{' '}
+        {caption}: shown without the site around it, in the reader’s theme.{describeSchemas(schemas)}{' '}
         <a href={href} target="_blank" rel="noopener">
           Preview in a new tab
         </a>

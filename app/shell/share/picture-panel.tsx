@@ -19,7 +19,7 @@ import { save } from '../../ui/save-bytes.ts'
 import { Segmented } from '../../ui/segmented.tsx'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { fileNameOf } from '../../viewer/copy/copy-forms.ts'
-import { pictureToPng } from './draw-picture.ts'
+import { measurePng, pictureToPng } from './draw-picture.ts'
 import type { Shared } from './shared-frame.ts'
 
 const LOOKS = [
@@ -145,6 +145,7 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
       </div>
       <div
         className={`share-preview${flags.slide ? ' is-slide' : ''}${flags.transparent ? ' is-transparent' : ''}`}
+        data-picture-theme={theme}
         tabIndex={0}
         role="region"
         aria-label="Preview"
@@ -156,7 +157,7 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
       </label>
       <div className="share-acts">
         <p>
-          {picture.width} × {picture.height} pixels
+          SVG {picture.width} × {picture.height}, PNG {measurePng(picture).join(' × ')}
         </p>
         <Button look="line" onClick={() => void copyImage(picture)}>
           Copy image
