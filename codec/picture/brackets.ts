@@ -34,6 +34,8 @@ export function addBrackets(layout: Layout, parts: readonly ShownPart[]): ShownP
     const closed = around.filter((row) => layout.end(row) === part.end).reverse()
     return {
       ...part,
+      // A record's length is named after the record, which the bracket now names.
+      ...(opened.includes(layout.parent(part.row)) && layout.shape(part.row).name === 'length' && { name: 'length' }),
       brackets: { label: opened.map(nameOf).join(' › '), opens: opened.map(regionOf), closes: closed.map(regionOf) },
     }
   })

@@ -12,9 +12,9 @@ it('fits every field of the Produce example on one slide, in type of at least 18
   expect([width, height]).toEqual([1920, 1080])
   const texts = shapes.filter((shape) => 'text' in shape)
   expect(Math.min(...texts.map(({ size }) => size))).toBeGreaterThanOrEqual(18)
-  expect(texts.map(({ text }) => text)).toEqual(
-    expect.arrayContaining([...frameParts(layout).map(({ name }) => name), 'RecordBatch', 'records[2]']),
-  )
+  const names = frameParts(layout).map(({ name }) => (name.startsWith('Record[') ? 'length' : name))
+  expect(texts.map(({ text }) => text)).not.toContain('Record[0]')
+  expect(texts.map(({ text }) => text)).toEqual(expect.arrayContaining([...names, 'RecordBatch', 'records[2]']))
   expect(shapes.filter(({ x, y }) => x < 0 || y < 0 || x > width || y > height)).toEqual([])
 })
 
