@@ -44,7 +44,8 @@ const LOSSY: Readonly<Record<string, string>> = {
 }
 
 const isVarintType = (type: string) => type === 'uvarint' || type === 'varint' || type === 'varlong'
-const splitList = (text: string): string[] => text.split(',').filter((item) => item.trim() !== '')
+const splitList = (text: string, separator = /,/): string[] =>
+  text.split(separator).filter((item) => item.trim() !== '')
 
 export function readHex(text: string): Uint8Array {
   const bytes = parseTypedHex(text)
@@ -55,7 +56,7 @@ export function readHex(text: string): Uint8Array {
 function parseValue(type: string, text: string): Value {
   if (type === 'bytes') return readHex(text)
   if (type === '[]int32')
-    return splitList(text.replace(/^\s*\[(.*)\]\s*$/, '$1')).map((item) => parseValue('int32', item))
+    return splitList(text.replace(/^\s*\[(.*)\]\s*$/, '$1'), /[,\s]/).map((item) => parseValue('int32', item))
   // Quotes tell the string "null" from null.
   if (type === 'string') return JSON_STRING.test(text) ? (JSON.parse(text) as string) : text
   const parsed = parseText(type as ValueCode, THOUSANDS.test(text) ? text.replaceAll(',', '') : text)

@@ -43,6 +43,10 @@ it.each([
   expect(decodeBytes(typeNamed(name), readHex(hex)).text).toBe(text)
 })
 
+it.each(['1 2', '[1,2]', ' 1 , 2 '])('reads %s as an array of two elements', (text) => {
+  expect(hexEncode(encodeText(typeNamed('COMPACT_ARRAY'), text))).toBe('030000000100000002')
+})
+
 it.each(WIRE_TYPES.filter(({ type }) => type !== undefined))(
   '$name shows each byte, and refuses one more or less',
   (wire) => {
