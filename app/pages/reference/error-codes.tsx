@@ -14,7 +14,22 @@ const exceptionOf = ({ name, exception }: MeaningValue): string =>
     .toLowerCase()
     .replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase())}Exception`
 
-export function ErrorCodes({ errors, fields }: SearchIndex) {
+export function ErrorCodes(index: SearchIndex) {
+  return (
+    <>
+      <nav className="reference-codes" aria-label="Error codes by number">
+        {index.errors.map(([code, { name }]) => (
+          <a key={code} href={`reference/errors/#${name}`} title={name}>
+            {code}
+          </a>
+        ))}
+      </nav>
+      <ErrorEntries {...index} />
+    </>
+  )
+}
+
+function ErrorEntries({ errors, fields }: SearchIndex) {
   return errors.map(([code, meaning]) => {
     const { name, about, retriable, formerly } = meaning
     const places = placesOf(name, fields)

@@ -91,6 +91,12 @@ function WireTypes() {
   )
 }
 
+/** Settings that fill no field of a request's body, so the catalog has no description for them. */
+const OTHER_SETTINGS: Readonly<Record<string, string>> = {
+  'client.id': 'Names the client in logs and quotas.',
+  'compression.type': 'Bits 0–2 hold the codec: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.',
+}
+
 function Settings({ words }: SearchIndex) {
   const settings = listClientSettings()
   return [...new Set(settings.map(({ config }) => config))].sort().map((name) => (
@@ -104,7 +110,9 @@ function Settings({ words }: SearchIndex) {
               <a href={exampleHref({ api, path, version: defaultVersion(getApi(api)!) })}>
                 {part === 'header' ? 'Every request header' : api}: {names.slice(-2).join('.')}
               </a>{' '}
-              <span className="reference-note">{linkKips(words.field(`${api}Request`, names))}</span>
+              <span className="reference-note">
+                {linkKips(OTHER_SETTINGS[name] ?? words.field(`${api}Request`, names))}
+              </span>
             </p>
           )
         })}
