@@ -48,6 +48,8 @@ describe('the list of fields', () => {
   it.each([
     'ssl.keystore.password',
     'ssl.keystore.key',
+    'signingKey',
+    'azure.accountkey',
     'ssl.keystore.certificate.chain',
     'ssl.truststore.certificates',
     'listener.name.internal.plain.sasl.jaas.config',

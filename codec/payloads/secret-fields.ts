@@ -24,7 +24,7 @@ export const CONFIG_MESSAGES: readonly string[] = [
 
 /** How the names of secret configurations end: those of type PASSWORD in Kafka, and similar ones of plugins. */
 export const SECRET_CONFIG =
-  /(?:password|passwd|passphrase|secret|jaas\.config|user\.info|(?:\b|_|api|access|secret|private)key|token|credentials?|certificates|certificate\.chain)$/i
+  /(?:password|passwd|passphrase|secret|jaas\.config|user\.info|key|token|credentials?|certificates|certificate\.chain)$/i
 
 /** A secret configuration in a text, unless its value is hidden as Kafka does it in its own logs. */
 const IN_TEXT =
