@@ -41,7 +41,7 @@ ${columns([
   ...READ_HELP,
 ])}
 
-Exit status, as for diff: 0 no difference; 1 differences; 2 unreadable input or a usage error.
+Exit status, as for diff(1): 0 no difference; 1 differences; 2 unreadable input or a usage error.
 
 Examples:
   wirescope compare mine.hex working.hex

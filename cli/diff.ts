@@ -18,7 +18,7 @@ Options:
 ${columns([
   ['--side SIDE', 'only the request or only the response of an API'],
   [
-    '--format FORMAT',
+    '-f, --format FORMAT',
     'text (default) or json: [{name, from, to, headerFrom, headerTo,\nchanges: [{path, kind, detail, wire}]}],\nwire is false if the change is not visible in the bytes',
   ],
 ])}

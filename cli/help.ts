@@ -12,7 +12,7 @@ export function columns(rows: readonly (readonly [term: string, meaning: string]
 /** The text of `wirescope --help`. */
 export const generalHelp = (commands: readonly Command[]): string => `Usage: wirescope COMMAND [OPTIONS] [FILE]
 
-Shows what Apache Kafka puts on the wire. Nothing leaves this machine.
+Shows what Apache Kafka puts on the wire. It connects only to brokers and registries that you name.
 
 Commands:
 ${columns(commands.map(({ name, summary }) => [name, summary]))}

@@ -38,6 +38,7 @@ describe('wirescope', () => {
     [['decode', '--version', 'x'], '--version must be an integer'],
     [['decode', '--side', 'left'], 'request, response'],
     [['decode', '--layout', 'value:Nonsense'], 'no layout "value:Nonsense"'],
+    [['decode', '--layout', 'reading:nonsense'], 'sasl-scram'],
     [['decode', '--limit', 'much'], 'a number of bytes'],
     [['decode', '--form', 'morse'], 'not one of: binary, hex'],
     [['encode', '--to', 'cobol'], 'not one of: hex, raw'],

@@ -21,7 +21,7 @@ export const READ_HELP: readonly (readonly [option: string, meaning: string])[] 
     '--layout LAYOUT',
     'what the bytes are: size+header+body, header+body, body, recordset,\nmetadata-record-value, value:SCHEMA (a structure after its int16 version,\nsuch as value:OffsetCommitValue), reading:NAME (record-value, text, json,\njson-members, protobuf, schema-registry, schema-registry-protobuf, sasl-plain ...)',
   ],
-  ['--topic NAME', `the topic of records, if it is one of Kafka's own:\n${wrapped(KNOWN_TOPICS)}`],
+  ['--topic NAME', `the topic of the records, for its schemas or as one of Kafka's own:\n${wrapped(KNOWN_TOPICS)}`],
   ...SCHEMA_HELP,
   KEYLOG_HELP,
   ['--limit BYTES', 'the maximum size of one batch after decompression: 64MiB by default'],

@@ -6,6 +6,7 @@ import {
   formatDamagedLine,
   isInputProblem,
   KNOWN_TOPICS,
+  listFormats,
   listInputForms,
 } from '../../codec/index.ts'
 import {
@@ -137,8 +138,14 @@ function chosenSpec(args: Arguments): Partial<FrameSpec> {
   const format = textOption(args, 'layout') as Format | undefined
   // A request says its version itself, and that can be newer than the catalog.
   if (named && version !== undefined && side !== 'request') checkVersion(named.api, version)
-  if (format !== undefined && !isFormat(format))
-    throw new UsageError(`there is no layout "${format}"; "wirescope decode --help" lists them`)
+  if (format !== undefined && !isFormat(format)) {
+    const remedy = format.startsWith('reading:')
+      ? `the names after "reading:" are ${listFormats()
+          .map((nested) => nested.name)
+          .join(', ')}`
+      : '"wirescope decode --help" lists them'
+    throw new UsageError(`there is no layout "${format}"; ${remedy}`)
+  }
   return {
     ...(format !== undefined && { format }),
     ...(side !== undefined && { side }),
