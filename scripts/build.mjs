@@ -48,7 +48,9 @@ function build() {
 function listSources() {
   return readdirSync('.', { withFileTypes: true })
     .filter((entry) =>
-      entry.isDirectory() ? !entry.name.startsWith('.') : /\.(m?[jt]s|json|html)$|^README\.md$/.test(entry.name),
+      entry.isDirectory()
+        ? !entry.name.startsWith('.')
+        : /\.(m?[jt]s|json|html)$|^(README\.md|LICENSE|NOTICE)$/.test(entry.name),
     )
     .map(({ name }) => name)
 }

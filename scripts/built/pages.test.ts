@@ -160,6 +160,10 @@ describe('the page of every API says without a script', () => {
 })
 
 describe('for search engines and previews of links', () => {
+  it.each(['LICENSE', 'NOTICE'])('the site includes %s', (file) => {
+    expect(readFileSync(join(SITE, `${file}.txt`), 'utf8')).toBe(readFileSync(file, 'utf8'))
+  })
+
   it('the sitemap names every page that has content', () => {
     const sitemap = readFileSync(join(SITE, 'sitemap.xml'), 'utf8')
     const named = [...sitemap.matchAll(/<loc>https?:\/\/[^/<]+\/([^<]*)<\/loc>/g)].map(([, path]) => path)

@@ -1,5 +1,5 @@
 /** Writes the HTML of all pages, with what React would draw, from the built front page. */
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import react from '@vitejs/plugin-react'
@@ -183,6 +183,8 @@ export function staticPages(apis: readonly Api[]): Plugin {
         sitemap([...pages.keys()].flatMap((path) => /^(.*)index\.html$/.exec(path)?.[1] ?? [])),
       )
       await writeFile(join(folder, 'robots.txt'), `User-agent: *\nAllow: /\nSitemap: ${SITE_URL}sitemap.xml\n`)
+      // The licences of the bundled libraries and fonts ask for their notices in every copy.
+      for (const file of ['LICENSE', 'NOTICE']) await copyFile(join(config.root, file), join(folder, `${file}.txt`))
       // The last, because it knows the other files.
       await writeFile(join(folder, 'offline.js'), await offlineWorker(folder))
       config.logger.info(`${pages.size} pages`)
