@@ -122,7 +122,7 @@ export class BrokerConnection {
           clearTimeout(timer)
           timer = setTimeout(resolve, silenceMs, undefined)
         })
-        this.#watcher?.bytes(false, request)
+        this.#watcher?.bytes(false, request, start)
       })
       return bytes && { bytes, latencyMs: this.#receivedAt - start }
     } finally {
@@ -163,7 +163,7 @@ export class BrokerConnection {
 
   #receive(chunk: Buffer): void {
     this.#receivedAt = performance.now()
-    this.#watcher?.bytes(true, chunk)
+    this.#watcher?.bytes(true, chunk, this.#receivedAt)
     const pending = this.#pending
     // Unrequested bytes would pass for the next response.
     if (!pending) return this.close()

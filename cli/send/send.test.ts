@@ -5,6 +5,7 @@ import { encodeRecords, type StructValue, utf8Encode } from '../../codec/index.t
 import { runWith } from '../fake-io.ts'
 import type { Io } from '../io.ts'
 import { brokerNamed } from '../tap/tap-options.ts'
+import { TappedConversation } from '../tap/tapped-conversation.ts'
 import { requestOf, type ScriptedBroker, startScriptedBroker } from './scripted-broker.ts'
 import { Sender } from './sender.ts'
 
@@ -191,4 +192,13 @@ it('offers the coordinator without retrying, and knows only the nodes of the met
   expect((await send(REQUEST)).notes).toMatch(/NOT_COORDINATOR. The coordinator of "billing" is node 7 .* --node 7/)
   expect((await send(REQUEST, '--node 8')).notes).toContain('The cluster has no node 8, only 7')
   expect(broker.received).toHaveLength(1)
+})
+
+it('records the latency that it reports', async () => {
+  const conversation = new TappedConversation({ keep: 1e6, showSecrets: false, note: () => undefined })
+  const sender = new Sender({ broker: brokerNamed(broker.address), allowsWrites: false, timeoutMs: 1e6 }, conversation)
+  const { response } = await sender.send(REQUEST, undefined, new AbortController().signal)
+  sender.close()
+  const { list } = conversation
+  expect(Math.abs(list.time(1) - list.time(0) - response!.latencyMs * 1000)).toBeLessThan(2)
 })

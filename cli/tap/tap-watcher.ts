@@ -8,8 +8,11 @@ export interface TappedConnection {
 
 /** Gets the bytes of one connection. */
 export interface ConnectionWatcher {
-  /** The next bytes of one side, as that side sent them: addresses are not rewritten yet. They must not be changed or kept. */
-  readonly bytes: (isResponse: boolean, data: Uint8Array) => void
+  /**
+   * The next bytes of one side, as that side sent them: addresses are not rewritten yet. They must not be changed or kept.
+   * `time` is by `performance.now()`, and now by default.
+   */
+  readonly bytes: (isResponse: boolean, data: Uint8Array, time?: number) => void
   /** A side has sent FIN or RST. Only the first call counts: the tap passes it on, and the other side follows. */
   readonly closing?: (by: 'client' | 'broker', reset: boolean) => void
   readonly closed: () => void

@@ -38,9 +38,9 @@ export class TappedConversation implements TapWatcher {
     let isKafka = true
     let close: PeerClose | undefined
     return {
-      bytes: (isResponse, data) => {
+      bytes: (isResponse, data, time) => {
         if (!isKafka) return
-        origin.time = this.#now()
+        origin.time = this.#now(time)
         stream.push(isResponse ? 1 : 0, plainBytes(data), 0, data.length, origin)
         if (connection.protocol === undefined) return
         isKafka = false
@@ -65,7 +65,7 @@ export class TappedConversation implements TapWatcher {
   }
 
   /** Microseconds since the start of the list. */
-  readonly #now = (): number => (performance.now() - this.#started) * 1000
+  readonly #now = (time = performance.now()): number => (time - this.#started) * 1000
 
   readonly #take = (index: number, bytes: Uint8Array): void => {
     const { showSecrets, keep, note } = this.#options
