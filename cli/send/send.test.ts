@@ -202,3 +202,16 @@ it('records the latency that it reports', async () => {
   const { list } = conversation
   expect(Math.abs(list.time(1) - list.time(0) - response!.latencyMs * 1000)).toBeLessThan(2)
 })
+
+it('keeps its notes and status out of the JSON on a terminal', async () => {
+  let screen = ''
+  const print = (text: unknown) => void (screen += String(text))
+  await send(Buffer.concat([REQUEST, REQUEST]), '-f json', {
+    write: (text) => Promise.resolve(print(text)),
+    note: print,
+    status: print,
+  })
+  const [json, ...notes] = screen.split(/Request \d of 2: /)
+  expect(JSON.parse(json!)).toMatchObject({ frames: { length: 2 } })
+  expect(notes).toHaveLength(2)
+})

@@ -57,10 +57,24 @@ export const SEND: Command = {
     'client-id': { type: 'string' },
     'correlation-id': { type: 'string' },
   },
-  run: (args, io) => printFrames(args, io, () => startSending(args, io)),
+  run: send,
 }
 
-async function startSending(args: Arguments, io: Io): Promise<ReadFrames> {
+async function send(args: Arguments, io: Io): Promise<number> {
+  if (textOption(args, 'format') !== 'json') return printFrames(args, io, () => startSending(args, io, io))
+  // The JSON is one document. On a terminal, a note would split it, and the status would erase its unfinished line.
+  const notes: string[] = []
+  try {
+    return await printFrames(args, io, () => startSending(args, io, { note: (text) => void notes.push(text) }))
+  } finally {
+    for (const text of notes) io.note(text)
+  }
+}
+
+/** Where the outcome of each request goes. */
+type Reporter = Pick<Io, 'note' | 'status'>
+
+async function startSending(args: Arguments, io: Io, reporter: Reporter): Promise<ReadFrames> {
   const options = await readBrokerOptions(args, io)
   const decoding = {
     limit: sizeOption(args, 'limit'),
@@ -84,10 +98,10 @@ async function startSending(args: Arguments, io: Io): Promise<ReadFrames> {
   }
   const fail = (message: string): void => {
     found.isIncomplete = true
-    io.note(message)
+    reporter.note(message)
   }
   const progress = new Progress(io)
-  const frames = sendAll(requests, options, io, fail)
+  const frames = sendAll(requests, options, { ...reporter, stopped: io.stopped }, fail)
   return { found, progress, frames: decodeFrames({ count, frames }, {}, progress, { ...decoding, onLimit: fail }) }
 }
 
@@ -98,7 +112,7 @@ const label = (index: number, { length }: readonly unknown[]): string =>
 async function* sendAll(
   requests: readonly InputRequest[],
   options: SenderOptions,
-  io: Io,
+  io: Reporter & Pick<Io, 'stopped'>,
   fail: (message: string) => void,
 ): AsyncGenerator<FoundFrame> {
   const cancel = new AbortController()
