@@ -10,6 +10,8 @@ export const KEYLOG_OPTION = { keylog: { type: 'string', multiple: true } } as c
 export const KEYLOG_HELP = ['--keylog FILE', 'decrypt TLS with this key log (SSLKEYLOGFILE); can be repeated'] as const
 
 const TAG_LENGTH = 16
+const NO_SECRETS_LOGGED =
+  'Secrets are logged only during a TLS handshake, and Java and librdkafka ignore SSLKEYLOGFILE: see "TLS captures" in the manual'
 
 export const NODE_CRYPTO: TlsCrypto = {
   hmac: (hash, key, data) => createHmac(hash, key).update(data).digest(),
@@ -47,8 +49,9 @@ export async function resolveInputs({ values, positionals }: Arguments, io: Io):
     if (name === '-' && (positionals.length === 0 || positionals.includes('-')))
       throw new UsageError('the capture and the key log cannot both be standard input')
     // The capture has to start before the client, and so before the first secret.
-    if (isLive && io.sizeOf?.(name) === 0) keyLogs.add(name)
-    else await read(name)
+    if (io.sizeOf?.(name) !== 0) await read(name)
+    else if (isLive) keyLogs.add(name)
+    else throw new UsageError(`the key log ${name} is empty. ${NO_SECRETS_LOGGED}`)
     if (!keyLogs.has(name))
       throw new UsageError(
         `${name} is not a TLS key log: it has no line such as CLIENT_RANDOM or CLIENT_TRAFFIC_SECRET_0`,

@@ -19,6 +19,7 @@ import { readFrames } from '../decode/read-frames.ts'
 import { type BodyDocument, parseFrameHex, readDocuments } from '../encode/documents.ts'
 import { encodeDocument, type EncodeOptions } from '../encode/encode-document.ts'
 import { readEncodeOptions } from '../encode/encode.ts'
+import { resolveInputs } from '../frames/tls-keys.ts'
 import { openInput, readAtMost } from '../input.ts'
 import { type Io, plainBytes } from '../io.ts'
 import { Progress } from '../progress.ts'
@@ -50,7 +51,8 @@ export async function readRequests(args: Arguments, io: Io): Promise<InputReques
     throw new UsageError('only requests can be sent')
   const form = textOption(args, 'form')
   const progress = new Progress(io)
-  const input = await openInput(fileOf(args), io, progress, form === 'binary')
+  const file = await findInputFile(args, io)
+  const input = await openInput(file, io, progress, form === 'binary')
   const bytes = await readAtMost(input.chunks, MAX_INPUT_BYTES, 'The input')
   progress.clear()
   if (input.isDamaged()) throw new InputError('Nothing was sent, because the file is damaged.')
@@ -59,7 +61,7 @@ export async function readRequests(args: Arguments, io: Io): Promise<InputReques
   const frames =
     text !== undefined && hasBodies(text, options)
       ? encodeBodies(text, options, io)
-      : findRequests(bytes, args, options, io)
+      : findRequests(bytes, file, args, options, io)
   const requests: InputRequest[] = []
   let responses = 0
   for await (const frame of frames)
@@ -69,6 +71,13 @@ export async function readRequests(args: Arguments, io: Io): Promise<InputReques
   if (requests.length === 0)
     throw new InputError('The input has no request. If its bytes only look like a response, add --side request.')
   return requests
+}
+
+/** Further files can be key logs. `readFrames` reads them again, and prints the notes on them. */
+async function findInputFile(args: Arguments, io: Io): Promise<string | undefined> {
+  if (args.positionals.length < 2) return fileOf(args)
+  const { names } = await resolveInputs({ ...args, values: {} }, { ...io, note: () => undefined })
+  return fileOf({ ...args, positionals: names })
 }
 
 /** A size that is too small splits a request in two. The broker would close the connection before it got the rest. */
@@ -135,6 +144,7 @@ function reencode(bytes: Uint8Array): Uint8Array {
 
 async function* findRequests(
   bytes: Uint8Array,
+  file: string | undefined,
   args: Arguments,
   options: EncodeOptions,
   io: Io,
@@ -147,7 +157,7 @@ async function* findRequests(
   const { form, api, version, layout, keylog, side = layout && 'request' } = args.values
   const { found, frames, progress } = await readFrames(
     { ...args, values: { form, api, version, layout, keylog, side } },
-    { ...io, chunks: (name = '-') => (name === (fileOf(args) ?? '-') ? Readable.from([bytes]) : io.chunks(name)) },
+    { ...io, chunks: (name = '-') => (name === (file ?? '-') ? Readable.from([bytes]) : io.chunks(name)) },
   )
   for await (const { index, found: frame } of frames) {
     progress.clear()
