@@ -71,7 +71,7 @@ function parseTimeout(text: string): number {
   const [, amount, unit] = /^(\d+(?:\.\d+)?)(ms|s)?$/.exec(text) ?? []
   const ms = Number(amount) * (unit === 'ms' ? 1 : 1000)
   if (ms >= 1 && ms <= MAX_TIMEOUT_MS) return ms
-  throw new UsageError(`--timeout must be from 1ms to ${MAX_TIMEOUT_MS / 1000}s, not "${text}"`)
+  throw new UsageError(`--timeout must be in ms or s, from 1ms to ${MAX_TIMEOUT_MS / 1000}s, not "${text}"`)
 }
 
 /** The environment supplies what the file lacks. */
@@ -84,7 +84,8 @@ function resolveCredentials(config: CommandConfig, env: Io['env']): Credentials 
   if (!(config.usesSasl ?? [name, username, password].some(Boolean))) return undefined
   const mechanism = MECHANISMS.find((known) => known === name?.toUpperCase())
   if (!mechanism) {
-    const problem = name ? `${/^[\w-]*/.exec(name)![0]} is not supported` : 'is missing'
+    // Any other text could be a misplaced password.
+    const problem = !name ? 'is missing' : /^[\w-]+$/.test(name) ? `${name} is not supported` : 'is not a valid name'
     throw new UsageError(
       `the SASL mechanism ${problem}. Set sasl.mechanism or WIRESCOPE_SASL_MECHANISM to one of: ${MECHANISMS.join(', ')}`,
     )

@@ -20,6 +20,8 @@ const PROTOCOLS = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL']
 const JAVA_ONLY = /^\s*(?:sasl\.jaas\.config|ssl\.truststore\.|ssl\.keystore\.(?:type|key|certificate))/m
 const LIBRDKAFKA_ONLY =
   /^\s*(?:sasl\.(?:username|password|mechanisms)|ssl\.(?:ca|certificate|key)\.(?:location|pem))\s*=/m
+/** `${provider:[path:]key}` (KIP-421). */
+const PROVIDER_VARIABLE = /\$\{[\w.-]+:[^${}]*\}/
 const SECURITY_KEY = /^(?:ssl|sasl|enable\.ssl)\.[a-z.]+$/
 
 /** The properties that can hold each part, inline or as the name of a file. */
@@ -44,7 +46,22 @@ class Properties {
 
   get(key: string): string | undefined {
     this.unread.delete(key)
-    return this.#values.get(key)
+    const value = this.#values.get(key)
+    // Otherwise the variable itself would go out as the password.
+    if (this.#values.has('config.providers') && PROVIDER_VARIABLE.test(value ?? ''))
+      throw new UsageError(
+        `${key} uses a config provider, which is not supported. Write the value itself, or remove the property and use the options or WIRESCOPE_SASL_ variables`,
+      )
+    return value
+  }
+
+  /** For a property whose value is one word, such as SASL_SSL. */
+  getName(key: string): string | undefined {
+    const value = this.get(key)
+    if (/^[\w-]*$/.test(value ?? '')) return value
+    throw new UsageError(
+      `${key} must be only a name: quotes, punctuation and a comment on the same line are part of the value`,
+    )
   }
 }
 
@@ -53,7 +70,7 @@ export async function readCommandConfig(file: string, flags: TlsOptions | undefi
   const text = await readSettingsFile(file, io)
   if (text === undefined) throw new UsageError(`${file} is binary, not a properties file`)
   const properties = new Properties(text)
-  const protocol = properties.get('security.protocol')?.toUpperCase()
+  const protocol = properties.getName('security.protocol')?.toUpperCase()
   if (protocol !== undefined && !PROTOCOLS.includes(protocol))
     throw new UsageError(`security.protocol in ${file} is not one of: ${PROTOCOLS.join(', ')}`)
   if (protocol === undefined && properties.unread.size === 0) io.note(`${file} has no security settings.`)
@@ -69,11 +86,19 @@ export async function readCommandConfig(file: string, flags: TlsOptions | undefi
 }
 
 function readSasl(properties: Properties): CommandConfig {
-  const jaas = parseJaasOptions(properties.get('sasl.jaas.config') ?? '')
+  const entry = properties.get('sasl.jaas.config')
+  const jaas = parseJaasOptions(entry ?? '')
   if (jaas.get('tokenauth') === 'true')
     throw new UsageError('logins with a delegation token (tokenauth) are not supported')
+  if (
+    entry !== undefined &&
+    ['username', 'password'].some((key) => !jaas.has(key) && properties.get(key) !== undefined)
+  )
+    throw new UsageError(
+      'sasl.jaas.config ends before its username or password. End each of its lines but the last with a backslash',
+    )
   return {
-    mechanism: properties.get('sasl.mechanism') ?? properties.get('sasl.mechanisms'),
+    mechanism: properties.getName('sasl.mechanism') ?? properties.getName('sasl.mechanisms'),
     username: jaas.get('username') ?? properties.get('sasl.username'),
     password: jaas.get('password') ?? properties.get('sasl.password'),
   }

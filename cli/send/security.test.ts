@@ -81,6 +81,11 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
     ],
   ])('reads %s', async (_, config) => expect(await read(config)).toMatchObject({ credentials, tls: undefined }))
 
+  it('takes a password that looks like a variable literally without config.providers', async () => {
+    const { credentials } = await read('sasl.mechanism=PLAIN\nsasl.username=app\nsasl.password=${a:b}')
+    expect(credentials?.password).toBe('${a:b}')
+  })
+
   it('takes what it lacks from the environment', async () => {
     const env = { WIRESCOPE_SASL_USERNAME: 'other', WIRESCOPE_SASL_PASSWORD: password }
     expect(await read('sasl.mechanism=SCRAM-SHA-512\nsasl.username=app', env)).toMatchObject({ credentials })
@@ -93,6 +98,11 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
     ['sasl.mechanism=OAUTHBEARER', 'OAUTHBEARER is not supported'],
     ['sasl.mechanism=PLAIN\nsasl.username=app', 'password is missing'],
     ['security.protocol=TLS', 'is not one of'],
+    ['security.protocol="SSL"', 'security.protocol must be only a name'],
+    ['sasl.mechanism=PLAIN # comment', 'sasl.mechanism must be only a name'],
+    ['sasl.jaas.config=PlainLoginModule required\n  username="app"\n  password="x";', 'with a backslash'],
+    ['config.providers=env\nsasl.jaas.config=M required password="${env:PW}";', 'uses a config provider'],
+    ['config.providers=file\nssl.truststore.location=${file:/a:b}', 'uses a config provider'],
     ['#'.repeat(5 << 20), 'limit of 4 MiB'],
   ])('refuses file %#', (config, message) => expect(read(config)).rejects.toThrow(message))
 
