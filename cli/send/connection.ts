@@ -40,6 +40,8 @@ const SIZE_BYTES = 4
 const MAX_RESPONSE_BYTES = 128 * 2 ** 20
 /** The start of a TLS alert record. */
 const TLS_ALERT = 0x1503
+/** "HTTP", read as a size. */
+const HTTP_RESPONSE = 0x48545450
 
 export class BrokerConnection {
   /** When the broker would demand a new login (KIP-368), by `Date.now()`. */
@@ -172,6 +174,8 @@ export class BrokerConnection {
     if (pending.length < SIZE_BYTES) return
     const size = (pending.size ??= SIZE_BYTES + Buffer.concat(pending.chunks, SIZE_BYTES).readUInt32BE())
     if (size >>> 16 === TLS_ALERT) return this.#fail('bad-response', `${this.address} expects TLS. Add --tls.`)
+    if (size - SIZE_BYTES === HTTP_RESPONSE)
+      return this.#fail('bad-response', `${this.address} responds with HTTP. Use the port of a Kafka listener.`)
     if (size > MAX_RESPONSE_BYTES)
       return this.#fail(
         'bad-response',

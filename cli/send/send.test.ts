@@ -124,7 +124,8 @@ describe('a failure', () => {
     ['', 'may require SASL'],
     ['000000100000', 'truncated response (6 of 20 bytes)'],
     ['15030300020250', 'expects TLS'],
-    ['485454502f312e31', 'over the limit of 128 MiB'],
+    ['485454502f312e31', 'responds with HTTP'],
+    ['7000000000000000', 'over the limit of 128 MiB'],
   ])('explains the reply "%s"', async (hex, message) => {
     broker.respond = (socket) => void socket.end(hex, 'hex')
     const { status, notes } = await send(REQUEST)
@@ -214,4 +215,9 @@ it('keeps its notes and status out of the JSON on a terminal', async () => {
   const [json, ...notes] = screen.split(/Request \d of 2: /)
   expect(JSON.parse(json!)).toMatchObject({ frames: { length: 2 } })
   expect(notes).toHaveLength(2)
+})
+
+it('says what to do about the topic id of an example', async () => {
+  broker.respond = () => ({ responses: [{ partitions: [{ errorCode: 100 }] }] })
+  expect((await send(requestOf('Fetch', 13))).notes).toContain('UNKNOWN_TOPIC_ID. Topic ids differ between clusters')
 })

@@ -5,6 +5,7 @@ import {
   decodeAs,
   decodeRequest,
   diagnoseRequest,
+  ERROR,
   errorName,
   findField,
   findMisrouting,
@@ -157,6 +158,8 @@ export class Sender {
     if (sentId !== receivedId) sentences.push("The response does not have the request's correlation id.")
     if (countExcess(request) > 0)
       sentences.push('The bytes after the first frame were sent too, but only one response was read.')
+    if (error >= 0 && layout.value(error) === ERROR.UNKNOWN_TOPIC_ID)
+      sentences.push("Topic ids differ between clusters, so set TopicId to one from this cluster's metadata.")
     const warning = error < 0 ? warnOfRetention(request, layout) : undefined
     if (warning !== undefined) sentences.push(warning)
 
