@@ -99,6 +99,7 @@ test('sends a pasted request on a phone, cancels, and is refused a write and a m
   await go(page, '/api/DeleteTopics/')
   await sendButton(page).click()
   await expect(status(page)).toContainText('needs --allow-writes')
+  await expect(status(page).getByText('--allow-writes', { exact: true })).toHaveCSS('white-space', 'nowrap')
   await expect(origin(page)).toHaveText('Not sent')
 
   const login = requestOf('SaslAuthenticate', 1, { authBytes: new TextEncoder().encode('\0user\0password') })

@@ -87,7 +87,7 @@ function SendStatus({ request, onSend }: BrokerBarProps) {
     <div className="broker-status">
       <p ref={status} role="status" tabIndex={-1} className={hasFailed && !isEdited ? 'is-failure' : undefined}>
         {isEdited && outcome && 'Before your last edits: '}
-        {visibleText(attempt ? message : idle)}
+        {markOptions(visibleText(attempt ? message : idle))}
       </p>
       {attempt && !outcome && (
         <Button look="line" onClick={() => withFocus(attempt.cancel)}>
@@ -102,6 +102,10 @@ function SendStatus({ request, onSend }: BrokerBarProps) {
     </div>
   )
 }
+
+/** A line must not break inside an option such as --allow-writes. */
+const markOptions = (text: string): ReactNode =>
+  text.split(/(--[a-z][a-z-]{1,20})/).map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>))
 
 function describeSupport(cluster: Cluster | undefined, { apiKey }: FrameSpec): string {
   if (apiKey === undefined) return ''
