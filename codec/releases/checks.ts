@@ -43,7 +43,10 @@ function compareWithRelease(
   announced: readonly Announced[],
   { release, apis }: Release,
 ): Omit<ReleaseGuess, 'title'> & { distance: number } {
-  const remaining = new Map(apis.map((api) => [api.apiKey, api]))
+  // Kafka 4 still announces Produce from v0, for older librdkafka releases (KAFKA-18659).
+  const remaining = new Map(
+    apis.map((api) => [api.apiKey, api.apiKey === API.Produce ? { ...api, minVersion: 0 } : api]),
+  )
   const differences = announced.flatMap((api) => {
     const [own, expected] = [formatRange(api), formatRange(remaining.get(api.apiKey))]
     remaining.delete(api.apiKey)

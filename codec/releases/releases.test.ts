@@ -47,3 +47,16 @@ test('a broker with a capped API and without telemetry still looks like its rele
     differences: ['Produce: 0-9 announced, 0-11 in 3.9.2', 'Not announced: PushTelemetry'],
   })
 })
+
+test('Produce v0 is no difference from Kafka 4, which announces it', () => {
+  const apiKeys = findRelease('4.4')!.apis.map(({ apiKey, minVersion, maxVersion }) => ({
+    apiKey,
+    minVersion: apiKey === 0 ? 0 : minVersion,
+    maxVersion,
+  }))
+  const context = { side: 'response', apiKey: 18, version: 3 } as const
+  expect(guessRelease(decodeFrame(encodeFrame({ ...context, body: { apiKeys } }), context))).toMatchObject({
+    release: '4.4.0',
+    differences: [],
+  })
+})
