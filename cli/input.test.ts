@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { zstdCompress } from '../codec/records/compression/zstd-encode.ts'
 import { runWith } from './fake-io.ts'
+import { TEST_KEY } from './tap/forward/test-certificate.ts'
 
 const LOG = readFileSync(new URL('../codec/testdata/files/request-log-line.txt', import.meta.url), 'utf8')
 const FRAMES = [1, 2].map((correlationId) => ({
@@ -80,4 +81,10 @@ it.each(['frames', 'encode', 'decode -f jsonl'])('%s counts the lines of a log t
   const { notes, status } = await runWith(command.split(' '), `started\n${LOG}${LOG.slice(0, 200)}\n`)
   expect(notes).toMatch(/^Line 3 is truncated .*\nSkipped: 1 line has no frame/)
   expect(status).toBe(1)
+})
+
+it.each(['decode', 'frames', 'picture'])('%s names a private key and prints none of it', async (command) => {
+  const { out, notes, status } = await runWith([command], `Bag Attributes\n${TEST_KEY}\n`.replaceAll('\n', '\r\n'))
+  expect([status, out]).toEqual([1, ''])
+  expect(notes).toContain('this is a private key')
 })

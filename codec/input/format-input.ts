@@ -36,6 +36,8 @@ const PROBLEMS: Record<InputProblemCode, (problem: InputProblem) => string> = {
     `${actual} is not a frame. Each needs "apiKey", "version", and either "dir" and "hex", or "side", "header" and a "body" that fits its schema. "wirescope encode" names the mistake`,
   'tls-key-log': () =>
     'this is a TLS key log (SSLKEYLOGFILE). It holds session secrets and no frames. Open it as a file together with its capture, or run "wirescope frames CAPTURE --keylog FILE"',
+  'private-key': () =>
+    'this is a private key, and has no frames. Decrypting a TLS capture needs a key log (SSLKEYLOGFILE) instead',
   'inexact-dump': ({ actual, expected }) =>
     `this is the output of ${actual}, which does not show the bytes exactly. Print them with ${expected} and paste that`,
 }

@@ -86,13 +86,16 @@ export const listInputForms = (): InputFormInfo[] =>
     group,
   }))
 
-/** Its hex must not be shown as frames. */
-const refuseKeyLog: FormReader = (source) => {
-  const match = KEY_LOG_LINE.exec(source.text)
+const PEM_PRIVATE_KEY = /^-----BEGIN ((?:[A-Z]{2,9} )?PRIVATE KEY)-----[ \t\r]*$/m
+
+/** Their hex or base64 must not be shown as frames. */
+const refuseKeys: FormReader = (source) => {
+  const keyLog = KEY_LOG_LINE.exec(source.text)
+  const match = keyLog ?? PEM_PRIVATE_KEY.exec(source.text)
   if (!match) return undefined
   return problemAt(
     source,
-    'tls-key-log',
+    keyLog ? 'tls-key-log' : 'private-key',
     { start: match.index, end: match.index },
     { expected: 'frames', actual: match[1]! },
   )
@@ -105,7 +108,7 @@ export const VALUE_READERS: readonly FormReader[] = [
   readRequestLog,
   readFrameLines,
   readMessageLog,
-  refuseKeyLog,
+  refuseKeys,
   readDamagedHexLines,
 ]
 

@@ -215,6 +215,7 @@ export type InputProblemCode =
   | 'log-line'
   | 'inexact-dump'
   | 'tls-key-log'
+  | 'private-key'
   | 'json-frame'
 
 /** Why a text could not be read, with the place of the token that caused it. `formatInputProblem` has the words. */

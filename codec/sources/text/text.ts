@@ -52,7 +52,10 @@ export async function readText(
     const { input: found, frames, refused, count, skippedLines, damagedLines } = section
     if (isInputProblem(found)) {
       onRemark?.(formatInputProblem(found))
-      list.skip(['no-bytes', 'tls-key-log'].includes(found.problem) ? 'text-line' : 'unparsed-line', skippedLines)
+      list.skip(
+        ['no-bytes', 'tls-key-log', 'private-key'].includes(found.problem) ? 'text-line' : 'unparsed-line',
+        skippedLines,
+      )
       continue
     }
     list.skip('text-line', skippedLines)
