@@ -93,6 +93,7 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
 
   it.each([
     ['ssl.truststore.location=jks', 'keytool -list -rfc'],
+    ['ssl.ca.location=jks', 'openssl x509 -inform der'],
     ['ssl.keystore.location=jks', 'openssl pkcs12'],
     ['ssl.keystore.location=store', 'ssl.key.password is missing or wrong'],
     ['sasl.mechanism=OAUTHBEARER', 'OAUTHBEARER is not supported'],

@@ -58,7 +58,9 @@ export function checkTlsFiles(tls: TlsOptions, sourceOf = (part: (typeof FILES)[
 export const explainConversion = (part: (typeof FILES)[number]): string =>
   part === 'ca'
     ? `Convert a JKS or PKCS12 truststore, then pass --ca ca.pem:
-  keytool -list -rfc -keystore TRUSTSTORE > ca.pem`
+  keytool -list -rfc -keystore TRUSTSTORE > ca.pem
+Or a DER certificate:
+  openssl x509 -inform der -in CERTIFICATE -out ca.pem`
     : `Convert a JKS or PKCS12 keystore, then pass --cert client.pem --key client.pem:
   keytool -importkeystore -srckeystore KEYSTORE -destkeystore client.p12 -deststoretype PKCS12
   openssl pkcs12 -in client.p12 -nodes -out client.pem`
