@@ -208,7 +208,10 @@ it('keeps its notes and status out of the JSON on a terminal', async () => {
   let screen = ''
   const print = (text: unknown) => void (screen += String(text))
   await send(Buffer.concat([REQUEST, REQUEST]), '-f json', {
-    write: (text) => Promise.resolve(print(text)),
+    write: (text) => {
+      print(text)
+      return Promise.resolve()
+    },
     note: print,
     status: print,
   })
