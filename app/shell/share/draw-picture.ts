@@ -15,11 +15,13 @@ export const measurePng = ({ width, height }: Picture): readonly [width: number,
 ]
 
 /** The picture as PNG. Rejects with an Error whose message is a sentence for the reader. */
-export async function pictureToPng({ width, height, shapes }: Picture): Promise<Blob> {
+export async function pictureToPng(picture: Picture): Promise<Blob> {
+  const { height, shapes } = picture
   const canvas = document.createElement('canvas')
   const scale = scaleFor(height)
-  canvas.width = width * scale
-  canvas.height = height * scale
+  const [pngWidth, pngHeight] = measurePng(picture)
+  canvas.width = pngWidth
+  canvas.height = pngHeight
   const context = canvas.getContext('2d')!
   context.scale(scale, scale)
   for (const shape of shapes) {
