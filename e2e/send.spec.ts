@@ -77,6 +77,11 @@ test('edits, sends, follows the leader and saves the conversation', async ({ pag
     .click()
   await page.keyboard.press('Control+Enter')
   await expect(page.getByText('Not sent: show the request first').first()).toBeVisible()
+
+  await page.getByRole('button', { name: /^Compare/ }).click()
+  await page.getByRole('menuitem', { name: 'With the example' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Compare')
+  await expect(page.getByRole('main')).toContainText('NOT_LEADER_OR_FOLLOWER')
 })
 
 test('sends a pasted request on a phone, cancels, and is refused a write and a masked login', async ({
