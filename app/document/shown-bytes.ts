@@ -14,6 +14,8 @@ export interface ShownBytes {
   readonly row?: string
   /** The bytes that most likely caused the error after them. */
   readonly cause?: Range
+  /** What is wrong with them, for the inspector. */
+  readonly fault?: Fault | undefined
   /** In a conversation: the names of topics by id, and the action that filters by a row's value, if there is one. */
   readonly topicNames?: ReadonlyMap<string, string>
   readonly filterBy?: (layout: Layout, row: number) => (() => void) | undefined
@@ -22,6 +24,15 @@ export interface ShownBytes {
   readonly isSame?: ((layout: Layout, offset: number) => boolean) | undefined
   /** What the last version step did to a row, if anything. */
   readonly stepOf?: (layout: Layout, row: number) => RowStep | undefined
+}
+
+/** The cause of a malformed frame, and its fix. */
+export interface Fault {
+  readonly path: string
+  readonly cause: string
+  readonly fix?: string | undefined
+  /** The bytes that the fix replaces, and their replacement. */
+  readonly change?: { readonly before: Uint8Array; readonly after: Uint8Array } | undefined
 }
 
 /** How a row differs from the version before. */

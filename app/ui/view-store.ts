@@ -20,7 +20,10 @@ export interface ViewState {
   readonly secretsShown: boolean
   /** Whether the descriptions in trees wrap, instead of ending in an ellipsis. */
   readonly wrapsDescriptions: boolean
+  /** Whether the compact tree shows arrays of flat structs as tables. */
+  readonly showsTables: boolean
   readonly wrapDescriptions: (wraps: boolean) => void
+  readonly showTables: (shown: boolean) => void
   readonly openDialog: (dialog: DialogName | null) => void
   readonly showSecrets: (shown: boolean) => void
   readonly setTheme: (theme: Theme) => void
@@ -43,7 +46,12 @@ function createViewStore() {
     foldedGroups: FOLDED_AT_FIRST,
     dialog: null,
     secretsShown: false,
-    wrapsDescriptions: false,
+    wrapsDescriptions: true,
+    showsTables: true,
+    showTables: (showsTables) => {
+      remember('arrays', showsTables ? 'tables' : 'rows')
+      set({ showsTables })
+    },
     wrapDescriptions: (wrapsDescriptions) => {
       remember('descriptions', wrapsDescriptions ? 'wrap' : 'truncate')
       set({ wrapsDescriptions })
@@ -73,7 +81,8 @@ function createViewStore() {
   store.setState({
     ...(isTheme(theme) && { theme }),
     ...(folded !== null && { foldedGroups: folded.split(' ').filter((id) => id !== '') }),
-    wrapsDescriptions: recall('descriptions') === 'wrap',
+    wrapsDescriptions: recall('descriptions') !== 'truncate',
+    showsTables: recall('arrays') !== 'rows',
     railOpen: recall('rail') !== 'closed',
   })
   return store
