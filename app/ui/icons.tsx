@@ -21,6 +21,9 @@ const PATHS = {
   alone: 'M9.5 2.5h4v4M13.5 2.5 9 7M6.5 13.5h-4v-4M2.5 13.5 7 9',
   both: 'M13 7H9V3M9 7l4.5-4.5M3 9h4v4M7 9l-4.5 4.5',
   reset: 'M3 8a5 5 0 1 0 1.7-3.75M3.2 2.5v2.7h2.7',
+  plus: 'M8 3v10M3 8h10',
+  more: 'M3.2 8h.6M7.7 8h.6M12.2 8h.6',
+  check: 'M3.5 8.5l3 3 6-7',
 } as const
 
 export type IconName = keyof typeof PATHS

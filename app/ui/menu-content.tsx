@@ -1,15 +1,33 @@
 /** The menu behind a menu button: roving focus, type-ahead and placement are Radix's. */
 import * as Dropdown from '@radix-ui/react-dropdown-menu'
+import { useRef, useState, type ReactNode } from 'react'
 import { Icon } from './icons.tsx'
-import type { MenuWords } from './menu.tsx'
+import { menuButtonProps, type MenuWords } from './menu.tsx'
 import { useOverlay } from './overlay.ts'
+import { NARROW, useMedia } from './use-media.ts'
 import './menu-content.css'
 
 export interface MenuItem {
   readonly label: string
-  /** A few words on what the item does, under its label. */
-  readonly hint?: string
-  readonly onSelect: () => void
+  /** A short code in a column before the label, such as `v13`. */
+  readonly code?: string | undefined
+  /** A few words on what the item does, at its right. */
+  readonly hint?: string | undefined
+  /** Its shortcut, such as `Ctrl D`. */
+  readonly keys?: string | undefined
+  /** Makes the item a checkbox. */
+  readonly checked?: boolean | undefined
+  /** Makes the item one of several choices. */
+  readonly isCurrent?: boolean | undefined
+  readonly isDimmed?: boolean | undefined
+  readonly disabled?: boolean | undefined
+  /** Makes the item a link. */
+  readonly href?: string | undefined
+  /** Makes the item a submenu. */
+  readonly groups?: readonly MenuGroup[] | undefined
+  /** Whether `onSelect` moves the focus. It then runs once the menu has closed and returned the focus. */
+  readonly movesFocus?: boolean | undefined
+  readonly onSelect?: (() => void) | undefined
 }
 
 export interface MenuGroup {
@@ -30,55 +48,177 @@ export interface MenuSubject {
 
 interface MenuContentProps extends MenuWords {
   readonly groups: readonly MenuGroup[]
-  readonly subject?: MenuSubject
+  readonly subject?: MenuSubject | undefined
+  /** The edge of the button that the menu lines up with. */
+  readonly align?: 'start' | 'end'
 }
 
 /** Takes the place of the plain button, with its menu open. */
-export function MenuContent({ label, name, groups, subject }: MenuContentProps) {
+export function MenuContent({ groups, subject, align = 'end', ...words }: MenuContentProps) {
+  const button = useRef<HTMLButtonElement>(null)
   return (
     // Not modal: the modal kind writes a style element, which the page's security policy refuses.
     <Dropdown.Root defaultOpen modal={false}>
-      <Dropdown.Trigger className="menu-button" aria-label={name}>
-        {label}
-        <Icon name="down" size={12} />
-      </Dropdown.Trigger>
-      <Dropdown.Portal container={document.getElementById('main')}>
-        <Dropdown.Content className="menu" tabIndex={0} align="end" sideOffset={4} collisionPadding={8}>
-          <WhileOpen />
-          {subject && (
-            <Dropdown.RadioGroup
-              className="menu-subject"
-              aria-label={subject.title}
-              value={subject.value}
-              onValueChange={subject.onChange}
-            >
-              {subject.options.map((option) => (
-                <Dropdown.RadioItem
-                  key={option.value}
-                  value={option.value}
-                  className="menu-item"
-                  // The menu stays open: this only says what the next item is done with.
-                  onSelect={(event) => event.preventDefault()}
-                >
-                  {option.label}
-                </Dropdown.RadioItem>
-              ))}
-            </Dropdown.RadioGroup>
-          )}
-          {groups.map(({ title, isDense, items }, i) => (
-            <Dropdown.Group key={title ?? i} className={isDense ? 'menu-group is-dense' : 'menu-group'}>
-              {title !== undefined && <Dropdown.Label className="menu-title">{title}</Dropdown.Label>}
-              {items.map((item) => (
-                <Dropdown.Item key={item.label} className="menu-item" onSelect={item.onSelect}>
-                  <span>{item.label}</span>
-                  {item.hint !== undefined && <small>{item.hint}</small>}
-                </Dropdown.Item>
-              ))}
-            </Dropdown.Group>
-          ))}
-        </Dropdown.Content>
-      </Dropdown.Portal>
+      <Dropdown.Trigger ref={button} {...menuButtonProps(words)} />
+      <Popup groups={groups} align={align} returnFocus={() => button.current?.focus()}>
+        {subject && (
+          <Dropdown.RadioGroup
+            className="menu-subject"
+            aria-label={subject.title}
+            value={subject.value}
+            onValueChange={subject.onChange}
+          >
+            {subject.options.map((option) => (
+              <Dropdown.RadioItem
+                key={option.value}
+                value={option.value}
+                className="menu-item"
+                // The menu stays open: this only says what the next item is done with.
+                onSelect={(event) => event.preventDefault()}
+              >
+                {option.label}
+              </Dropdown.RadioItem>
+            ))}
+          </Dropdown.RadioGroup>
+        )}
+      </Popup>
     </Dropdown.Root>
+  )
+}
+
+interface ContextMenuProps {
+  readonly name: string
+  readonly groups: readonly MenuGroup[]
+  /** Places the invisible element that the menu opens at. */
+  readonly anchorClass: string
+  /** Removes the menu and returns the focus. */
+  readonly onClose: () => void
+}
+
+/** Opens at once. */
+export function ContextMenu({ name, groups, anchorClass, onClose }: ContextMenuProps) {
+  return (
+    <Dropdown.Root defaultOpen modal={false}>
+      <Dropdown.Trigger className={anchorClass} aria-label={name} aria-hidden tabIndex={-1} />
+      <Popup groups={groups} align="end" returnFocus={onClose} onClosed={onClose} />
+    </Dropdown.Root>
+  )
+}
+
+interface PopupProps {
+  readonly groups: readonly MenuGroup[]
+  readonly align: 'start' | 'end'
+  readonly returnFocus: () => void
+  /** Replaces Radix's own return of the focus. */
+  readonly onClosed?: () => void
+  readonly children?: ReactNode
+}
+
+function Popup({ groups, align, returnFocus, onClosed, children }: PopupProps) {
+  const pending = useRef<() => void>(undefined)
+  const select = ({ movesFocus = false, onSelect }: MenuItem): void => {
+    if (movesFocus) pending.current = onSelect
+    else onSelect?.()
+  }
+  const onCloseAutoFocus = (event: Event): void => {
+    const run = pending.current
+    pending.current = undefined
+    const close = run ? returnFocus : onClosed
+    if (!close) return
+    event.preventDefault()
+    close()
+    run?.()
+  }
+  return (
+    <Dropdown.Portal container={document.getElementById('main')}>
+      <Dropdown.Content
+        className="menu"
+        tabIndex={0}
+        align={align}
+        sideOffset={4}
+        collisionPadding={8}
+        onCloseAutoFocus={onCloseAutoFocus}
+      >
+        <WhileOpen />
+        {children}
+        <Groups groups={groups} select={select} />
+      </Dropdown.Content>
+    </Dropdown.Portal>
+  )
+}
+
+interface GroupsProps {
+  readonly groups: readonly MenuGroup[]
+  readonly select: (item: MenuItem) => void
+}
+
+function Groups({ groups, select }: GroupsProps) {
+  return groups
+    .filter(({ items }) => items.length > 0)
+    .map(({ title, isDense, items }, i) => (
+      <Dropdown.Group key={title ?? i} className={isDense ? 'menu-group is-dense' : 'menu-group'}>
+        {title !== undefined && <Dropdown.Label className="menu-title">{title}</Dropdown.Label>}
+        {items.map((item) =>
+          item.groups ? (
+            <Submenu key={item.label} item={item} groups={item.groups} select={select} />
+          ) : (
+            <Item key={`${item.code} ${item.label}`} item={item} select={select} />
+          ),
+        )}
+      </Dropdown.Group>
+    ))
+}
+
+interface ItemProps extends Pick<GroupsProps, 'select'> {
+  readonly item: MenuItem
+}
+
+function Item({ item, select }: ItemProps) {
+  const { label, code, hint, keys, checked, isCurrent, isDimmed, disabled = false, href } = item
+  const Tag = href === undefined ? 'div' : 'a'
+  const role = checked !== undefined ? 'menuitemcheckbox' : isCurrent === undefined ? 'menuitem' : 'menuitemradio'
+  return (
+    <Dropdown.Item asChild role={role} disabled={disabled} onSelect={() => select(item)}>
+      <Tag className={isDimmed ? 'menu-item is-dimmed' : 'menu-item'} href={href} aria-checked={checked ?? isCurrent}>
+        {code !== undefined && <code>{code}</code>} <span>{label}</span> {hint !== undefined && <small>{hint}</small>}
+        {keys !== undefined && <kbd aria-hidden="true">{keys}</kbd>}
+        {checked === true && <Icon name="check" />}
+      </Tag>
+    </Dropdown.Item>
+  )
+}
+
+/** A phone has no room beside a menu, so there it unfolds in place. */
+function Submenu({ item: { label, disabled = false }, groups, select }: ItemProps & GroupsProps) {
+  const isNarrow = useMedia(NARROW)
+  const [isUnfolded, setUnfolded] = useState(false)
+  const items = <Groups groups={groups} select={select} />
+  const toggle = (event: Event): void => {
+    event.preventDefault()
+    setUnfolded(!isUnfolded)
+  }
+  if (isNarrow)
+    return (
+      <>
+        <Dropdown.Item className="menu-item" aria-expanded={isUnfolded} disabled={disabled} onSelect={toggle}>
+          <span>{label}</span>
+          <Icon name={isUnfolded ? 'up' : 'down'} size={12} />
+        </Dropdown.Item>
+        {isUnfolded && <div className="menu-unfolded">{items}</div>}
+      </>
+    )
+  return (
+    <Dropdown.Sub>
+      <Dropdown.SubTrigger className="menu-item" disabled={disabled}>
+        <span>{label}</span>
+        <Icon name="right" size={12} />
+      </Dropdown.SubTrigger>
+      <Dropdown.Portal container={document.getElementById('main')}>
+        <Dropdown.SubContent className="menu" sideOffset={6} alignOffset={-6} collisionPadding={8}>
+          {items}
+        </Dropdown.SubContent>
+      </Dropdown.Portal>
+    </Dropdown.Sub>
   )
 }
 
