@@ -21,7 +21,7 @@ export interface BytesAndTreeProps {
 }
 
 /** Side by side where the pane is wide, else one above the other. Each scrolls by itself. */
-export function BytesAndTree({ grid, inGrid, label, treeTools, insteadOfTree, hasTree = true }: BytesAndTreeProps) {
+export function BytesAndTree({ grid, inGrid, label, insteadOfTree, hasTree = true }: BytesAndTreeProps) {
   const hasContents = useDocument(inGrid.document, ({ opened }) => opened.length > 0)
   return (
     <div className="parts">
@@ -34,7 +34,7 @@ export function BytesAndTree({ grid, inGrid, label, treeTools, insteadOfTree, ha
         </div>
         <Splitter name="grid-width" label="Grid width" orientation="vertical" />
         {insteadOfTree}
-        {hasTree && <ObjectTree tools={treeTools} hidden={Boolean(insteadOfTree)} />}
+        {hasTree && <ObjectTree hidden={Boolean(insteadOfTree)} />}
       </div>
     </div>
   )

@@ -7,7 +7,8 @@ import {
   useMemo,
   useRef,
   useState,
-  type ReactNode,
+  useImperativeHandle,
+  type Ref,
 } from 'react'
 import type { VirtualizerHandle } from 'virtua'
 import type { Layout } from '../../../codec/index.ts'
@@ -17,7 +18,7 @@ import { useDocument, useShownBytes, useShownLayout } from '../../document/shown
 import { useWords } from '../../text/use-words.ts'
 import { showRows } from '../../ui/show-rows.ts'
 import { useResized } from '../../ui/use-resized.ts'
-import { useView, viewStore } from '../../ui/view-store.ts'
+import { useView } from '../../ui/view-store.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
 import { offsetDigits } from '../grid/columns.ts'
 import { AdderRow } from './adder-row.tsx'
@@ -35,15 +36,20 @@ import './tree.css'
 /** Rows up to which all are in the page; beyond, the page has only those in view. */
 const MOST_ROWS = 300
 
+export interface TreeHandle {
+  expandAll(open: boolean): void
+}
+
 interface ObjectTreeProps {
-  /** Further buttons for the head. */
-  readonly tools?: ReactNode
+  /** Shows a row for every field, with offsets and sizes, in place of the compact tree. */
+  readonly isEveryField?: boolean
   /** Hides the tree but keeps what is open in it. */
   readonly hidden?: boolean
+  readonly ref?: Ref<TreeHandle>
 }
 
 /** The head with its columns, and the tree. */
-export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
+export function ObjectTree({ hidden, ref }: ObjectTreeProps) {
   const bytes = useShownBytes()
   const { id: documentId } = bytes.document
   const layout = useShownLayout()
@@ -54,6 +60,7 @@ export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
   const selection = useSelection(({ selected }) => (selected?.document === documentId ? selected : null))
   const words = useWords()
   const [expansion, setExpansion] = useState(ALL_OPEN)
+  useImperativeHandle(ref, () => ({ expandAll: (open) => setExpansion(open ? ALL_OPEN : ALL_CLOSED) }), [])
   const [pointed, setPointed] = useState<string | null>(null)
   const [tagsAt, setTagsAt] = useState<string | null>(null)
 
@@ -176,19 +183,6 @@ export function ObjectTree({ tools, hidden }: ObjectTreeProps) {
             <span className="row-offset">offset</span>
             <span className="row-size">size</span>
             <span className="tree-head-fields">field, type, value</span>
-            <label className="tree-wrap">
-              <input
-                type="checkbox"
-                aria-label="Wrap descriptions"
-                checked={wraps}
-                onChange={() => viewStore.getState().wrapDescriptions(!wraps)}
-              />
-              Wrap<span> descriptions</span>
-            </label>
-            {tools}
-            <button type="button" onClick={() => setExpansion(expansion.open ? ALL_CLOSED : ALL_OPEN)}>
-              {expansion.open ? 'Collapse all' : 'Expand all'}
-            </button>
           </div>
           <p id={`tree-${id}-keys`} className="visually-hidden">
             {KEYS}
