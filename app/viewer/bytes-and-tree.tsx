@@ -1,5 +1,5 @@
 /** A grid with its tree. */
-import type { ReactNode, RefObject } from 'react'
+import type { ReactNode } from 'react'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../document/shown-bytes.ts'
 import { Splitter } from '../ui/splitter.tsx'
 import { ByteGrid } from './grid/byte-grid.tsx'
@@ -16,19 +16,17 @@ export interface BytesAndTreeProps {
   readonly insteadOfTree?: ReactNode
   /** What the grid shows: the document, or one of its decompressed batches. */
   readonly inGrid: ShownBytes
-  /** Gets the element that scrolls the bytes. */
-  readonly grid: RefObject<HTMLDivElement | null>
 }
 
 /** Side by side where the pane is wide, else one above the other. Each scrolls by itself. */
-export function BytesAndTree({ grid, inGrid, label, insteadOfTree, hasTree = true }: BytesAndTreeProps) {
+export function BytesAndTree({ inGrid, label, insteadOfTree, hasTree = true }: BytesAndTreeProps) {
   const hasContents = useDocument(inGrid.document, ({ opened }) => opened.length > 0)
   return (
     <div className="parts">
       <div className="parts-inside">
         <div className={hasContents ? 'grid-part is-steady' : 'grid-part'}>
           <ShownBytesProvider key={inGrid.row} value={inGrid}>
-            <ByteGrid label={inGrid.row === undefined ? label : `${label}, decompressed`} scroller={grid} />
+            <ByteGrid label={inGrid.row === undefined ? label : `${label}, decompressed`} />
           </ShownBytesProvider>
           <Splitter name="grid-height" label="Grid height" orientation="horizontal" />
         </div>

@@ -1,16 +1,15 @@
 /** One frame: its strip, its head, and its bytes and fields, which are always in view together. Every page that shows a frame uses it. */
-import { useMemo, useRef, type ReactNode } from 'react'
+import { useMemo, type ReactNode } from 'react'
 import { isValueProblem } from '../../codec/index.ts'
 import { ShownBytesProvider, useDocument, useShownBytes } from '../document/shown-bytes.ts'
 import { BytesAndTree, type BytesAndTreeProps } from './bytes-and-tree.tsx'
 import { GridContentSwitch, useGridContent } from './grid-content.tsx'
-import { RegionStrip } from './grid/region-strip.tsx'
 import { ProblemList } from './problem-list.tsx'
 import { ReleaseNote } from './release-note.tsx'
 import { ValueNotes } from './values/value-notes.tsx'
 import './frame-pane.css'
 
-interface FramePaneProps extends Omit<BytesAndTreeProps, 'grid' | 'inGrid'> {
+interface FramePaneProps extends Omit<BytesAndTreeProps, 'inGrid'> {
   /** The id of the heading in `head`. */
   readonly headId: string
   readonly head: ReactNode
@@ -32,12 +31,8 @@ export function FramePane({ headId, head, notes, ...parts }: FramePaneProps) {
     ({ opened }) => opened.find(({ layout }) => layout?.problems.every(isValueProblem) === false)?.path,
   )
   const side = useDocument(document, ({ spec }) => spec.side ?? 'request')
-  const grid = useRef<HTMLDivElement>(null)
   return (
     <section className="pane" aria-labelledby={headId} data-side={side}>
-      <ShownBytesProvider key={content} value={inGrid}>
-        <RegionStrip grid={grid} />
-      </ShownBytesProvider>
       <header className="pane-head">
         {head}
         <GridContentSwitch content={content} onChange={showContent} />
@@ -51,7 +46,7 @@ export function FramePane({ headId, head, notes, ...parts }: FramePaneProps) {
         </ShownBytesProvider>
       )}
       <div className="pane-body">
-        <BytesAndTree grid={grid} inGrid={inGrid} {...parts} />
+        <BytesAndTree inGrid={inGrid} {...parts} />
       </div>
     </section>
   )

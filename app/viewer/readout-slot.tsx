@@ -15,6 +15,9 @@ interface ReadoutSlotProps {
   readonly shown: readonly ShownBytes[]
 }
 
+/** Shows all details of the selection. On a phone, the inspector is closed until then. */
+export const openInspector = (): void => setSplit('inspector', `${EXPANDED}dvh`)
+
 export function ReadoutSlot({ shown }: ReadoutSlotProps) {
   const isExpanded = (useSplit('inspector') ?? 0) >= MIN_EXPANDED
   return (

@@ -2,11 +2,13 @@
 import {
   useCallback,
   useEffectEvent,
+  useImperativeHandle,
   useLayoutEffect,
   useRef,
   useState,
   type KeyboardEvent,
   type PointerEvent,
+  type Ref,
   type RefObject,
 } from 'react'
 import type { Layout, Range } from '../../../codec/index.ts'
@@ -20,6 +22,7 @@ import { createGridCursor } from './grid-cursor.ts'
 import type { GridTools } from './marks-and-keys.tsx'
 import { leafAt } from './leaves.ts'
 import { MarksAndKeys } from './marks-and-keys.tsx'
+import { RegionStrip } from './region-strip.tsx'
 import { chunkHeight, useDrawnChunks } from './use-drawn-chunks.ts'
 import { measureGrid, useGridSize, type GridSize } from './use-grid-size.ts'
 import './byte-grid.css'
@@ -33,15 +36,23 @@ const HEADS = [' 0  1  2  3  4  5  6  7', ' 8  9  A  B  C  D  E  F'] as const
 /** How a grid is arranged until it is measured. */
 const UNMEASURED: GridSize = { columns: 16, ch: 7.8, rowHeight: 30 }
 
+/** Opens the grid's search, or its field for an offset. */
+export interface GridHandle {
+  readonly find: () => void
+  readonly goTo: () => void
+}
+
 interface ByteGridProps {
   /** Names it for readers of screens. */
   readonly label: string
-  /** Gets the element that scrolls. */
-  readonly scroller: RefObject<HTMLDivElement | null>
+  /** Whether the text column is shown. By default it is when there is room. */
+  readonly showsText?: boolean | undefined
+  readonly ref?: Ref<GridHandle> | undefined
 }
 
 /** The grid of the bytes around. */
-export function ByteGrid({ label, scroller }: ByteGridProps) {
+export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
+  const scroller = useRef<HTMLDivElement>(null)
   const { id } = useShownBytes().document
   const layout = useShownLayout()
   const secretsShown = useView((view) => view.secretsShown)
@@ -49,6 +60,7 @@ export function ByteGrid({ label, scroller }: ByteGridProps) {
   const pressedAt = useRef({ x: 0, y: 0, offset: -1 })
   const [cursor] = useState(createGridCursor)
   const [tools, setTools] = useState<GridTools | null>(null)
+  useImperativeHandle(ref, () => ({ find: () => tools?.editor.open('find'), goTo: () => tools?.editor.open('go') }))
   const measured = useGridSize(scroller)
   const { columns, ch, rowHeight } = measured ?? UNMEASURED
   const length = Math.min(bytes.length, MOST_BYTES)
@@ -103,7 +115,8 @@ export function ByteGrid({ label, scroller }: ByteGridProps) {
     selectionStore.getState().select(id, path, 'grid')
   }
   return (
-    <div className="byte-grid" data-offset-digits={offsetDigits(bytes.length)}>
+    <div className="byte-grid" data-offset-digits={offsetDigits(bytes.length)} data-text={showsText}>
+      <RegionStrip grid={scroller} />
       <div className="byte-ruler" />
       <div className="byte-heads" aria-hidden="true">
         <span className="offset">{' '.repeat(offsetDigits(bytes.length))}</span>
