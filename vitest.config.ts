@@ -1,8 +1,9 @@
 /**
- * Three suites: `unit` runs on the sources, `built` runs on what `npm run build` left in dist/ and lib/, `kafka` starts the
- * real Apache Kafka.
+ * Four suites: `unit` runs on the sources, `components` renders the site in happy-dom, `built` runs on what `npm run build`
+ * left in dist/ and lib/, `kafka` starts the real Apache Kafka.
  */
 import { readdirSync, readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { bindImports } from './scripts/testing/bind-imports.ts'
 
@@ -15,7 +16,7 @@ const notUnit = [...configDefaults.exclude, built, kafka]
 const NEEDS_ISOLATION = /\bvi\.(mock|doMock|spyOn|stub\w+|useFakeTimers|setSystemTime|resetModules)\(/
 const isolated = UNIT_FOLDERS.flatMap((folder) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
-).filter((path) => /\.test\.tsx?$/.test(path) && NEEDS_ISOLATION.test(readFileSync(path, 'utf8')))
+).filter((path) => path.endsWith('.test.ts') && NEEDS_ISOLATION.test(readFileSync(path, 'utf8')))
 
 export default defineConfig({
   plugins: [bindImports],
@@ -34,12 +35,24 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'unit',
-          include: UNIT_FOLDERS.map((folder) => `${folder}/**/*.test.{ts,tsx}`),
+          include: UNIT_FOLDERS.map((folder) => `${folder}/**/*.test.ts`),
           exclude: [...notUnit, ...isolated],
           isolate: false,
         },
       },
       { extends: true, test: { name: 'isolated', include: isolated, exclude: notUnit } },
+      {
+        extends: true,
+        resolve: { alias: [{ find: /^.*\/root-url\.ts$/, replacement: resolve('app/testing/root-url.ts') }] },
+        test: {
+          name: 'components',
+          include: ['app/**/*.test.tsx'],
+          environment: 'happy-dom',
+          environmentOptions: { happyDOM: { url: 'http://localhost/wirescope/' } },
+          setupFiles: ['./app/testing/setup.ts'],
+          isolate: false,
+        },
+      },
       { extends: true, test: { name: 'built', include: [built] } },
       { extends: true, test: { name: 'kafka', include: [kafka] } },
     ],

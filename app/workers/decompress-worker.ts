@@ -61,4 +61,4 @@ async function file(compressed: Blob): Promise<DecompressedFile> {
 
 const api = { batch, file }
 export type DecompressApi = typeof api
-expose(api)
+expose(api, self as Endpoint)

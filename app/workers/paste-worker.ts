@@ -13,4 +13,4 @@ async function read(input: string | Blob, form: InputForm | undefined, schemas?:
 
 const api = { read, readBytes, diagnoseFrame }
 export type PasteApi = typeof api
-expose(api)
+expose(api, self as Endpoint)

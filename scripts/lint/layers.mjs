@@ -54,6 +54,7 @@ export const APP_LAYERS = [
   'app.tsx',
   'main.tsx',
   'render-page.tsx',
+  'testing',
 ]
 
 /** Packages that `codec/` may import: pure libraries that run anywhere. */
@@ -81,7 +82,7 @@ export function importObjection(file, specifier) {
   if (area === 'app' && target !== undefined) return appObjection(file, target)
   if (area === 'cli')
     return target === undefined ? commandPackageObjection(file, specifier) : commandObjection(file, target)
-  if (area === 'app' && isBuiltin(specifier) && !file.endsWith('.test.ts')) {
+  if (area === 'app' && isBuiltin(specifier) && !isTest(file)) {
     return `app/ runs in a browser and cannot import ${specifier}`
   }
   return undefined
@@ -89,10 +90,10 @@ export function importObjection(file, specifier) {
 
 /** @param {string} file @param {string} target */
 function appObjection(file, target) {
-  if (file.endsWith('.test.ts') && target.startsWith('codec/testdata/')) return undefined
+  if (isTest(file) && target.startsWith('codec/testdata/')) return undefined
   if (target.startsWith('codec/') && target !== 'codec/index.ts')
     return `app/ imports codec/ only through codec/index.ts, not ${target}`
-  if (!target.startsWith('app/') || file.endsWith('.test.ts')) return undefined
+  if (!target.startsWith('app/') || isTest(file)) return undefined
   const from = appLayerOf(file)
   const to = appLayerOf(target)
   if (from < 0 || to < 0)
@@ -103,6 +104,9 @@ function appObjection(file, target) {
     return `the page ${page} cannot import from another page: move what both need to a layer below`
   return undefined
 }
+
+/** @param {string} file */
+const isTest = (file) => /\.test\.tsx?$/.test(file)
 
 /** @param {string} path the rank of its layer, or -1 */
 function appLayerOf(path) {

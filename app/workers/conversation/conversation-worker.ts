@@ -4,4 +4,4 @@ import { ConversationReader } from './conversation-reader.ts'
 import type { ConversationReply } from './types.ts'
 
 const emit = wrap<(reply: ConversationReply) => void>(self as Endpoint)
-expose(new ConversationReader((reply) => void emit(reply)))
+expose(new ConversationReader((reply) => void emit(reply)), self as Endpoint)
