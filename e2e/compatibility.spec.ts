@@ -1,6 +1,6 @@
 /** URLs, browser storage and saved files of earlier releases still open. See scripts/built/compat/README.md. */
 import { expect, type Page } from '@playwright/test'
-import { type Names, readFixture, readJson, RELEASES } from '../scripts/built/compat/fixtures.ts'
+import { CLI_RELEASES, type Names, readFixture, readJson, RELEASES } from '../scripts/built/compat/fixtures.ts'
 import { drop, exchanges, frame, selected, showExchanges } from './support/conversation.ts'
 import { expectBytes, paste, pastedGrid } from './support/paste.ts'
 import { freshTest, test } from './support/shared-tab.ts'
@@ -56,14 +56,15 @@ async function expectPingCapture(page: Page): Promise<void> {
   await expect(frame(page, 'Response')).toContainText('"ping"')
 }
 
+for (const release of CLI_RELEASES)
+  test(`every page of ${release} is still at its URL`, async ({ request }) => {
+    for (const path of (readJson(release, 'names.json') as Names).pages)
+      expect((await request.get(path)).status(), path).toBe(200)
+  })
+
 for (const release of RELEASES)
   test.describe(release, () => {
     const site = readJson(release, 'site.json') as SiteFixture
-
-    test('every page is still at its URL', async ({ request }) => {
-      for (const path of (readJson(release, 'names.json') as Names).pages)
-        expect((await request.get(path)).status(), path).toBe(200)
-    })
 
     test('a link restores both edited frames and the selection', async ({ page }) => {
       await page.goto(site.link)
@@ -174,5 +175,33 @@ test.describe('267ac80', () => {
     await expect(page.getByRole('treeitem', { name: /^shop\b.*"north"/ })).toBeVisible()
     await openApi(page, 'Heartbeat')
     await expect(page.getByRole('separator', { name: 'Request width' })).toHaveAttribute('aria-valuenow', '42')
+  })
+})
+
+test.describe('34350ba6', () => {
+  const site = readJson('34350ba6', 'site.json') as Record<'localStorage' | 'sessionStorage', object> & {
+    fieldEmbed: string
+  }
+
+  test('an embed shows and explains its field', async ({ page }) => {
+    await page.goto(site.fieldEmbed)
+    await expect(page.getByRole('region', { name: 'About this field' })).toContainText('body.Acks')
+  })
+
+  freshTest('stored settings apply, and a tab keeps its broker', async ({ page }) => {
+    await page.goto('robots.txt')
+    await page.evaluate((stored) => {
+      Object.assign(localStorage, stored.localStorage)
+      Object.assign(sessionStorage, stored.sessionStorage)
+    }, site)
+    await openApi(page, 'Heartbeat')
+    await expect(page.getByRole('separator', { name: 'Request width' })).toHaveAttribute('aria-valuenow', '42')
+    await expect(
+      page
+        .getByRole('navigation', { name: 'All APIs' })
+        .getByRole('link', { name: /Produce/ })
+        .first(),
+    ).toBeVisible()
+    await expect(page.getByRole('region', { name: 'Broker' })).toBeVisible()
   })
 })

@@ -1,8 +1,9 @@
 /** Command lines and files of earlier releases still give the same results. */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { runWith } from '../../../cli/fake-io.ts'
-import { type Names, parseJsonLines, readFixture, readJson, RELEASES } from './fixtures.ts'
+import type { Io } from '../../../cli/io.ts'
+import { CLI_RELEASES, type Names, parseJsonLines, readFixture, readJson, RELEASES } from './fixtures.ts'
 
 type RecordedRun = { command: string; input: string; status: number } & (
   { json: unknown } | { stdout: string } | { contains: string }
@@ -27,12 +28,27 @@ const withAnyWording = (json: unknown): object =>
     PROSE.has(key) && typeof value === 'string' ? expect.any(String) : value,
   ) as object
 
+/** Reads named files from the repository, and `input` as standard input. */
+function withFiles(input: string): Partial<Io> {
+  const read = (name = '-') => Promise.resolve(new Uint8Array(name === '-' ? Buffer.from(input) : readFileSync(name)))
+  return {
+    read,
+    async *chunks(name) {
+      yield await read(name)
+    },
+    filesIn: (name) =>
+      Promise.resolve(
+        name !== '-' && statSync(name).isDirectory() ? readdirSync(name).map((file) => `${name}/${file}`) : undefined,
+      ),
+  }
+}
+
 async function listFrames(input: Buffer, ...options: readonly string[]): Promise<FrameLine[]> {
   const { out } = await runWith(['frames', '--format', 'jsonl', ...options], input)
   return parseJsonLines(out) as FrameLine[]
 }
 
-describe.each(RELEASES)('the CLI of %s', (release) => {
+describe.each(CLI_RELEASES)('the CLI of %s', (release) => {
   const { flags, forms, formats } = readJson(release, 'names.json') as Names
 
   it.each(Object.entries(flags))('%s accepts every flag', async (command, known) => {
@@ -51,13 +67,15 @@ describe.each(RELEASES)('the CLI of %s', (release) => {
   })
 
   it.each(parseJsonLines(readFixture(release, 'commands.jsonl')) as RecordedRun[])('$command', async (recorded) => {
-    const { status, out } = await runWith(recorded.command.split(' '), recorded.input)
+    const { status, out } = await runWith(recorded.command.split(' '), '', withFiles(recorded.input))
     expect(status).toBe(recorded.status)
     if ('json' in recorded) expect(JSON.parse(out, keepBestReading)).toMatchObject(withAnyWording(recorded.json))
     else if ('stdout' in recorded) expect(out).toBe(recorded.stdout)
     else expect(out).toContain(recorded.contains)
   })
+})
 
+describe.each(RELEASES)('the files of %s', (release) => {
   it('encode restores the bytes from the JSON Lines of decode', async () => {
     const saved = readFixture(release, 'decode.jsonl')
     const { bytes } = await runWith(['encode', '--to', 'raw'], saved)

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { runProgram, typeErrors } from '../programs.ts'
+import { readFixture } from './fixtures.ts'
 import { readSurface } from './library-surface.mjs'
 
 const RELEASES = ['a2f8dc3', 'fea7e06']
@@ -26,6 +27,19 @@ describe.each(RELEASES)('release %s', (release) => {
     expect(typeErrors(read(release, 'program'))).toEqual([])
     expect(runProgram(read(release, 'program'))).toBe(read(release, 'output'))
   })
+})
+
+it.each([
+  ['library', 'index'],
+  ['codec', 'codec'],
+  ['conversation', 'conversation'],
+  ['format', 'format'],
+])('the %s entry of 34350ba6 has lost no export, parameter, option, property or literal', (fixture, entry) => {
+  const surface = entry === 'index' ? today : readSurface(`lib/${entry}.d.ts`)
+  for (const line of readFixture('34350ba6', `${fixture}-surface.txt`).toString().trimEnd().split('\n')) {
+    const [name = '', ...members] = line.split('\t')
+    expect(surface.get(name), name).toEqual(expect.arrayContaining(members))
+  }
 })
 
 it('exports the released values from the root entry, and no others', () => {
