@@ -12,10 +12,11 @@ const sendButton = (page: Page) => page.getByRole('button', { name: 'Send', exac
 const origin = (page: Page) => page.locator('.response-origin')
 const go = (page: Page, path: string) => page.goto(new URL(path, page.url()).href)
 
-const test = base.extend<{ broker: ScriptedBroker }>({
-  broker: async ({ page }, provide) => {
+const test = base.extend<{ broker: ScriptedBroker; flags: string[] }>({
+  flags: [[], { option: true }],
+  broker: async ({ page, flags }, provide) => {
     const broker = await startScriptedBroker()
-    const { child, url } = await startCli(['serve', '--broker', broker.address])
+    const { child, url } = await startCli(['serve', '--broker', broker.address, ...flags])
     await page.goto(url.href)
     await expect(status(page)).toContainText('This broker supports ApiVersions v0-')
     await provide(broker)
@@ -114,4 +115,37 @@ test('sends a pasted request on a phone, cancels, and is refused a write and a m
   await sendButton(page).click()
   await expect(status(page)).toContainText('leaves out or masks bytes')
   expect(broker.received).toEqual([request, request])
+})
+
+test.describe('with --allow-writes', () => {
+  test.use({ flags: ['--allow-writes'] })
+
+  test('asks before it deletes, and reports a mixed response', async ({ page, broker }) => {
+    const dialog = page.getByRole('dialog', { name: 'Delete topics?' })
+    await go(page, '/api/DeleteTopics/?values=example')
+    await expect(status(page)).toContainText('DeleteTopics')
+    await page.keyboard.press('Control+Enter')
+    await expect(dialog).toContainText(broker.address)
+    await expect(dialog.getByRole('listitem')).toHaveText([/^orders/, /^payments/])
+    expect(await graveFindings(page)).toEqual([])
+    await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused()
+    await page.keyboard.press('Tab')
+    await page.keyboard.press('Control+Enter')
+    await expect(dialog.getByRole('button', { name: 'Delete topics' })).toBeFocused()
+    await page.keyboard.press('Escape')
+    await expect(dialog).toBeHidden()
+
+    const request = requestOf('DeleteTopics', 5, { topicNames: ['a', 'b'] })
+    await go(page, `/#hex=${request.toString('hex')}`)
+    broker.respond = () => ({
+      responses: [
+        { name: 'a', errorCode: 0 },
+        { name: 'b', errorCode: 3 },
+      ],
+    })
+    await sendButton(page).click()
+    await dialog.getByRole('button', { name: 'Delete topics' }).click()
+    await expect(status(page)).toContainText('1 deleted, 1 failed with UNKNOWN_TOPIC_OR_PARTITION (b)')
+    expect(broker.received).toEqual([request])
+  })
 })

@@ -1,7 +1,7 @@
 /** The cluster behind `wirescope serve --broker`, and what this tab has sent to it. */
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
-import type { Cluster, SendResult } from '../../codec/index.ts'
+import type { Cluster, Consequence, SendResult } from '../../codec/index.ts'
 import type { ByteDocument } from './byte-document.ts'
 
 export interface Attempt {
@@ -10,6 +10,11 @@ export interface Attempt {
   readonly cancel: () => void
   /** Undefined while it is pending. */
   readonly result?: SendResult
+}
+
+/** A request that waits for the user's consent. */
+export interface Confirmation extends Consequence {
+  readonly answer: (isConfirmed: boolean) => void
 }
 
 interface BrokerState {
@@ -21,6 +26,7 @@ interface BrokerState {
   readonly failure?: string | undefined
   /** Where requests go; undefined for the given broker. */
   readonly nodeId?: number | undefined
+  readonly confirmation?: Confirmation | undefined
   /** The last one of each request. */
   readonly attempts: ReadonlyMap<ByteDocument, Attempt>
 }
@@ -33,6 +39,9 @@ export const brokerStore = createStore<BrokerState>()(() => ({
 
 export const useBroker = <T>(pick: (state: BrokerState) => T): T => useStore(brokerStore, pick)
 
-export function setAttempt(request: ByteDocument, attempt: Attempt): void {
-  brokerStore.setState(({ attempts }) => ({ attempts: new Map(attempts).set(request, attempt) }))
+export function setAttempt(request: ByteDocument, attempt: Attempt | undefined): void {
+  const attempts = new Map(brokerStore.getState().attempts)
+  if (attempt) attempts.set(request, attempt)
+  else attempts.delete(request)
+  brokerStore.setState({ attempts })
 }

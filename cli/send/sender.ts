@@ -13,6 +13,7 @@ import {
   formatDuration,
   formatRange,
   responseSpec,
+  summarizeResults,
 } from '../../codec/index.ts'
 import type { Layout, SendResult } from '../../codec/index.ts'
 import type { TapWatcher } from '../tap/tap-watcher.ts'
@@ -153,7 +154,9 @@ export class Sender {
     const layout = decodeAs(received.bytes, spec)
     const error = findField(layout, /errorcode$/i, (code) => code !== 0)
     const withError = error < 0 ? '' : ` with ${errorName(Number(layout.value(error)))}`
-    const sentences = [`${address} responded in ${formatDuration(received.latencyMs * 1000)}${withError}.`]
+    const results = summarizeResults(request, layout)
+    const outcome = results === undefined ? withError : `: ${results}`
+    const sentences = [`${address} responded in ${formatDuration(received.latencyMs * 1000)}${outcome}.`]
     const [sentId, receivedId] = [request, layout].map((frame) => fieldOf(frame, 'header.correlationId'))
     if (sentId !== receivedId) sentences.push("The response does not have the request's correlation id.")
     if (countExcess(request) > 0)

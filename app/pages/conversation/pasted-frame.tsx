@@ -37,7 +37,7 @@ export function PastedFrame({ frame, shown, isGuess, partner, notes, isListed = 
   const id = `head-${document.id}`
   const isRequest = useDocument(document, ({ spec }) => isFramed(spec) && spec.side !== 'response')
   const send = async (): Promise<void> => {
-    await sendRequest(document, frame.holes.length + frame.leftOut.length > 0 ? frame.bytes : undefined)
+    if (!(await sendRequest(document, frame.holes.length + frame.leftOut.length > 0 ? frame.bytes : undefined))) return
     const attempt = brokerStore.getState().attempts.get(document)
     // Unless the user has moved on. The pasted or captured response stays as it was.
     if (attempt && window.document.getElementById(id)) openSentExchange(document.store.getState(), attempt)

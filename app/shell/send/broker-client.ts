@@ -2,6 +2,7 @@
 import { base64Decode, getApi, sameBytes, type Cluster, type SendResult } from '../../../codec/index.ts'
 import { brokerStore, setAttempt } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
+import { loadCode } from '../../ui/load-code.ts'
 import { fetchFromCli, tapSecret } from '../conversation/tap-secret.ts'
 
 const STORAGE_KEY = 'wirescope.broker.1'
@@ -56,18 +57,32 @@ async function loadCluster(method: 'GET' | 'POST'): Promise<void> {
 }
 
 /**
- * Sends the document's bytes once. Resolves to undefined if it is being sent already. `incomplete` are bytes from an input with
- * gaps, which the CLI cannot tell from a request that is broken on purpose.
+ * Sends the document's bytes once. Resolves to undefined if it is being sent already, or the user declines. `incomplete` are
+ * bytes from an input with gaps, which the CLI cannot tell from a request that is broken on purpose.
  */
 export async function sendRequest(request: ByteDocument, incomplete?: Uint8Array): Promise<SendResult | undefined> {
   await request.flush()
-  const previous = brokerStore.getState().attempts.get(request)
-  if (previous && !previous.result) return undefined
+  const { attempts, confirmation } = brokerStore.getState()
+  const previous = attempts.get(request)
+  if (confirmation || (previous && !previous.result)) return undefined
   const { bytes } = request.store.getState()
   const abort = new AbortController()
   const attempt = { bytes, cancel: () => abort.abort() }
+  const isIncomplete = incomplete !== undefined && sameBytes(bytes, incomplete)
   setAttempt(request, attempt)
-  const result = incomplete && sameBytes(bytes, incomplete) ? INCOMPLETE : await post(bytes, abort.signal)
+  if (!isIncomplete) {
+    // It says which node `--node` chose, and whether writes are allowed.
+    await Promise.race([firstLoad, new Promise((resolve) => abort.signal.addEventListener('abort', resolve))])
+    if (brokerStore.getState().cluster?.allowsWrites !== false) {
+      const guard = await loadCode(() => import('./confirm-send.ts'), 'Send').catch(() => undefined)
+      if (!abort.signal.aborted) {
+        setAttempt(request, previous)
+        if (!(await guard?.confirmSend(bytes))) return undefined
+        setAttempt(request, attempt)
+      }
+    }
+  }
+  const result = isIncomplete ? INCOMPLETE : await post(bytes, abort.signal)
   setAttempt(request, { ...attempt, result })
   if (isClusterStale(result)) void loadCluster('POST')
   return result
@@ -75,8 +90,6 @@ export async function sendRequest(request: ByteDocument, incomplete?: Uint8Array
 
 async function post(bytes: Uint8Array, signal: AbortSignal): Promise<SendResult> {
   try {
-    // It says which node `--node` chose.
-    await Promise.race([firstLoad, new Promise((resolve) => signal.addEventListener('abort', resolve))])
     const reply = await fetchFromCli(withNode('send'), { method: 'POST', body: bytes.slice(), signal })
     const { response, ...result } = (await reply.json()) as SendResult<string>
     return { ...result, response: response && { ...response, bytes: base64Decode(response.bytes)! } }

@@ -1,8 +1,12 @@
-/** What Send shows where the page has no broker. */
+/** What Send shows: its question before a destructive request, or the command to run where the page has no broker. */
+import { useBroker } from '../../document/broker-store.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { CopiedLine } from '../../ui/copied-line.tsx'
+import { ConfirmDialog } from './confirm-dialog.tsx'
 
 export function SendDialog({ onClose }: { readonly onClose: () => void }) {
+  const confirmation = useBroker((broker) => broker.confirmation)
+  if (confirmation) return <ConfirmDialog {...confirmation} />
   return (
     <Dialog title="Send to a broker" onClose={onClose}>
       <div className="send-help">

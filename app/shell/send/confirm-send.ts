@@ -1,0 +1,24 @@
+/** The guard before every request that the page sends with `--allow-writes`. */
+import { findConsequence, findSendRefusal } from '../../../codec/index.ts'
+import { brokerStore } from '../../document/broker-store.ts'
+import { viewStore } from '../../ui/view-store.ts'
+
+/** Resolves to whether the bytes may go to the CLI. It asks if they delete or overwrite something. */
+export function confirmSend(bytes: Uint8Array): Promise<boolean> {
+  const { cluster } = brokerStore.getState()
+  const names = new Map(cluster?.topics.map(({ topicId = '', name }) => [topicId, name]))
+  // What the CLI will refuse needs no question.
+  const consequence = findSendRefusal(bytes, true) === undefined ? findConsequence(bytes, names) : undefined
+  if (!consequence) return Promise.resolve(true)
+  return new Promise((resolve) => {
+    const stop = viewStore.subscribe(({ dialog }) => dialog !== 'send' && answer(false))
+    function answer(isConfirmed: boolean): void {
+      stop()
+      if (viewStore.getState().dialog === 'send') viewStore.getState().openDialog(null)
+      brokerStore.setState({ confirmation: undefined })
+      resolve(isConfirmed)
+    }
+    brokerStore.setState({ confirmation: { ...consequence, answer } })
+    viewStore.getState().openDialog('send')
+  })
+}
