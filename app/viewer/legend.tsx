@@ -1,18 +1,32 @@
-/** The legend of the seven regions, and of the two shades for lengths and content. */
+/** The legend of the seven regions and of the grid's marks, with the grid's status or key hints at its right end. */
+import type { ReactNode } from 'react'
 import { REGION_NAMES, REGIONS } from '../../codec/index.ts'
+import { GridStatus } from './grid/grid-status.tsx'
 import './legend.css'
 
-export function Legend() {
+interface LegendProps {
+  /** Whether the page has a grid, with ticks and corners. */
+  readonly hasMarks?: boolean
+  /** Key hints, shown while no grid is in use. */
+  readonly children?: ReactNode
+}
+
+export function Legend({ hasMarks = false, children }: LegendProps) {
   return (
-    <ul className="legend" aria-label="Legend">
-      {REGIONS.map((region) => (
-        <li key={region} data-region={region}>
-          <span>{REGION_NAMES[region]}</span>
+    <div className="legend">
+      <ul aria-label="Legend">
+        {REGIONS.map((region) => (
+          <li key={region} data-region={region}>
+            {REGION_NAMES[region]}
+          </li>
+        ))}
+        <li className="legend-shades" data-region="request">
+          length, then content
         </li>
-      ))}
-      <li className="legend-shades" data-region="request">
-        <code className="shade-length">07</code> length <code>6f</code> content
-      </li>
-    </ul>
+        {hasMarks && <li className="legend-tick">start of an element</li>}
+        {hasMarks && <li className="legend-corner">changed</li>}
+      </ul>
+      <GridStatus>{children}</GridStatus>
+    </div>
   )
 }

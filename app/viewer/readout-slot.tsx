@@ -35,7 +35,7 @@ export function ReadoutSlot({ shown }: ReadoutSlotProps) {
         <span>More</span>
         <Icon name="down" />
       </button>
-      <Legend />
+      <Legend hasMarks />
     </aside>
   )
 }

@@ -17,11 +17,12 @@ import { useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { showRows } from '../../ui/show-rows.ts'
 import { useView } from '../../ui/view-store.ts'
 import { ByteRows, CHUNK_BYTES } from './byte-rows.tsx'
-import { bytesWidth, columnAt, offsetDigits } from './columns.ts'
+import { columnAt, offsetDigits } from './columns.ts'
 import { createGridCursor } from './grid-cursor.ts'
 import type { GridTools } from './marks-and-keys.tsx'
-import { leafAt } from './leaves.ts'
+import { fieldStart, leafAt } from './leaves.ts'
 import { MarksAndKeys } from './marks-and-keys.tsx'
+import { textX } from './outline.ts'
 import { RegionStrip } from './region-strip.tsx'
 import { chunkHeight, useDrawnChunks } from './use-drawn-chunks.ts'
 import { measureGrid, useGridSize, type GridSize } from './use-grid-size.ts'
@@ -31,10 +32,18 @@ import './byte-grid.css'
 const MOST_BYTES = 450_000 * 8
 /** Pixels that a pointer may move within a click; beyond, it marks text. */
 const STEADY = 4
-/** The last digit of the offsets below, for each half of a row. */
-const HEADS = [' 0  1  2  3  4  5  6  7', ' 8  9  A  B  C  D  E  F'] as const
+/** The last digit of the offsets below. */
+const HEADS = Array.from('0123456789ABCDEF', (digit) => <span key={digit}>{digit}</span>)
 /** How a grid is arranged until it is measured. */
-const UNMEASURED: GridSize = { columns: 16, ch: 7.8, rowHeight: 30 }
+const UNMEASURED: GridSize = {
+  columns: 16,
+  gutter: 38,
+  cell: 22.5,
+  ch: 7.5,
+  rowHeight: 36,
+  runHeight: 21,
+  hasText: false,
+}
 
 /** Opens the grid's search, or its field for an offset. */
 export interface GridHandle {
@@ -62,16 +71,15 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   const [tools, setTools] = useState<GridTools | null>(null)
   useImperativeHandle(ref, () => ({ find: () => tools?.editor.open('find'), goTo: () => tools?.editor.open('go') }))
   const measured = useGridSize(scroller)
-  const { columns, ch, rowHeight } = measured ?? UNMEASURED
+  const size = measured ?? UNMEASURED
+  const { columns, rowHeight } = size
   const length = Math.min(bytes.length, MOST_BYTES)
   const rowCount = Math.ceil(length / columns)
   const chunks = useDrawnChunks(scroller, Math.ceil(length / CHUNK_BYTES), measured)
   const rowsInChunk = CHUNK_BYTES / columns
   const area = {
+    ...size,
     layout,
-    columns,
-    ch,
-    rowHeight,
     firstRow: chunks.first * rowsInChunk,
     lastRow: Math.min(rowCount, chunks.end * rowsInChunk),
   }
@@ -87,10 +95,9 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   }
   const show = useCallback(
     (offset: number): void => {
-      if (scroller.current)
-        showBytes(scroller.current, { start: offset, end: offset + 1 }, { columns, rowHeight }, length)
+      if (scroller.current) showBytes(scroller.current, { start: offset, end: offset + 1 }, { columns, rowHeight })
     },
-    [scroller, columns, rowHeight, length],
+    [scroller, columns, rowHeight],
   )
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Tab') return
@@ -116,96 +123,102 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   }
   return (
     <div className="byte-grid" data-offset-digits={offsetDigits(bytes.length)} data-text={showsText}>
-      <RegionStrip grid={scroller} />
-      <div className="byte-ruler" />
-      <div className="byte-heads" aria-hidden="true">
-        <span className="offset">{' '.repeat(offsetDigits(bytes.length))}</span>
-        <span className="bytes">{HEADS[0]}</span>
-        <span className="bytes">{HEADS[1]}</span>
-        <span className="text-head">text</span>
-      </div>
-      <div
-        ref={scroller}
-        className="byte-body"
-        role="grid"
-        tabIndex={0}
-        aria-label={label}
-        aria-rowcount={Math.ceil(length / 16)}
-        aria-description="Arrow keys go by byte and row, [ and ] by field, Enter goes to the tree."
-        onKeyDown={onKeyDown}
-        onPointerDown={(event) => {
-          pressedAt.current = { x: event.clientX, y: event.clientY, offset: offsetAt(event) }
-        }}
-        onPointerMove={onPointerMove}
-        onPointerLeave={() => {
-          selectionStore.getState().hover(id, null)
-        }}
-        onClick={onClick}
-        onFocus={() => cursor.setState({ focused: true })}
-        onBlur={() => cursor.setState({ focused: false })}
-      >
-        <div className="byte-space" role="presentation" style={measured ? { height: rowCount * rowHeight } : undefined}>
-          <div
-            className="byte-window"
-            role="presentation"
-            style={measured && chunks.first > 0 ? { top: chunks.first * chunkHeight(measured) } : undefined}
-          >
-            {Array.from({ length: chunks.end - chunks.first }, (_, i) => chunks.first + i).map((chunk) => (
-              <ByteRows key={chunk} layout={layout} secretsShown={secretsShown} chunk={chunk} />
-            ))}
-          </div>
-          {measured && (
-            <MarksAndKeys
-              {...area}
-              cursor={cursor}
-              scroller={scroller}
-              length={length}
-              offsetAt={offsetAt}
-              show={show}
-              onReady={setTools}
-            />
-          )}
+      <div className="byte-sheet">
+        <RegionStrip grid={scroller} />
+        <div className="byte-ruler">
+          <i />
+          <i />
+          <i />
         </div>
+        <div className="byte-heads" aria-hidden="true">
+          {HEADS}
+        </div>
+        <div
+          ref={scroller}
+          className="byte-body"
+          role="grid"
+          tabIndex={0}
+          aria-label={label}
+          aria-rowcount={Math.ceil(length / 16)}
+          aria-description="Arrow keys go by byte and row, [ and ] by field, Enter goes to the tree."
+          onKeyDown={onKeyDown}
+          onPointerDown={(event) => {
+            pressedAt.current = { x: event.clientX, y: event.clientY, offset: offsetAt(event) }
+          }}
+          onPointerMove={onPointerMove}
+          onPointerLeave={() => {
+            selectionStore.getState().hover(id, null)
+          }}
+          onClick={onClick}
+          onFocus={() => cursor.setState({ focused: true })}
+          onBlur={() => cursor.setState({ focused: false })}
+        >
+          <div
+            className="byte-space"
+            role="presentation"
+            style={measured ? { height: rowCount * rowHeight } : undefined}
+          >
+            <div
+              className="byte-window"
+              role="presentation"
+              style={measured && chunks.first > 0 ? { top: chunks.first * chunkHeight(measured) } : undefined}
+            >
+              {Array.from({ length: chunks.end - chunks.first }, (_, i) => chunks.first + i).map((chunk) => (
+                <ByteRows key={chunk} layout={layout} secretsShown={secretsShown} chunk={chunk} />
+              ))}
+            </div>
+            {measured && (
+              <MarksAndKeys
+                {...area}
+                cursor={cursor}
+                scroller={scroller}
+                length={length}
+                offsetAt={offsetAt}
+                show={show}
+                onReady={setTools}
+              />
+            )}
+          </div>
+        </div>
+        {tools && <tools.GridFoot editor={tools.editor} layout={layout} length={length} />}
+        {length < bytes.length && (
+          <p className="byte-rest">
+            The first {length.toLocaleString('en')} of {bytes.length.toLocaleString('en')} bytes are shown.
+          </p>
+        )}
       </div>
-      {tools && <tools.GridFoot editor={tools.editor} layout={layout} length={length} />}
-      {length < bytes.length && (
-        <p className="byte-rest">
-          The first {length.toLocaleString('en')} of {bytes.length.toLocaleString('en')} bytes are shown.
-        </p>
-      )}
     </div>
   )
 }
 
 /** The offset at a point of the viewport, or -1. It comes from the row that is drawn there, never from a stored size. */
 function findByte(scroller: Element, clientX: number, clientY: number): number {
-  const { columns, ch, rowHeight } = measureGrid(scroller)
+  const size = measureGrid(scroller)
+  const { columns, rowHeight } = size
   for (const row of scroller.querySelectorAll('.byte-row')) {
-    const { top, bottom } = row.getBoundingClientRect()
+    const { top, bottom, left } = row.getBoundingClientRect()
     if (clientY < top || clientY >= bottom) continue
-    const x = (clientX - row.querySelector('.bytes')!.getBoundingClientRect().left) / ch
-    const inText = Math.floor(x - bytesWidth(columns))
-    const column = inText >= 0 && inText < columns ? inText : columnAt(x, columns)
+    const x = clientX - left
+    const inText = size.hasText ? Math.floor((x - textX(size)) / size.ch) : -1
+    const column = inText >= 0 && inText < columns ? inText : columnAt(x - size.gutter, columns, size.cell)
     const secondLine = columns === 8 && clientY >= top + rowHeight ? 8 : 0
     return column < 0 ? -1 : (Number(row.ariaRowIndex) - 1) * 16 + secondLine + column
   }
   return -1
 }
 
-/** The box around bytes of the last row is a little lower than the row. */
-const BELOW_LAST = 3
+/** The box around bytes is a little lower than their row. */
+const BELOW = 3
 
 /** Scrolls some of `length` bytes into view. */
 function showBytes(
   scroller: HTMLElement,
   { start, end }: Range,
-  { columns, rowHeight }: Omit<GridSize, 'ch'>,
-  length: number,
+  { columns, rowHeight }: Pick<GridSize, 'columns' | 'rowHeight'>,
   centre = false,
 ): void {
   const [first, last] = [Math.floor(start / columns), Math.ceil(end / columns)]
-  const below = last >= Math.ceil(length / columns) ? BELOW_LAST : 0
-  showRows(scroller, first * rowHeight, last * rowHeight + below, centre)
+  showRows(scroller, first * rowHeight, last * rowHeight + BELOW, centre)
 }
 
 /** Brings a selection that was made elsewhere into view, and any selection where the rows are arranged in another way. */
@@ -222,8 +235,8 @@ function useShowSelection(
     const path = isShown ? selected.path : counterpart
     const row = path === undefined ? -1 : layout.row(path)
     if (scroller.current === null || size === null || row < 0) return
-    const range = { start: layout.start(row), end: Math.max(layout.end(row), layout.start(row) + 1) }
-    showBytes(scroller.current, range, size, layout.bytes.length, selected?.from === 'link')
+    const range = { start: fieldStart(layout, row), end: Math.max(layout.end(row), layout.start(row) + 1) }
+    showBytes(scroller.current, range, size, selected?.from === 'link')
   })
   useLayoutEffect(() => follow(false), [selected])
   useLayoutEffect(() => follow(true), [size])

@@ -4,6 +4,7 @@ import { hexDigits, type Layout } from '../../../codec/index.ts'
 import { useShownBytes } from '../../document/shown-bytes.ts'
 import { offsetDigits } from './columns.ts'
 import { dimText } from './dim-text.ts'
+import { findLabels, placeLabels, type PlacedLabel } from './labels.ts'
 import { asciiOf, hexOf, maskedHex, runsOfRows, type Run } from './runs.ts'
 
 /** Rows of sixteen bytes that are drawn and dropped together. */
@@ -36,6 +37,12 @@ export const ByteRows = memo(function ByteRows({ layout, secretsShown, chunk }: 
   const isMasked = (run: Run): boolean => run.secret && !secretsShown
   const firstHalf = chunk * CHUNK_ROWS * 2
   const halves = runsOfRows(layout, 8, firstHalf, firstHalf + CHUNK_ROWS * 2)
+  const labels = findLabels(layout, chunk * CHUNK_BYTES, (chunk + 1) * CHUNK_BYTES)
+  const [wide, narrow] = [placeLabels(labels, 16), placeLabels(labels, 8)]
+  const labelAt = (offset: number): RunLabel | undefined => {
+    const label = labels.find((one) => one.offset === offset)
+    return label && { isElement: label.isElement, wide: wide.get(offset)!, narrow: narrow.get(offset)! }
+  }
   const rows = Array.from({ length: Math.ceil(halves.length / 2) }, (_, i) => halves.slice(2 * i, 2 * i + 2))
   return (
     <div ref={element} className="byte-rows" role="rowgroup">
@@ -50,7 +57,7 @@ export const ByteRows = memo(function ByteRows({ layout, secretsShown, chunk }: 
               <span key={half} className="bytes" role="gridcell">
                 {runs.map((run) => [
                   run.start % 8 === 0 ? '' : ' ',
-                  runElement(run, bytes, isMasked(run), isSame?.(layout, run.start)),
+                  runElement(run, bytes, isMasked(run), labelAt(run.start), isSame?.(layout, run.start)),
                 ])}
               </span>
             ))}
@@ -75,12 +82,27 @@ export const ByteRows = memo(function ByteRows({ layout, secretsShown, chunk }: 
   )
 })
 
-function runElement(run: Run, bytes: Uint8Array, masked: boolean, isSame = false): ReactNode {
+/** A label in rows of sixteen bytes, and of eight. */
+interface RunLabel {
+  readonly isElement: boolean
+  readonly wide: PlacedLabel
+  readonly narrow: PlacedLabel
+}
+
+function runElement(
+  run: Run,
+  bytes: Uint8Array,
+  masked: boolean,
+  label: RunLabel | undefined,
+  isSame = false,
+): ReactNode {
   const text = masked ? maskedHex(run.start, run.end) : hexOf(bytes, run.start, run.end)
   const look = [
     'run',
     `run-${run.shade}`,
-    run.odd && 'run-odd',
+    label?.isElement && 'run-start',
+    label?.wide.isLeft && 'label-left',
+    label?.narrow.isLeft && 'narrow-label-left',
     run.continued && run.start % 16 === 8 && 'run-on',
     isSame && 'run-same',
   ]
@@ -90,7 +112,8 @@ function runElement(run: Run, bytes: Uint8Array, masked: boolean, isSame = false
       key="run"
       className={look.filter(Boolean).join(' ')}
       data-region={run.region ?? undefined}
-      data-label={run.label ?? undefined}
+      data-label={label?.wide.text}
+      data-narrow-label={label?.narrow.text}
     >
       {text}
     </span>

@@ -1,29 +1,25 @@
-/** Where a byte is in a row of the grid, in `ch`: three a byte, one more after the eighth of sixteen. */
+/** Where a byte is in a row of the grid. Every byte has a cell of the same width, with a gap after the eighth of sixteen. */
 
 /** Bytes a row: sixteen, or eight where sixteen do not fit. */
 export type Columns = 16 | 8
 
-/** The distance from the left edge of the bytes to column `column`. */
-export const columnX = (column: number): number => 3 * column + (column > 7 ? 1 : 0)
+/** In pixels, as `--gap` in byte-grid.css. */
+const GAP = 5
 
-/** The width of `count` bytes from column `from` on. */
-export const spanWidth = (from: number, count: number): number =>
-  count === 0 ? 0 : columnX(from + count - 1) + 2 - columnX(from)
+/** The distance from the left edge of the first cell to that of `column`. */
+export const columnX = (column: number, cell: number): number => column * cell + (column >= 8 ? GAP : 0)
 
-/** The width kept for the bytes of a row, two ch of air before the text included. */
-export const bytesWidth = (columns: Columns): number => columnX(columns - 1) + 4
+/** The width of `count` cells from column `from` on. */
+export const spanWidth = (from: number, count: number, cell: number): number =>
+  count === 0 ? 0 : columnX(from + count - 1, cell) + cell - columnX(from, cell)
 
 /** Digits of the offsets of a document of `length` bytes, four at least. */
 export const offsetDigits = (length: number): number => Math.max(4, Math.max(0, length - 1).toString(16).length)
 
-/** The width kept for the offset of a row. */
-export const gutterWidth = (length: number): number => offsetDigits(length) + 2
-
-/** The column of a point `x` ch from the left edge of the bytes, or -1 outside them; gaps belong to a neighbour. */
-export function columnAt(x: number, columns: Columns): number {
-  const half = columnX(8) - 0.5
-  const column = Math.floor((x < half ? x + 0.5 : x - 0.5) / 3)
-  return x >= -0.5 && column >= 0 && column < columns ? column : -1
+/** The column at `x` pixels from the left edge of the first cell, or -1 outside the cells. The gap belongs to its neighbours. */
+export function columnAt(x: number, columns: Columns, cell: number): number {
+  const column = x < 8 * cell + GAP / 2 ? Math.min(7, Math.floor(x / cell)) : Math.max(8, Math.floor((x - GAP) / cell))
+  return column >= 0 && column < columns ? column : -1
 }
 
 /** A stretch of one row of the grid that a range of bytes covers. */

@@ -4,6 +4,7 @@ import { useShownBytes } from '../../document/shown-bytes.ts'
 import { coveredBy } from '../covered.ts'
 import type { MarkArea } from './marks.tsx'
 import { outlineOf } from './outline.ts'
+import { OverLabel } from './over-label.tsx'
 
 /** Draws nothing if the selected row covers no other bytes. */
 export function CoveredMark(area: MarkArea) {
@@ -12,16 +13,14 @@ export function CoveredMark(area: MarkArea) {
   const row = useSelection(({ selected }) => (selected?.document === id ? layout.row(selected.path) : -1))
   const covered = coveredBy(layout, row)
   if (!covered) return null
-  const { path, ends, x, y } = outlineOf(covered, area)
+  const { path, ends } = outlineOf(covered, area)
   return (
     <>
       <svg className="mark-outline">
         <path d={path} />
         <path className="ends" d={ends} />
       </svg>
-      <span className="mark-covered-words" style={{ left: x + 6, top: y - 7 }}>
-        {covered.words}
-      </span>
+      <OverLabel {...area} offset={covered.start} text={covered.words} className="mark-covered-words" />
     </>
   )
 }

@@ -1,12 +1,12 @@
 /** Marks of the keyboard over the bytes: the caret, the selected range, what was written over, and what was found. */
 import { useStore } from 'zustand'
 import { hexDigits, type Range } from '../../../codec/index.ts'
-import { boxesOf, bytesWidth, columnX, spanWidth } from './columns.ts'
+import { boxesOf } from './columns.ts'
 import type { GridEditor } from './grid-editor.ts'
 import type { Writing } from './byte-writer.ts'
 import type { MarkArea } from './marks.tsx'
 import { createStore } from 'zustand/vanilla'
-import { place } from './outline.ts'
+import { place, placeInText } from './outline.ts'
 
 interface EditMarksProps extends MarkArea {
   readonly editor: GridEditor
@@ -49,7 +49,7 @@ export function EditMarks({ editor, caret, ...area }: EditMarksProps) {
 
 function Boxes({ range, look, ...area }: MarkArea & { readonly range: Range; readonly look: string }) {
   return boxesOf(range.start, range.end, area.columns, area.firstRow, area.lastRow).map(({ row, from, count }) => (
-    <div key={row} className={look} style={place(area, row, columnX(from), spanWidth(from, count))} />
+    <div key={row} className={look} style={place(area, row, from, count)} />
   ))
 }
 
@@ -65,7 +65,7 @@ function OldBytes({ writing, ...area }: MarkArea & { readonly writing: Writing }
   for (let at = firstRow * columns; at < Math.min(old.length, lastRow * columns) && changed.length < MOST_OLD; at++)
     if (old[at] !== layout.bytes[at]) changed.push(at)
   return changed.map((at) => (
-    <s key={at} className="mark-old" style={place(area, Math.floor(at / columns), columnX(at % columns), 2)}>
+    <s key={at} className="mark-old" style={place(area, Math.floor(at / columns), at % columns, 1)}>
       {hexDigits(old[at]!, 2)}
     </s>
   ))
@@ -84,13 +84,14 @@ function Caret({ offset, low, isText, inserts, ...area }: CaretProps) {
   const column = offset % columns
   const byte = layout.bytes[offset]
   const row = Math.floor(offset / columns)
-  const x = isText ? bytesWidth(columns) + column : columnX(column) + (low ? 1 : 0)
+  const isInText = isText && area.hasText
   const letter = byte !== undefined && byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '·'
-  const digit = byte === undefined ? '' : hexDigits(byte, 2)[low ? 1 : 0]
+  const digits = byte === undefined ? '' : hexDigits(byte, 2)
   const isBetween = inserts && !low
+  const look = isBetween ? 'is-between' : isInText ? '' : isText ? 'is-byte' : low ? 'is-low' : 'is-high'
   return (
-    <div className={`mark-caret${isBetween ? ' is-between' : ''}`} style={place(area, row, x, 1)}>
-      {isBetween ? '' : isText ? letter : digit}
+    <div className={`mark-caret ${look}`} style={(isInText ? placeInText : place)(area, row, column, 1)}>
+      {isBetween ? '' : isText ? letter : digits[low ? 1 : 0]}
     </div>
   )
 }

@@ -1,11 +1,10 @@
-/** Below the bytes: what is being written, the search, the way to an offset, and the words for screen readers. */
-import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
+/** Below the bytes: Find and Go to while they are open, and the words for screen readers. */
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { hexDigits, MOST_MATCHES, type Layout, type SearchForm, hexText } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { useView } from '../../ui/view-store.ts'
-import type { ByteWriter } from './byte-writer.ts'
 import type { GridEditor } from './grid-editor.ts'
 import { leafAt } from './leaves.ts'
 import { handedSearches, useSearch } from './use-search.ts'
@@ -40,15 +39,8 @@ export function GridFoot({ editor, layout, length }: GridFootProps) {
   }, [editor])
   return (
     <div ref={foot} className="byte-foot">
-      <IconButton
-        icon="search"
-        label="Find in the bytes (Ctrl+F)"
-        aria-expanded={bar === 'find'}
-        onClick={() => (bar === 'find' ? editor.close() : editor.open('find'))}
-      />
       {bar === 'find' && <FindBar editor={editor} />}
       {bar === 'go' && <GoBar editor={editor} />}
-      {editor.writer && <WritingBar editor={editor} writer={editor.writer} />}
       <p className="visually-hidden" aria-live="polite">
         {caret !== null && caret < layout.bytes.length ? describe(layout, caret, secretsShown) : ''}
       </p>
@@ -62,54 +54,6 @@ function describe(layout: Layout, offset: number, secretsShown: boolean): string
   const masked = row >= 0 && layout.shape(row).secret === true && !secretsShown
   const byte = masked ? 'hidden' : hexText(layout.bytes.subarray(offset, offset + 1))
   return `offset 0x${offset.toString(16)}, byte ${byte}, ${field}`
-}
-
-const plural = (count: number): string => `${count.toLocaleString('en')} ${count === 1 ? 'byte' : 'bytes'}`
-
-/** How bytes are written now, and what follows them. Nothing while nobody writes. */
-function WritingBar({ editor, writer }: { readonly editor: GridEditor; readonly writer: ByteWriter }) {
-  const { inserts, isText, over } = useStore(editor.mode)
-  const { writing, mended } = useStore(writer.store)
-  const focused = useStore(editor.cursor, (cursor) => cursor.focused)
-  if (!writing && !mended && !((inserts || isText) && focused)) return null
-  const written = writing?.change.bytes.length ?? 0
-  const removed = writing && written === 0 ? writing.change.end - writing.change.start : 0
-  const what = removed
-    ? ['Deleted']
-    : [
-        inserts ? 'Inserting' : 'Overwriting',
-        isText && 'as text',
-        over && `${plural(over.end - over.start)} that are selected`,
-      ]
-  const isLeft = writing?.around === 'leave'
-  const follows = [writing?.lengths && 'lengths', writing?.checksum && 'the checksum'].filter(Boolean).join(' and ')
-  const keep = (event: React.MouseEvent): void => event.preventDefault()
-  const action = (label: string, run: () => void): ReactNode => (
-    <Button look="line" onMouseDown={keep} onClick={run}>
-      {label}
-    </Button>
-  )
-  return (
-    <p className="writing-bar">
-      {(writing || inserts || isText) && (
-        <span>
-          <b>{what.filter(Boolean).join(' ')}</b>
-          {writing &&
-            `: ${plural(removed || written)}${over ? `, ${Math.max(0, over.end - over.start - written)} left` : ''}`}
-        </span>
-      )}
-      {writing && follows !== '' && (
-        <span>
-          {`${follows[0]!.toUpperCase()}${follows.slice(1)} ${writing.lengths ? 'follow' : 'follows'}. `}
-          {action(writing.lengths ? 'Leave them as they were' : 'Leave it as it was', () => writer.choose('leave'))}
-        </span>
-      )}
-      {isLeft && <span>{action('Update lengths and checksums', () => writer.choose('follow'))}</span>}
-      {mended && !isLeft && (
-        <span>A length or checksum is as you typed it. {action('Fix lengths and checksums', () => writer.mend())}</span>
-      )}
-    </p>
-  )
 }
 
 const FORMS: readonly (readonly [form: SearchForm, label: string])[] = [

@@ -1,17 +1,32 @@
 /** Finds the leaves of a layout by offset, and walks them in the order of their bytes. */
 import type { Layout } from '../../../codec/index.ts'
 
-/** The leaf over the byte at `offset`, or -1: by halving, since rows in pre-order never start before the row above. */
-export function leafAt(layout: Layout, offset: number): number {
+/** The first row that starts at `offset` or later: by halving, since rows in pre-order never start before the row above. */
+export function firstRowFrom(layout: Layout, offset: number): number {
   let low = 0
   let high = layout.rowCount
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (layout.start(middle) <= offset) low = middle + 1
+    if (layout.start(middle) < offset) low = middle + 1
     else high = middle
   }
-  const row = low - 1
+  return low
+}
+
+/** The leaf over the byte at `offset`, or -1. */
+export function leafAt(layout: Layout, offset: number): number {
+  const row = firstRowFrom(layout, offset + 1) - 1
   return row >= 0 && layout.isLeaf(row) && layout.end(row) > offset ? row : -1
+}
+
+/** The length that is a row of its own before `row`, as before a record's key; -1 if there is none. */
+export const prefixRow = (layout: Layout, row: number): number =>
+  row > 0 && layout.shape(row - 1).role === 'prefix' && layout.depth(row - 1) === layout.depth(row) ? row - 1 : -1
+
+/** Where a field starts, with its length. */
+export function fieldStart(layout: Layout, row: number): number {
+  const prefix = prefixRow(layout, row)
+  return layout.start(prefix < 0 ? row : prefix)
 }
 
 /** The next leaf after `row` that has bytes, or -1. */
@@ -31,15 +46,15 @@ export function previousLeaf(layout: Layout, row: number): number {
 const CODES_WITH_INT16 = new Set(['string'])
 const CODES_WITH_INT32 = new Set(['bytes'])
 const CODES_WITH_VARINT = new Set(['compactString', 'compactBytes'])
-const LENGTH_ROLES = new Set(['count', 'compactCount', 'compactMeasure', 'prefix', 'marker'])
+const LENGTH_ROLES = new Set(['count', 'compactCount', 'measure', 'compactMeasure', 'prefix', 'marker'])
 const NULL_CODES = new Set(['array', 'compactArray', 'records', 'compactRecords', 'struct'])
 
 /** How many of a leaf's first bytes are a length or null marker and not content. */
 export function prefixLength(layout: Layout, row: number): number {
-  const { code, role, name } = layout.shape(row)
+  const { code, role } = layout.shape(row)
   const start = layout.start(row)
   const size = layout.end(row) - start
-  if (LENGTH_ROLES.has(role) || (role === 'measure' && name === 'length')) return size
+  if (LENGTH_ROLES.has(role)) return size
   if (CODES_WITH_INT16.has(code)) return Math.min(2, size)
   if (CODES_WITH_INT32.has(code)) return Math.min(4, size)
   if (CODES_WITH_VARINT.has(code)) {

@@ -8,6 +8,7 @@ import { ByteWriter } from './byte-writer.ts'
 import type { GridCursor } from './grid-cursor.ts'
 import { GridEditor } from './grid-editor.ts'
 import { GridFoot } from './grid-foot.tsx'
+import { activeGrid } from './grid-status.tsx'
 import { Marks, type MarkArea } from './marks.tsx'
 import { selectByPointer } from './select-by-pointer.ts'
 import './marks-and-keys.css'
@@ -76,6 +77,15 @@ export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady
     }
   }, [editor, onReady, cursor])
   const { focused } = useStore(cursor)
+  useEffect(() => {
+    if (focused) activeGrid.setState({ editor })
+  }, [editor, focused])
+  useEffect(
+    () => () => {
+      if (activeGrid.getState().editor === editor) activeGrid.setState({ editor: null })
+    },
+    [editor],
+  )
   // The caret follows what is selected elsewhere.
   useSelection(({ selected }) => selected)
   return (

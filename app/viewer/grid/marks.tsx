@@ -3,20 +3,20 @@ import { useMemo } from 'react'
 import { hexDigits, type Layout, type Range } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
-import { boxesOf, bytesWidth, columnX, spanWidth, type Box, type Columns } from './columns.ts'
+import { boxesOf } from './columns.ts'
 import { EditMarks, useWriting } from './edit-marks.tsx'
 import { CoveredMark } from './covered-mark.tsx'
 import type { GridEditor } from './grid-editor.ts'
-import { outlineOf, place } from './outline.ts'
+import { elementName } from './labels.ts'
+import { fieldStart } from './leaves.ts'
+import { place, placeInText } from './outline.ts'
+import { OverLabel } from './over-label.tsx'
 import { runsOfRows } from './runs.ts'
+import type { GridSize } from './use-grid-size.ts'
 
 /** Where marks go: the rows in sight, and how they are laid out. */
-export interface MarkArea {
+export interface MarkArea extends GridSize {
   readonly layout: Layout
-  readonly columns: Columns
-  readonly rowHeight: number
-  /** Width of a character in pixels. */
-  readonly ch: number
   readonly firstRow: number
   readonly lastRow: number
 }
@@ -27,7 +27,7 @@ function useNode(layout: Layout, path: string | undefined): { range: Range; name
     const row = path === undefined ? -1 : layout.row(path)
     return row < 0
       ? null
-      : { range: { start: layout.start(row), end: layout.end(row) }, name: layout.name(row).replace(/^.*(?=\[)/, '') }
+      : { range: { start: fieldStart(layout, row), end: layout.end(row) }, name: elementName(layout, row) }
   }, [layout, path])
 }
 
@@ -47,7 +47,7 @@ export function Marks({ editor, caret, ...area }: MarksProps) {
       <StopMark {...area} />
       <CoveredMark {...area} />
       <HoverMark {...area} />
-      <SelectionMark named={!isWriting} {...area} />
+      <SelectionMark {...area} />
       <EditMarks editor={editor} caret={caret} {...area} />
     </>
   )
@@ -69,24 +69,11 @@ function HoverMark(area: MarkArea) {
 }
 
 /** The box of the selected node. */
-function SelectionMark({ named, ...area }: MarkArea & { readonly named: boolean }) {
+function SelectionMark(area: MarkArea) {
   const { id } = useShownBytes().document
   const path = useSelection(({ selected }) => (selected?.document === id ? selected.path : undefined))
   const node = useNode(area.layout, path)
-  if (node === null) return null
-  const { range, name } = node
-  const rows = Math.floor((range.end - 1) / area.columns) - Math.floor(range.start / area.columns)
-  const kind = rows > 0 ? 'selected is-joined' : 'selected'
-  return (
-    <>
-      {rows > 0 && (
-        <svg className={`mark-outline ${kind}`}>
-          <path d={outlineOf(range, area).path} />
-        </svg>
-      )}
-      <NodeBoxes {...area} range={range} name={named ? name : ''} kind={kind} />
-    </>
-  )
+  return node && <NodeBoxes {...area} range={node.range} name="" kind="selected" />
 }
 
 interface NodeBoxesProps extends MarkArea {
@@ -96,32 +83,21 @@ interface NodeBoxesProps extends MarkArea {
 }
 
 function NodeBoxes({ range, name, kind, ...area }: NodeBoxesProps) {
-  const { columns } = area
-  const asciiX = bytesWidth(columns)
-  return boxesOf(range.start, range.end, columns, area.firstRow, area.lastRow).map((box) => {
-    const x = columnX(box.from)
-    const open = `${box.continued ? ' continued' : ''}${box.continues ? ' continues' : ''}`
-    return (
-      <div key={box.row}>
-        <div className={`mark ${kind}${open}`} style={place(area, box.row, x, spanWidth(box.from, box.count))}>
-          {box.continued || name === '' ? null : <NodeName name={name} box={box} {...area} />}
-        </div>
-        {box.count > 0 && (
-          <div className={`mark-ascii ${kind}`} style={place(area, box.row, asciiX + box.from, box.count)} />
-        )}
-      </div>
-    )
-  })
-}
-
-/** The name in the label line, shifted to the left as far as it would stick out of the grid. */
-function NodeName({ name, box, columns, ch }: MarkArea & { readonly name: string; readonly box: Box }) {
-  const room = bytesWidth(columns) + columns - columnX(box.from)
-  const shift = Math.max(0, Math.min(columnX(box.from), name.length * 0.8 + 2 - room))
   return (
-    <span className="mark-name" style={shift > 0 ? { left: -shift * ch - 2 } : undefined}>
-      {name}
-    </span>
+    <>
+      {boxesOf(range.start, range.end, area.columns, area.firstRow, area.lastRow).map((box) => {
+        const open = `${box.continued ? ' continued' : ''}${box.continues ? ' continues' : ''}`
+        return (
+          <div key={box.row}>
+            <div className={`mark ${kind}${open}`} style={place(area, box.row, box.from, box.count)} />
+            {box.count > 0 && area.hasText && (
+              <div className={`mark-ascii ${kind}`} style={placeInText(area, box.row, box.from, box.count)} />
+            )}
+          </div>
+        )
+      })}
+      {name !== '' && <OverLabel {...area} offset={range.start} text={name} className={`mark-name ${kind}`} />}
+    </>
   )
 }
 
@@ -143,19 +119,20 @@ function ChangeMarks(area: MarkArea) {
     [changed, layout, columns, firstRow, lastRow],
   )
   return starts.map((start) => (
-    <div
-      key={start}
-      className="mark-changed"
-      style={place(area, Math.floor(start / columns), columnX(start % columns), 0)}
-    />
+    <div key={start} className="mark-changed" style={place(area, Math.floor(start / columns), start % columns, 0)} />
   ))
 }
 
-/** A dashed box around the bytes that probably caused the error. */
+/** A red box around the field that is wrong, or a dashed one around the bytes that probably caused it. */
 function CauseMark(area: MarkArea) {
-  const cause = useShownBytes().cause
-  if (cause === undefined || cause.end <= cause.start) return null
-  return <NodeBoxes {...area} range={cause} name="likely cause" kind="cause" />
+  const { cause, fault } = useShownBytes()
+  const row = fault ? area.layout.row(fault.path) : -1
+  const node = useNode(area.layout, row > 0 && area.layout.isLeaf(row) ? fault?.path : undefined)
+  if (cause !== undefined && cause.end > cause.start)
+    return <NodeBoxes {...area} range={cause} name="likely cause" kind="cause" />
+  return (
+    node && area.layout.shape(row).role !== 'undecoded' && <NodeBoxes {...area} {...node} kind="cause is-certain" />
+  )
 }
 
 /** The bar between the last byte that was read and the first that was not. */
@@ -168,10 +145,9 @@ function StopMark(area: MarkArea) {
   const column = behind ? columns : offset % columns
   const row = Math.floor(offset / columns) - (behind ? 1 : 0)
   if (row < area.firstRow || row >= area.lastRow) return null
-  const x = behind ? columnX(columns - 1) + 3 : columnX(column)
   const flip = column > columns / 2
   return (
-    <div className={`mark-stop${flip ? ' flipped' : ''}`} style={place(area, row, x, 0)}>
+    <div className={`mark-stop${flip ? ' flipped' : ''}`} style={place(area, row, column, 0)}>
       <span>stops at {hexDigits(offset)}</span>
     </div>
   )

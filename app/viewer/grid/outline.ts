@@ -1,33 +1,22 @@
-/** The outline of a range of bytes in the grid: its rows joined into one shape. */
+/** Where marks go over the bytes, in pixels: the box of some cells, and the outline of a range with its rows joined. */
 import type { CSSProperties } from 'react'
 import type { Range } from '../../../codec/index.ts'
-import { columnX, gutterWidth } from './columns.ts'
-import type { MarkArea } from './marks.tsx'
-
-/** Distance of the bytes from the top of their row: the label line. */
-export const LABEL_LINE = 11
-
-/** Pixels from the top of the bytes to the line above and to the one below them. */
-const ABOVE = 3
-const BELOW = 21
+import { columnX, spanWidth } from './columns.ts'
+import type { GridSize } from './use-grid-size.ts'
 
 export interface Outline {
   /** The path of a closed line in pixels from the first byte's row on. */
   readonly path: string
   /** The line before the first byte and the one behind the last. */
   readonly ends: string
-  /** The corner above the first byte. */
-  readonly x: number
-  readonly y: number
 }
 
 /** The outline of a range that is not empty. */
-export function outlineOf({ start, end }: Range, { layout, columns, rowHeight, ch }: MarkArea): Outline {
-  const beside = ch * 0.36 + 2
-  const left = (column: number): number => (gutterWidth(layout.bytes.length) + columnX(column)) * ch - beside
-  const right = (column: number): number => left(column) + 2 * ch + 2 * beside
-  const top = (line: number): number => line * rowHeight + LABEL_LINE - ABOVE
-  const bottom = (line: number): number => line * rowHeight + LABEL_LINE + BELOW
+export function outlineOf({ start, end }: Range, { columns, rowHeight, runHeight, cell, gutter }: GridSize): Outline {
+  const left = (column: number): number => gutter + columnX(column, cell)
+  const right = (column: number): number => left(column) + cell
+  const top = (line: number): number => (line + 1) * rowHeight - runHeight - 1.5
+  const bottom = (line: number): number => (line + 1) * rowHeight + 1.5
   const first = Math.floor(start / columns)
   const last = Math.floor((end - 1) / columns)
   const from = left(start % columns)
@@ -55,15 +44,22 @@ export function outlineOf({ start, end }: Range, { layout, columns, rowHeight, c
   return {
     path: `M${corners.map((corner) => corner.join(' ')).join('L')}Z`,
     ends: `M${from} ${top(first)}V${bottom(first)}M${to} ${top(last)}V${bottom(last)}`,
-    x: from,
-    y: top(first),
   }
 }
 
-/** In pixels: the `ch` of a mark with a font of its own is not that of the bytes. */
-export const place = (area: MarkArea, row: number, x: number, width: number): CSSProperties =>
-  ({
-    left: (gutterWidth(area.layout.bytes.length) + x) * area.ch,
-    '--w': `${width * area.ch}px`,
-    top: row * area.rowHeight + LABEL_LINE,
-  }) as CSSProperties
+const placeAt = ({ rowHeight, runHeight }: GridSize, row: number, left: number, width: number): CSSProperties =>
+  ({ left, '--w': `${width}px`, top: (row + 1) * rowHeight - runHeight }) as CSSProperties
+
+/** The box of `count` cells of a row, from column `from` on. */
+export const place = (size: GridSize, row: number, from: number, count: number): CSSProperties =>
+  placeAt(size, row, size.gutter + columnX(from, size.cell), spanWidth(from, count, size.cell))
+
+/** The same bytes in the text column. */
+export const placeInText = (size: GridSize, row: number, from: number, count: number): CSSProperties =>
+  placeAt(size, row, textX(size) + from * size.ch, count * size.ch)
+
+/** In pixels, as in `.byte-row`. */
+const TEXT_GAP = 16
+
+/** Where the text column begins. */
+export const textX = ({ gutter, columns, cell }: GridSize): number => gutter + spanWidth(0, columns, cell) + TEXT_GAP

@@ -15,23 +15,11 @@ function layoutOf(name: string, side: 'request' | 'response', version: number, k
 describe('runs', () => {
   const layout = layoutOf('OffsetDelete', 'request', 0, 'smallest')
 
-  test('are one a field and row, labelled where a region begins', () => {
+  test('are one a field and row', () => {
     const rows = runsOfRows(layout, 16, 0, 2)
-    expect(rows.map((row) => row.map(({ start, end, region, label }) => [start, end, region, label]))).toEqual([
-      [
-        [0, 4, 'frame', 'frame'],
-        [4, 6, 'header', 'header'],
-        [6, 8, 'header', null],
-        [8, 12, 'header', null],
-        [12, 14, 'header', null],
-        [14, 16, 'request', 'body'],
-      ],
-      [
-        [16, 20, 'request', null],
-        [20, 22, 'request', null],
-        [22, 26, 'request', null],
-        [26, 30, 'request', null],
-      ],
+    expect(rows.map((row) => row.map(({ start, end, region }) => `${start} ${end} ${region}`))).toEqual([
+      ['0 4 frame', '4 6 header', '6 8 header', '8 12 header', '12 14 header', '14 16 request'],
+      ['16 20 request', '20 22 request', '22 26 request', '26 30 request'],
     ])
     expect(rows[0]!.at(-1)!.shade).toBe('prefix')
     expect(rows[1]!.at(-1)!.shade).toBe('content')
@@ -83,12 +71,13 @@ describe('columns', () => {
   test('find the byte under a point, gaps included', () => {
     for (const columns of [8, 16] as Columns[])
       for (let column = 0; column < columns; column++) {
-        expect(columnAt(columnX(column), columns)).toBe(column)
-        expect(columnAt(columnX(column) + 2, columns)).toBe(column)
+        expect(columnAt(columnX(column, 20), columns, 20)).toBe(column)
+        expect(columnAt(columnX(column, 20) + 19, columns, 20)).toBe(column)
       }
-    expect(columnAt(-1, 16)).toBe(-1)
-    expect(columnAt(60, 16)).toBe(-1)
-    expect(spanWidth(6, 4)).toBe(12)
+    expect([162, 163].map((x) => columnAt(x, 16, 20))).toEqual([7, 8])
+    expect(columnAt(-1, 16, 20)).toBe(-1)
+    expect(columnAt(325, 16, 20)).toBe(-1)
+    expect(spanWidth(6, 4, 20)).toBe(85)
   })
 
   test('boxes are open where a range runs on', () => {

@@ -2,7 +2,6 @@
 import { hexDigits, type Layout, type Region } from '../../../codec/index.ts'
 import type { Columns } from './columns.ts'
 import { leafAt, nextLeaf, prefixLength } from './leaves.ts'
-import { REGION_LABELS } from './region-names.ts'
 
 /** Bytes of one field in one row, all drawn alike. */
 export interface Run {
@@ -14,15 +13,9 @@ export interface Run {
   readonly shade: 'content' | 'prefix' | 'undecoded'
   /** Whether it is a password or a token. */
   readonly secret: boolean
-  /** Whether it belongs to an element with an odd number. */
-  readonly odd: boolean
-  /** The region's name where the region begins here. */
-  readonly label: string | null
   /** Whether the run before it in the bytes is the same field, cut where a row or half row ends. */
   readonly continued: boolean
 }
-
-const ELEMENT_ROLES = new Set(['element', 'batch', 'message', 'record', 'recordHeader'])
 
 /** The runs of the grid rows from `firstRow` to before `lastRow`, a list for each row. */
 export function runsOfRows(layout: Layout, columns: Columns, firstRow: number, lastRow: number): Run[][] {
@@ -32,73 +25,36 @@ export function runsOfRows(layout: Layout, columns: Columns, firstRow: number, l
   const rows: Run[][] = []
   for (let row = firstRow; row * columns < to; row++) rows.push([])
 
-  let before = from === 0 ? null : leafAt(layout, from - 1)
-  const push = (start: number, end: number, row: number, shade: Run['shade'], odd: boolean): void => {
+  const push = (start: number, end: number, row: number, shade: Run['shade']): void => {
     const secret = row >= 0 && layout.shape(row).secret === true
     const region = row < 0 || shade === 'undecoded' ? null : layout.shape(row).region
-    const known = before === null || before < 0 ? null : layout.shape(before).region
-    let label = region !== null && region !== known ? REGION_LABELS[region] : null
-    before = row
     for (let at = Math.max(start, from); at < Math.min(end, to);) {
       const line = Math.floor(at / columns)
       const stop = Math.min(end, to, (line + 1) * columns)
-      rows[line - firstRow]!.push({ start: at, end: stop, region, shade, secret, odd, label, continued: at > start })
-      label = null
+      rows[line - firstRow]!.push({ start: at, end: stop, region, shade, secret, continued: at > start })
       at = stop
     }
   }
 
-  const walk = elementWalk(layout)
   let at = from
   for (let leaf = leafAt(layout, from); at < to;) {
     if (leaf < 0 || layout.start(leaf) >= to) {
-      push(at, to, -1, 'undecoded', false)
+      push(at, to, -1, 'undecoded')
       break
     }
     const start = layout.start(leaf)
     const end = layout.end(leaf)
-    if (start > at) push(at, start, -1, 'undecoded', false)
-    const odd = walk(leaf)
-    if (layout.shape(leaf).role === 'undecoded') push(start, end, leaf, 'undecoded', odd)
+    if (start > at) push(at, start, -1, 'undecoded')
+    if (layout.shape(leaf).role === 'undecoded') push(start, end, leaf, 'undecoded')
     else {
       const content = start + prefixLength(layout, leaf)
-      if (content > start && content > from) push(start, content, leaf, 'prefix', odd)
-      if (end > content && content < to) push(content, end, leaf, 'content', odd)
+      if (content > start && content > from) push(start, content, leaf, 'prefix')
+      if (end > content && content < to) push(content, end, leaf, 'content')
     }
     at = end
     leaf = nextLeaf(layout, leaf)
   }
   return rows
-}
-
-/**
- * Tells of leaves asked for in order whether the innermost element around them is an odd one. Only the first answer
- * counts siblings; after that the rows passed over are enough.
- */
-function elementWalk(layout: Layout): (leaf: number) => boolean {
-  const around: { end: number; depth: number; odd: boolean }[] = []
-  let done = -1
-  const enter = (row: number, odd: boolean): void => {
-    around.push({ end: layout.subtreeEnd(row), depth: layout.depth(row), odd })
-  }
-  return (leaf) => {
-    if (done < 0) {
-      const line = layout.lineage(leaf)
-      line.forEach((row, i) => {
-        if (ELEMENT_ROLES.has(layout.shape(row).role)) enter(row, layout.indexOf(row, line[i - 1]) % 2 === 1)
-      })
-    } else
-      for (let row = done + 1; row <= leaf; row++) {
-        let sibling: boolean | null = null
-        for (let last = around.at(-1); last !== undefined && last.end <= row; last = around.at(-1)) {
-          if (last.depth === layout.depth(row)) sibling = last.odd
-          around.pop()
-        }
-        if (ELEMENT_ROLES.has(layout.shape(row).role)) enter(row, sibling === null ? false : !sibling)
-      }
-    done = leaf
-    return around.at(-1)?.odd ?? false
-  }
 }
 
 const HEX = Array.from({ length: 256 }, (_, byte) => hexDigits(byte, 2))

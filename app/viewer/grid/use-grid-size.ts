@@ -6,21 +6,34 @@ import type { Columns } from './columns.ts'
 /** What was measured. */
 export interface GridSize {
   readonly columns: Columns
-  /** Width of one `ch` in pixels. */
+  /** The rest is in pixels. The width of the offsets. */
+  readonly gutter: number
+  /** The width of a byte, and of a character. */
+  readonly cell: number
   readonly ch: number
-  /** Height of a row in pixels. */
+  /** The height of a row, and of its bytes below the labels. */
   readonly rowHeight: number
+  readonly runHeight: number
+  readonly hasText: boolean
 }
 
-/** The ruler of a grid is one row high and one character per column wide, so any rearrangement resizes it. */
+/** The ruler of a grid has three hidden boxes, one of which any rearrangement resizes. */
 const findRuler = (scroller: Element): Element => scroller.parentElement!.querySelector('.byte-ruler')!
 
 /** Measures the grid of `scroller`. This forces a layout. */
 export function measureGrid(scroller: Element): GridSize {
   const ruler = findRuler(scroller)
-  const { width, height } = ruler.getBoundingClientRect()
+  const [offset, row, text] = Array.from(ruler.children, (box) => box.getBoundingClientRect())
   const columns = getComputedStyle(ruler).getPropertyValue('--columns').trim() === '8' ? 8 : 16
-  return { columns, ch: width / columns, rowHeight: height }
+  return {
+    columns,
+    gutter: offset!.width,
+    cell: row!.width / columns,
+    ch: text!.width / 8,
+    rowHeight: row!.height,
+    runHeight: offset!.height,
+    hasText: text!.height > 0,
+  }
 }
 
 /** Null before the first measurement, so that the first render needs none. */
@@ -35,7 +48,7 @@ export function useGridSize(scroller: RefObject<HTMLElement | null>): GridSize |
     }
     measure()
     const observer = new ResizeObserver(measure)
-    observer.observe(findRuler(element))
+    for (const box of findRuler(element).children) observer.observe(box)
     return () => observer.disconnect()
   }, [scroller])
   return size
