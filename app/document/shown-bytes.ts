@@ -8,8 +8,6 @@ export interface ShownBytes {
   readonly document: ByteDocument
   /** What the bytes are called, such as `Request`. */
   readonly title: string
-  /** Gives the address that shows them, and the documents whose bytes it has; the default is one with only these bytes. */
-  readonly link?: () => { readonly href: string; readonly documents: readonly ByteDocument[] }
   /** The path of the compressed row whose content is shown; undefined for the document's own bytes. */
   readonly row?: string
   /** The bytes that most likely caused the error after them. */

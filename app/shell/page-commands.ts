@@ -6,21 +6,21 @@ export interface PageCommands {
   readonly undo?: (redo: boolean) => boolean
   /** Goes so many versions up or down. */
   readonly stepVersion?: (by: number) => void
-  /** Shows one side alone, or both again. With `false` only both again. */
-  readonly showOneSide?: (alone?: boolean) => void
+  /** Switches between one side and both. */
+  readonly toggleBoth?: () => void
+  /** Shows both sides again, if `toggleBoth` has left them. */
+  readonly restoreBoth?: () => void
 }
 
-let current: PageCommands = {}
+const offered = new Set<PageCommands>()
 
-/** The commands of the page that is shown now; empty if it has no commands. */
-export const pageCommands = (): PageCommands => current
+/** The commands of the page that is shown now, and of its parts. */
+export const pageCommands = (): PageCommands => Object.assign({}, ...offered) as PageCommands
 
-/** Offers commands for as long as the calling page is shown. */
+/** Offers commands for as long as the calling component is shown. */
 export function usePageCommands(commands: PageCommands): void {
   useLayoutEffect(() => {
-    current = commands
-    return () => {
-      if (current === commands) current = {}
-    }
+    offered.add(commands)
+    return () => void offered.delete(commands)
   }, [commands])
 }

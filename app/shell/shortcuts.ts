@@ -17,10 +17,10 @@ export function listenForShortcuts(): () => void {
     else if (event.key === '?') viewStore.getState().openDialog('help')
     else if (event.key === ',') pageCommands().stepVersion?.(-1)
     else if (event.key === '.') pageCommands().stepVersion?.(1)
-    else if (event.key === 'm') pageCommands().showOneSide?.()
+    else if (event.key === 'm') pageCommands().toggleBoth?.()
     else {
       // Other parts of the page close with it too.
-      if (event.key === 'Escape') pageCommands().showOneSide?.(false)
+      if (event.key === 'Escape') pageCommands().restoreBoth?.()
       return
     }
     event.preventDefault()

@@ -24,6 +24,9 @@ const PATHS = {
   plus: 'M8 3v10M3 8h10',
   more: 'M3.2 8h.6M7.7 8h.6M12.2 8h.6',
   check: 'M3.5 8.5l3 3 6-7',
+  ok: 'M8 1.7a6.3 6.3 0 1 0 0 12.6a6.3 6.3 0 0 0 0-12.6ZM5.3 8.2l1.9 1.9 3.5-4',
+  warning: 'M8 2.2 14.4 13.4H1.6ZM8 6.5v3M8 11.5h.01',
+  error: 'M8 1.7a6.3 6.3 0 1 0 0 12.6a6.3 6.3 0 0 0 0-12.6ZM8 4.8v3.7M8 11h.01',
 } as const
 
 export type IconName = keyof typeof PATHS

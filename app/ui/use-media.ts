@@ -3,8 +3,8 @@ import { useCallback, useSyncExternalStore } from 'react'
 
 /** Phones. */
 export const NARROW = '(max-width: 639px)'
-/** Windows that show one side of an API at a time. */
-export const ONE_SIDE = '(max-width: 1179px)'
+/** Windows that are too narrow for two frames side by side. */
+export const ONE_SIDE = '(max-width: 1023px)'
 
 /** Draws again when `query` begins or ceases to hold. */
 export function useMedia(query: string): boolean {

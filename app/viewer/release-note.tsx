@@ -1,4 +1,4 @@
-/** Above an ApiVersions response: the Kafka release that it resembles, and what differs. */
+/** Below an ApiVersions response: the Kafka release that it resembles, and what differs. */
 import { useMemo } from 'react'
 import { guessRelease, plural } from '../../codec/index.ts'
 import { useShownLayout } from '../document/shown-bytes.ts'

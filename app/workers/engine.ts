@@ -2,6 +2,10 @@
 import {
   countSkippedLines,
   diagnose,
+  explanationTitle,
+  formatRemark,
+  formatRootCause,
+  isBroken,
   findDamagedLines,
   findFrames,
   formatDamagedLine,
@@ -17,7 +21,7 @@ import {
   type InputForm,
   type SchemaSources,
 } from '../../codec/index.ts'
-import { type FoundFrame, MAX_MARKED_TEXT, type ReadText, type ToldDiagnosis } from './paste-types.ts'
+import { type Finding, type FoundFrame, MAX_MARKED_TEXT, type ReadText, type ToldDiagnosis } from './paste-types.ts'
 
 /** How many specs that fit are offered. */
 const MOST_CANDIDATES = 12
@@ -96,5 +100,43 @@ export function diagnoseFrame(
   expectedCorrelationId?: number,
 ): ToldDiagnosis {
   const { layout: _, ...told } = diagnose(bytes, { ...spec, expectedCorrelationId })
-  return told
+  return { ...told, finding: findMain(told) }
+}
+
+const REMARK_TITLES: Partial<Record<ToldDiagnosis['remarks'][number]['code'], string>> = {
+  secret: 'A secret is sent in clear text.',
+  'correlation-id': 'The correlation id does not match.',
+  'null-records': 'The records are null.',
+  refused: 'The broker refused this version.',
+  'refused-as-asked': 'The refusal has the wrong version.',
+  'offset-range': 'The offsets do not match the record count.',
+  'nothing-whole': 'No batch is complete.',
+  'tag-order': 'The tags are out of order.',
+  'many-elements': 'An array is too long for a broker.',
+  'many-tags': 'There are too many tagged fields.',
+  'old-for-zstd': 'This version does not support zstd.',
+  'software-name': 'Brokers reject this software name or version.',
+}
+
+/** The last sentence of an explanation, if it says what to do. */
+const REMEDY = /(?<=\. )(?:Write|Insert|Remove|Change|Check|Decode|Re-encode) .*$/
+
+function findMain({ rootCause, explanations: [best], remarks, foreign }: ToldDiagnosis): Finding | undefined {
+  if (rootCause) {
+    const whole = formatRootCause(rootCause, best)
+    const remedy = best?.also?.length ? undefined : REMEDY.exec(whole)?.[0]
+    const explained = best?.code === rootCause.code ? `${explanationTitle(best)}.` : undefined
+    const text = whole.slice(0, whole.length - (remedy?.length ?? 0)).trimEnd()
+    return {
+      title: foreign ? 'This is not Kafka.' : explained,
+      text,
+      remedy,
+      path: rootCause.path,
+      offset: rootCause.offset,
+    }
+  }
+  const remark = remarks.find(({ severity }) => severity === 'warning' || isBroken(severity))
+  if (!remark) return undefined
+  const title = REMARK_TITLES[remark.code] ?? 'The frame is unusual.'
+  return { title, text: formatRemark(remark), path: remark.path, offset: remark.offset }
 }

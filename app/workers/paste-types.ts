@@ -40,4 +40,14 @@ export interface ReadText {
 }
 
 /** A diagnosis without its layout, which stays where it was made. */
-export type ToldDiagnosis = Omit<Diagnosis, 'layout'>
+export type ToldDiagnosis = Omit<Diagnosis, 'layout'> & { readonly finding?: Finding | undefined }
+
+/** The root cause or the first warning, worded by the worker so that the page starts without those texts. */
+export interface Finding {
+  /** A few words; undefined if it is a problem of the layout, which the page words. */
+  readonly title: string | undefined
+  readonly text: string
+  readonly remedy?: string | undefined
+  readonly path: string
+  readonly offset: number
+}

@@ -1,24 +1,20 @@
-/** The page of one API: a low head, request and response in panes that fill the window, and the readout at the foot. */
-import { SIDES } from '../../../codec/index.ts'
-import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react'
+/** The page of one API: a low heading, the frame pane that fills the window, and the inspector at the foot. */
+import { Suspense, useEffect, useLayoutEffect, useMemo, useState, type ReactNode } from 'react'
 import { setAttempt } from '../../document/broker-store.ts'
-import { selectionStore } from '../../document/selection.ts'
 import { usePageCommands } from '../../shell/page-commands.ts'
 import { Rail } from '../../shell/apis/rail.tsx'
 import type { Visit } from '../../shell/router.ts'
-import { BrokerBar } from '../../shell/send/broker-bar.tsx'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { announce } from '../../ui/messages.ts'
 import { Awaited } from '../../ui/overlay.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
-import { ExchangeProvider, useExchange, useVersion } from './exchange.ts'
+import { ExchangeProvider, useExchange, useExchangeState, useVersion } from './exchange.ts'
 import { Facts } from './facts.tsx'
 import { followVersion } from './follow-version.ts'
 import { Notice } from './notice.tsx'
 import { beginExchange, followAddress } from './follow-address.ts'
-import { sendExchange, shownSide } from './pane.tsx'
-import { Panes } from './panes.tsx'
+import { ExchangePane, useSides } from './pane.tsx'
 import { TitleBlock } from './title-block.tsx'
 import './api-page.css'
 
@@ -33,14 +29,6 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
   // Before the first paint, so that a link never shows other bytes first.
   useLayoutEffect(() => followAddress(exchange, visit), [exchange, visit])
   useLayoutEffect(() => followVersion(exchange), [exchange])
-  useLayoutEffect(
-    () =>
-      selectionStore.subscribe(({ selected }, before) => {
-        const shownSide = SIDES.find((side) => exchange[side].id === selected?.document)
-        if (shownSide && selected !== before.selected) exchange.store.setState({ shownSide })
-      }),
-    [exchange],
-  )
   useEffect(() => {
     const { attempt } = visit.handover
     if (attempt) setAttempt(exchange.request, attempt)
@@ -50,33 +38,48 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
       () => ({
         undo: (redo) => (redo ? exchange.history.redo() : exchange.history.undo()),
         stepVersion: (by) => exchange.stepVersion(by),
-        showOneSide: (alone) => exchange.store.setState(({ isAlone }) => ({ isAlone: alone ?? !isAlone })),
       }),
       [exchange],
     ),
   )
   const isSharing = useView((view) => view.dialog === 'share')
-  const shown = useMemo(() => SIDES.map((side) => shownSide(exchange, side)), [exchange])
+  const heading = (
+    <>
+      <TitleBlock api={api} />
+      <Facts api={api} />
+    </>
+  )
   return (
     <ExchangeProvider value={exchange}>
       <VersionTitle />
       <div className="shell is-fixed">
         <Rail current={api.name} />
-        <div className="column">
-          <main id="main" className="workbench" tabIndex={-1} data-page="api">
-            <TitleBlock api={api} />
-            <Facts api={api} />
-            <BrokerBar request={exchange.request} onSend={() => void sendExchange(exchange)} />
-            <Panes api={api} />
-            <Notice />
-          </main>
-          <ReadoutSlot shown={shown} />
-        </div>
+        <Workbench heading={heading} />
       </div>
       <Suspense fallback={<Awaited onLeave={closeDialog} />}>
         {isSharing && <ShareDialog onClose={closeDialog} />}
       </Suspense>
     </ExchangeProvider>
+  )
+}
+
+/** The pane and the inspector, which share the verdicts. */
+function Workbench({ heading }: { readonly heading: ReactNode }) {
+  const frames = useSides()
+  const isResponse = useExchangeState(({ shownSide }) => shownSide === 'response')
+  const inspected = useMemo(
+    () => (isResponse ? frames.toReversed() : frames).map(({ shown }) => shown),
+    [frames, isResponse],
+  )
+  return (
+    <div className="column">
+      <main id="main" className="workbench" tabIndex={-1} data-page="api">
+        {heading}
+        <ExchangePane frames={frames} />
+        <Notice />
+      </main>
+      <ReadoutSlot shown={inspected} />
+    </div>
   )
 }
 

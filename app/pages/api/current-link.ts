@@ -5,12 +5,26 @@ import { sharedBytes } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { encodeLink, type LinkState } from '../../shell/link/link.ts'
 import { apiHref, wholeAddress } from '../../shell/router.ts'
+import { areSmall } from '../../shell/pane/pane-view.ts'
 import type { Exchange } from './exchange.ts'
 
 /** What a link to the current page contains. `side` is used if nothing is selected. */
 export function currentState(exchange: Exchange, side?: Side, showSecrets = false): LinkState {
   const { selected } = selectionStore.getState()
-  const shown = SIDES.find((known) => exchange[known].id === selected?.document) ?? side
+  const { filling, shownSide } = exchange.store.getState()
+  const { isBoth, isEveryField, showsFields } = exchange.view.store.getState()
+  // The URL only says what the size of the frames would not choose by itself.
+  const isSmall = areSmall([exchange.request, exchange.response])
+  const isDefaultTab = isBoth || (shownSide === 'request' && !(isSmall && exchange.view.hasChosenTab()))
+  const selectedSide = SIDES.find((known) => exchange[known].id === selected?.document)
+  // A selection on the hidden side would open that side.
+  const at = selectedSide && (isBoth || selectedSide === shownSide) ? selected?.path : undefined
+  const shown = at !== undefined ? selectedSide : (side ?? (isDefaultTab ? undefined : shownSide))
+  const view = {
+    ...(isBoth && (!isSmall || shown !== undefined) && { isBoth }),
+    ...(isEveryField !== isSmall && { isEveryField }),
+    ...(showsFields && { showsFields }),
+  }
   const states = SIDES.map((side) => ({ side, ...exchange[side].store.getState() }))
   const open = states.flatMap(({ side, opened }) =>
     linkedRows(opened, selected?.path).map(({ path }) => ({ side, path })),
@@ -18,7 +32,6 @@ export function currentState(exchange: Exchange, side?: Side, showSecrets = fals
   const chosen = states.flatMap(({ side, formats }) => [...formats].map(([path, format]) => ({ side, path, format })))
   const bytesOf = (side: Side): Uint8Array | undefined =>
     exchange.isEdited(side) ? sharedBytes(exchange[side].store.getState(), showSecrets) : undefined
-  const { filling } = exchange.store.getState()
   const request = bytesOf('request')
   const response = bytesOf('response')
   return {
@@ -26,7 +39,8 @@ export function currentState(exchange: Exchange, side?: Side, showSecrets = fals
     version: exchange.version(),
     ...(shown && { side: shown }),
     ...(filling === 'example' && { filling }),
-    ...(selected && { at: selected.path }),
+    ...(at !== undefined && { at }),
+    view,
     ...(request && { request }),
     ...(response && { response }),
     ...(open.length > 0 && { open }),

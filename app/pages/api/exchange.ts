@@ -17,6 +17,7 @@ import { FILLING_WORDS, frameOf, type Filling } from '../../document/examples.ts
 import { createHistory, type History } from '../../document/history.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, type Source } from '../../document/source.ts'
+import { PaneView, type ViewChoice } from '../../shell/pane/pane-view.ts'
 import { filledFrame, headerOf } from './frame-values.ts'
 
 export interface ExchangeState {
@@ -24,10 +25,8 @@ export interface ExchangeState {
   readonly filling: Filling
   /** A sentence about something that the page did not do as asked, or null. */
   readonly notice: string | null
-  /** The side that is shown where there is room for one, and that of the selection. */
+  /** The side that is shown, or in Both the one that commands act on. */
   readonly shownSide: Side
-  /** Whether only that side is shown although there is room for both. */
-  readonly isAlone: boolean
   /** What the last version step did to the rows of each side, until the next edit. */
   readonly steps: Readonly<Partial<Record<Side, ShownBytes['stepOf']>>>
   /** Whether what was edited is not kept, since it holds a password, a token or a key. */
@@ -40,6 +39,7 @@ export interface Exchange extends Readonly<Record<Side, ByteDocument>> {
   readonly api: ApiInfo
   readonly store: StoreApi<ExchangeState>
   readonly history: History
+  readonly view: PaneView
   /** The version that both documents are encoded at. */
   readonly version: () => number
   /** Whether a side differs from what it began with, so that a link has to carry its bytes. */
@@ -54,6 +54,8 @@ export interface Exchange extends Readonly<Record<Side, ByteDocument>> {
   readonly begin: (filling: Filling) => void
   /** Fills the body of a side with a sample; its header stays, except for the smallest instance and the example. */
   readonly fill: (side: Side, kind: SampleKind) => void
+  /** Fills both sides with a sample, as one step, and fits tab and tree to them. */
+  readonly fillBoth: (kind: SampleKind) => void
   /** Brings both sides back to what they began with, as a step that can be undone. */
   readonly reset: () => void
 }
@@ -63,6 +65,8 @@ interface ExchangeParts {
   readonly filling?: Filling
   /** Frames that were opened in the editor. */
   readonly opened?: Partial<Record<Side, Source>>
+  /** What the URL says about tab and tree. */
+  readonly view?: ViewChoice
   /** Replaces the codec's function in tests. */
   readonly applyEdit?: typeof applyEdit
 }
@@ -76,7 +80,6 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
     filling: firstFilling,
     notice: null,
     shownSide: 'request',
-    isAlone: false,
     steps: {},
     hasSecrets: false,
   }))
@@ -98,6 +101,8 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
       { history, ...(splice && { applyEdit: splice }) },
     )
   const sides = { request: open('request'), response: open('response') }
+
+  const view = new PaneView([sides.request, sides.response], parts.view)
 
   const version = (): number => sides.request.store.getState().spec.version ?? hi
   const differs = (side: Side, filling?: Filling): boolean =>
@@ -140,28 +145,38 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
     store.setState({ notice: losses.length === 0 ? null : `${losses.join(' ')} Changing back restores the values.` })
   }
 
+  const begin = (filling: Filling): void => {
+    history.group(() => {
+      for (const side of SIDES) replaceSide(side, sourceOf(side, version(), filling))
+    })
+    store.setState({ filling })
+  }
+
+  const fill = (side: Side, kind: SampleKind): void => {
+    const bytes =
+      kind === 'smallest' || kind === 'example'
+        ? sourceOf(side, version(), kind).bytes
+        : filledFrame(api, side, version(), kind, headerOf(sides[side].store.getState().layout))
+    replaceSide(side, { bytes, spec: sourceOf(side, version()).spec })
+  }
+
   return {
     ...sides,
     api,
     store,
     history,
+    view,
     version,
     isEdited,
     original: (side) => parts.opened?.[side] ?? sourceOf(side, version()),
     setVersion,
     stepVersion: (by) => setVersion(version() + by),
-    begin(filling) {
-      history.group(() => {
-        for (const side of SIDES) replaceSide(side, sourceOf(side, version(), filling))
-      })
-      store.setState({ filling })
-    },
-    fill(side, kind) {
-      const bytes =
-        kind === 'smallest' || kind === 'example'
-          ? sourceOf(side, version(), kind).bytes
-          : filledFrame(api, side, version(), kind, headerOf(sides[side].store.getState().layout))
-      replaceSide(side, { bytes, spec: sourceOf(side, version()).spec })
+    begin,
+    fill,
+    fillBoth(kind) {
+      if (kind === 'smallest' || kind === 'example') begin(kind)
+      else history.group(() => SIDES.forEach((side) => fill(side, kind)))
+      view.load([sides.request, sides.response])
     },
     reset() {
       history.group(() => {

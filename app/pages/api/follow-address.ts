@@ -1,4 +1,5 @@
 /** Puts what the address says into the exchange, and the exchange into the address as it changes. */
+import { shallow } from 'zustand/shallow'
 import { isMasked, SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
 import { onKeepNow } from '../../ui/keep-now.ts'
@@ -10,7 +11,15 @@ import { replaceAddress, type Visit } from '../../shell/router.ts'
 import { currentState } from './current-link.ts'
 import { createExchange, type Exchange } from './exchange.ts'
 import { keepExchange, openExchanges, showKept } from './keep-exchange.ts'
-import { decodeLink, encodeLink, type BrokenLink, type LinkParts, type LinkState } from '../../shell/link/link.ts'
+import {
+  decodeLink,
+  decodeView,
+  encodeLink,
+  type BrokenLink,
+  type LinkParts,
+  type LinkState,
+} from '../../shell/link/link.ts'
+import { recallView } from '../../shell/pane/pane-view.ts'
 import { ADDRESS_LIMIT } from '../../document/link-fragment.ts'
 
 /** How long the address waits for the next change before it is written, in milliseconds. */
@@ -22,16 +31,24 @@ export function beginExchange({ route, document, handover }: Visit): Exchange {
   const known = openExchanges.get(document)
   if (known) return known
   const { api } = route
+  const query = new URLSearchParams(location.search)
+  const shownSide = SIDES.find((side) => side === query.get('side')) ?? (query.has('at') ? 'request' : undefined)
   const exchange = createExchange(api, statedVersion(api) ?? defaultVersion(api), {
     filling: statedFilling(),
     opened: handover,
+    // A side opens in its own tab, unless the URL or the visitor wants Both.
+    view: { ...(shownSide && { isBoth: recallView().isBoth ?? false }), ...decodeView(query) },
   })
+  if (shownSide) exchange.store.setState({ shownSide })
   exchange.history.group(() => {
     for (const side of SIDES) if (handover[side]) exchange[side].replace(handover[side])
   })
+  fitView(exchange)
   openExchanges.set(document, exchange)
   return exchange
 }
+
+const fitView = ({ view, request, response }: Exchange): void => view.load([request, response])
 
 /** The version in the address, or undefined where it has none or one that this API does not have. */
 function statedVersion({ versions }: ApiInfo): number | undefined {
@@ -84,7 +101,9 @@ type Link = LinkState | BrokenLink
 
 async function begin(exchange: Exchange, visit: Visit, hash: string, link?: Link): Promise<void> {
   if (link) showBytes(exchange, link)
+  fitView(exchange)
   const readAt = await showKept(exchange, visit, hash)
+  if (readAt !== undefined) fitView(exchange)
   if (link && SIDES.some((side) => isMasked(exchange[side].store.getState().layout)))
     exchange.store.setState({ notice: 'The secrets in this link are masked: asterisks have replaced their bytes.' })
   if (link && !('broken' in link))
@@ -171,7 +190,10 @@ function writeAddress(exchange: Exchange, visit: Visit): () => void {
       }),
     ),
     exchange.store.subscribe((now, before) => {
-      if (now.isKept !== before.isKept || now.filling !== before.filling) later()
+      if (now.isKept !== before.isKept || now.filling !== before.filling || now.shownSide !== before.shownSide) later()
+    }),
+    exchange.view.store.subscribe((now, before) => {
+      if (!shallow(now, before)) later()
     }),
     selectionStore.subscribe((now, before) => {
       if (now.selected !== before.selected) later()

@@ -10,7 +10,7 @@ import {
 } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
-import type { ShownBytes } from '../../document/shown-bytes.ts'
+import type { RowStep, ShownBytes } from '../../document/shown-bytes.ts'
 import { schemaPlace } from '../../text/node-place.ts'
 import type { Exchange } from './exchange.ts'
 
@@ -56,7 +56,12 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
   }
   const isRewritten = changes.get('')?.some(({ kind }) => kind.endsWith('flexible')) === true
   // Each row is drawn again if it gets another object.
-  const added = { kind: 'added', words: to > from ? `new in v${to}` : `not in v${from}` } as const
+  const added = new Map<string, RowStep>()
+  const markAdded = (lo: number): RowStep => {
+    const words = to < from ? `not in v${from}` : lo === to ? `new in v${to}` : `since v${lo}`
+    if (!added.has(words)) added.set(words, { kind: 'added', words })
+    return added.get(words)!
+  }
   const encoded = { kind: 'encoded', words: `encoded differently in v${String(to)}` } as const
   return (layout, row) => {
     const { role, field, struct } = layout.shape(row)
@@ -69,7 +74,7 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
     if (gone) return { kind: 'dropped', words: `without ${gone.join(', ')}` }
     if (role !== 'field' || field === undefined) return undefined
     const own = changes.get(path)
-    if (own?.some(({ kind }) => kind === 'field-added')) return added
+    if (own?.some(({ kind }) => kind === 'field-added')) return markAdded(field.schema.versions?.lo ?? to)
     return own || (isRewritten && MEASURED.test(field.schema.type)) ? encoded : undefined
   }
 }

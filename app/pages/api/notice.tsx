@@ -6,14 +6,18 @@ import { useExchange, useExchangeState } from './exchange.ts'
 export function Notice() {
   const { store } = useExchange()
   const notice = useExchangeState((state) => state.notice)
+  const hasSecrets = useExchangeState((state) => state.hasSecrets)
   return (
-    <div role="alert" className={notice === null ? undefined : 'notice'}>
-      {notice !== null && (
-        <>
-          <p>{notice}</p>
-          <IconButton icon="close" label="Dismiss" onClick={() => store.setState({ notice: null })} />
-        </>
-      )}
-    </div>
+    <>
+      {hasSecrets && <p className="secrets-note">Not added to recent documents: it holds a password or a token.</p>}
+      <div role="alert" className={notice === null ? undefined : 'notice'}>
+        {notice !== null && (
+          <>
+            <p>{notice}</p>
+            <IconButton icon="close" label="Dismiss" onClick={() => store.setState({ notice: null })} />
+          </>
+        )}
+      </div>
+    </>
   )
 }

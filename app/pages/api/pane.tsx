@@ -1,133 +1,95 @@
-/** One side of an API: the frame pane with what can be done with this side. */
-import { Suspense, useMemo, useState } from 'react'
-import { hasSecrets, isBroken, SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
-import { ShownBytesProvider, useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
-import { CompareMenu } from '../../shell/compare/compare-menu.tsx'
-import { RecordsButton } from '../../shell/records/records-button.tsx'
+/** The request and the response of an API in the frame pane, and what only this page does with them. */
+import { useCallback, useMemo } from 'react'
+import { SIDES, type Side } from '../../../codec/index.ts'
+import type { ShownBytes } from '../../document/shown-bytes.ts'
+import { NO_FORMATS } from '../../document/source.ts'
+import { isWhole, openExchange } from '../../shell/open-exchange.ts'
+import { pasteStore } from '../../shell/paste/paste-store.ts'
+import { navigate, PASTE_HREF } from '../../shell/router.ts'
 import { sendRequest } from '../../shell/send/broker-client.ts'
 import { ResponseOrigin } from '../../shell/send/response-origin.tsx'
-import { SendButton } from '../../shell/send/send-button.tsx'
-import { IconButton } from '../../ui/button.tsx'
-import { lazyPart } from '../../ui/lazy-part.tsx'
-import { Menu, type MenuWords } from '../../ui/menu.tsx'
-import { ONE_SIDE } from '../../ui/use-media.ts'
-import { CopyMenu } from '../../viewer/copy/copy-menu.tsx'
-import { FramePane, PaneMessage } from '../../viewer/frame-pane.tsx'
-import { ProblemList } from '../../viewer/problem-list.tsx'
-import { SecretsButton } from '../../viewer/secrets-button.tsx'
-import { currentLink } from './current-link.ts'
-import { useExchange, useExchangeState, useVersion, type Exchange } from './exchange.ts'
-import { FillMenu } from './fill-menu.tsx'
+import { useVerdicts, type JudgedFrame, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import type { NextStep } from '../../viewer/diagnosis/verdict.ts'
+import { FramePane } from '../../shell/pane/frame-pane.tsx'
+import { useExchange, useExchangeState, type Exchange } from './exchange.ts'
 import { SchemaPanel } from './schema/schema-panel.tsx'
-
-interface PaneProps {
-  readonly api: ApiInfo
-  readonly side: Side
-}
+import { useValueItems, ValuesMenu } from './values-menu.tsx'
 
 /** The name of a side, as headings and tabs write it. */
 export const SIDE_WORDS: Readonly<Record<Side, string>> = { request: 'Request', response: 'Response' }
+
+const SPLIT = { name: 'request', label: 'Request width' }
 
 /** A side as components of the viewer draw it. */
 export const shownSide = (exchange: Exchange, side: Side): ShownBytes => ({
   document: exchange[side],
   title: SIDE_WORDS[side],
-  link: () => {
-    const documents = SIDES.filter(exchange.isEdited).map((edited) => exchange[edited])
-    // The menu refuses to copy it while secrets are hidden.
-    return { href: currentLink(exchange, side, true).href, documents }
-  },
 })
 
 /** Sends the request, and puts the broker's response in place of the shown one, as a step that can be undone. */
-export async function sendExchange(exchange: Exchange): Promise<void> {
+async function sendExchange(exchange: Exchange): Promise<void> {
   const version = exchange.version()
   const { response } = (await sendRequest(exchange.request)) ?? {}
   // After a version step it no longer fits the page, and is only in the conversation.
   if (!response || exchange.version() !== version) return
   exchange.response.replace({ bytes: response.bytes, spec: response.spec })
-  exchange.store.setState({ shownSide: 'response', isAlone: false, notice: null })
-  if (matchMedia(ONE_SIDE).matches) document.getElementById('tab-response')?.focus()
+  exchange.view.loadTree([exchange.request, exchange.response])
+  // The request may be hidden next, and would take the focus with it.
+  const tab = document.querySelector<HTMLElement>('.frame-pane:not([data-both]) [role="tab"]:nth-child(2)')
+  if (document.activeElement?.closest('.pane[data-side="request"]')) tab?.focus()
+  exchange.store.setState({ shownSide: 'response', notice: null })
   await exchange.response.openSmall()
 }
 
-const BrokenSide = lazyPart(async () => (await import('./broken-side.tsx')).default, 'The diagnosis')
+/** Edits the document if the bytes are of its API and side; else goes to where they can be shown. */
+function followStep(next: NextStep, exchange: Exchange, side: Side): void {
+  const frame = { ...next, formats: NO_FORMATS }
+  if (!isWhole(frame)) {
+    const found = { start: 0, chunk: 0, sure: true, worst: 'none', hasSecrets: false } as const
+    pasteStore.getState().show({ ...found, candidates: [], holes: [], leftOut: [], ...next })
+    navigate(PASTE_HREF)
+  } else if (frame.spec.apiKey !== exchange.api.apiKey || frame.spec.side !== side) openExchange(frame)
+  else {
+    exchange.setVersion(frame.spec.version)
+    exchange[side].replace({ bytes: next.bytes })
+    // What was carried over to the other version has just been replaced.
+    exchange.store.setState({ notice: null })
+  }
+}
 
-/** The pane; its parts read the document themselves. */
-export function Pane({ api, side }: PaneProps) {
+function useSide(side: Side): PaneFrame {
   const exchange = useExchange()
-  const layout = useDocument(exchange[side], (state) => state.layout)
-  const [schema, setSchema] = useState(false)
   const stepOf = useExchangeState((state) => state.steps[side])
-  const shown = useMemo((): ShownBytes => ({ ...shownSide(exchange, side), stepOf }), [exchange, side, stepOf])
-  // A wrong checksum needs no diagnosis: the list can correct it.
-  const broken = layout.problems.some(({ severity, code }) => isBroken(severity) && code !== 'crc-mismatch')
-  return (
-    <ShownBytesProvider value={shown}>
-      <FramePane
-        headId={`${side}-title`}
-        head={<PaneHead api={api} side={side} />}
-        notes={
-          <Suspense fallback={null}>
-            {broken ? <BrokenSide side={side} /> : layout.problems.length > 0 && <ProblemList />}
-          </Suspense>
-        }
-        label={`Bytes of the ${side}`}
-        treeTools={
-          <>
-            <Menu label="Compare" name={`Compare the ${side} with`} Open={CompareSide} />
-            <RecordsButton document={exchange[side]} partner={exchange[side === 'request' ? 'response' : 'request']} />
-            <button type="button" aria-expanded={schema} onClick={() => setSchema(true)}>
-              Schema
-            </button>
-          </>
-        }
-        insteadOfTree={schema && <SchemaPanel side={side} onClose={() => setSchema(false)} />}
-      />
-    </ShownBytesProvider>
+  return useMemo(
+    () => ({
+      shown: { ...shownSide(exchange, side), stepOf },
+      name: SIDE_WORDS[side],
+      heading: <code className="pane-message">{exchange.api[side]}</code>,
+      badge: side === 'response' && <ResponseOrigin request={exchange.request} />,
+      partner: exchange[side === 'request' ? 'response' : 'request'],
+      onStep: (next) => followStep(next, exchange, side),
+      findOriginal: () => exchange.original(side),
+    }),
+    [exchange, side, stepOf],
   )
 }
 
-function CompareSide(words: MenuWords) {
-  const exchange = useExchange()
-  const { side = 'request' } = useDocument(useShownBytes().document, (state) => state).spec
-  return <CompareMenu {...words} original={exchange.original(side)} />
-}
+/** Both sides with their verdicts. */
+export const useSides = (): readonly JudgedFrame[] => useVerdicts([useSide('request'), useSide('response')])
 
-function PaneHead({ api, side }: PaneProps) {
+export function ExchangePane({ frames }: { readonly frames: readonly JudgedFrame[] }) {
   const exchange = useExchange()
-  const version = useVersion()
-  const layout = useDocument(exchange[side], (state) => state.layout)
-  const isAlone = useExchangeState((state) => state.isAlone)
-  const header = side === 'request' ? api.requestHeaderVersion(version) : api.responseHeaderVersion(version)
-  const toggle = (): void => exchange.store.setState({ isAlone: !isAlone, shownSide: side })
+  const current = useExchangeState((state) => SIDES.indexOf(state.shownSide))
+  const onCurrent = useCallback((index: number) => exchange.store.setState({ shownSide: SIDES[index] }), [exchange])
   return (
-    <div
-      className="pane-line"
-      onDoubleClick={(event) => {
-        if (!(event.target as Element).closest('button')) toggle()
-      }}
-    >
-      <h2 id={`${side}-title`}>{SIDE_WORDS[side]}</h2>
-      <PaneMessage name={api[side]} version={version} />
-      <span className="pane-header">header v{header}</span>
-      <span className="pane-size">
-        <b>{layout.bytes.length.toLocaleString('en')}</b> bytes
-      </span>
-      {side === 'response' && <ResponseOrigin request={exchange.request} />}
-      <span className="pane-tools">
-        {side === 'request' && <SendButton onSend={() => void sendExchange(exchange)} />}
-        {hasSecrets(layout) && <SecretsButton />}
-        <Menu label="Fill with" name={`Fill the ${side} with`} Open={FillMenu} />
-        <Menu label="Copy as" name={`Copy the ${side} as`} Open={CopyMenu} />
-        <IconButton
-          className="pane-alone"
-          icon={isAlone ? 'both' : 'alone'}
-          label={isAlone ? 'Show both sides (M)' : `Show only the ${side} (M)`}
-          aria-pressed={isAlone}
-          onClick={toggle}
-        />
-      </span>
-    </div>
+    <FramePane
+      {...{ frames, current, onCurrent }}
+      view={exchange.view}
+      split={SPLIT}
+      send={{ request: exchange.request, onSend: () => void sendExchange(exchange) }}
+      tools={<ValuesMenu />}
+      usePageItems={useValueItems}
+      renderSchema={(index, onClose) => <SchemaPanel side={SIDES[index]!} onClose={onClose} />}
+    />
   )
 }

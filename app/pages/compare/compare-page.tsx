@@ -10,10 +10,9 @@ import { usePageCommands } from '../../shell/page-commands.ts'
 import { COMPARE_HREF, replaceAddress, wholeAddress, type Visit } from '../../shell/router.ts'
 import type { SharedLink } from '../../shell/share/link-panel.tsx'
 import { ShareDialog } from '../../shell/share/share-dialog.tsx'
-import { Button, IconButton } from '../../ui/button.tsx'
+import { Button } from '../../ui/button.tsx'
 import { onKeepNow } from '../../ui/keep-now.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
-import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
 import { CompareInput } from './compare-input.tsx'
 import { Comparison, SLOTS } from './comparison.ts'
 import { FrameComparison } from './frame-comparison.tsx'
@@ -34,7 +33,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
   const [comparison] = useState(() => openComparison(visit))
   const { history } = comparison
   const { a, b } = useStore(comparison.store)
-  const { canUndo, canRedo } = useStore(history.store)
+  const [foot, setFoot] = useState<HTMLElement | null>(null)
   const [conversations] = useState(() => ({ a: new Conversation(), b: new Conversation() }))
   const clientsA = useStore(conversations.a.store, ({ overview }) => overview?.profiles)
   const clientsB = useStore(conversations.b.store, ({ overview }) => overview?.profiles)
@@ -82,8 +81,6 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
           <h1 tabIndex={-1}>Compare</h1>
           {hasFrames && (
             <>
-              <IconButton icon="undo" label="Undo" disabled={!canUndo} onClick={() => history.undo()} />
-              <IconButton icon="redo" label="Redo" disabled={!canRedo} onClick={() => history.redo()} />
               <Button look="line" aria-expanded={showsInputs} onClick={() => showInputs(!showsInputs)}>
                 Inputs
               </Button>
@@ -106,7 +103,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
             <CompareInput key={slot} comparison={comparison} slot={slot} conversation={conversations[slot]} />
           ))}
         </div>
-        {hasFrames && <FrameComparison a={a} b={b} />}
+        {hasFrames && <FrameComparison a={a} b={b} inspectorPlace={foot} />}
         {clients && <ClientComparison a={clients} b={clientsB ?? clients} />}
         {!hasFrames && !clients && (
           <p className="compare-intro">
@@ -123,7 +120,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
           </p>
         )}
       </main>
-      {hasFrames && <ReadoutSlot shown={shown} />}
+      <div ref={setFoot} className="readout-place" />
       {hasFrames && isSharing && <ShareDialog shown={shown} link={link} onClose={() => openDialog(null)} />}
     </div>
   )

@@ -1,12 +1,12 @@
 /** Two frames: the count of their differences, both grids, and their trees aligned by field. */
 import { useMemo, useState } from 'react'
+import { createPortal } from 'react-dom'
 import {
   alignFrames,
   DIFFERENCE_LABELS,
   findDeparture,
   formatDeparture,
   getApi,
-  hasSecrets,
   isCompressed,
   plural,
   specWords,
@@ -15,18 +15,19 @@ import {
 } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
-import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+import { useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
 import { convertFrame } from '../../shell/compare/compare-menu.tsx'
 import { isWhole } from '../../shell/open-exchange.ts'
-import { Menu } from '../../ui/menu.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Splitter } from '../../ui/splitter.tsx'
-import { CopyMenu } from '../../viewer/copy/copy-menu.tsx'
-import { FramePane } from '../../viewer/frame-pane.tsx'
-import { ProblemList } from '../../viewer/problem-list.tsx'
-import { SecretsButton } from '../../viewer/secrets-button.tsx'
+import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import { FramePane } from '../../shell/pane/frame-pane.tsx'
+import { PaneView } from '../../shell/pane/pane-view.ts'
+import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
 import { AlignedTree } from './aligned-tree.tsx'
 import { SLOTS, type Slot } from './comparison.ts'
+
+const SPLIT = { name: 'compare-panes', label: 'Width of A' }
 
 const VIEWS = [
   { value: 'differences', label: 'Differences' },
@@ -41,7 +42,15 @@ function useLayouts(document: ByteDocument): readonly Layout[] {
   return useMemo(() => [layout, ...opened.flatMap((row) => row.layout ?? [])], [layout, opened])
 }
 
-export function FrameComparison(documents: Readonly<Record<Slot, ByteDocument>>) {
+interface FrameComparisonProps extends Readonly<Record<Slot, ByteDocument>> {
+  /** Where the inspector goes, at the foot of the page. */
+  readonly inspectorPlace: HTMLElement | null
+}
+
+export function FrameComparison({ inspectorPlace, ...documents }: FrameComparisonProps) {
+  const { a: documentA, b: documentB } = documents
+  const [paneView] = useState(() => new PaneView([documentA, documentB], { isBoth: true }))
+  const [current, onCurrent] = useState(0)
   const [view, setView] = useState<(typeof VIEWS)[number]['value']>('differences')
   const [showsIncidental, showIncidental] = useState(false)
   const a = useLayouts(documents.a)
@@ -71,18 +80,22 @@ export function FrameComparison(documents: Readonly<Record<Slot, ByteDocument>>)
           ),
     [view, pairs, selected, showsIncidental],
   )
-  const shownOf = (own: Slot): ShownBytes => {
-    const node = own === slot ? undefined : selected?.[own]
-    const cause = departure?.side === own ? { start: departure.offset, end: departure.offset + 1 } : undefined
-    return {
-      document: documents[own],
-      title: own.toUpperCase(),
-      isSame,
-      cause,
-      counterpart: node?.layout.path(node.row),
-    }
-  }
-  const shown = { a: shownOf('a'), b: shownOf('b') }
+  const frames = useVerdicts(
+    useMemo(
+      () =>
+        SLOTS.map((own): PaneFrame => {
+          const node = own === slot ? undefined : selected?.[own]
+          const cause = departure?.side === own ? { start: departure.offset, end: departure.offset + 1 } : undefined
+          const name = own.toUpperCase()
+          const document = own === 'a' ? documentA : documentB
+          const counterpart = node?.layout.path(node.row)
+          return { shown: { document, title: name, isSame, cause, counterpart }, name, heading: <Heading /> }
+        }),
+      [documentA, documentB, slot, selected, departure, isSame],
+    ),
+  )
+  const shown = { a: frames[0]!.shown, b: frames[1]!.shown }
+  const inspected = current === 0 ? [shown.a, shown.b] : [shown.b, shown.a]
   const closed = SLOTS.flatMap((own) =>
     real.flatMap(({ [own]: node }) =>
       node?.layout.isLeaf(node.row) && !node.layout.origin && isCompressed(node.layout, node.row)
@@ -133,9 +146,15 @@ export function FrameComparison(documents: Readonly<Record<Slot, ByteDocument>>)
         </button>
       )}
       <div className={view === 'trees' ? 'compare-panes' : 'compare-panes is-grids'}>
-        <SidePane shown={shown.a} hasTree={view === 'trees'} />
-        <SidePane shown={shown.b} hasTree={view === 'trees'} />
+        <FramePane
+          {...{ frames, current, onCurrent }}
+          view={paneView}
+          split={SPLIT}
+          hasTree={view === 'trees'}
+          isTabLocal
+        />
       </div>
+      {inspectorPlace && createPortal(<ReadoutSlot shown={inspected} />, inspectorPlace)}
       {view !== 'trees' && (
         <>
           <Splitter name="compare-grids" label="Height of both grids" orientation="horizontal" />
@@ -146,56 +165,34 @@ export function FrameComparison(documents: Readonly<Record<Slot, ByteDocument>>)
   )
 }
 
-interface SidePaneProps {
-  readonly shown: ShownBytes
-  readonly hasTree: boolean
-}
-
-function SidePane({ shown, hasTree }: SidePaneProps) {
-  const { document, title } = shown
+/** What a frame is, and the choice of another version for it. */
+function Heading() {
+  const { document, title } = useShownBytes()
   const state = useDocument(document, (now) => now)
   const { lo = 0, hi = 0 } = isWhole(state) ? getApi(state.spec.apiKey)!.versions : {}
   const convert = (version: number): void => {
     const converted = isWhole(state) && convertFrame(state, version)
     if (converted) document.replace(converted)
   }
-  const head = (
-    <>
-      <h2 id={`compare-${title}`}>{title}</h2>
-      <code className="pane-message">
-        <span>{specWords(state.spec)}</span>
-      </code>
-      <span className="pane-size">{plural(state.bytes.length, 'byte')}</span>
-      <span className="pane-tools">
-        {hasSecrets(state.layout) && <SecretsButton />}
-        {hi > lo && (
-          <select
-            aria-label={`Convert ${title} to version`}
-            title="Encode the same values at another version"
-            value={state.spec.version}
-            onChange={({ target }) => convert(Number(target.value))}
-          >
-            {Array.from({ length: hi - lo + 1 }, (_, i) => (
-              <option key={i} value={lo + i}>
-                v{lo + i}
-              </option>
-            ))}
-          </select>
-        )}
-        <Menu label="Copy as" name={`Copy ${title} as`} Open={CopyMenu} />
-      </span>
-    </>
-  )
   return (
-    <ShownBytesProvider value={shown}>
-      <FramePane
-        headId={`compare-${title}`}
-        head={head}
-        label={`Bytes of ${title}`}
-        notes={hasTree && state.layout.problems.length > 0 && <ProblemList />}
-        hasTree={hasTree}
-      />
-    </ShownBytesProvider>
+    <>
+      <code className="pane-message">{specWords(state.spec)}</code>
+      <span className="pane-size">{plural(state.bytes.length, 'byte')}</span>
+      {hi > lo && (
+        <select
+          aria-label={`Convert ${title} to version`}
+          title="Encode the same values at another version"
+          value={state.spec.version}
+          onChange={({ target }) => convert(Number(target.value))}
+        >
+          {Array.from({ length: hi - lo + 1 }, (_, i) => (
+            <option key={i} value={lo + i}>
+              v{lo + i}
+            </option>
+          ))}
+        </select>
+      )}
+    </>
   )
 }
 

@@ -14,9 +14,9 @@ export function LeftOut({ paths }: { readonly paths: readonly string[] }) {
   const { document } = useShownBytes()
   const layout = useShownLayout()
   return (
-    <section className="diagnosis" aria-label="Left out">
+    <div className="left-out" role="note" aria-label="Left out">
       <p>The log omits these records, so each is shown as an empty batch.</p>
-      <ul className="left-out">
+      <ul>
         {paths.map((path) => (
           <li key={path}>
             <button
@@ -30,7 +30,7 @@ export function LeftOut({ paths }: { readonly paths: readonly string[] }) {
           </li>
         ))}
       </ul>
-    </section>
+    </div>
   )
 }
 

@@ -1,9 +1,9 @@
 /** An exercise: its task, the frame pane, and the verdict. */
 import { useEffect, useMemo, useState, type SyntheticEvent } from 'react'
-import { hexDigits, plural, sameBytes } from '../../../codec/index.ts'
+import { hexDigits, sameBytes } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
-import { ShownBytesProvider, useDocument } from '../../document/shown-bytes.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
 import { Article, ArticleIndex } from '../../shell/article/article.tsx'
 import { Prose } from '../../shell/article/prose.tsx'
 import { usePageCommands } from '../../shell/page-commands.ts'
@@ -12,8 +12,10 @@ import { articleHref } from '../../text/reference/articles.ts'
 import { HEX_HINT } from '../../text/typed-hex.ts'
 import { Button } from '../../ui/button.tsx'
 import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
-import { FramePane } from '../../viewer/frame-pane.tsx'
+import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
+import { FramePane } from '../../shell/pane/frame-pane.tsx'
 import { Legend } from '../../viewer/legend.tsx'
+import { PaneView } from '../../shell/pane/pane-view.ts'
 import { buildFrame, extractHex, findGapOffset, findMistake, SPEC, widenGap } from './check.ts'
 import { EXERCISE_PAGES, EXERCISES, type Exercise } from './exercises.ts'
 import './exercises-page.css'
@@ -72,7 +74,12 @@ function useSolution(original: Exercise) {
 function Attempt({ original }: { readonly original: Exercise }) {
   const { exercise, document, bytes, text, setText } = useSolution(original)
   const { action, around, start } = exercise
-  const shown = useMemo(() => ({ document, title: 'Request' }), [document])
+  // Cause and fix would give the solution away.
+  const frames = useVerdicts(
+    useMemo(() => [{ shown: { document, title: 'Request' }, name: 'Request', diagnoses: 'never' }], [document]),
+  )
+  // The tasks name header fields and lengths, which have rows only there.
+  const [view] = useState(() => new PaneView([document], { isEveryField: true }))
   const selected = useSelection((state) => state.selected?.path)
   const solution = action === 'select' ? selected : text
   const [checked, setChecked] = useState<{
@@ -156,19 +163,7 @@ function Attempt({ original }: { readonly original: Exercise }) {
           onClick={checkSelection}
           onKeyDownCapture={(event) => event.key === 'Enter' && checkSelection(event)}
         >
-          <ShownBytesProvider value={shown}>
-            <FramePane
-              headId="exercise-frame"
-              label="Bytes of the request"
-              hasTree={action !== 'select' || isSolved}
-              head={
-                <>
-                  <h2 id="exercise-frame">Request</h2>
-                  <span className="pane-size">{plural(bytes.length, 'byte')}</span>
-                </>
-              }
-            />
-          </ShownBytesProvider>
+          <FramePane frames={frames} view={view} hasTree={action !== 'select' || isSolved} />
           <Legend />
         </div>
       )}

@@ -1,9 +1,8 @@
 /** "Compare with" for the frame around: the ways to the compare page. */
 import { createStore, useStore } from 'zustand'
 import { changeVersion, exampleFrame, getApi, specWords, type VersionChange } from '../../../codec/index.ts'
-import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, type Source } from '../../document/source.ts'
-import { MenuContent, type MenuWords } from '../../ui/menu.tsx'
+import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
 import { say, warn } from '../../ui/messages.ts'
 import { isWhole, type WholeFrame } from '../open-exchange.ts'
 import { COMPARE_HREF, navigate } from '../router.ts'
@@ -34,37 +33,35 @@ export function compareVersions(frame: WholeFrame): void {
   if (other) navigate(COMPARE_HREF, isFirst ? { a: frame, b: other } : { a: other, b: frame })
 }
 
-export function CompareMenu({ original, ...words }: MenuWords & { readonly original?: Source }) {
-  const { document } = useShownBytes()
-  const frame = useDocument(document, (state) => state)
+/** The submenu "Compare with". `original` is the frame before any edit. */
+export function useCompareGroups(frame: Source, original: Source): MenuGroup[] {
   const { marked } = useStore(markStore)
   const compareWith = (a: Source): void => navigate(COMPARE_HREF, { a, b: frame })
   const mark = (): void => {
     markStore.setState({ marked: frame })
-    say('Marked. Now choose Compare on the other frame')
+    say('Marked. Now choose Compare with on the other frame')
   }
-  const others = [
+  const others: MenuItem[] = [
     ...(marked
-      ? [{ label: 'With the marked frame', hint: specWords(marked.spec), onSelect: () => compareWith(marked) }]
+      ? [{ label: 'The marked frame', hint: specWords(marked.spec), onSelect: () => compareWith(marked) }]
       : []),
     {
-      label: 'With another frame…',
-      hint: 'paste it, or open a file',
+      label: 'Another frame…',
       onSelect: () => navigate(COMPARE_HREF, { a: frame }),
     },
-    { label: 'With the unedited original', onSelect: () => compareWith(original ?? document.original) },
+    { label: 'The unedited original', onSelect: () => compareWith(original) },
   ]
   if (isWhole(frame)) {
     const { format, apiKey, side, version } = frame.spec
     const api = getApi(apiKey)!
     const spec = { format, apiKey, side, version }
     others.push({
-      label: 'With the example',
+      label: 'The example',
       onSelect: () => compareWith({ bytes: exampleFrame(api, side, version), spec, formats: NO_FORMATS }),
     })
     if (api.versions.hi > api.versions.lo)
-      others.push({ label: 'With another version', onSelect: () => compareVersions(frame) })
+      others.push({ label: 'Another version', onSelect: () => compareVersions(frame) })
   }
-  const marking = { label: 'Mark this frame', hint: 'to compare it with one that you open next', onSelect: mark }
-  return <MenuContent {...words} groups={[{ items: others }, { items: [marking] }]} />
+  const marking = { label: 'Mark this frame', onSelect: mark }
+  return [{ items: others }, { items: [marking] }]
 }

@@ -1,9 +1,11 @@
 /**
  * The address of a page: API in the path; version, ready-made values, side, selection, open compressed rows (`open=PATH`) and formats chosen
  * by hand (`as=PATH~FORMAT`) in the query, both with `response~` before a path in the response; edited bytes in the fragment.
+ * `tab=both`, `tree=every|compact` and `view=fields` say how the pane shows the frames.
  */
 import { getApi, SIDES, visibleText, type Side } from '../../../codec/index.ts'
 import { defaultVersion } from '../route-of.ts'
+import type { ViewChoice } from '../pane/pane-view.ts'
 import { decodeFragment, encodeFragment, type EditedSides } from '../../document/link-fragment.ts'
 
 /** What a link shows. Only edited sides have bytes. */
@@ -16,6 +18,7 @@ export interface LinkState extends EditedSides {
   readonly filling?: 'example'
   /** The path of the selected node. */
   readonly at?: string
+  readonly view?: ViewChoice
   /** The compressed rows whose content is open. */
   readonly open?: readonly NodeAddress[]
   /** Formats that were chosen for nested bytes. */
@@ -66,12 +69,26 @@ function formatOf(text: string): ChosenFormat[] {
   return at <= 0 ? [] : [{ ...addressOf(text.slice(0, at)), format: text.slice(at + 1) }]
 }
 
+/** What a query says about the pane. */
+export function decodeView(query: URLSearchParams): ViewChoice {
+  const tree = query.get('tree')
+  return {
+    ...(query.get('tab') === 'both' && { isBoth: true }),
+    ...((tree === 'every' || tree === 'compact') && { isEveryField: tree === 'every' }),
+    ...(query.get('view') === 'fields' && { showsFields: true }),
+  }
+}
+
 /** Writes what a link shows as query and fragment, which has at most `limit` bytes. */
 export function encodeLink(state: LinkState, limit?: number): LinkParts {
   let search = `?v=${String(state.version)}`
   if (state.filling !== undefined) search += `&values=${state.filling}`
   if (state.side !== undefined) search += `&side=${state.side}`
   if (state.at !== undefined) search += `&at=${queryText(state.at)}`
+  const { isBoth, isEveryField, showsFields } = state.view ?? {}
+  if (isBoth) search += '&tab=both'
+  if (isEveryField !== undefined) search += `&tree=${isEveryField ? 'every' : 'compact'}`
+  if (showsFields) search += '&view=fields'
   for (const { side, path } of state.open ?? []) search += `&open=${queryText(addressText(side, path))}`
   for (const { side, path, format } of state.formats ?? [])
     search += `&as=${queryText(`${addressText(side, path)}~${format}`)}`

@@ -1,7 +1,7 @@
-/** The Send button of a request, with Ctrl+Enter. Without a broker it shows the command to run. */
+/** The Send button of a request, with Ctrl+Enter. Without a broker there is only the key, and an item in the pane's menu. */
 import { useEffect, useEffectEvent } from 'react'
-import { useBroker } from '../../document/broker-store.ts'
-import { useShownBytes } from '../../document/shown-bytes.ts'
+import { brokerStore, useBroker } from '../../document/broker-store.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
 import { Button } from '../../ui/button.tsx'
 import { say } from '../../ui/messages.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
@@ -11,11 +11,19 @@ import './send.css'
 /** Forms and the paste box have their own use for the key, and it must not send by habit there. */
 const OTHER_FIELDS = 'form *, :is(input, textarea):not([data-editor])'
 
-export function SendButton({ onSend }: { readonly onSend: () => void }) {
-  const { document: request } = useShownBytes()
+/** Without a broker it shows the command to run. */
+export const sendOrExplain = (onSend: () => void): void =>
+  brokerStore.getState().isEnabled ? onSend() : viewStore.getState().openDialog('send')
+
+interface SendButtonProps {
+  readonly request: ByteDocument
+  readonly onSend: () => void
+}
+
+export function SendButton({ request, onSend }: SendButtonProps) {
   const isEnabled = useBroker((broker) => broker.isEnabled)
   const isPending = useBroker(({ attempts }) => attempts.has(request) && !attempts.get(request)?.result)
-  const press = isEnabled ? onSend : () => viewStore.getState().openDialog('send')
+  const press = (): void => sendOrExplain(onSend)
 
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     const { key, ctrlKey, metaKey, target } = event
@@ -26,8 +34,6 @@ export function SendButton({ onSend }: { readonly onSend: () => void }) {
     // A value's editor gets the key first, to accept what was typed.
     if (isInvalid || !target.matches('[data-editor]')) event.stopPropagation()
     if (isInvalid) say('Not sent: this value does not fit its field')
-    // Behind the Response tab of a conversation, neither the request nor a failure would be seen.
-    else if (document.querySelector('.broker-bar')?.clientHeight === 0) say('Not sent: show the request first')
     else if (!event.repeat) setTimeout(press)
   })
   useEffect(() => {
@@ -36,13 +42,13 @@ export function SendButton({ onSend }: { readonly onSend: () => void }) {
     return () => document.removeEventListener('keydown', listener, true)
   }, [])
 
+  if (!isEnabled) return null
   return (
     <Button
       className="send-button"
-      look={isEnabled ? 'solid' : 'line'}
+      look="solid"
       title="Send to a broker (Ctrl+Enter)"
       aria-keyshortcuts="Control+Enter"
-      aria-haspopup={isEnabled ? undefined : 'dialog'}
       aria-disabled={isPending}
       // A double click would produce a record twice.
       onClick={(event) => event.detail < 2 && press()}

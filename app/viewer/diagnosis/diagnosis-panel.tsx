@@ -1,146 +1,108 @@
-/** What is wrong with bytes: where a read breaks, where the mistake is, and the explanations that fit, each with its fix. */
-import { useId, useRef, useState, type ReactNode } from 'react'
-import {
-  formatProblem,
-  formatRemark,
-  formatRootCause,
-  isBroken,
-  isValueProblem,
-  specWords,
-  type FrameSpec,
-  type Layout,
-} from '../../../codec/index.ts'
+/** Details of a verdict: where decoding fails, where the mistake is, and the explanations that fit, each with its fix. */
+import { formatProblem, formatRemark, type Layout } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { useShownBytes } from '../../document/shown-bytes.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
 import { KipText } from '../../text/kip-text.tsx'
-import { Button } from '../../ui/button.tsx'
-import { say } from '../../ui/messages.ts'
-import { NARROW } from '../../ui/use-media.ts'
-import { offsetText } from './fix-preview.tsx'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { useFocusAfter } from '../../ui/use-focus-after.ts'
 import type { ToldDiagnosis } from '../../workers/paste-types.ts'
-import { afterFix, ExplanationItem } from './explanation-item.tsx'
-import type { DiagnosisState } from './use-diagnosis.ts'
+import { ExplanationItem } from './explanation-item.tsx'
+import { offsetText } from './fix-preview.tsx'
+import type { JudgedFrame } from './use-verdicts.ts'
+import { applyFix } from './verdict-slot.tsx'
+import { findPath, listProblems, type NextStep, type Verdict } from './verdict.ts'
 import './diagnosis-panel.css'
 
-/** What an explanation or its fix makes of the bytes. */
-export interface NextStep {
-  readonly bytes: Uint8Array
-  readonly spec: FrameSpec
-}
+const MAX_INNER_PROBLEMS = 10
 
 interface BytePlace {
   readonly offset: number
   readonly path: string
 }
 
-interface DiagnosisPanelProps extends DiagnosisState {
-  readonly layout: Layout
-  readonly onStep: (next: NextStep) => void
-  /** What else there is to say, below the explanations. */
-  readonly children?: ReactNode
+interface DiagnosisPanelProps {
+  readonly frame: JudgedFrame
+  readonly onClose: () => void
 }
 
-/** The root cause with its fix; it opens to the places, the explanations and their fixes. */
-export function DiagnosisPanel({ layout, diagnosis, failure, onStep, children }: DiagnosisPanelProps) {
-  const { document } = useShownBytes()
-  const title = useRef<HTMLHeadingElement>(null)
-  const [wanted, setWanted] = useState(false)
-  const id = useId()
-  if (failure !== null) return <p className="bad-news">The diagnosis failed: {failure}</p>
-  const bad = isBroken(diagnosis?.severity)
-  // What is open stays so while changed bytes are diagnosed.
-  const hasMore = children !== undefined || (diagnosis === null ? wanted : hasFindings(diagnosis))
-  const open = wanted && hasMore
-  const best = diagnosis?.explanations[0]
-  const fixable = best?.fix && best.code === diagnosis?.rootCause?.code ? best : undefined
-  /** Shows the bytes again where they are covered. */
-  const uncover = (): void => {
-    // There the opened part covers the bytes.
-    if (!matchMedia(`${NARROW}, (max-height: 499px)`).matches) return
-    setWanted(false)
-    title.current?.focus()
+/** It takes the place of the tree, and gives it back after a fix. */
+export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
+  const { shown, verdict, diagnosis, failure, isPending, isGuess } = frame
+  const state = useDocument(shown.document, (now) => now)
+  const { layout } = state
+  const { fault, fix } = verdict
+  const said = [fault?.cause ?? verdict.note ?? verdict.title, fault?.fix].filter(Boolean).join(' ')
+  const inner = listProblems(state).filter((problem) => !layout.problems.includes(problem))
+  useFocusAfter('.verdict p')
+  const step = (next: NonNullable<Verdict['fix']>): void => {
+    applyFix(frame, next)
+    onClose()
   }
-  const step = (next: NextStep): void => {
-    onStep(next)
-    say(next.bytes === layout.bytes ? `Decoded as ${specWords(next.spec)}.` : 'Fix applied. Undo restores the bytes.')
-    title.current?.focus()
-    uncover()
-  }
-  const goTo = ({ offset, path }: BytePlace): void => {
-    const named = path === '' ? -1 : layout.row(path)
-    const row = named >= 0 ? named : layout.at(Math.min(offset, layout.bytes.length - 1))
-    if (row >= 0) selectionStore.getState().select(document.id, layout.path(row), 'readout')
-    uncover()
-  }
+  const select = (path: string): void => selectionStore.getState().select(shown.document.id, path, 'readout')
   return (
     <section
-      className={`diagnosis ${bad ? 'is-bad' : ''} ${open ? 'is-open' : ''}`}
+      className="diagnosis"
       aria-label="Diagnosis"
-      aria-busy={diagnosis === null}
+      aria-busy={isPending}
+      tabIndex={0}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return
+        event.preventDefault()
+        onClose()
+      }}
     >
       <div className="diagnosis-line">
-        {/* It stays in the page while the bytes change, and so does the focus that is on it. */}
-        <h3
-          ref={title}
-          tabIndex={-1}
-          className={open || !hasMore ? 'is-whole' : undefined}
-          onClick={() => setWanted(hasMore)}
-        >
-          {diagnosis ? <KipText text={headline(diagnosis, layout)} /> : 'Diagnosing…'}
+        <h3>
+          <KipText text={said} />
         </h3>
-        {diagnosis && !bad && !fixable && <Verdict diagnosis={diagnosis} layout={layout} />}
-        <div className="diagnosis-actions">
-          {fixable && !open && (
-            <Button look="solid" onClick={() => step(afterFix(layout.bytes, fixable))}>
-              Apply fix
-            </Button>
-          )}
-          {hasMore && (
-            <Button look="line" aria-expanded={open} aria-controls={id} onClick={() => setWanted(!open)}>
-              {open ? 'Close' : children !== undefined && !bad ? 'Alternatives' : 'Details'}
-            </Button>
-          )}
-        </div>
+        <IconButton icon="close" label="Close the details" onClick={onClose} />
       </div>
-      <div id={id} className="diagnosis-more" hidden={!open}>
-        {diagnosis && open && (
-          <>
-            {bad && <Verdict diagnosis={diagnosis} layout={layout} />}
-            <Findings diagnosis={diagnosis} layout={layout} onStep={step} onPlace={goTo} />
-          </>
-        )}
-        {open && children}
-      </div>
+      {fix && (
+        <Button look="solid" className="diagnosis-fix" onClick={() => step(fix)}>
+          Apply fix
+        </Button>
+      )}
+      {failure !== null && <p className="bad-news">The diagnosis failed: {failure}</p>}
+      {isPending && <p className="diagnosis-verdict">Diagnosing…</p>}
+      {diagnosis && (
+        <>
+          <Progress diagnosis={diagnosis} layout={layout} />
+          <Findings
+            {...{ diagnosis, layout, said }}
+            onStep={step}
+            onPlace={({ path, offset }) => select(findPath(layout, path, offset))}
+          />
+        </>
+      )}
+      {inner.length > 0 && <h4>In the decompressed bytes</h4>}
+      {inner.slice(0, MAX_INNER_PROBLEMS).map((problem, i) => (
+        <p key={i} className="diagnosis-remark">
+          <button type="button" className="diagnosis-problem" onClick={() => select(problem.path)}>
+            {formatProblem(problem)}
+          </button>
+        </p>
+      ))}
+      {(isGuess === true || verdict.level === 'error') && frame.alternatives}
     </section>
   )
 }
 
-const hasFindings = ({ problems, remarks, explanations, rootCause }: ToldDiagnosis): boolean =>
-  problems.length + remarks.length + explanations.length > 0 || rootCause !== undefined
-
-/** The root cause, else a warning, or a sentence that there is no problem. */
-function headline({ rootCause, explanations, remarks, severity, spec, sure }: ToldDiagnosis, layout: Layout): string {
-  if (rootCause) return formatRootCause(rootCause, explanations[0])
-  if (isBroken(severity)) return 'The bytes do not decode, and no fix was found.'
-  if (!sure) return `Could be ${specWords(spec)}.`
-  const warning = layout.problems.find((problem) => problem.severity === 'warning' && !isValueProblem(problem))
-  const remark = remarks.find((one) => one.severity === 'warning')
-  return warning ? formatProblem(warning) : remark ? formatRemark(remark) : `${specWords(spec)}: no problems.`
-}
-
-interface FindingsProps extends Pick<DiagnosisPanelProps, 'layout' | 'onStep'> {
+interface FindingsProps {
   readonly diagnosis: ToldDiagnosis
+  readonly layout: Layout
+  /** The sentences above, which are not repeated. */
+  readonly said: string
+  readonly onStep: (next: NextStep) => void
   readonly onPlace: (place: BytePlace) => void
 }
 
 /** Places, remarks and explanations. */
-function Findings({ diagnosis, layout, onStep, onPlace }: FindingsProps) {
+function Findings({ diagnosis, layout, said, onStep, onPlace }: FindingsProps) {
   const { remarks, explanations, problems, consequences = [] } = diagnosis
-  const said = headline(diagnosis, layout)
   const independent = problems
     .filter((_, i) => !consequences.includes(i))
     .map(formatProblem)
-    .filter((sentence) => !said.endsWith(sentence))
+    .filter((sentence) => !said.includes(sentence))
   return (
     <>
       <Places diagnosis={diagnosis} onPlace={onPlace} />
@@ -162,7 +124,7 @@ function Findings({ diagnosis, layout, onStep, onPlace }: FindingsProps) {
       {remarks.map((remark) => (
         <p key={`${remark.code} ${String(remark.offset)}`} className="diagnosis-remark">
           <Place place={remark} onPlace={onPlace} />
-          {formatRemark(remark)}
+          {formatRemark(remark) !== said && formatRemark(remark)}
         </p>
       ))}
       {explanations.length > 0 && (
@@ -186,7 +148,13 @@ function Findings({ diagnosis, layout, onStep, onPlace }: FindingsProps) {
 }
 
 /** How far the bytes decode. */
-function Verdict({ diagnosis: { breaksAt, severity, foreign }, layout }: { diagnosis: ToldDiagnosis; layout: Layout }) {
+function Progress({
+  diagnosis: { breaksAt, severity, foreign },
+  layout,
+}: {
+  diagnosis: ToldDiagnosis
+  layout: Layout
+}) {
   const total = layout.bytes.length.toLocaleString('en')
   if (foreign) return <p className="diagnosis-verdict">Not Kafka</p>
   if (breaksAt?.offset === 0) return <p className="diagnosis-verdict">Nothing decodes</p>

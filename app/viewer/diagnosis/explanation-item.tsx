@@ -4,12 +4,11 @@ import {
   explanationTitle,
   formatExplanation,
   specWords,
-  spliced,
   type Explanation,
   type Layout,
 } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
-import type { NextStep } from './diagnosis-panel.tsx'
+import { afterFix, type NextStep } from './verdict.ts'
 import { FixPreview } from './fix-preview.tsx'
 
 interface ExplanationItemProps {
@@ -19,11 +18,6 @@ interface ExplanationItemProps {
   readonly said: string | undefined
   readonly onStep: (next: NextStep) => void
 }
-
-export const afterFix = (bytes: Uint8Array, explanation: Explanation): NextStep => ({
-  bytes: spliced(bytes, explanation.fix ? [explanation.fix] : []),
-  spec: bareSpec(explanation.fixedSpec ?? explanation),
-})
 
 export function ExplanationItem({ explanation, layout, said, onStep }: ExplanationItemProps) {
   const { fix, asIs, problems } = explanation

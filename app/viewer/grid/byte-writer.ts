@@ -30,6 +30,9 @@ interface WriterState {
 
 let runs = 0
 
+/** For bytes in which a length or checksum was typed over: the same bytes with the right ones. Apply fix uses them. */
+export const repairedBytes = new WeakMap<Uint8Array, Uint8Array>()
+
 export class ByteWriter {
   readonly store = createStore<WriterState>(() => ({ writing: null, mended: null }))
   /** Called when something else has changed the bytes, such as an undo; with the caret's place in them, if it is known. */
@@ -76,6 +79,7 @@ export class ByteWriter {
     const { base, change, around, run } = next
     const written = writeBytes(base, change, around)
     const mended = writeBytes(this.#sound ?? base, change, 'mend').bytes
+    if (!sameBytes(mended, written.bytes)) repairedBytes.set(written.bytes, mended)
     const path = base.at(change.start)
     // First, so that the document's new bytes are known to be these.
     this.store.setState({

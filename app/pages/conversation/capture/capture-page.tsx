@@ -22,7 +22,7 @@ import { FileHead } from './file-head.tsx'
 import { FILTER_FIELD } from './filter-field.tsx'
 import { Overview } from './overview/overview.tsx'
 import { RecordsTab } from './records-tab.tsx'
-import { Tabs } from './tabs.tsx'
+import { Tabs } from '../../../ui/tabs.tsx'
 import { LiveHead } from '../live/live-head.tsx'
 import { NoTap } from '../live/no-tap.tsx'
 import './capture-page.css'
@@ -121,6 +121,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
               {state.tap ? <LiveHead state={state} tap={state.tap} /> : <FileHead state={state} />}
               <div className="capture-bar">
                 <Tabs
+                  className="capture-tabs"
                   label="Views"
                   panel="capture-panel"
                   value={tab}

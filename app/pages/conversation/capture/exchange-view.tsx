@@ -1,14 +1,11 @@
 /** The selected exchange: who asked whom, and the frames with their bytes and fields. */
-import { numberText } from '../../../ui/number-text.ts'
-import { Fragment, useLayoutEffect, useMemo, useState } from 'react'
+import { useCallback, useLayoutEffect, useMemo, useState } from 'react'
 import {
   API,
   filterForRow,
   findField,
   narrowFilter,
   formatDuration,
-  isBroken,
-  isValueProblem,
   OUTCOME_LABELS,
   specWords,
   visibleText,
@@ -23,19 +20,12 @@ import {
 import { isWhole, openExchange } from '../../../shell/open-exchange.ts'
 import { usePageCommands } from '../../../shell/page-commands.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
-import { Splitter } from '../../../ui/splitter.tsx'
-import { useView, viewStore } from '../../../ui/view-store.ts'
-import { DiagnosisPanel } from '../../../viewer/diagnosis/diagnosis-panel.tsx'
-import { useDiagnosis } from '../../../viewer/diagnosis/use-diagnosis.ts'
-import { ReadoutSlot } from '../../../viewer/readout-slot.tsx'
 import { revealRecord } from '../../../viewer/values/reveal-record.ts'
 import type { ReadExchange } from '../../../workers/conversation/types.ts'
-import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { documentOf } from '../frame-documents.ts'
-import { PastedFrame } from '../pasted-frame.tsx'
-import { ShareFrames } from '../share-frames.tsx'
+import { FramesPane } from '../frames-pane.tsx'
 
-const closeDialog = (): void => viewStore.getState().openDialog(null)
+const SPLIT = { name: 'exchange-sides', label: 'Width of the request' }
 
 interface ExchangeViewProps {
   readonly exchange: ReadExchange
@@ -78,9 +68,9 @@ export function ExchangeView({ exchange, onBack }: ExchangeViewProps) {
   }, [conversation, frames, topicNames])
   const field = useConversationState((open) => open.field)
   const start = useMemo(() => findStart(exchange, field), [exchange, field])
-  const [choice, setChoice] = useState<{ readonly start: typeof start; readonly side: string }>()
-  const side = (choice?.start === start ? choice?.side : start?.side) ?? 'response'
-  const isSharing = useView((view) => view.dialog === 'share')
+  const [choice, setChoice] = useState<{ readonly start: typeof start; readonly index: number }>()
+  const current = choice && choice.start === start ? choice.index : start?.side === 'request' ? 0 : frames.length - 1
+  const onCurrent = useCallback((index: number) => setChoice({ start, index }), [start])
   useLayoutEffect(() => {
     selectionStore.getState().clear()
     if (start?.record) void revealRecord(start.document, start.record)
@@ -97,31 +87,7 @@ export function ExchangeView({ exchange, onBack }: ExchangeViewProps) {
   return (
     <ShownBytesProvider value={first}>
       <ExchangeHead exchange={exchange} shown={shown} onBack={onBack} />
-      {shown.length === 2 && (
-        <div className="exchange-sides" role="group" aria-label="Side">
-          {(['request', 'response'] as const).map((name, i) => (
-            <button
-              key={name}
-              type="button"
-              aria-pressed={side === name}
-              onClick={() => setChoice({ start, side: name })}
-            >
-              {name === 'request' ? 'Request' : 'Response'} <b>{numberText(frames[i]!.bytes.length)}</b>
-            </button>
-          ))}
-        </div>
-      )}
-      <div className={`exchange-frames ${shown.length === 2 ? `has-both shows-${side}` : ''}`}>
-        {shown.map((one, i) => (
-          <Fragment key={one.document.id}>
-            {i > 0 && <Splitter name="exchange-sides" label="Width of the request" orientation="vertical" />}
-            <ListedFrame shown={one} frame={frames[i]!} partner={shown[1 - i]} />
-          </Fragment>
-        ))}
-      </div>
-      <ReadoutSlot shown={shown} />
-
-      {isSharing && <ShareFrames shown={shown} onClose={closeDialog} />}
+      <FramesPane {...{ frames, shown, current, onCurrent }} split={SPLIT} isListed />
     </ShownBytesProvider>
   )
 }
@@ -184,34 +150,5 @@ export function ExchangeNotes({ row }: Pick<ReadExchange, 'row'>) {
       ))}
       {row.told.length > 0 && <li className="is-told">{visibleText(row.told.join(' · '))}</li>}
     </ul>
-  )
-}
-
-interface ListedFrameProps {
-  readonly shown: ShownBytes
-  readonly frame: FoundFrame
-  readonly partner: ShownBytes | undefined
-}
-
-/** A frame, and what is wrong with it if anything is. */
-function ListedFrame({ shown, frame, partner }: ListedFrameProps) {
-  const { document } = shown
-  const { spec, layout, bytes } = useDocument(document, (state) => state)
-  const isSuspect = isBroken(frame.worst) || !layout.problems.every(isValueProblem)
-  const state = useDiagnosis(isSuspect ? bytes : null, spec)
-  const notes = isSuspect ? (
-    <ShownBytesProvider value={shown}>
-      <DiagnosisPanel layout={layout} {...state} onStep={(next) => document.replace(next)} />
-    </ShownBytesProvider>
-  ) : undefined
-  return (
-    <PastedFrame
-      frame={frame}
-      shown={shown}
-      isGuess={!frame.sure}
-      notes={notes}
-      isListed
-      {...(partner && { partner })}
-    />
   )
 }

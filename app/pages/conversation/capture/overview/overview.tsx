@@ -7,7 +7,7 @@ import { sampleCalled } from '../../../../shell/conversation/samples.ts'
 import { COMPARE_HREF } from '../../../../shell/router.ts'
 import type { Overview as OverviewData } from '../../../../workers/conversation/types.ts'
 import { Nothing, type TabProps } from '../conversation-list.tsx'
-import { Tabs } from '../tabs.tsx'
+import { Tabs } from '../../../../ui/tabs.tsx'
 import { Findings } from './findings.tsx'
 import { GroupTable, TrafficTable } from './tables.tsx'
 import { Timeline } from './timeline.tsx'
@@ -68,7 +68,14 @@ function Breakdown({
   const table = tables.find(({ title }) => title === tab.id)
   return (
     <section>
-      <Tabs label="Traffic by" panel="overview-table" tabs={tabs} value={tab.id} onChange={choose} />
+      <Tabs
+        className="capture-tabs"
+        label="Traffic by"
+        panel="overview-table"
+        tabs={tabs}
+        value={tab.id}
+        onChange={choose}
+      />
       <div id="overview-table" className="overview-table" role="tabpanel" aria-label={tab.title}>
         {table && <TrafficTable {...table} />}
         {tab.id === 'Group' && <GroupTable groups={overview.groups} scale={overview.timeline?.scale} onShow={onShow} />}

@@ -1,9 +1,8 @@
 /** Whether a pane's grid shows the bytes on the wire, or those of a decompressed batch. */
 import { useEffect, useState } from 'react'
-import type { DocumentState } from '../document/byte-document.ts'
+import type { ByteDocument, DocumentState } from '../document/byte-document.ts'
 import { selectionStore, useSelection } from '../document/selection.ts'
-import { useDocument, useShownBytes, type ShownBytes } from '../document/shown-bytes.ts'
-import { Segmented } from '../ui/segmented.tsx'
+import { useDocument, type ShownBytes } from '../document/shown-bytes.ts'
 
 /** The path of the compressed row whose content is shown; undefined for the wire. */
 type Content = string | undefined
@@ -31,32 +30,9 @@ export function useGridContent({ document, counterpart }: ShownBytes): [Content,
   return [isOpen ? content : undefined, setContent]
 }
 
-interface GridContentSwitchProps {
-  readonly content: Content
-  readonly onChange: (content: Content) => void
-}
-
-/** Nothing unless a batch is open. */
-export function GridContentSwitch({ content, onChange }: GridContentSwitchProps) {
-  const { document } = useShownBytes()
-  const opened = useDocument(document, (state) => state.opened)
-  const [first] = opened
-  if (!first) return null
-  const origin = first.layout?.origin
-  const isPlain = origin?.layout.shape(origin.row).type === 'uncompressed'
-  const findNearest = (): Content => {
-    const selected = selectionStore.getState().selected?.path ?? ''
-    return (opened.find(({ layout }) => layout && selected.startsWith(layout.path(0))) ?? first).path
-  }
-  return (
-    <Segmented
-      label="Bytes in the grid"
-      options={[
-        { value: 'wire', label: 'Wire' },
-        { value: 'content', label: isPlain ? 'Records' : 'Decompressed' },
-      ]}
-      value={content === undefined ? 'wire' : 'content'}
-      onChange={(value) => onChange(value === 'wire' ? undefined : findNearest())}
-    />
-  )
+/** The open batch that has the selection, or else the first. */
+export function findNearestContent({ store }: ByteDocument): Content {
+  const { opened } = store.getState()
+  const selected = selectionStore.getState().selected?.path ?? ''
+  return (opened.find(({ layout }) => layout && selected.startsWith(layout.path(0))) ?? opened[0])?.path
 }

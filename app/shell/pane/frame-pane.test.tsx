@@ -1,20 +1,20 @@
 import { renderToString } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { getApi, listApis, smallestFrame } from '../../codec/index.ts'
-import { createByteDocument } from '../document/byte-document.ts'
-import { ShownBytesProvider } from '../document/shown-bytes.ts'
+import { getApi, listApis, smallestFrame } from '../../../codec/index.ts'
+import { createByteDocument } from '../../document/byte-document.ts'
+import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { FramePane } from './frame-pane.tsx'
+import { PaneView } from './pane-view.ts'
 
 function htmlOf(name: string, side: 'request' | 'response'): string {
   const api = getApi(name)!
   const version = api.versions.hi
   const spec = { format: 'size+header+body', side, apiKey: api.apiKey, version } as const
   const document = createByteDocument({ id: side, bytes: smallestFrame(api, side, version), spec })
-  return renderToString(
-    <ShownBytesProvider value={{ document, title: side }}>
-      <FramePane headId="head" head={<h2 id="head">{side}</h2>} label="Bytes" />
-    </ShownBytesProvider>,
-  )
+  const frames = [{ shown: { document, title: side }, name: side }]
+  const view = new PaneView([document])
+  const Pane = () => <FramePane frames={useVerdicts(frames)} view={view} />
+  return renderToString(<Pane />)
 }
 
 describe('the first HTML of a frame pane', () => {

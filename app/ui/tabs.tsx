@@ -1,17 +1,27 @@
 /** A row of tabs: one tab stop, in which arrow keys choose. */
 import type { KeyboardEvent } from 'react'
-import { numberText } from '../../../ui/number-text.ts'
+import { numberText } from './number-text.ts'
+import { Icon } from './icons.tsx'
+
+interface Tab<Id extends string> {
+  readonly id: Id
+  readonly title: string
+  readonly count?: number | undefined
+  /** Says that something is wrong behind the tab. */
+  readonly mark?: 'warning' | 'error' | undefined
+}
 
 interface TabsProps<Id extends string> {
+  readonly className: string
   readonly label: string
   /** The id of the element with the role `tabpanel`. */
   readonly panel: string
-  readonly tabs: readonly { readonly id: Id; readonly title: string; readonly count?: number | undefined }[]
+  readonly tabs: readonly Tab<Id>[]
   readonly value: Id
   readonly onChange: (id: Id) => void
 }
 
-export function Tabs<Id extends string>({ label, panel, tabs, value, onChange }: TabsProps<Id>) {
+export function Tabs<Id extends string>({ className, label, panel, tabs, value, onChange }: TabsProps<Id>) {
   const onKeyDown = (event: KeyboardEvent): void => {
     const at = tabs.findIndex(({ id }) => id === value)
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key]
@@ -22,18 +32,21 @@ export function Tabs<Id extends string>({ label, panel, tabs, value, onChange }:
     onChange(tabs[next]!.id)
   }
   return (
-    <div className="capture-tabs" role="tablist" aria-label={label} onKeyDown={onKeyDown}>
-      {tabs.map(({ id, title, count }) => (
+    <div className={className} role="tablist" aria-label={label} onKeyDown={onKeyDown}>
+      {tabs.map(({ id, title, count, mark }) => (
         <button
           key={id}
           type="button"
           role="tab"
           aria-selected={id === value}
+          aria-description={mark && (mark === 'error' ? 'Malformed' : 'Has a warning')}
+          data-mark={mark}
           aria-controls={panel}
           tabIndex={id === value ? 0 : -1}
           onClick={() => onChange(id)}
         >
-          {title} {count !== undefined && <b>{numberText(count)}</b>}
+          <span data-text={title}>{title}</span> {count !== undefined && <b>{numberText(count)}</b>}
+          {mark && <Icon name={mark} size={12} />}
         </button>
       ))}
     </div>

@@ -1,0 +1,146 @@
+/** A pasted or captured frame and its partner in the frame pane, with the inspector and the Share dialog. */
+import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import { formatForeign, isBroken, isFramed, specTitle, type Layout } from '../../../codec/index.ts'
+import { brokerStore } from '../../document/broker-store.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
+import { isWhole, openExchange, openSentExchange } from '../../shell/open-exchange.ts'
+import { sendRequest } from '../../shell/send/broker-client.ts'
+import { Button } from '../../ui/button.tsx'
+import type { MenuItem } from '../../ui/menu-content.tsx'
+import { numberText } from '../../ui/number-text.ts'
+import { useView, viewStore } from '../../ui/view-store.ts'
+import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import { FramePane, type FramePaneProps } from '../../shell/pane/frame-pane.tsx'
+import { PaneView } from '../../shell/pane/pane-view.ts'
+import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
+import type { FoundFrame } from '../../workers/paste-types.ts'
+import { LeftOut, Others } from './other-candidates.tsx'
+import { ShareFrames } from './share-frames.tsx'
+
+/** A change of the pasted text by up to so many bytes is typing, which leaves tab and tree as they are. */
+const MAX_TYPED_BYTES = 16
+/** The window's width from which a capture has room for two frames beside its list. */
+const MIN_WIDTH_BESIDE_LIST = 1840
+
+const openDialog = (name: 'share' | null): void => viewStore.getState().openDialog(name)
+
+interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' | 'split'> {
+  /** One or two, the request first. */
+  readonly frames: readonly FoundFrame[]
+  readonly shown: readonly ShownBytes[]
+  /** Whether they are of a capture, whose page has its own button that opens them in the editor. */
+  readonly isListed?: boolean
+  /** Puts the inspector in its place. */
+  readonly placeInspector?: (inspector: ReactNode) => ReactNode
+}
+
+export function FramesPane({ frames, shown, isListed = false, placeInspector, ...pane }: FramesPaneProps) {
+  const first = usePaneFrame(frames[0]!, shown[0]!, shown[1], isListed)
+  const second = usePaneFrame(frames.at(-1)!, shown.at(-1)!, shown[0], isListed)
+  const judged = useVerdicts(frames.length > 1 ? [first, second] : [first])
+  const view = useFittedView(shown, isListed)
+  const isSharing = useView(({ dialog }) => dialog === 'share')
+  const current = judged[pane.current ?? 0] ?? judged[0]!
+  const inspected = useMemo(
+    () => [current, ...judged.filter((one) => one !== current)].map((one) => one.shown),
+    [current, judged],
+  )
+  const { document } = current.shown
+  const canOpen = useDocument(document, isWhole) && !isListed
+  const open = (): void => {
+    const state = document.store.getState()
+    if (isWhole(state)) openExchange(state, current.partner?.store.getState())
+  }
+  const usePageItems = (isPhone: boolean): MenuItem[] => [
+    ...(isPhone && canOpen ? [{ label: 'Open in editor', onSelect: open }] : []),
+    { label: 'Share…', movesFocus: true, onSelect: () => openDialog('share') },
+  ]
+  const request = shown[0]!.document
+  const canSend = first.name === 'Request' && first.foreign === undefined
+  const inspector = <ReadoutSlot shown={inspected} />
+  return (
+    <>
+      <FramePane
+        {...pane}
+        {...{ view, usePageItems }}
+        frames={judged}
+        showsText={isListed ? undefined : true}
+        send={canSend ? { request, onSend: () => void send(request, frames[0]!) } : undefined}
+        tools={canOpen && <Button onClick={open}>Open in editor</Button>}
+      />
+      {placeInspector ? placeInspector(inspector) : inspector}
+      {isSharing && <ShareFrames shown={shown} onClose={() => openDialog(null)} />}
+    </>
+  )
+}
+
+async function send(request: ByteDocument, frame: FoundFrame): Promise<void> {
+  if (!(await sendRequest(request, frame.holes.length + frame.leftOut.length > 0 ? frame.bytes : undefined))) return
+  const attempt = brokerStore.getState().attempts.get(request)
+  // Unless the user has moved on. The pasted or captured response stays as it was.
+  if (attempt && document.getElementById(`head-${request.id}`)) openSentExchange(request.store.getState(), attempt)
+}
+
+/** Fits tab and tree to each exchange that is opened. */
+function useFittedView(shown: readonly ShownBytes[], isListed: boolean): PaneView {
+  const documents = useMemo(() => shown.map(({ document }) => document), [shown])
+  const [view] = useState(() => new PaneView(documents, {}, isListed ? MIN_WIDTH_BESIDE_LIST : undefined))
+  const last = useRef(documents)
+  useLayoutEffect(() => {
+    const before = last.current
+    last.current = documents
+    const isSimilar = ({ original }: ByteDocument, index: number): boolean =>
+      Math.abs(original.bytes.length - (before[index]?.original.bytes.length ?? Infinity)) <=
+      (isListed ? 0 : MAX_TYPED_BYTES)
+    if (documents.length !== before.length || !documents.every(isSimilar)) view.load(documents)
+  }, [view, documents, isListed])
+  return view
+}
+
+function usePaneFrame(
+  frame: FoundFrame,
+  shown: ShownBytes,
+  other: ShownBytes | undefined,
+  isListed: boolean,
+): PaneFrame {
+  const spec = useDocument(shown.document, (state) => state.spec)
+  const partner = other?.document
+  return useMemo((): PaneFrame => {
+    const isAsFound = spec === frame.spec
+    // A value alone is no frame, and the notes below it name its problems.
+    const isValue = spec.format === 'reading:record-value'
+    return {
+      shown,
+      partner,
+      name: isFramed(spec) ? (spec.side === 'response' ? 'Response' : 'Request') : 'Bytes',
+      heading: <Heading />,
+      notes: frame.leftOut.length > 0 && <LeftOut paths={frame.leftOut} />,
+      diagnoses: !isValue && (!isListed || isBroken(frame.worst)) ? 'always' : undefined,
+      expectedCorrelationId: frame.expectedCorrelationId,
+      isGuess: !frame.sure && isAsFound && !isValue,
+      foreign: isAsFound && frame.foreign ? formatForeign(frame.foreign) : undefined,
+      alternatives: frame.candidates.length > 0 ? <Others frame={frame} /> : undefined,
+    }
+  }, [frame, shown, partner, spec, isListed])
+}
+
+/** What the frame is, and how much of it decodes. */
+function Heading() {
+  const { bytes, layout, spec } = useDocument(useShownBytes().document, (state) => state)
+  const lost = layout.problems.length === 0 ? 0 : countUndecoded(layout)
+  const size = `${numberText(bytes.length)} bytes`
+  return (
+    <>
+      <code className="pane-message">{specTitle(spec)}</code>
+      <span className="pane-size">{lost > 0 ? `${numberText(bytes.length - lost)} of ${size} decoded` : size}</span>
+    </>
+  )
+}
+
+function countUndecoded(layout: Layout): number {
+  let lost = 0
+  for (let row = 0; row < layout.rowCount; row++)
+    if (layout.shape(row).role === 'undecoded') lost += layout.end(row) - layout.start(row)
+  return lost
+}

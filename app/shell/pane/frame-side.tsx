@@ -1,0 +1,131 @@
+/** One frame of a pane: its grid and its tree, or the Fields view. Details and the schema take the place of the tree. */
+import { memo, Suspense, useImperativeHandle, useMemo, useRef, type ReactNode, type Ref } from 'react'
+import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+import { lazyPart } from '../../ui/lazy-part.tsx'
+import { Splitter } from '../../ui/splitter.tsx'
+import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import { PaneFields } from '../../viewer/fields/pane-fields.tsx'
+import { findNearestContent, useGridContent } from '../../viewer/grid-content.ts'
+import { ByteGrid, type GridHandle } from '../../viewer/grid/byte-grid.tsx'
+import { ReleaseNote } from '../../viewer/release-note.tsx'
+import { ObjectTree, type TreeHandle } from '../../viewer/tree/object-tree.tsx'
+import { ValueNotes } from '../../viewer/values/value-notes.tsx'
+
+const DiagnosisPanel = lazyPart(
+  async () => (await import('../../viewer/diagnosis/diagnosis-panel.tsx')).DiagnosisPanel,
+  'The diagnosis',
+)
+
+export type Panel = 'details' | 'schema'
+
+/** What the pane's menu does with a frame. */
+export interface SideHandle extends GridHandle, TreeHandle {
+  isDecompressed(): boolean
+  showDecompressed(isShown: boolean): void
+  hasText(): boolean
+}
+
+interface FrameSideProps {
+  readonly frame: JudgedFrame
+  readonly isCurrent: boolean
+  readonly showsBadge: boolean
+  readonly isEveryField: boolean
+  readonly showsFields: boolean
+  readonly showsText: boolean | undefined
+  readonly hasTree: boolean
+  readonly panel: Panel | undefined
+  readonly renderSchema: (onClose: () => void) => ReactNode
+  readonly onClosePanel: () => void
+  readonly onFocus: () => void
+  readonly ref: Ref<SideHandle>
+}
+
+export function FrameSide({ frame, panel, showsFields, hasTree, onClosePanel, ref, ...props }: FrameSideProps) {
+  const { shown, name } = frame
+  const { document } = shown
+  const [content, showContent] = useGridContent(shown)
+  const side = useDocument(document, ({ spec }) => spec.side ?? 'request')
+  const hasContents = useDocument(document, ({ opened }) => opened.length > 0)
+  const element = useRef<HTMLElement>(null)
+  const grid = useRef<GridHandle>(null)
+  const tree = useRef<TreeHandle>(null)
+  useImperativeHandle(ref, () => ({
+    find: () => grid.current?.find(),
+    goTo: () => grid.current?.goTo(),
+    expandAll: (open) => tree.current?.expandAll(open),
+    isDecompressed: () => content !== undefined,
+    showDecompressed: (isShown) => showContent(isShown ? findNearestContent(document) : undefined),
+    // The style sheet decides it, by the room that there is.
+    hasText: () => (element.current?.querySelector('.ascii')?.clientWidth ?? 0) > 0,
+  }))
+  const headId = `head-${document.id}`
+  const panelContent = panel && (
+    <Suspense fallback={<div className="diagnosis" />}>
+      {panel === 'schema' ? props.renderSchema(onClosePanel) : <DiagnosisPanel frame={frame} onClose={onClosePanel} />}
+    </Suspense>
+  )
+  return (
+    <ShownBytesProvider value={shown}>
+      <section
+        ref={element}
+        className={props.isCurrent ? 'pane is-current' : 'pane'}
+        aria-labelledby={headId}
+        data-side={side}
+        onFocus={props.onFocus}
+      >
+        <header className="pane-head">
+          <h2 id={headId}>{name}</h2>
+          {frame.heading}
+          {props.showsBadge && frame.badge}
+        </header>
+        <div className="parts">
+          {showsFields && !panel ? (
+            <PaneFields />
+          ) : (
+            <div className={hasTree || panel ? 'parts-inside' : 'parts-inside is-grid-only'}>
+              <div className={hasContents ? 'grid-part is-steady' : 'grid-part'}>
+                <div className="grid-box">
+                  <Grid key={content} ref={grid} shown={shown} content={content} showsText={props.showsText} />
+                </div>
+                <Splitter name="grid-height" label="Grid height" orientation="horizontal" />
+              </div>
+              <Splitter name="grid-width" label="Grid width" orientation="vertical" />
+              <div className="tree-part">
+                {panelContent}
+                {hasTree && <Tree ref={tree} isEveryField={props.isEveryField} hidden={panel !== undefined} />}
+              </div>
+            </div>
+          )}
+        </div>
+        {/* Below the bytes, where a note that comes or goes moves nothing. */}
+        {frame.notes}
+        <ReleaseNote />
+        <ValueNotes />
+      </section>
+    </ShownBytesProvider>
+  )
+}
+
+const Tree = memo(ObjectTree)
+
+interface GridProps {
+  readonly shown: ShownBytes
+  /** The path of the compressed row whose content is shown. */
+  readonly content: string | undefined
+  readonly showsText: boolean | undefined
+  readonly ref: Ref<GridHandle>
+}
+
+const Grid = memo(function Grid({ shown, content, showsText, ref }: GridProps) {
+  const inGrid = useMemo(
+    () => (content === undefined ? shown : { ...shown, row: content, cause: undefined }),
+    [shown, content],
+  )
+  const label = `Bytes of ${shown.title.replace(/^(Request|Response)$/, (side) => `the ${side.toLowerCase()}`)}`
+  return (
+    <ShownBytesProvider value={inGrid}>
+      <ByteGrid ref={ref} label={content === undefined ? label : `${label}, decompressed`} showsText={showsText} />
+      {content !== undefined && <p className="grid-caption">Decompressed bytes</p>}
+    </ShownBytesProvider>
+  )
+})

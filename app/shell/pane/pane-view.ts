@@ -1,0 +1,100 @@
+/**
+ * How a pane shows its frames. Tab and tree are chosen when frames are loaded, never during an edit: by the URL, else by
+ * the visitor's last choice, else by the size of the frames.
+ */
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { recall, remember } from '../../ui/local-memory.ts'
+
+/** Frames up to this size open side by side, with a row for every field. */
+const MAX_SMALL_BYTES = 64
+
+export interface PaneViewState {
+  readonly isBoth: boolean
+  readonly isEveryField: boolean
+  /** Whether the Fields view replaces grid and tree. */
+  readonly showsFields: boolean
+  /** Whether the grids have their text column; undefined leaves that to the page. */
+  readonly showsText: boolean | undefined
+}
+
+/** What a URL or the visitor has decided. */
+export type ViewChoice = Partial<Pick<PaneViewState, 'isBoth' | 'isEveryField' | 'showsFields'>>
+
+export const areSmall = (documents: readonly ByteDocument[]): boolean =>
+  documents.every(({ store }) => store.getState().bytes.length <= MAX_SMALL_BYTES)
+
+/** The visitor's stored choices. public/before-paint.js reads them too. */
+export function recallView(): ViewChoice {
+  const [tab, tree] = [recall('tab'), recall('tree')]
+  return { ...(tab !== null && { isBoth: tab === 'both' }), ...(tree !== null && { isEveryField: tree === 'every' }) }
+}
+
+export class PaneView {
+  readonly store: StoreApi<PaneViewState>
+  readonly #minWidth: number
+  #choice: ViewChoice
+  /** Whether M has left Both, so that Escape returns to it. */
+  #isMaximized = false
+
+  /** `minWidth` is the width of the window from which small frames open in Both. */
+  constructor(documents: readonly ByteDocument[], choice: ViewChoice = {}, minWidth = 1280) {
+    const isSmall = areSmall(documents)
+    // The first state is that of the prerendered HTML.
+    this.store = createStore<PaneViewState>()(() => ({
+      isBoth: isSmall,
+      isEveryField: isSmall,
+      showsFields: false,
+      showsText: undefined,
+    }))
+    this.#minWidth = minWidth
+    this.#choice = { ...recallView(), ...choice }
+    this.store.setState(this.#choice)
+    this.load(documents)
+  }
+
+  /** Fits tab and tree to frames that have just been loaded, unless they were chosen. */
+  load(documents: readonly ByteDocument[]): void {
+    const isWide = typeof matchMedia === 'undefined' || matchMedia(`(min-width: ${this.#minWidth}px)`).matches
+    if (this.#choice.isBoth === undefined) this.store.setState({ isBoth: areSmall(documents) && isWide })
+    this.loadTree(documents)
+  }
+
+  /** The same for the tree alone. */
+  loadTree(documents: readonly ByteDocument[]): void {
+    this.store.setState({ isEveryField: this.#choice.isEveryField ?? areSmall(documents) })
+  }
+
+  hasChosenTab(): boolean {
+    return this.#choice.isBoth !== undefined
+  }
+
+  /** The visitor's choice of Both or of one side. */
+  chooseBoth(isBoth: boolean, isRemembered = true): void {
+    this.#isMaximized = false
+    if (isBoth === this.store.getState().isBoth) return
+    if (isRemembered) remember('tab', isBoth ? 'both' : 'one')
+    this.#choose({ isBoth })
+  }
+
+  chooseEveryField(isEveryField: boolean): void {
+    remember('tree', isEveryField ? 'every' : 'compact')
+    this.#choose({ isEveryField })
+  }
+
+  /** M switches between one side and Both for this page only. */
+  toggleBoth(): void {
+    const { isBoth } = this.store.getState()
+    this.#isMaximized = isBoth
+    this.#choose({ isBoth: !isBoth })
+  }
+
+  restoreBoth(): void {
+    if (this.#isMaximized) this.toggleBoth()
+  }
+
+  #choose(choice: ViewChoice): void {
+    this.#choice = { ...this.#choice, ...choice }
+    this.store.setState(choice)
+  }
+}

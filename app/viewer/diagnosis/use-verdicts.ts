@@ -1,0 +1,91 @@
+/** The frames of a pane with their verdicts. A page calls this once, for the pane and the inspector. */
+import { useMemo, type ReactNode } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+import type { Source } from '../../document/source.ts'
+import { repairedBytes } from '../grid/byte-writer.ts'
+import { useDiagnosis, type DiagnosisState } from './use-diagnosis.ts'
+import { judge, listProblems, WELL_FORMED, type NextStep, type Verdict } from './verdict.ts'
+
+/** One frame of a pane, and what its page knows about it. */
+export interface PaneFrame {
+  readonly shown: ShownBytes
+  /** On its tab, such as `Request`. */
+  readonly name: string
+  /** Follows the name in its heading. */
+  readonly heading?: ReactNode
+  /** Stays in view in the bar or the heading, such as where a response came from. */
+  readonly badge?: ReactNode
+  /** Below its bytes. */
+  readonly notes?: ReactNode
+  /** `always` also diagnoses bytes that decode; `never` gives neither cause nor fix. By default only problems are diagnosed. */
+  readonly diagnoses?: 'always' | 'never' | undefined
+  readonly expectedCorrelationId?: number | undefined
+  /** Whether the bytes do not show what they are. */
+  readonly isGuess?: boolean | undefined
+  /** The sentence about bytes of another protocol. */
+  readonly foreign?: string | undefined
+  /** Other ways to decode the bytes, for Details. */
+  readonly alternatives?: ReactNode
+  /** Follows an explanation or a fix. By default it replaces the document's content. */
+  readonly onStep?: (next: NextStep) => void
+  /** The frame before any edit, if it is not what the document began with. */
+  readonly findOriginal?: () => Source
+  /** The request of a response, or the response of a request. */
+  readonly partner?: ByteDocument | undefined
+}
+
+export interface JudgedFrame extends PaneFrame, DiagnosisState {
+  readonly verdict: Verdict
+  /** Whether the worker is still looking for the cause. */
+  readonly isPending: boolean
+  readonly hasDetails: boolean
+}
+
+/** One or two frames, which must stay the same objects between renders. `shown` gets the verdict's fault and cause. */
+export function useVerdicts([first, second]: readonly PaneFrame[]): readonly JudgedFrame[] {
+  const a = useVerdict(first!, true)
+  const b = useVerdict(second ?? first!, second !== undefined)
+  return useMemo(() => (second ? [a, b] : [a]), [a, b, second])
+}
+
+function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
+  const { shown, diagnoses, isGuess, foreign, alternatives } = frame
+  const { document } = shown
+  // Null for well-formed bytes, so that a keystroke renders nothing here.
+  const state = useDocument(
+    document,
+    useShallow(({ bytes, spec, layout, opened }) => {
+      const now = { bytes, spec, layout, opened }
+      return isUsed && (diagnoses === 'always' || isGuess === true || listProblems(now).length > 0) ? now : null
+    }),
+  )
+  const bytes = foreign === undefined && diagnoses !== 'never' ? (state?.bytes ?? null) : null
+  const { diagnosis, failure } = useDiagnosis(bytes, state?.spec ?? document.original.spec, frame.expectedCorrelationId)
+  const verdict = useMemo((): Verdict => {
+    if (foreign !== undefined)
+      return { level: 'error', title: 'This is not Kafka.', fault: { path: '', cause: foreign } }
+    if (!state) return WELL_FORMED
+    const found = judge(state, { diagnosis, isGuess, repaired: repairedBytes.get(state.bytes) })
+    return diagnoses === 'never' ? { level: found.level, title: found.title } : found
+  }, [state, diagnosis, diagnoses, foreign, isGuess])
+  const { fault, cause } = verdict
+  const judged = useMemo(
+    () => (fault ? { ...shown, fault, cause: shown.cause ?? cause } : shown),
+    [shown, fault, cause],
+  )
+  const hasFindings = diagnosis !== null && diagnosis.remarks.length + diagnosis.explanations.length > 0
+  const hasDetails =
+    diagnoses !== 'never' &&
+    (fault !== undefined ||
+      hasFindings ||
+      failure !== null ||
+      (isGuess === true && alternatives !== undefined) ||
+      (state !== null && listProblems(state).length > 0))
+  const isPending = bytes !== null && diagnosis === null && failure === null
+  return useMemo(
+    () => ({ ...frame, shown: judged, verdict, diagnosis, failure, isPending, hasDetails }),
+    [frame, judged, verdict, diagnosis, failure, isPending, hasDetails],
+  )
+}

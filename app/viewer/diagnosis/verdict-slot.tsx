@@ -1,0 +1,63 @@
+/** The verdict's fixed place in the pane's bar: one short sentence, with Details and Apply fix. */
+import { useRef } from 'react'
+import { specWords } from '../../../codec/index.ts'
+import { Button } from '../../ui/button.tsx'
+import { Icon } from '../../ui/icons.tsx'
+import { say } from '../../ui/messages.ts'
+import type { JudgedFrame } from './use-verdicts.ts'
+import type { Verdict } from './verdict.ts'
+import './verdict-slot.css'
+
+/** In place of the sentence, where the slot is too narrow for it. */
+const SHORT_TITLES = { ok: 'Well-formed', warning: 'Warning', error: 'Malformed' } as const
+
+/** Applies a fix, or decodes the frame in another way, as one step of undo. */
+export function applyFix({ shown: { document }, onStep }: JudgedFrame, fix: NonNullable<Verdict['fix']>): void {
+  const isSame = 'bytes' in fix && fix.bytes === document.store.getState().bytes
+  if (!('bytes' in fix)) {
+    for (const edit of fix) void document.edit(edit)
+    document.settle()
+  } else if (onStep) onStep(fix)
+  else document.replace({ bytes: fix.bytes, spec: fix.spec })
+  say(isSame ? `Decoded as ${specWords(fix.spec)}.` : 'Fix applied. Undo restores the bytes.')
+}
+
+interface VerdictSlotProps {
+  readonly frame: JudgedFrame
+  /** Whether a problem has to name its frame, because two are shown. */
+  readonly namesFrame: boolean
+  readonly isOpen: boolean
+  readonly onToggle: () => void
+}
+
+export function VerdictSlot({ frame, namesFrame, isOpen, onToggle }: VerdictSlotProps) {
+  const { verdict, isPending, hasDetails, isGuess, alternatives } = frame
+  const { level, title, note, fix } = verdict
+  const sentence = useRef<HTMLParagraphElement>(null)
+  const isOk = level === 'ok'
+  const onFix = (): void => {
+    if (fix) applyFix(frame, fix)
+    // The button goes away, and would take the focus with it.
+    sentence.current?.focus()
+  }
+  return (
+    <div className="verdict" role="group" aria-label="Verdict" aria-busy={isPending} data-level={level}>
+      <Icon name={level} />
+      <p ref={sentence} role="status" tabIndex={-1} title={verdict.fault?.cause}>
+        {namesFrame && !isOk && `${frame.name}: `}
+        <b>{title}</b> {note}
+      </p>
+      <b className="verdict-short" aria-hidden="true" data-text={SHORT_TITLES[level]} />
+      {(hasDetails || isOpen) && (
+        <Button className="verdict-details" aria-expanded={isOpen} onClick={onToggle}>
+          {isOk && isGuess && alternatives ? 'Alternatives' : 'Details'}
+        </Button>
+      )}
+      {(fix !== undefined || (isPending && level === 'error')) && (
+        <Button look="solid" className="verdict-fix" disabled={!fix} title={verdict.fault?.fix} onClick={onFix}>
+          Apply fix
+        </Button>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,195 @@
+/** The verdict on a frame: what the pane's bar says about it, what the inspector adds, and what Apply fix does. */
+import {
+  bareSpec,
+  bySeverity,
+  formatProblem,
+  hasSecrets,
+  isBroken,
+  isValueProblem,
+  specWords,
+  spliced,
+  type Edit,
+  type Explanation,
+  type FrameSpec,
+  type Layout,
+  type Problem,
+  type ProblemCode,
+  type Range,
+  type Splice,
+} from '../../../codec/index.ts'
+import type { DocumentState } from '../../document/byte-document.ts'
+import { listLayouts } from '../../document/schema-store.ts'
+import type { Fault } from '../../document/shown-bytes.ts'
+import type { ToldDiagnosis } from '../../workers/paste-types.ts'
+
+/** What an explanation or its fix makes of the bytes. */
+export interface NextStep {
+  readonly bytes: Uint8Array
+  readonly spec: FrameSpec
+}
+
+export interface Verdict {
+  readonly level: 'ok' | 'warning' | 'error'
+  /** A few words. */
+  readonly title: string
+  /** A second sentence, shown if there is room. */
+  readonly note?: string | undefined
+  readonly fault?: Fault | undefined
+  /** The bytes that caused the error, if they are before the place where decoding stops. */
+  readonly cause?: Range | undefined
+  /** Other bytes, or edits of these. */
+  readonly fix?: NextStep | readonly Edit[] | undefined
+}
+
+export type JudgedState = Pick<DocumentState, 'bytes' | 'spec' | 'layout' | 'opened'>
+
+export interface Evidence {
+  /** Null until the worker has answered. */
+  readonly diagnosis: ToldDiagnosis | null
+  /** The bytes with the right lengths and checksums, if those were typed over. */
+  readonly repaired?: Uint8Array | undefined
+  /** Whether the bytes do not show what they are. */
+  readonly isGuess?: boolean | undefined
+}
+
+export const WELL_FORMED: Verdict = { level: 'ok', title: 'Well-formed' }
+
+/** Those of the frame and of its decompressed batches, the worst first. Keys and values have notes of their own. */
+export const listProblems = (state: JudgedState): Problem[] =>
+  listLayouts(state)
+    .flatMap(({ problems }) => problems.filter((problem) => !isValueProblem(problem)))
+    .sort(bySeverity)
+
+export const afterFix = (bytes: Uint8Array, explanation: Explanation): NextStep => ({
+  bytes: spliced(bytes, explanation.fix ? [explanation.fix] : []),
+  spec: bareSpec(explanation.fixedSpec ?? explanation),
+})
+
+export function judge(state: JudgedState, { diagnosis, repaired, isGuess }: Evidence): Verdict {
+  const problems = listProblems(state).filter(({ severity }) => severity !== 'info')
+  const [worst] = problems
+  if (worst?.code === 'crc-mismatch' && problems.every(({ code }) => code === worst.code))
+    return judgeChecksums(state, problems, diagnosis)
+  const verdict = (diagnosis && judgeDiagnosis(state, diagnosis, worst)) ?? (worst && judgeProblem(state, worst))
+  if (verdict?.fault && worst && repaired) {
+    const fix = 'Fix lengths and checksums. The other bytes stay as you typed them.'
+    return { ...verdict, fault: { ...verdict.fault, fix, change: undefined }, fix: { ...state, bytes: repaired } }
+  }
+  if (verdict) return verdict
+  return isGuess ? { ...WELL_FORMED, note: `Could be ${specWords(state.spec)}.` } : WELL_FORMED
+}
+
+/** A wrong checksum needs no diagnosis: the decoder has computed the right one. */
+function judgeChecksums(state: JudgedState, problems: readonly Problem[], diagnosis: ToldDiagnosis | null): Verdict {
+  const [first] = problems as [Problem]
+  const toBytes = (sum: string | number): Uint8Array => Uint8Array.from([24, 16, 8, 0], (by) => Number(sum) >>> by)
+  const cause = diagnosis?.rootCause?.problem ? diagnosis.finding?.text : undefined
+  return {
+    level: isBroken(first.severity) ? 'error' : 'warning',
+    title: problems.length === 1 ? 'The CRC does not match.' : `${problems.length} CRCs do not match.`,
+    note: state.spec.side === 'request' ? 'A broker returns CORRUPT_MESSAGE.' : undefined,
+    fault: {
+      path: first.path,
+      cause: cause ?? formatProblem(first),
+      fix: `Correct the CRC: write ${first.expected}. No length changes.`,
+      change: { before: toBytes(first.actual), after: toBytes(first.expected) },
+    },
+    fix: problems.map(({ path, expected }): Edit => ({ op: 'set', path, value: Number(expected) })),
+  }
+}
+
+function judgeDiagnosis(state: JudgedState, diagnosis: ToldDiagnosis, worst: Problem | undefined): Verdict | undefined {
+  const { finding, rootCause, breaksAt, explanations, severity } = diagnosis
+  const problem = rootCause?.problem ?? worst
+  // The worker does not look into decompressed batches, and a remark must not hide what is wrong there.
+  if (!finding || (worst && !rootCause)) return undefined
+  const [best] = explanations
+  const fixable = best?.fix && best.code === rootCause?.code ? best : undefined
+  const isEarlier = rootCause && breaksAt && rootCause.offset < breaksAt.offset
+  const { layout, bytes } = state
+  const change = fixable?.fix?.changes.find(({ start }) => start > 0) ?? fixable?.fix?.changes[0]
+  return {
+    level: isBroken(severity) || isBroken(worst?.severity) ? 'error' : severity === 'warning' ? 'warning' : 'ok',
+    title: finding.title ?? (problem ? describeBriefly(layout, problem) : 'The bytes do not decode.'),
+    note: best?.doubt && fixable ? 'This is one possible cause.' : undefined,
+    fault: {
+      path: findPath(layout, finding.path, finding.offset),
+      cause: finding.text,
+      fix: finding.remedy,
+      change: change && showChange(state, change, change.secrets ?? []),
+    },
+    cause: isEarlier ? { start: rootCause.offset, end: Math.max(rootCause.end, rootCause.offset + 1) } : undefined,
+    fix: fixable && afterFix(bytes, fixable),
+  }
+}
+
+/** Nothing if the bytes could be part of a secret. */
+function showChange(state: JudgedState, { start, end, bytes }: Splice, secrets: readonly Range[]): Fault['change'] {
+  if (secrets.length > 0 || hasSecrets(state.layout)) return undefined
+  return { before: state.bytes.subarray(start, end), after: bytes }
+}
+
+function judgeProblem(state: JudgedState, problem: Problem): Verdict {
+  const layout = listLayouts(state).find(({ problems }) => problems.includes(problem)) ?? state.layout
+  return {
+    level: isBroken(problem.severity) ? 'error' : 'warning',
+    title: describeBriefly(layout, problem),
+    fault: { path: findPath(layout, problem.path, problem.start), cause: formatProblem(problem) },
+  }
+}
+
+/** The path if it has a row, else that of the row at the offset. */
+export function findPath(layout: Layout, path: string, offset: number): string {
+  const named = path === '' ? -1 : layout.row(path)
+  return layout.path(Math.max(0, named >= 0 ? named : layout.at(Math.min(offset, layout.bytes.length - 1))))
+}
+
+/** `$` is the field's name. */
+const TITLES: Partial<Record<ProblemCode, string>> = {
+  truncated: '$ is truncated.',
+  'negative-length': '$ has a negative length.',
+  'length-exceeds': '$ is longer than the bytes left.',
+  'count-exceeds': '$ declares too many elements.',
+  'null-not-allowed': '$ must not be null.',
+  'bad-null-marker': '$ has an unusual null marker.',
+  'varint-too-long': 'A varint is too long.',
+  'trailing-bytes': 'Bytes are left over.',
+  'size-mismatch': 'The size does not match.',
+  'inner-length-mismatch': '$ has a wrong length.',
+  'size-twice': 'The size is written twice.',
+  'size-width': 'The size is not an int32.',
+  'unknown-api': 'The API key is unknown.',
+  'unknown-record-type': 'The record type is unknown.',
+  'unknown-version': 'The version is unknown.',
+  'newer-version': 'The version is newer than this catalog.',
+  'wrong-api': 'The header names another API.',
+  'wrong-version': 'The header names another version.',
+  'not-this-side': 'The frame is of the other side.',
+  'duplicate-tag': 'A tag occurs twice.',
+  'tags-out-of-order': 'The tags are out of order.',
+  'large-tag': 'A tag is too large.',
+  'explicit-default': '$ holds its default.',
+  'long-varint': 'A varint is longer than needed.',
+  'odd-boolean': '$ is neither 0 nor 1.',
+  'bad-utf8': '$ is not valid UTF-8.',
+  'crc-mismatch': 'The CRC does not match.',
+  'record-count': 'The record count is wrong.',
+  'record-length': '$ is wrong.',
+  'partial-batch': 'A batch is truncated.',
+  'unknown-magic': 'The record format is unknown.',
+  'too-many-rows': 'There are too many rows to show.',
+  'zero-padding': 'Zeros follow the last batch.',
+  'stream-truncated': 'The compressed data is truncated.',
+  'stream-corrupt': 'The compressed data is corrupt.',
+  'stream-checksum': 'The compressed data fails its checksum.',
+  'stream-over-limit': 'The decompressed data is too large.',
+  'stream-nonstandard': 'The compression is non-standard.',
+  'left-out': 'The input omits some bytes.',
+  'needs-api': 'Choose the API of this response.',
+}
+
+function describeBriefly(layout: Layout, { code, path, severity }: Problem): string {
+  const row = path === '' ? -1 : layout.row(path)
+  const name = (row > 0 ? layout.name(row) : path.replace(/^.*\./, '')) || 'The input'
+  return (TITLES[code] ?? (isBroken(severity) ? '$ does not decode.' : '$ is unusual.')).replace('$', () => name)
+}
