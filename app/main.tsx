@@ -3,7 +3,7 @@ import { StrictMode } from 'react'
 import { createRoot, hydrateRoot } from 'react-dom/client'
 import { startSchemas } from './shell/schemas/start-schemas.ts'
 import { startBroker } from './shell/send/broker-client.ts'
-import { provideSummary } from './text/use-words.ts'
+import { providePageWords, type PageWords } from './text/use-words.ts'
 import { ErrorBoundary } from './ui/error-boundary.tsx'
 import { keepKeys } from './ui/keep-keys.ts'
 import { keepNow } from './ui/keep-now.ts'
@@ -39,7 +39,7 @@ if (!document.querySelector('base')) {
 startBroker()
 const schemas = startSchemas()
 const { route } = beginVisits()
-if (route.page === 'api') provideSummary(route.api, place.querySelector('.title-summary')?.textContent ?? '')
+providePageWords(JSON.parse(document.querySelector('template')?.dataset['words'] ?? 'null') as PageWords | null)
 
 /** How long after its load a page counts as at rest, in milliseconds: what it loads late comes first. */
 const REST = 4000

@@ -5,7 +5,7 @@ import { Reference } from './pages/api/reference.tsx'
 import { EXERCISE_PAGES } from './pages/exercises/exercises.ts'
 import { MANUAL } from './pages/manual/manual-page.tsx'
 import { REFERENCE, type Section } from './text/reference/articles.ts'
-import { provideSummary } from './text/use-words.ts'
+import { providePageWords, type PageWords } from './text/use-words.ts'
 import { App } from './app.tsx'
 import { PAGES } from './page-table.tsx'
 import { defaultVersion } from './shell/route-of.ts'
@@ -21,6 +21,10 @@ export interface RenderedApi extends RenderedPage {
   readonly summary: string
   /** The version that the page shows. */
   readonly version: number
+  /** The descriptions that the page shows. */
+  readonly pageWords: PageWords
+  /** Whether it shows Both with every field. */
+  readonly isSmall: boolean
   /** All about the API in words. */
   readonly reference: string
 }
@@ -54,10 +58,15 @@ export async function renderApi(name: string): Promise<RenderedApi> {
   if (!api) throw new RangeError(`There is no API with the name ${name}`)
   const words = await loadWords()
   const { summary = '' } = words.api(name)
-  provideSummary(api, summary)
+  const pageWords: PageWords = {}
+  providePageWords(pageWords, words)
   beginVisits({ document: name, route: { page: 'api', api } })
+  const html = renderToString(<App />)
+  providePageWords(null)
   return {
-    html: renderToString(<App />),
+    html,
+    pageWords,
+    isSmall: html.includes('data-both'),
     summary,
     version: defaultVersion(api),
     reference: renderToStaticMarkup(<Reference api={api} words={words} />),

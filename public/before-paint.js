@@ -2,6 +2,9 @@
 // read the marks. The page's own code takes over from there.
 ;(function () {
   var root = document.documentElement
+  // Only the page of an API has this attribute: whether its HTML shows Both with every field.
+  var small = root.getAttribute('data-small')
+  var hasOtherView = false
   try {
     var theme = localStorage.getItem('wirescope.theme')
     if (theme === 'light' || theme === 'dark') root.setAttribute('data-theme', theme)
@@ -9,14 +12,37 @@
     new URLSearchParams(localStorage.getItem('wirescope.splits.1') || '').forEach((length, name) =>
       root.style.setProperty('--split-' + name, length),
     )
+    hasOtherView = [
+      ['tab', small === 'true' ? 'one' : 'both'],
+      ['tree', small === 'true' ? 'compact' : 'every'],
+      ['arrays', small === 'true' ? '' : 'rows'],
+      ['descriptions', 'truncate'],
+    ].some(([key, value]) => localStorage.getItem('wirescope.' + key) === value)
   } catch {
     // Storage can be forbidden; then the system decides.
   }
+  // Browsers load neither the scripts nor the styles of a page that is opened as a file.
+  if (location.protocol === 'file:') {
+    document.addEventListener('DOMContentLoaded', () => {
+      var line = document.createElement('p')
+      line.setAttribute('role', 'alert')
+      line.style.cssText = 'padding: 12px; border: 2px solid; font: 16px/1.4 system-ui, sans-serif'
+      line.textContent =
+        'Wirescope needs a web server. Run "python3 -m http.server" in the top folder of the site, then open http://localhost:8000/.'
+      document.body.prepend(line)
+    })
+    return
+  }
   // On a slow connection the fonts (69 kB) would delay the first edit, so they wait until the scripts have run.
+  // Both are swapped in together, because each swap lays the page out again.
   var page = performance.getEntriesByType('navigation')[0]
   if (page && performance.now() - page.responseStart > 200) {
     root.setAttribute('data-defer-fonts', '')
-    document.addEventListener('DOMContentLoaded', () => root.removeAttribute('data-defer-fonts'))
+    document.addEventListener('DOMContentLoaded', () =>
+      Promise.allSettled(
+        ['Source Sans 3 Variable', 'JetBrains Mono Variable'].map((name) => document.fonts.load(`1em "${name}"`)),
+      ).then(() => root.removeAttribute('data-defer-fonts')),
+    )
   } else document.querySelectorAll('link[as="font"]').forEach((link) => (link.rel = 'preload'))
   // The page's code repeats the last click that came before it, and the keys that no field took. Escape can be meant
   // for what was clicked.
@@ -28,9 +54,12 @@
   var version = /[?&]v=([^&]*)/.exec(location.search)
   var embed = /[?&]embed\b/.test(location.search)
   if (embed) root.setAttribute('data-embed', '')
+  // Any other fragment is an anchor, which the browser scrolls to by itself.
+  var hasData = /^#(\d+\.|[\w-]+=)|&schemas=/.test(location.hash) || /\/compare\/[^#]*#./.test(location.href)
   if (
     embed ||
-    location.hash.length > 1 ||
+    hasData ||
+    (small && (hasOtherView || /[?&](side|at|tab|tree|view)=/.test(location.search))) ||
     /[?&](paste|capture|live|serve|document|values)\b/.test(location.search) ||
     (version && version[1] !== root.getAttribute('data-version'))
   )

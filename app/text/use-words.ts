@@ -14,17 +14,29 @@ async function fetchWords(): Promise<Words> {
   return words
 }
 
-const summaries = new Map<number, string>()
+/** The few descriptions that a prerendered page shows, by the arguments that they were looked up with. */
+export type PageWords = Record<string, string | undefined>
 
-/** Gives the line about an API that its own page carries, which is shown until the words have arrived. */
-export const provideSummary = ({ apiKey }: ApiInfo, text: string): void => void summaries.set(apiKey, text)
+let pageWords: Words | null = null
+
+/**
+ * Provides them until all words have arrived, so that the first render equals the HTML. The build passes `source`, and
+ * `texts` then collects what the page looks up.
+ */
+export function providePageWords(texts: PageWords | null, source?: Words): void {
+  const find = (key: string, text: string | undefined): string | undefined => (texts![key] ??= text)
+  pageWords = texts && {
+    field: (message, path) => find([message, ...path].join('.'), source?.field(message, path)),
+    node: (key) => find(key, source?.node(key)),
+    api: (apiKey) => ({ summary: find(String(apiKey), source?.api(apiKey).summary) }),
+  }
+}
 
 /** What an API is for, in one line. */
-export const useSummary = ({ apiKey }: ApiInfo): string | undefined =>
-  useWords()?.api(apiKey).summary ?? summaries.get(apiKey)
+export const useSummary = ({ apiKey }: ApiInfo): string | undefined => useWords()?.api(apiKey).summary
 
-/** The words, or null until they have arrived. */
+/** The words. Until they have arrived, only those of the prerendered page, or null. */
 export function useWords(): Words | null {
   useEffect(() => void loadCode(fetchWords), [])
-  return useStore(store, ({ words }) => words)
+  return useStore(store, ({ words }) => words) ?? pageWords
 }

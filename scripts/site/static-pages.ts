@@ -123,15 +123,15 @@ export function staticPages(apis: readonly Api[]): Plugin {
       })
       pages.set('index.html', frontPage)
       for (const api of apis) {
-        const { html, summary, version, reference } = await renderApi(api.name)
+        const { html, summary, version, reference, pageWords, isSmall } = await renderApi(api.name)
         const page = pageFrom(template, {
           title: `${api.name} · Wirescope`,
           description: `Kafka's ${api.name} request and response (API key ${api.apiKey}), byte by byte at every version. ${summary}`,
           path: `api/${api.name}/`,
           base: '../../',
-          attributes: ` data-version="${version}"`,
+          attributes: ` data-version="${version}" data-small="${isSmall}"`,
           root: html,
-          after: `\n    <article class="page-reference reference" aria-label="About ${api.name}">${reference}</article>`,
+          after: `\n    <template data-words="${escapeHtml(JSON.stringify(pageWords))}"></template>\n    <article class="page-reference reference" aria-label="About ${api.name}">${reference}</article>`,
         })
         pages.set(`api/${api.name}/index.html`, page)
       }
