@@ -8,7 +8,8 @@
   try {
     var theme = localStorage.getItem('wirescope.theme')
     if (theme === 'light' || theme === 'dark') root.setAttribute('data-theme', theme)
-    if (localStorage.getItem('wirescope.rail') === 'closed') root.setAttribute('data-rail', 'closed')
+    var rail = localStorage.getItem('wirescope.rail')
+    if (rail) root.setAttribute('data-rail', rail)
     new URLSearchParams(localStorage.getItem('wirescope.splits.1') || '').forEach((length, name) =>
       root.style.setProperty('--split-' + name, length),
     )

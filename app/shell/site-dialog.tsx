@@ -3,6 +3,7 @@ import { Dialog } from '../ui/dialog.tsx'
 import type { DialogName } from '../ui/view-store.ts'
 import { ApiDrawer } from './apis/api-drawer.tsx'
 import { PasteBox } from './paste/paste-box.tsx'
+import { COMPARE_HREF } from './router.ts'
 import { SchemaDialog } from './schemas/schema-dialog.tsx'
 import { SendDialog } from './send/send-dialog.tsx'
 import { ShortcutsDialog } from './shortcuts-dialog.tsx'
@@ -29,6 +30,11 @@ export function SiteDialog({ name, current, onClose }: SiteDialogProps) {
       return (
         <Dialog title="Paste bytes" onClose={onClose}>
           <PasteBox autoFocus onRead={onClose} />
+          <p className="paste-line">
+            <a href={COMPARE_HREF} onClick={onClose}>
+              Compare two frames
+            </a>
+          </p>
         </Dialog>
       )
   }

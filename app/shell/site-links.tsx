@@ -1,19 +1,106 @@
-/** The links that every page has: in the top bar, or in the drawer where that is narrow. */
-import { listReleases } from '../../codec/index.ts'
+/** The site's sections and its theme: in the top bar, or in the drawer where that is narrow. */
+import { IconButton } from '../ui/button.tsx'
+import type { IconName } from '../ui/icons.tsx'
+import type { MenuGroup } from '../ui/menu-content.tsx'
+import { Menu, MenuContent, type MenuWords } from '../ui/menu.tsx'
+import { useView, viewStore, type DialogName, type Theme } from '../ui/view-store.ts'
+import { showPasteBox } from './paste/show-paste-box.ts'
+import { FRONT_HREF, useVisit, type Visit } from './router.ts'
 
-export const latestRelease = (): string => `Kafka ${listReleases().at(-1)!.release}`
+const SECTIONS: Partial<Record<Visit['route']['page'], string>> = {
+  api: 'APIs',
+  lesson: 'Learn',
+  exercises: 'Learn',
+  reference: 'Reference',
+  releases: 'Reference',
+  paste: 'Decode',
+  compare: 'Decode',
+  manual: 'Docs',
+}
+
+const DOCS = [
+  { label: 'Manual', href: 'manual/' },
+  { label: 'CLI', href: 'manual/cli/' },
+  { label: 'Library', href: 'manual/library/' },
+] as const
+
+const openDialog = (name: DialogName | null): void => viewStore.getState().openDialog(name)
+
+const DOCS_MENU: readonly MenuGroup[] = [
+  {
+    items: [...DOCS, { label: 'Keyboard shortcuts', keys: '?', movesFocus: true, onSelect: () => openDialog('help') }],
+  },
+]
+
+const DocsMenu = (words: MenuWords) => <MenuContent {...words} groups={DOCS_MENU} align="start" />
 
 export function SiteLinks() {
+  const section = SECTIONS[useVisit().route.page]
+  const current = (name: string): true | undefined => section === name || undefined
   return (
     <nav className="site-links" aria-label="Site">
-      <a href="learn/">Learn</a>
-      <a href="exercises/">Exercises</a>
-      <a href="reference/">Reference</a>
-      <a href="compare/">Compare</a>
-      <a href="manual/">Manual</a>
-      <a href="manual/cli/">CLI</a>
-      <a href="manual/library/">Library</a>
-      <a href="releases/">{latestRelease()}</a>
+      <button type="button" aria-haspopup="dialog" aria-current={current('APIs')} onClick={() => openDialog('apis')}>
+        APIs
+      </button>
+      <a className="without-script" href={FRONT_HREF}>
+        APIs
+      </a>
+      <a href="learn/" aria-current={current('Learn')}>
+        Learn
+      </a>
+      <a href="reference/" aria-current={current('Reference')}>
+        Reference
+      </a>
+      <button type="button" aria-haspopup="dialog" aria-current={current('Decode')} onClick={showPasteBox}>
+        Decode
+      </button>
+      <Menu label="Docs" name="Docs" className={current('Docs') && 'is-current'} Open={DocsMenu} />
+      <a className="without-script" href="manual/">
+        Docs
+      </a>
     </nav>
+  )
+}
+
+/** The same destinations for the drawer of a phone, without a menu. */
+export function DrawerLinks() {
+  const decode = (): void => {
+    openDialog(null)
+    // The drawer holds the focus until it is gone.
+    setTimeout(showPasteBox)
+  }
+  return (
+    <nav className="drawer-links" aria-label="Site">
+      <a href="learn/">Learn</a>
+      <a href="reference/">Reference</a>
+      <button type="button" onClick={decode}>
+        Decode
+      </button>
+      {DOCS.map(({ label, href }) => (
+        <a key={href} href={href}>
+          {label}
+        </a>
+      ))}
+      <button type="button" onClick={() => openDialog('help')}>
+        Keyboard shortcuts
+      </button>
+      <ThemeButton />
+    </nav>
+  )
+}
+
+const THEMES: Readonly<Record<Theme, { readonly icon: IconName; readonly next: Theme }>> = {
+  system: { icon: 'system', next: 'light' },
+  light: { icon: 'sun', next: 'dark' },
+  dark: { icon: 'moon', next: 'system' },
+}
+
+/** Cycles through system, light and dark. */
+export function ThemeButton() {
+  const theme = useView((view) => view.theme)
+  const setTheme = useView((view) => view.setTheme)
+  const { icon, next } = THEMES[theme]
+  return (
+    <IconButton className="topbar-theme" icon={icon} label={`Theme, now ${theme}`} onClick={() => setTheme(next)} />
   )
 }

@@ -1,4 +1,4 @@
-/** The place in the top bar where the page says what happened, and the live region for readers of screens. */
+/** The place where the page says what happened, and the live region for readers of screens. */
 import { useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { Button, IconButton } from './button.tsx'
@@ -8,7 +8,6 @@ import './message-area.css'
 /** How long a message stays, in milliseconds: time to notice it, and time to read each letter. */
 const readingTime = (text: string): number => 3000 + 60 * text.length
 
-/** Has to follow the top bar in the document. */
 export function MessageArea() {
   const { text, turn } = useStore(messageStore, ({ announced }) => announced)
   const message = useStore(messageStore, ({ open }) => open.at(-1))

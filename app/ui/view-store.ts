@@ -10,8 +10,8 @@ export type DialogName = 'apis' | 'help' | 'paste' | 'schemas' | 'send' | 'share
 export interface ViewState {
   /** The reader's choice of colours; `system` follows the device. */
   readonly theme: Theme
-  /** Whether the list of APIs is open beside the page, on screens wide enough for it. */
-  readonly railOpen: boolean
+  /** Whether the list of APIs is pinned beside the page, on screens wide enough for it. Undefined leaves it to the width. */
+  readonly railOpen: boolean | undefined
   /** Ids of the groups that are folded in the list of APIs. */
   readonly foldedGroups: readonly string[]
   /** The dialog that is open, or null. */
@@ -42,7 +42,7 @@ const isTheme = (text: string | null): text is Theme => text === 'system' || tex
 function createViewStore() {
   const store = createStore<ViewState>()((set, get) => ({
     theme: 'system',
-    railOpen: true,
+    railOpen: undefined,
     foldedGroups: FOLDED_AT_FIRST,
     dialog: null,
     secretsShown: false,
@@ -67,6 +67,7 @@ function createViewStore() {
     setRailOpen: (railOpen) => {
       remember('rail', railOpen ? 'open' : 'closed')
       set({ railOpen })
+      document.documentElement.dataset['rail'] = railOpen ? 'open' : 'closed'
     },
     toggleGroup: (id) => {
       const folded = get().foldedGroups
@@ -77,13 +78,14 @@ function createViewStore() {
     unfoldGroup: (id) => set({ foldedGroups: get().foldedGroups.filter((other) => other !== id) }),
   }))
   const theme = recall('theme')
+  const rail = recall('rail')
   const folded = recall('folded')
   store.setState({
     ...(isTheme(theme) && { theme }),
     ...(folded !== null && { foldedGroups: folded.split(' ').filter((id) => id !== '') }),
     wrapsDescriptions: recall('descriptions') !== 'truncate',
     showsTables: recall('arrays') !== 'rows',
-    railOpen: recall('rail') !== 'closed',
+    ...(rail !== null && { railOpen: rail !== 'closed' }),
   })
   return store
 }

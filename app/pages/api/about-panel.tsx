@@ -6,6 +6,7 @@ import { IconButton } from '../../ui/button.tsx'
 import { useFocusAfter } from '../../ui/use-focus-after.ts'
 import { changeWords } from './change-words.ts'
 import { useEdited, useExchangeState, useVersion } from './exchange.ts'
+import { Facts } from './facts.tsx'
 import { FieldMatrix } from './field-matrix.tsx'
 import { SIDE_WORDS } from './pane.tsx'
 import { Reference, Terms } from './reference.tsx'
@@ -32,6 +33,7 @@ export function AboutPanel({ api, onClose }: AboutPanelProps) {
   return (
     <section className="reference" aria-label={`About ${api.name}`}>
       <IconButton icon="close" label="Close" onClick={onClose} />
+      <Facts api={api} />
       <Reference api={api} words={words}>
         <h2>How v{version} is encoded</h2>
         <p>{rulesParagraph(getMessage(api.request), version)}</p>

@@ -10,7 +10,6 @@ import { Awaited } from '../../ui/overlay.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
 import { ExchangeProvider, useExchange, useExchangeState, useVersion } from './exchange.ts'
-import { Facts } from './facts.tsx'
 import { followVersion } from './follow-version.ts'
 import { Notice } from './notice.tsx'
 import { beginExchange, followAddress } from './follow-address.ts'
@@ -46,7 +45,6 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
   const heading = (
     <>
       <TitleBlock api={api} />
-      <Facts api={api} />
     </>
   )
   return (

@@ -1,23 +1,32 @@
-/** The head of an API's page: its name, what it is for, more about it on demand, and the version stepper. */
+/** The head of an API's page: its name, what it is for, more about it on demand, its facts, and the version stepper. */
+import { useEffect } from 'react'
 import type { ApiInfo } from '../../../codec/index.ts'
+import { listedValues } from '../../shell/apis/api-groups.tsx'
 import { useSummary } from '../../text/use-words.ts'
 import { About } from './about.tsx'
-import { VersionStepper } from './version-stepper.tsx'
+import { useExchangeState } from './exchange.ts'
+import { Facts } from './facts.tsx'
+import { VersionNote, VersionStepper } from './version-stepper.tsx'
 import './title-block.css'
 
-/** One line. */
-export function TitleBlock({ api }: { api: ApiInfo }) {
+/** Two lines. */
+export function TitleBlock({ api }: { readonly api: ApiInfo }) {
   const summary = useSummary(api)
+  const filling = useExchangeState((state) => state.filling)
+  useEffect(() => listedValues.setState({ filling }), [filling])
   return (
     <div className="title">
       <h1 tabIndex={-1} className={api.name.length > 18 ? 'is-long' : undefined}>
         <Breakable name={api.name} />
       </h1>
-      <p className="title-summary">
-        <span>{summary}</span>
-      </p>
-      <About api={api} />
+      <div className="title-summary">
+        <p>{summary}</p> <About api={api} />
+      </div>
       <VersionStepper api={api} />
+      <div className="title-foot">
+        <Facts api={api} />
+        <VersionNote api={api} />
+      </div>
     </div>
   )
 }

@@ -1,38 +1,39 @@
 import { describe, expect, it } from 'vitest'
-import { getApi } from '../../../codec/index.ts'
-import { versionMarks, versionWords } from './version-marks.ts'
+import { getApi, listApis } from '../../../codec/index.ts'
+import { describeRelease, describeVersion, groupVersions } from './version-marks.ts'
 
-const marks = (name: string) => {
-  const api = getApi(name)
-  if (!api) throw new Error(`no API ${name}`)
-  return versionMarks(api)
-}
+const produce = getApi('Produce')!
 
-describe('versionMarks', () => {
-  it('has one mark for each version, the lowest first', () => {
-    const newest = getApi('Produce')?.versions.hi ?? NaN
-    expect(marks('Produce').map(({ version }) => version)).toEqual([...Array(newest + 1).keys()])
-    expect(marks('OffsetDelete')).toHaveLength(1)
+describe('the versions of an API', () => {
+  it('are grouped by their encoding, and by the release that removed them', () => {
+    expect(groupVersions(produce).map(({ title, versions }) => [title, versions.at(-1)])).toEqual([
+      ['Flexible', 9],
+      ['Not flexible', 3],
+      ['Removed in Kafka 4.0', 0],
+    ])
+    expect(groupVersions(getApi('LeaderAndIsr')!).map(({ title }) => title)).toEqual(['Removed in Kafka 4.0'])
   })
 
-  it('marks a version whose bytes differ from the one before, never the first', () => {
-    const produce = marks('Produce')
-    expect(produce[0]?.differs).toBe(false)
-    expect(produce[3]?.differs).toBe(true)
-    expect(produce[4]?.differs).toBe(false)
-    expect(produce[9]?.differs).toBe(true)
+  it('are each listed once, the newest first, under titles that differ', () => {
+    for (const api of listApis()) {
+      const { lo, hi } = api.versions
+      const groups = groupVersions(api)
+      expect(groups.flatMap(({ versions }) => versions)).toEqual(Array.from({ length: hi - lo + 1 }, (_, i) => hi - i))
+      expect(new Set(groups.map(({ title }) => title)).size).toBe(groups.length)
+    }
   })
 
-  it('tells where flexible versions begin and what brokers have dropped', () => {
-    const produce = marks('Produce')
-    expect(produce.findIndex(({ flexible }) => flexible)).toBe(9)
-    expect(produce.filter(({ gone }) => gone).map(({ version }) => version)).toEqual([0, 1, 2])
-    expect(marks('LeaderAndIsr').every(({ gone }) => gone)).toBe(true)
+  it('say what they changed', () => {
+    expect([0, 4, 9, 13].map((version) => describeVersion(produce, version).text)).toEqual([
+      'first version',
+      'same fields',
+      'compact lengths, tagged fields',
+      'adds TopicId, drops Name',
+    ])
   })
 
-  it('says its marks in words', () => {
-    expect(versionWords({ version: 9, differs: true, flexible: true, gone: false })).toBe(
-      'Version 9, flexible, differs from version 8',
-    )
+  it('name their release', () => {
+    expect(describeRelease(produce, 13)).toBe('Kafka 4.1')
+    expect(describeRelease(produce, 2)).toMatch(/^Kafka 0\.10.*, removed in 4\.0$/)
   })
 })

@@ -1,36 +1,49 @@
-/** What the version stepper marks: where bytes change, where flexible versions begin, what brokers no longer speak. */
-import { bytesDiffer, getMessage, type ApiInfo } from '../../../codec/index.ts'
+/** What the version stepper says about each version: its group in the menu, its release, and what it changed. */
+import { bytesDiffer, describeLifetime, getMessage, type ApiInfo } from '../../../codec/index.ts'
+import { changesInShort } from './change-words.ts'
 
-export interface VersionMark {
-  readonly version: number
-  /** Whether request or response, header included, are laid out differently from the version before. */
-  readonly differs: boolean
-  readonly flexible: boolean
-  /** Whether today's brokers refuse the version. */
-  readonly gone: boolean
+export interface VersionGroup {
+  readonly title: string
+  readonly versions: readonly number[]
 }
 
-/** One mark for each version of an API, the lowest first. */
-export function versionMarks(api: ApiInfo): VersionMark[] {
-  const { lo, hi } = api.versions
-  return Array.from({ length: hi - lo + 1 }, (_, index) => {
-    const version = lo + index
-    return {
-      version,
-      differs: version > lo && differs(api, version),
-      flexible: api.flexible !== null && version >= api.flexible.lo,
-      gone: api.brokerVersions === null || version < api.brokerVersions.lo || version > api.brokerVersions.hi,
-    }
-  })
+/** All versions, the newest first: flexible, not flexible, and those that current brokers refuse. */
+export function groupVersions(api: ApiInfo): VersionGroup[] {
+  const groups: { readonly title: string; readonly versions: number[] }[] = []
+  for (let version = api.versions.hi; version >= api.versions.lo; version--) {
+    const title = groupTitle(api, version)
+    const last = groups.at(-1)
+    if (last?.title === title) last.versions.push(version)
+    else groups.push({ title, versions: [version] })
+  }
+  return groups
 }
 
-/** A version in words, for those who cannot see the marks. */
-export function versionWords({ version, differs, flexible, gone }: VersionMark): string {
-  const words = [`Version ${version}`]
-  if (flexible) words.push('flexible')
-  if (differs) words.push(`differs from version ${version - 1}`)
-  if (gone) words.push('removed from current brokers')
-  return words.join(', ')
+function groupTitle({ apiKey, brokerVersions, flexible }: ApiInfo, version: number): string {
+  if (brokerVersions !== null && version >= brokerVersions.lo && version <= brokerVersions.hi)
+    return flexible !== null && version >= flexible.lo ? 'Flexible' : 'Not flexible'
+  const removal = /removed in ([\d.]+)$/.exec(shortLifetime(apiKey, version))?.[1]
+  return removal === undefined ? 'Not supported by current brokers' : `Removed in Kafka ${removal}`
+}
+
+/** With `4.1` for `4.1.0`. */
+const shortLifetime = (apiKey: number, version: number): string =>
+  describeLifetime(apiKey, version).replace(/(\d+\.\d+(?:\.\d+)?)\.0\b(?!\.)/g, '$1')
+
+/** `Kafka 4.1`, or `Kafka 0.11.0, removed in 4.0`. */
+export function describeRelease({ apiKey }: ApiInfo, version: number): string {
+  const lifetime = shortLifetime(apiKey, version).replace(/^since /, '')
+  return /^\d/.test(lifetime) ? `Kafka ${lifetime}` : lifetime.replace(/^./, (first) => first.toUpperCase())
+}
+
+/** What a version changed, in a few words. */
+export function describeVersion(api: ApiInfo, version: number): { readonly text: string; readonly isChange: boolean } {
+  if (version === api.versions.lo) return { text: 'first version', isChange: false }
+  const changes = changesInShort(api, version)
+  if (changes.length > 0) return { text: changes.join(', '), isChange: true }
+  return differs(api, version)
+    ? { text: 'another header version', isChange: true }
+    : { text: 'same fields', isChange: false }
 }
 
 function differs(api: ApiInfo, version: number): boolean {

@@ -1,10 +1,9 @@
 /** The front page: one real request taken apart, a box for bytes of one's own, four places to begin, and every API by what it is for. */
 import { useEffect } from 'react'
-import { listApis } from '../../../codec/index.ts'
+import { listApis, listReleases } from '../../../codec/index.ts'
 import { PasteBox } from '../../shell/paste/paste-box.tsx'
 import { RecentDocuments } from '../../shell/recent/recent-documents.tsx'
 import { takeAndShow } from '../../shell/paste/take-pastes.ts'
-import { latestRelease } from '../../shell/site-links.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
 import { apiHref, COMPARE_HREF, lessonHref, PASTE_HREF, RELEASES_HREF } from '../../shell/router.ts'
 import { captureHref, SAMPLES } from '../../shell/conversation/samples.ts'
@@ -68,8 +67,8 @@ export default function FrontPage() {
       <p className="front-lead">
         Choose any of {apis.length} APIs at any of {versions} versions, change a field and watch the bytes follow. It
         all happens in this page; nothing is sent anywhere. Wirescope covers{' '}
-        <a href={RELEASES_HREF}>{latestRelease()} and earlier</a>, and is also a <a href="manual/cli/">CLI</a> and a{' '}
-        <a href="manual/library/">JavaScript library</a>.
+        <a href={RELEASES_HREF}>Kafka {listReleases().at(-1)!.release} and earlier</a>, and is also a{' '}
+        <a href="manual/cli/">CLI</a> and a <a href="manual/library/">JavaScript library</a>.
       </p>
       <ul className="cards front-jobs" aria-label="Where to start">
         <li>

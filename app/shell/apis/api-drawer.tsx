@@ -1,7 +1,9 @@
-/** The list of APIs on screens too narrow for a rail: a drawer behind the menu button. */
+/** The list of APIs as a drawer. On a phone it also has the links of the top bar. */
 import { Dialog } from '../../ui/dialog.tsx'
-import { SiteLinks } from '../site-links.tsx'
+import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { DrawerLinks } from '../site-links.tsx'
 import { ApiGroups } from './api-groups.tsx'
+import { KeepOpen } from './rail.tsx'
 import './rail.css'
 
 interface ApiDrawerProps {
@@ -11,17 +13,20 @@ interface ApiDrawerProps {
 
 /** Open as long as it is mounted; following a link closes it. */
 export function ApiDrawer({ current, onClose }: ApiDrawerProps) {
+  const isNarrow = useMedia(NARROW)
   return (
-    <Dialog title="Pages and APIs" shape="drawer" onClose={onClose}>
+    <Dialog title={isNarrow ? 'Pages and APIs' : 'APIs'} shape="drawer" onClose={onClose}>
       <div
+        className="api-drawer"
         onClick={(event) => {
           if ((event.target as Element).closest('a')) onClose()
         }}
       >
-        <SiteLinks />
+        {isNarrow && <DrawerLinks />}
         <nav className="rail-list" aria-label="All APIs">
           <ApiGroups current={current} />
         </nav>
+        {current !== '' && <KeepOpen onChange={onClose} />}
       </div>
     </Dialog>
   )

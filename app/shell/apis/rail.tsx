@@ -1,38 +1,56 @@
-/** The list of all APIs beside the page, in groups that fold; it can be closed to leave more room for the panes. */
-import { useEffect, useLayoutEffect, useRef } from 'react'
+/** The list of all APIs beside the page. It is pinned from 1680 px, unless the visitor has chosen with "Keep open". */
+import { useLayoutEffect, useRef } from 'react'
+import { Icon } from '../../ui/icons.tsx'
+import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { useMedia } from '../../ui/use-media.ts'
 import { useView } from '../../ui/view-store.ts'
-import { IconButton } from '../../ui/button.tsx'
 import { ApiGroups } from './api-groups.tsx'
 import './rail.css'
 
-/** The rail, open or closed; `current` is the name of the API on the page. */
-export function Rail({ current }: { current: string }) {
-  const open = useView((view) => view.railOpen)
-  const setOpen = useView((view) => view.setRailOpen)
-  const rail = useRef<HTMLElement>(null)
+/** As in rail.css, which decides before the scripts have run. */
+const PINNED_BY_DEFAULT = '(min-width: 1680px)'
+
+function useIsPinned(): boolean {
+  const isWide = useMedia(PINNED_BY_DEFAULT)
+  return useView((view) => view.railOpen) ?? isWide
+}
+
+/** `current` is the name of the API on the page. */
+export function Rail({ current }: { readonly current: string }) {
+  const isPinned = useIsPinned()
+  const isTakenOver = useIsTakenOver()
+  const list = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
-    const item = rail.current?.querySelector<HTMLElement>('[aria-current]')
-    if (!item || !rail.current) return
+    const item = isPinned && list.current?.querySelector<HTMLElement>('[aria-current]')
+    if (!item || !list.current) return
     // Not scrollIntoView: that would scroll the page as well.
     const above = item.offsetTop - 64
-    const below = item.offsetTop + item.offsetHeight + 64 - rail.current.clientHeight
-    if (rail.current.scrollTop > above) rail.current.scrollTop = above
-    else if (rail.current.scrollTop < below) rail.current.scrollTop = below
-  }, [current, open])
-  // From here on the class says it.
-  useEffect(() => document.documentElement.removeAttribute('data-rail'), [])
+    const below = item.offsetTop + item.offsetHeight + 64 - list.current.clientHeight
+    if (list.current.scrollTop > above) list.current.scrollTop = above
+    else if (list.current.scrollTop < below) list.current.scrollTop = below
+  }, [current, isPinned])
+  if (isTakenOver && !isPinned) return <div className="rail" />
   return (
-    <nav ref={rail} className={open ? 'rail' : 'rail is-aside'} aria-label="All APIs">
-      <div className="rail-head">
-        {open && <span>APIs</span>}
-        <IconButton
-          icon={open ? 'left' : 'right'}
-          label={open ? 'Hide sidebar' : 'Show sidebar'}
-          aria-expanded={open}
-          onClick={() => setOpen(!open)}
-        />
+    <nav className="rail" aria-label="All APIs">
+      <div ref={list} className="rail-list">
+        <ApiGroups current={current} />
       </div>
-      {open && <ApiGroups current={current} />}
+      <KeepOpen onChange={() => document.getElementById('main')?.focus({ preventScroll: true })} />
     </nav>
+  )
+}
+
+/** Pins the list beside the pages of APIs, or unpins it. */
+export function KeepOpen({ onChange }: { readonly onChange: () => void }) {
+  const isPinned = useIsPinned()
+  const setRailOpen = useView((view) => view.setRailOpen)
+  const toggle = (): void => {
+    setRailOpen(!isPinned)
+    onChange()
+  }
+  return (
+    <button type="button" className="rail-pin" aria-pressed={isPinned} onClick={toggle}>
+      Keep open {isPinned && <Icon name="check" />}
+    </button>
   )
 }

@@ -10,7 +10,7 @@ import './search.css'
 const load = (what?: string) => loadCode(() => import('./search-combobox.tsx'), what)
 
 /** What the field says before anything is typed. */
-const SEARCH_HINT = 'Find an API, a field, an error or a concept'
+const SEARCH_HINT = 'Find an API, field or error, or paste hex'
 
 interface SearchBoxProps {
   /** The first box of the page is the one that the slash key goes to. */
