@@ -1,25 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { showRows } from './show-rows.ts'
+import { findScrollTop } from './show-rows.ts'
 
-/** The pane around a list, and where it begins and ends below the top of the list. */
-const paneAround = (top: number, bottom: number) => ({ getBoundingClientRect: () => ({ top, bottom }) })
+const shown = (from: number, top: number, bottom: number, centre?: boolean, height = 100): number =>
+  findScrollTop(from, height, top, bottom, centre)
 
-/** Where a list of this height is scrolled to, after its rows from `top` to `bottom` were brought into view. */
-function shown(
-  scrollTop: number,
-  top: number,
-  bottom: number,
-  centre?: boolean,
-  clientHeight = 100,
-  pane: ReturnType<typeof paneAround> | null = null,
-): number {
-  const scroller = { scrollTop, clientHeight, closest: () => pane, getBoundingClientRect: () => ({ top: 0 }) }
-  showRows(scroller as unknown as HTMLElement, top, bottom, centre)
-  return scroller.scrollTop
-}
-
-describe('showRows', () => {
+describe('findScrollTop', () => {
   it.each([
     ['leaves rows in view where they are', 50, 50, 150, false, 50],
     ['leaves them there also if they should be in the middle', 50, 60, 80, true, 50],
@@ -30,17 +16,6 @@ describe('showRows', () => {
     ['shows them from their start, not from their middle', 0, 200, 320, true, 200],
   ])('%s', (_, from, top, bottom, centre, expected) => {
     expect(shown(from, top, bottom, centre)).toBe(expected)
-  })
-
-  it('shows rows in the part of the list that the pane around it does not cut off', () => {
-    const cut = fc.integer({ min: -50, max: 40 })
-    fc.assert(
-      fc.property(fc.nat(2000), fc.nat(2000), cut, cut, fc.boolean(), (from, top, above, below, centre) => {
-        const to = shown(from, top, top + 20, centre, 100, paneAround(above, 100 - below))
-        expect(top - to).toBeGreaterThanOrEqual(Math.max(0, above))
-        expect(top + 20 - to).toBeLessThanOrEqual(100 - Math.max(0, below))
-      }),
-    )
   })
 
   it('always shows all rows that fit, moves no further than it must, and then stays', () => {

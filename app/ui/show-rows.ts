@@ -1,31 +1,28 @@
-/** Brings rows of a list into view by scrolling that list only, where they can be seen in it. */
+/** Brings rows of a list into view by scrolling that list. In a low window the page may have to scroll too. */
+import { LOW } from './use-media.ts'
 
-/** Pixels. Where less of a list can be seen than a row, the pane around it scrolls too. */
-const HIGHEST_ROW = 34
+/** Pixels that stay free around rows when the page scrolls to them. */
+const PAGE_MARGIN = 40
 
 /**
  * Scrolls `scroller` so that its content from `top` to `bottom` is in view; what is higher than the view is shown from its
  * start. It moves as little as possible, or brings the rows to the middle with `centre`.
  */
 export function showRows(scroller: HTMLElement, top: number, bottom: number, centre = false): void {
-  if (seenPart(scroller).height < Math.min(bottom - top, HIGHEST_ROW))
-    scroller.closest('.parts')?.scrollIntoView({ block: 'nearest' })
-  const { scrollTop } = scroller
-  const { above, height } = seenPart(scroller)
-  const from = scrollTop + above
-  if (top >= from && bottom <= from + height) return
-  const isHigher = bottom - top > height
-  if (isHigher) scroller.scrollTop = top - above
-  else if (centre) scroller.scrollTop = (top + bottom - height) / 2 - above
-  else scroller.scrollTop = (top < from ? top : bottom - height) - above
+  scroller.scrollTop = findScrollTop(scroller.scrollTop, scroller.clientHeight, top, bottom, centre)
+  // The page follows only the keyboard and links. A click must not move it.
+  if (!matchMedia(LOW).matches || !(centre || scroller.matches(':focus-visible, :has(:focus-visible)'))) return
+  const offset = scrollY + scroller.getBoundingClientRect().top - scroller.scrollTop
+  scrollTo(
+    scrollX,
+    findScrollTop(scrollY, innerHeight, offset + top - PAGE_MARGIN, offset + bottom + PAGE_MARGIN, centre),
+  )
 }
 
-/** The part of a list that can be seen. In a low window, the pane around it scrolls too, and cuts it off above or below. */
-function seenPart(scroller: HTMLElement): { readonly above: number; readonly height: number } {
-  const { clientHeight } = scroller
-  const pane = scroller.closest('.pane-body')?.getBoundingClientRect()
-  if (!pane) return { above: 0, height: clientHeight }
-  const { top } = scroller.getBoundingClientRect()
-  const above = Math.max(0, Math.floor(pane.top - top))
-  return { above, height: Math.min(clientHeight, Math.ceil(pane.bottom - top)) - above }
+/** Where a view of this height scrolls to from `from`. */
+export function findScrollTop(from: number, height: number, top: number, bottom: number, centre = false): number {
+  if (top >= from && bottom <= from + height) return from
+  if (bottom - top > height) return top
+  if (centre) return (top + bottom - height) / 2
+  return top < from ? top : bottom - height
 }

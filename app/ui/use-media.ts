@@ -3,6 +3,8 @@ import { useCallback, useSyncExternalStore } from 'react'
 
 /** Phones. */
 export const NARROW = '(max-width: 639px)'
+/** Windows in which the page scrolls as a whole. */
+export const LOW = '(max-height: 599px)'
 /** Windows that are too narrow for two frames side by side. */
 export const ONE_SIDE = '(max-width: 1023px)'
 

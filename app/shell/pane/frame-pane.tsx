@@ -79,9 +79,14 @@ export function FramePane(props: FramePaneProps) {
     ),
   )
 
+  const findSelected = (): number =>
+    frames.findIndex((_, index) => idOf(index) === selectionStore.getState().selected?.document)
   const showTab = (tab: string): void => {
     if (canShowBoth) view.chooseBoth(tab === 'both', !isTabLocal)
-    if (tab !== 'both') onCurrent?.(Number(tab))
+    if (tab === 'both') return
+    // The inspector must not explain a field that is hidden. A comparison shows it in its own tree.
+    if (hasTree && findSelected() !== Number(tab)) selectionStore.getState().clear()
+    onCurrent?.(Number(tab))
   }
   const tabs = frames.map(({ name, verdict: { level } }, index) => ({
     id: String(index),
@@ -169,7 +174,7 @@ export function FramePane(props: FramePaneProps) {
             panel={panel?.id === idOf(index) ? panel.kind : undefined}
             renderSchema={(onClose) => props.renderSchema?.(index, onClose)}
             onClosePanel={() => setPanel(undefined)}
-            onFocus={() => onCurrent?.(index)}
+            onFocus={() => findSelected() < 0 && onCurrent?.(index)}
           />,
         ])}
       </div>

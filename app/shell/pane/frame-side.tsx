@@ -3,6 +3,7 @@ import { memo, Suspense, useImperativeHandle, useMemo, useRef, type ReactNode, t
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { Splitter } from '../../ui/splitter.tsx'
+import { LOW } from '../../ui/use-media.ts'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { PaneFields } from '../../viewer/fields/pane-fields.tsx'
 import { findNearestContent, useGridContent } from '../../viewer/grid-content.ts'
@@ -84,7 +85,7 @@ export function FrameSide({ frame, panel, showsFields, hasTree, onClosePanel, re
           ) : (
             <div className={hasTree || panel ? 'parts-inside' : 'parts-inside is-grid-only'}>
               <div className={hasContents ? 'grid-part is-steady' : 'grid-part'}>
-                <div className="grid-box">
+                <div ref={holdTree} className="grid-box">
                   <Grid key={content} ref={grid} shown={shown} content={content} showsText={props.showsText} />
                 </div>
                 <Splitter name="grid-height" label="Grid height" orientation="horizontal" />
@@ -107,6 +108,25 @@ export function FrameSide({ frame, panel, showsFields, hasTree, onClosePanel, re
 }
 
 const Tree = memo(ObjectTree)
+
+/** A grid above its tree grows with the bytes. The tree then scrolls by as much, so that the field being typed in stays. */
+function holdTree(box: HTMLElement | null): (() => void) | undefined {
+  if (!box) return undefined
+  let before = 0
+  const observer = new ResizeObserver(([entry]) => {
+    const { height } = entry!.contentRect
+    const grown = height - before
+    before = height
+    const tree = document.activeElement?.closest('.tree')
+    const isAbove = tree && box.getBoundingClientRect().bottom <= tree.getBoundingClientRect().top
+    if (!isAbove || !box.closest('.pane')?.contains(tree)) return
+    if (matchMedia(LOW).matches) return scrollBy(0, grown)
+    if (tree.scrollHeight - tree.clientHeight < tree.scrollTop + grown) tree.setAttribute('data-has-room', '')
+    tree.scrollTop += grown
+  })
+  observer.observe(box)
+  return () => observer.disconnect()
+}
 
 interface GridProps {
   readonly shown: ShownBytes

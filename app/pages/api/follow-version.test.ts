@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { getApi } from '../../../codec/index.ts'
+import { createExchange } from './exchange.ts'
+import { followVersion } from './follow-version.ts'
+
+test.each([
+  [4, 18, 'since v7'],
+  [4, 7, 'new in v7'],
+  [6, 7, 'new in v7'],
+])('a step from Fetch v%i to v%i says when SessionId came', (from, to, words) => {
+  const exchange = createExchange(getApi('Fetch')!, from)
+  followVersion(exchange)
+  exchange.setVersion(to)
+  const { layout } = exchange.request.store.getState()
+  expect(exchange.store.getState().steps.request?.(layout, layout.row('body.SessionId'))?.words).toBe(words)
+})

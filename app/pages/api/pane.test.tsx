@@ -1,0 +1,176 @@
+import { act, screen, waitFor, within } from '@testing-library/react'
+import { renderToString } from 'react-dom/server'
+import { describe, expect, it } from 'vitest'
+import { listApis, smallestFrame } from '../../../codec/index.ts'
+import { createByteDocument } from '../../document/byte-document.ts'
+import { selectionStore } from '../../document/selection.ts'
+import { choose, grid, hex, pane, paths, renderApp, row, type } from '../../testing/render-app.tsx'
+import { keepNow } from '../../ui/keep-now.ts'
+import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
+import { ByteWriter } from '../../viewer/grid/byte-writer.ts'
+import { openExchanges } from './keep-exchange.ts'
+import { FramePane } from '../../shell/pane/frame-pane.tsx'
+import { PaneView } from '../../shell/pane/pane-view.ts'
+
+const PRODUCE = 'api/Produce/?values=example'
+/** An ApiVersions request, and a response with a tag buffer in its header. */
+const MISTAKE =
+  '?paste#hex=0000001b0012000300000007000673686f702d31000573686f7004312e3000%20000000140000000700000002001200000004000000000000'
+
+const button = (name: string | RegExp): HTMLElement => screen.getByRole('button', { name })
+const tab = (name: string): HTMLElement => screen.getByRole('tab', { name })
+const openTab = (): string => screen.getByRole('tab', { selected: true }).textContent.trim()
+const verdict = (): HTMLElement => screen.getByRole('group', { name: 'Verdict' })
+const expectVerdict = (text: string): Promise<void> => waitFor(() => expect(verdict().textContent).toContain(text))
+const hasEveryField = (): boolean => paths('request').includes('header.correlationId')
+const select = (side: string, path: string): void => act(() => selectionStore.getState().select(side, path, 'link'))
+
+/** Types a byte of the request, as the grid does. */
+function overwrite(offset: number, byte: number): void {
+  const { request } = [...openExchanges.values()].at(-1)!
+  act(() => void new ByteWriter(request).put(offset, offset + 1, Uint8Array.of(byte)))
+}
+
+async function query(): Promise<string> {
+  await act(() => keepNow())
+  return location.search
+}
+
+describe('the first HTML of a frame pane', () => {
+  it('has all bytes and rows, and nothing that was measured, for APIs of every kind', () => {
+    for (const api of listApis().filter((_, i) => i % 8 === 0))
+      for (const side of ['request', 'response'] as const) {
+        const version = api.versions.hi
+        const spec = { format: 'size+header+body', side, apiKey: api.apiKey, version } as const
+        const document = createByteDocument({ id: side, bytes: smallestFrame(api, side, version), spec })
+        const frames = [{ shown: { document, title: side }, name: side }]
+        const view = new PaneView([document])
+        const Pane = () => <FramePane frames={useVerdicts(frames)} view={view} />
+        const html = renderToString(<Pane />)
+        expect(html, api.name).not.toContain('style=')
+        expect(html).toContain('role="grid"')
+        expect(html.match(/class="run /g)?.length, api.name).toBeGreaterThan(2)
+        expect(html.match(/data-path=/g)?.length, api.name).toBeGreaterThan(1)
+      }
+  })
+})
+
+describe('tab and tree', () => {
+  it.each([
+    ['api/OffsetDelete/', 1280, 'Both', true],
+    ['api/OffsetDelete/', 1279, 'Request', true],
+    ['api/OffsetDelete/?side=response', 1440, 'Response', true],
+    ['api/OffsetDelete/?tree=compact', 1440, 'Both', false],
+    [PRODUCE, 1440, 'Request', false],
+    [`${PRODUCE}&tab=both&tree=every`, 1100, 'Both', true],
+    [`${PRODUCE}&tab=both`, 800, 'Request', false],
+  ])('%s at %i px opens in %s', async (url, width, name, isEveryField) => {
+    await renderApp(url, { width, height: 900 })
+    expect([openTab(), hasEveryField()]).toEqual([name, isEveryField])
+    expect(localStorage.getItem('wirescope.tab') ?? localStorage.getItem('wirescope.tree')).toBeNull()
+  })
+
+  it('stay during an edit, and the URL keeps them', async () => {
+    const user = await renderApp('api/OffsetDelete/')
+    await type(user, 'request', 'body.GroupId', 'g'.repeat(40))
+    await waitFor(() => expect(hex('request')).toHaveLength(2 * 70))
+    expect([openTab(), hasEveryField()]).toEqual(['Both', true])
+    expect(await query()).toContain('&tab=both&tree=every')
+  })
+
+  it('follow the visitor’s choice on the next page', async () => {
+    const user = await renderApp(PRODUCE)
+    await user.click(tab('Both'))
+    await choose(user, button('More actions'), 'Every field')
+    await renderApp('api/Fetch/?values=example')
+    expect([openTab(), hasEveryField()]).toEqual(['Both', true])
+  })
+
+  it('switch with M, and Escape returns only to the Both that M left', async () => {
+    const user = await renderApp(PRODUCE)
+    const seen = []
+    for (const key of ['{Escape}', 'm', 'm', '{Escape}']) {
+      await user.keyboard(key)
+      seen.push(openTab())
+    }
+    expect(seen).toEqual(['Request', 'Both', 'Request', 'Both'])
+  })
+
+  it('open the Fields view by URL', async () => {
+    const user = await renderApp(`${PRODUCE}&view=fields`)
+    expect(pane('request').querySelector('.tree')).toBeNull()
+    await user.click(button('Grid'))
+    expect(row('request', 'body.Acks')).toBeDefined()
+    expect(await query()).not.toContain('view=')
+  })
+})
+
+describe('the bar', () => {
+  it('acts on the side that has the selection', async () => {
+    const user = await renderApp('api/OffsetDelete/')
+    const [request, response] = [hex('request'), hex('response')]
+    select('response', 'body.ErrorCode')
+    act(() => grid('request').focus())
+    await choose(user, button(/^Values/), 'Fill only this side')
+    act(() => screen.getByRole('menuitem', { name: 'Example' }).focus())
+    await user.keyboard('{Enter}')
+    expect(hex('request')).toBe(request)
+    expect(hex('response')).not.toBe(response)
+    expect(button('Values: Smallest edited')).toBeDefined()
+    await choose(user, button(/^Values/), 'Reset my edits')
+    expect(hex('response')).toBe(response)
+  })
+
+  it('has Send in its menu without a broker', async () => {
+    const user = await renderApp(PRODUCE)
+    expect(screen.queryByRole('button', { name: 'Send' })).toBeNull()
+    await choose(user, button('More actions'), 'Send…')
+    expect((await screen.findByRole('dialog')).textContent).toContain('wirescope')
+  })
+
+  it('has the values and Fields under “…” on a phone', async () => {
+    const user = await renderApp(PRODUCE, { width: 390, height: 844 })
+    const before = hex('request')
+    await choose(user, button('More actions'), 'Values', 'Smallest')
+    expect(hex('request').length).toBeLessThan(before.length)
+    await choose(user, button('More actions'), 'Fields')
+    expect(pane('request').querySelector('.tree')).toBeNull()
+  })
+})
+
+describe('the verdict', () => {
+  it('names a wrong CRC, marks the hidden tab, and corrects it', async () => {
+    const user = await renderApp(PRODUCE)
+    const before = hex('request')
+    await expectVerdict('Well-formed')
+    overwrite(0x45, 0x11)
+    await expectVerdict('The CRC does not match. A broker returns CORRUPT_MESSAGE.')
+    await user.click(tab('Response'))
+    await expectVerdict('Well-formed')
+    expect(tab('Request').dataset['mark']).toBe('error')
+    await user.click(tab('Request'))
+    await user.click(button('Apply fix'))
+    await expectVerdict('Well-formed')
+    expect(hex('request')).toBe(before)
+  })
+
+  it('fixes a length that was typed over', async () => {
+    const user = await renderApp('api/OffsetDelete/')
+    const before = hex('request')
+    overwrite(0x0e, 0x7f)
+    await user.click(await screen.findByRole('button', { name: 'Apply fix' }))
+    await expectVerdict('Well-formed')
+    expect(hex('request')).toBe(before)
+  })
+
+  it('shows Details in place of the tree of a paste, until the fix', async () => {
+    const user = await renderApp(MISTAKE)
+    await expectVerdict('Response: Unexpected tag buffer in the header.')
+    await user.click(button('Details'))
+    const details = await within(pane('response')).findByRole('region', { name: 'Diagnosis' })
+    expect(details.textContent).toContain('Remove the byte 00 at 0x0008')
+    await user.click(within(details).getAllByRole('button', { name: 'Apply fix' })[0]!)
+    await expectVerdict('Well-formed')
+    expect(screen.queryByRole('region', { name: 'Diagnosis' })).toBeNull()
+  })
+})
