@@ -5,14 +5,35 @@ import { MessageArea } from './ui/message-area.tsx'
 import { Awaited } from './ui/overlay.ts'
 import { useView, viewStore } from './ui/view-store.ts'
 import { PAGES } from './page-table.tsx'
-import { followLinks, useVisit } from './shell/router.ts'
+import { followLinks, readPresent, useVisit } from './shell/router.ts'
 import { listenForShortcuts } from './shell/shortcuts.ts'
 import { TopBar } from './shell/top-bar.tsx'
+import { preparePasteWorker } from './workers/run-job.ts'
 import './shell/app.css'
 
 const SiteDialog = lazyPart(async () => (await import('./shell/site-dialog.tsx')).SiteDialog, 'The dialog', 'away')
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
+
+/** Safari has no `requestIdleCallback`, and an idle CPU does not mean an idle connection. */
+const PRELOAD_DELAY_MS = 200
+
+/** Loads what a paste needs, once the page has loaded or a text box gets the focus. Returns the way to cancel. */
+function preparePaste(): () => void {
+  const stop = new AbortController()
+  const { signal } = stop
+  const load = (): void => {
+    if (signal.aborted) return
+    stop.abort()
+    void PAGES.paste.preload?.()
+    preparePasteWorker()
+  }
+  const wait = (): void => void setTimeout(load, PRELOAD_DELAY_MS)
+  if (document.readyState === 'complete') wait()
+  else addEventListener('load', wait, { signal })
+  document.addEventListener('focusin', ({ target }) => target instanceof HTMLTextAreaElement && load(), { signal })
+  return () => stop.abort()
+}
 
 interface AppProps {
   /** Called when the page takes input. */
@@ -32,6 +53,13 @@ export function App({ onDrawn }: AppProps) {
     // A file is on its way to the page that shows it.
     document.addEventListener('dragenter', () => void PAGES.paste.preload?.(), { once: true })
   }, [])
+  useEffect(() => {
+    // Present is a mode of the page's share dialog.
+    if (readPresent() !== null) viewStore.getState().openDialog('share')
+    else if (viewStore.getState().dialog === 'share') closeDialog()
+  }, [visit])
+  const isFront = visit.route.page === 'front'
+  useEffect(() => (isFront ? preparePaste() : undefined), [isFront])
   const Page = PAGES[visit.route.page]
   const current = visit.route.page === 'api' ? visit.route.api.name : ''
   return (

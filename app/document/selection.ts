@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla'
 import type { Range } from '../../codec/index.ts'
 
 /** Which part of the page made the selection; a part does not scroll for a selection of its own. */
-export type SelectionSource = 'grid' | 'tree' | 'schema' | 'link' | 'readout'
+export type SelectionSource = 'grid' | 'tree' | 'fields' | 'schema' | 'link' | 'readout'
 
 /** A row of a document. Paths outlive edits, rows do not. */
 export interface NodePlace {

@@ -145,9 +145,23 @@ function withValues(href: string): string {
 export function replaceAddress(visit: Visit, search: string, hash: string): void {
   if (visit !== current) return
   const url = new URL(location.href)
-  url.search = search
+  url.search = withPresent(search, readPresent())
   url.hash = hash
   if (url.href !== location.href) history.replaceState(history.state, '', url.href)
+}
+
+/** The value of `present`, which opens a frame in full screen; null if the URL has none. */
+export const readPresent = (): string | null => new URLSearchParams(location.search).get('present')
+
+export function writePresent(value: string | null): void {
+  history.replaceState(history.state, '', location.pathname + withPresent(location.search, value) + location.hash)
+}
+
+/** Leaves the other parameters as they are written. */
+function withPresent(search: string, value: string | null): string {
+  const parts = search.split(/^\?|&/).filter((part) => part !== '' && !/^present(?:=|$)/.test(part))
+  if (value !== null) parts.push(value === '' ? 'present' : `present=${encodeURIComponent(value)}`)
+  return parts.length === 0 ? '' : `?${parts.join('&')}`
 }
 
 function rememberScroll(): void {

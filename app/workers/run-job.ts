@@ -8,7 +8,7 @@ import type { PasteApi } from './paste-worker.ts'
 import { WorkerClient } from './worker-client.ts'
 
 /** Workers that have finished a job, and take the next one without starting anew. */
-const idle: WorkerClient<PasteApi, string>[] = []
+let idle: WorkerClient<PasteApi, string>[] = []
 const MAX_IDLE = 2
 
 interface Watch {
@@ -16,10 +16,18 @@ interface Watch {
   readonly onStep?: (words: string) => void
 }
 
+const startPasteWorker = (): WorkerClient<PasteApi, string> =>
+  new WorkerClient(new Worker(new URL('./paste-worker.ts', import.meta.url), { type: 'module' }))
+
+/** Starts a worker ahead of the first paste, which then need not wait for its download. */
+export function preparePasteWorker(): void {
+  if (idle.length === 0) idle.push(startPasteWorker())
+}
+
 async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onStep }: Watch): Promise<T> {
-  const client =
-    idle.pop() ??
-    new WorkerClient<PasteApi, string>(new Worker(new URL('./paste-worker.ts', import.meta.url), { type: 'module' }))
+  // A worker that was started ahead may have failed to load.
+  idle = idle.filter(({ isClosed }) => !isClosed)
+  const client = idle.pop() ?? startPasteWorker()
   client.onUpdate = onStep
   try {
     return await client.call(job, signal)

@@ -3,7 +3,7 @@ import { useLayoutEffect, type ComponentType, type ReactNode } from 'react'
 import { captionFor } from '../../../codec/index.ts'
 import { siteHrefOfEmbed } from '../../shell/share/shared-frame.ts'
 import { LoadFailure } from '../../ui/load-code.ts'
-import { EmbedFigure, EmbedFooter } from '../../viewer/figure/embed-figure.tsx'
+import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
 import { embeddedFrame, type EmbeddedFrame } from './embedded-frame.ts'
 
 interface EmbedProps {
@@ -26,18 +26,19 @@ export async function loadEmbed(): Promise<ComponentType<EmbedProps>> {
   }
 }
 
-function Embed({ layout, spec, row, bytes, onDrawn }: EmbeddedFrame & EmbedProps) {
+function Embed({ document, layout, row, bytes, onDrawn }: EmbeddedFrame & EmbedProps) {
   const range = bytes ?? { start: layout.start(row), end: layout.end(row) }
   const isPart = row > 0 || bytes !== undefined
   const name = bytes ? '' : layout.name(row)
   return (
-    <Frame title={captionFor(spec, layout, isPart ? { ...range, name } : undefined)} onDrawn={onDrawn}>
-      <EmbedFigure layout={layout} range={range} row={bytes ? -1 : row} hrefOf={siteHref} />
+    <Frame
+      title={captionFor(document.original.spec, layout, isPart ? { ...range, name } : undefined)}
+      onDrawn={onDrawn}
+    >
+      <EmbedFigure document={document} path={layout.path(row)} bytes={bytes} />
     </Frame>
   )
 }
-
-const siteHref = (path?: string): string => siteHrefOfEmbed(window.location.href, path)
 
 interface FrameProps extends EmbedProps {
   /** What is shown, or why nothing is. */
@@ -54,7 +55,7 @@ function Frame({ title, children, onDrawn }: FrameProps) {
   return (
     <main className="embed">
       {children}
-      <EmbedFooter href={siteHref()}>
+      <EmbedFooter href={siteHrefOfEmbed(window.location.href)}>
         <h1>{title}</h1>
       </EmbedFooter>
     </main>

@@ -1,6 +1,6 @@
 /** Finds what an address with `?embed` shows: one frame, or a part of it. */
-import { getApi, visibleText, type FrameSpec, type Layout, type Range } from '../../../codec/index.ts'
-import { createByteDocument } from '../../document/byte-document.ts'
+import { getApi, visibleText, type Layout, type Range } from '../../../codec/index.ts'
+import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import { frameOf } from '../../document/examples.ts'
 import { type Source } from '../../document/source.ts'
 import { bytesInAddress } from '../../shell/link/bytes-in-address.ts'
@@ -8,8 +8,8 @@ import { decodeLink } from '../../shell/link/link.ts'
 import { tryToLoad } from '../../ui/load-code.ts'
 
 export interface EmbeddedFrame {
+  readonly document: ByteDocument
   readonly layout: Layout
-  readonly spec: FrameSpec
   /** The row that is shown; 0 is the whole frame. */
   readonly row: number
   /** Only these bytes, which need not be those of a row. */
@@ -31,7 +31,7 @@ export async function embeddedFrame(address: Address): Promise<EmbeddedFrame> {
   const at = query.get('at') ?? ''
   for (const one of [layout, ...opened.flatMap((inside) => inside.layout ?? [])]) {
     const row = at === '' ? 0 : one.row(at)
-    if (row >= 0) return { layout: one, spec: source.spec, row, ...bytesIn(query, one) }
+    if (row >= 0) return { document, layout: one, row, ...bytesIn(query, one) }
   }
   throw new Error(`This frame has no ${visibleText(at.replace(/^body\./, ''))}.`)
 }

@@ -72,7 +72,7 @@ export default function FrontPage() {
       </p>
       <ul className="cards front-jobs" aria-label="Where to start">
         <li>
-          <a href={apiHref('Produce', '?v=9&values=example')}>
+          <a href={apiHref('Produce', '?values=example')}>
             <b>Explore an API</b> <span>Edit a request and its response, at any version.</span>
           </a>
         </li>

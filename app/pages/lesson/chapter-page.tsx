@@ -4,11 +4,11 @@ import { LESSONS, STORY } from '../../text/lessons.ts'
 import { Prose } from '../../shell/article/prose.tsx'
 import { OpenLink } from '../../shell/open-link.tsx'
 import { apiHref, lessonHref, type Visit } from '../../shell/router.ts'
-import { useFigure } from '../../viewer/figure/figure-editor.tsx'
+import { useFigure } from '../../viewer/fields/figure.tsx'
 import { Legend } from '../../viewer/legend.tsx'
 import { chapterFrame, type Chapter } from './chapters.ts'
 import { FrameText } from './frame-text.tsx'
-import { placeText, usePlace } from './use-place.ts'
+import { usePlace } from './use-place.ts'
 import { RecordingLink } from './recording-link.tsx'
 
 interface ChapterPageProps {
@@ -45,9 +45,8 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
           title={`${frame.api} ${side}`}
           passages={passages}
           heading="h2"
-          hrefOf={(path) => `${lessonHref(id)}#${placeText({ id: FRAME, side, path })}`}
-          chosen={place?.path}
-          choose={(path) => setPlace(path === undefined ? null : { id: FRAME, side, path })}
+          selected={place?.path}
+          onSelect={(path) => setPlace(path === undefined ? null : { id: FRAME, side, path })}
         />
       </div>
       <p className="lesson-actions">

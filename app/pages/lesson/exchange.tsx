@@ -1,15 +1,14 @@
 /** One question of the story with its answer: a line that opens into the bytes of both. */
 import type { Side } from '../../../codec/index.ts'
 import { OpenLink } from '../../shell/open-link.tsx'
-import { lessonHref } from '../../shell/router.ts'
 import { Icon } from '../../ui/icons.tsx'
-import { useFigure } from '../../viewer/figure/figure-editor.tsx'
+import { useFigure } from '../../viewer/fields/figure.tsx'
 import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'
 import { fillText } from './fill-text.ts'
 import { FrameText, layoutOf } from './frame-text.tsx'
 import type { RecordedExchange, RecordedFrame } from './recording.ts'
 import type { StoryExchange } from './story.ts'
-import { placeText, type Place } from './use-place.ts'
+import { type Place } from './use-place.ts'
 
 interface ExchangeProps extends StoryExchange {
   readonly number: number
@@ -34,9 +33,8 @@ export function Exchange({ id, number, recorded, isOpen, onToggle, place, setPla
       title={side === 'request' ? `${upper(client)} to broker` : `Broker to ${client}`}
       passages={story[side]}
       heading="h3"
-      hrefOf={(path) => `${lessonHref()}#${placeText({ id, side, path })}`}
-      chosen={place?.side === side ? place.path : undefined}
-      choose={(path) => setPlace(path === undefined ? { id } : { id, side, path })}
+      selected={place?.side === side ? place.path : undefined}
+      onSelect={(path) => setPlace(path === undefined ? { id } : { id, side, path })}
     />
   )
   return (

@@ -3,8 +3,8 @@ import { useMemo } from 'react'
 import { decodeAs, plural, type Layout } from '../../../codec/index.ts'
 import { Prose } from '../../shell/article/prose.tsx'
 import { save } from '../../ui/save-bytes.ts'
-import { useFigure } from '../../viewer/figure/figure-editor.tsx'
-import { FigureFields, type FieldPlaces } from '../../viewer/figure/figure-fields.tsx'
+import type { FieldSelection } from '../../viewer/fields/fields-view.tsx'
+import { Excerpt, useFigure } from '../../viewer/fields/figure.tsx'
 import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'
 import { fillText } from './fill-text.ts'
 import { partsOf } from './frame-parts.ts'
@@ -21,7 +21,7 @@ export function layoutOf(frame: RecordedFrame): Layout {
   return known
 }
 
-interface FrameTextProps extends FieldPlaces {
+interface FrameTextProps extends FieldSelection {
   readonly frame: RecordedFrame
   /** `Producer to broker`. */
   readonly title: string
@@ -30,7 +30,7 @@ interface FrameTextProps extends FieldPlaces {
   readonly heading: 'h2' | 'h3'
 }
 
-export function FrameText({ frame, title, passages, heading: Heading, ...places }: FrameTextProps) {
+export function FrameText({ frame, title, passages, heading: Heading, ...selection }: FrameTextProps) {
   const recorded = layoutOf(frame)
   const { document, layout, isEdited, reset } = useFigure(frame)
   const groups = useMemo(() => partsOf(layout, passages), [layout, passages])
@@ -52,7 +52,12 @@ export function FrameText({ frame, title, passages, heading: Heading, ...places 
             <p>
               <Prose text={fillText(text, recorded)} />
             </p>
-            <FigureFields document={document} layout={layout} parts={groups[i] ?? []} {...places} />
+            <Excerpt
+              {...{ document, layout }}
+              parts={groups[i] ?? []}
+              label={`${title}, part ${i + 1}`}
+              {...selection}
+            />
           </div>
           {calculation && <CalculationNote {...calculation} file={fileOf(frame)} layout={recorded} />}
         </div>

@@ -10,8 +10,7 @@ export interface Place {
   readonly path?: string
 }
 
-export const placeText = ({ id, side, path }: Place): string =>
-  [id, side, path].filter((part) => part !== undefined).join('/')
+const placeText = ({ id, side, path }: Place): string => [id, side, path].filter((part) => part !== undefined).join('/')
 
 function placeOf(hash: string): Place | null {
   // Some programs encode brackets in addresses; nothing else in a place can be encoded.
@@ -23,7 +22,7 @@ function placeOf(hash: string): Place | null {
 /** Scrolls to the field that is explained in an element, or to the element. */
 function show(id: string): void {
   const element = document.getElementById(id)
-  const field = element?.querySelector('.fields [aria-expanded="true"]')
+  const field = element?.querySelector('.field.is-active')
   if (field) field.scrollIntoView({ block: 'center' })
   else element?.scrollIntoView()
 }

@@ -1,16 +1,15 @@
 /** The code that shows a frame or a field inside another page. */
 import { framePicture } from '../../../codec/index.ts'
 import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
-import { documentSecrets } from '../../document/secret-content.ts'
-import { EmbedFigure, EmbedFooter } from '../../viewer/figure/embed-figure.tsx'
+import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
 import { CopyField, MOST_CHARACTERS } from './copy-field.tsx'
 import { describeSchemas } from './link-panel.tsx'
 import { embedHref, siteHrefOfEmbed, type Shared } from './shared-frame.ts'
 
 /** A picture of this width has at least as many rows as an embed of 640 pixels, the width that most texts leave. */
 const WIDTH = 700
-/** The rows of an embed are lower than those of a picture. */
-const ROWS = 0.8
+/** The rows of an embed are higher than those of a picture. */
+const ROWS = 1.15
 /** Room for the lines below the fields, and for the explanation of a single field. */
 const FOOT = 80
 const EXPLANATION = 255
@@ -48,11 +47,10 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared;
       <div className="share-preview share-embed" style={{ height: size }} role="region" aria-label="Preview">
         <div className="embed">
           <EmbedFigure
-            layout={layout}
-            range={part}
-            row={part?.row ?? -1}
-            secrets={documentSecrets(subject.state, layout)}
-            hrefOf={() => siteHref}
+            document={subject.document}
+            path={part ? layout.path(part.row >= 0 ? part.row : layout.at(part.start)) : ''}
+            bytes={part && part.row < 0 ? part : undefined}
+            isReadOnly
           />
           <EmbedFooter href={siteHref}>
             <p>{caption}</p>

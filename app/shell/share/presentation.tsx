@@ -1,75 +1,115 @@
-/** The presentation mode: large bytes that fill the window, explained one field at a time. */
-import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
-import { frameParts } from '../../../codec/index.ts'
-import { documentSecrets } from '../../document/secret-content.ts'
+/** Present: the Fields view in full screen, explained one field at a time. */
+import { useEffect, useEffectEvent, useRef, type ComponentRef, type KeyboardEvent } from 'react'
+import { captionFor, REGIONS } from '../../../codec/index.ts'
+import { selectionStore } from '../../document/selection.ts'
+import { layoutWith, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { FigureFields } from '../../viewer/figure/figure-fields.tsx'
+import { Dialog } from '../../ui/dialog.tsx'
+import { Segmented } from '../../ui/segmented.tsx'
+import { describeCell } from '../../viewer/fields/describe-cell.ts'
+import { countCells, locate } from '../../viewer/fields/field-lines.ts'
+import { FieldsView } from '../../viewer/fields/fields-view.tsx'
+import { FieldDetails } from '../../viewer/fields/figure.tsx'
+import { useFrameFields } from '../../viewer/fields/pane-fields.tsx'
 import { Legend } from '../../viewer/legend.tsx'
-import type { Shared } from './shared-frame.ts'
 import './presentation.css'
 
 /** Presenter remotes send Page Up and Page Down. */
 const STEPS: Readonly<Record<string, number>> = {
   ArrowRight: 1,
-  ArrowDown: 1,
   PageDown: 1,
   ']': 1,
   ' ': 1,
-  End: Infinity,
   ArrowLeft: -1,
-  ArrowUp: -1,
   PageUp: -1,
   '[': -1,
-  Home: -Infinity,
 }
 
-/** Shows the whole frame, and starts at the selected part. */
-export function Presentation({ subject: { layout, part, state } }: { readonly subject: Shared }) {
-  const parts = useMemo(() => frameParts(layout), [layout])
-  const [index, setIndex] = useState(() =>
-    Math.max(
-      0,
-      parts.findIndex(({ end }) => end > (part?.start ?? 0)),
-    ),
+interface PresentationProps {
+  readonly shown: readonly ShownBytes[]
+  /** The index of the presented frame. */
+  readonly frame: number
+  readonly onFrame: (frame: number) => void
+  readonly onClose: () => void
+}
+
+export function Presentation({ shown, frame, onFrame, onClose }: PresentationProps) {
+  const { document } = shown[frame]!
+  const caption = useDocument(document, ({ spec, layout }) => captionFor(spec, layout))
+  // Escape in an editor only ends the edit.
+  const close = (): void => {
+    if (!window.document.activeElement?.closest('.field-editor')) onClose()
+  }
+  return (
+    <Dialog title={caption} shape="wide" onClose={close}>
+      {shown.length > 1 && (
+        <div className="presentation-frames">
+          <Segmented
+            label="What to present"
+            options={shown.map(({ title }, index) => ({ value: String(index), label: title }))}
+            value={String(frame)}
+            onChange={(value) => onFrame(Number(value))}
+          />
+        </div>
+      )}
+      <Stage key={document.id} {...shown[frame]!} />
+    </Dialog>
   )
-  const stage = useRef<HTMLDivElement>(null)
-  const step = (by: number): void => setIndex((now) => Math.max(0, Math.min(now + by, parts.length - 1)))
-  const onKey = useEffectEvent((event: KeyboardEvent): void => {
-    const by = STEPS[event.key]
-    if (by === undefined || (event.key === ' ' && event.target instanceof HTMLButtonElement)) return
-    event.preventDefault()
-    step(by)
+}
+
+function Stage({ document, title }: ShownBytes) {
+  const fields = useFrameFields(document)
+  const { lines, selected = '' } = fields
+  const view = useRef<ComponentRef<typeof FieldsView>>(null)
+  const layout = useDocument(document, (state) => layoutWith(state, selected))
+  const position = locate(lines, fields.selected)
+  const line = position && lines[position.line]!
+  const number = position ? countCells(lines.slice(0, position.line)) + position.index + 1 : 0
+  const count = countCells(lines)
+  const shapes = [...new Set(lines.map((one) => one.layout))].flatMap(({ tape }) => tape.shapes)
+  const regions = REGIONS.filter((region) => shapes.some((shape) => shape.region === region))
+  const start = useEffectEvent(() => {
+    view.current?.focus()
+    if (selectionStore.getState().selected?.document !== document.id) view.current?.step(1)
   })
   useEffect(() => {
-    const listener = (event: KeyboardEvent): void => onKey(event)
-    document.addEventListener('keydown', listener)
-    stage.current?.focus()
-    return () => document.removeEventListener('keydown', listener)
+    start()
   }, [])
-  useEffect(() => {
-    stage.current?.querySelector('[aria-expanded="true"]')?.scrollIntoView({ block: 'nearest' })
-  }, [index])
+  const onKey = (event: KeyboardEvent): void => {
+    const { key, target, ctrlKey, metaKey, altKey, shiftKey } = event
+    if (!(target instanceof Element) || target.closest('.field-editor') || altKey) return
+    if (ctrlKey || metaKey) {
+      // The page's shortcuts wait while a dialog is open.
+      if (key.toLowerCase() === 'z' && !shiftKey) document.undo()
+      else if (/^[yz]$/i.test(key)) document.redo()
+      return
+    }
+    const by = STEPS[key]
+    if (by === undefined || (key === ' ' && target instanceof HTMLButtonElement)) return
+    event.preventDefault()
+    view.current?.step(by)
+  }
   return (
-    <div ref={stage} className="presentation" tabIndex={-1}>
-      <FigureFields
-        layout={layout}
-        parts={parts}
-        secrets={documentSecrets(state, layout)}
-        hrefOf={() => location.href}
-        chosen={parts[index]?.path}
-        choose={(path) => path !== undefined && setIndex(parts.findIndex((one) => one.path === path))}
-      />
+    <div className="presentation" onKeyDownCapture={onKey}>
+      <FieldsView {...fields} ref={view} label={`${title} fields`} scrolls />
+      {position ? <FieldDetails layout={layout} row={layout.row(selected)} /> : <div className="field-details" />}
       <div className="presentation-controls">
-        <Legend />
+        <Legend hasMarks regions={regions} />
         <p role="status">
-          {parts[index]?.name}, field {index + 1} of {parts.length}
+          {line &&
+            `${describeCell(line, line.rows[position.index]!).name}, field ${number.toLocaleString('en')} of ${count.toLocaleString('en')}`}
         </p>
-        <IconButton icon="left" label="Previous field (Left arrow)" disabled={index === 0} onClick={() => step(-1)} />
+        <IconButton
+          icon="left"
+          label="Previous field (Left arrow)"
+          disabled={number <= 1}
+          onClick={() => view.current?.step(-1)}
+        />
         <IconButton
           icon="right"
           label="Next field (Right arrow)"
-          disabled={index >= parts.length - 1}
-          onClick={() => step(1)}
+          disabled={number >= count}
+          onClick={() => view.current?.step(1)}
         />
       </div>
     </div>

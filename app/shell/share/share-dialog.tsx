@@ -1,10 +1,10 @@
 /** The dialog that shares what a page shows: as a link, inside another page, or as a picture. */
 import { useState } from 'react'
-import { captionFor } from '../../../codec/index.ts'
 import { documentHasSecrets, SECRET_CHOICES } from '../../document/secret-content.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
+import { readPresent, writePresent } from '../router.ts'
 import { EmbedPanel } from './embed-panel.tsx'
 import { LinkPanel, type SharedLink } from './link-panel.tsx'
 import { PicturePanel } from './picture-panel.tsx'
@@ -25,8 +25,32 @@ const WAYS = [
   { value: 'present', label: 'Present' },
 ] as const
 
-/** Open as long as it is mounted. */
+/** The second frame is the response, except in a comparison. */
+const PRESENTED_FRAMES = ['', 'response']
+
+/** Open as long as it is mounted. If the URL has `present`, it is the presentation. */
 export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
+  const [presented, setPresented] = useState(readPresent)
+  const present = (frame: number): void => {
+    const value = PRESENTED_FRAMES[frame] ?? ''
+    writePresent(value)
+    setPresented(value)
+  }
+  if (presented === null) return <ShareChoices {...{ shown, link, onClose }} onPresent={present} />
+  const close = (): void => {
+    writePresent(null)
+    onClose()
+  }
+  const frame = Math.min(Math.max(0, PRESENTED_FRAMES.indexOf(presented)), shown.length - 1)
+  return <Presentation shown={shown} frame={frame} onFrame={present} onClose={close} />
+}
+
+function ShareChoices({
+  shown,
+  link,
+  onClose,
+  onPresent,
+}: ShareDialogProps & { readonly onPresent: (frame: number) => void }) {
   const [subjects] = useState(() => sharedIn(shown))
   const [way, setWay] = useState<(typeof WAYS)[number]['value']>('link')
   const [chosen, setChosen] = useState(0)
@@ -34,13 +58,18 @@ export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
   const showSecrets = secrets === 'include'
   const subject = subjects[chosen]!
   return (
-    <Dialog
-      title={way === 'present' ? captionFor(subject.state.spec, subject.layout) : 'Share'}
-      shape={way === 'present' ? 'wide' : 'box'}
-      onClose={onClose}
-    >
+    <Dialog title="Share" onClose={onClose}>
       <div className="share-choices">
-        <Segmented label="How to share" options={WAYS} value={way} onChange={setWay} />
+        <Segmented
+          label="How to share"
+          options={WAYS}
+          value={way}
+          onChange={(next) =>
+            next === 'present'
+              ? onPresent(shown.findIndex(({ document }) => document === subject.document))
+              : setWay(next)
+          }
+        />
         {way !== 'link' && subjects.length > 1 && (
           <Segmented
             label="What to share"
@@ -58,7 +87,6 @@ export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
       )}
       {way === 'embed' && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
       {way === 'picture' && <PicturePanel subject={subject} />}
-      {way === 'present' && <Presentation key={chosen} subject={subject} />}
     </Dialog>
   )
 }

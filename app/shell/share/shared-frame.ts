@@ -10,7 +10,7 @@ import {
   utf8Encode,
   type Layout,
 } from '../../../codec/index.ts'
-import type { DocumentState } from '../../document/byte-document.ts'
+import type { ByteDocument, DocumentState } from '../../document/byte-document.ts'
 import { frameOf } from '../../document/examples.ts'
 import { linkedRows } from '../../document/opened-rows.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
@@ -29,6 +29,7 @@ export interface Shared {
   readonly label: string
   /** `Produce v9 request, 245 bytes`. */
   readonly caption: string
+  readonly document: ByteDocument
   readonly state: DocumentState
   /** The rows that have the part: those of the frame, or of one of its opened rows. */
   readonly layout: Layout
@@ -40,7 +41,7 @@ export function sharedIn(shown: readonly ShownBytes[]): Shared[] {
   const { selected, range } = selectionStore.getState()
   const frames = shown.map(({ document, title }): Shared => {
     const state = document.store.getState()
-    return { label: title, caption: captionFor(state.spec, state.layout), state, layout: state.layout }
+    return { label: title, caption: captionFor(state.spec, state.layout), document, state, layout: state.layout }
   })
   const at = shown.findIndex(({ document }) => document.id === selected?.document)
   const frame = frames[at]
@@ -89,12 +90,11 @@ export function embedHref({ state, layout, part }: Shared, showSecrets: boolean)
   return omitted === undefined ? wholeAddress(apiHref(api.name, `${search}${range}&embed`)) + hash : undefined
 }
 
-/** The page of the site that shows the same as an embed, with a field selected. */
-export function siteHrefOfEmbed(href: string, path?: string): string {
+/** The page of the site that shows the same as an embed. */
+export function siteHrefOfEmbed(href: string): string {
   const url = new URL(href)
   url.searchParams.delete('embed')
   url.searchParams.delete('bytes')
-  if (path !== undefined) url.searchParams.set('at', path)
   if (bytesInAddress(url.hash)) url.search = '?paste'
   return url.href
 }

@@ -1,20 +1,32 @@
-/** The Fields view of a pane. */
-import { frameParts } from '../../../codec/index.ts'
-import { useSelection } from '../../document/selection.ts'
+/** The Fields view of a whole frame, with the page's selection. */
+import { useEffect, useMemo, type ComponentProps } from 'react'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
-import { FigureFields } from '../figure/figure-fields.tsx'
+import { useView } from '../../ui/view-store.ts'
+import { frameLines } from './field-lines.ts'
+import { FieldsView } from './fields-view.tsx'
+
+type FrameFields = Pick<ComponentProps<typeof FieldsView>, 'document' | 'lines' | 'selected' | 'onSelect'>
+
+export function useFrameFields(document: ByteDocument): FrameFields {
+  const layout = useDocument(document, (state) => state.layout)
+  const opened = useDocument(document, (state) => state.opened)
+  const selected = useSelection(({ selected }) => (selected?.document === document.id ? selected.path : undefined))
+  // Only a selected key or value changes the lines.
+  const whole = selected !== undefined && /\.(?:key|value)$/.test(selected) ? selected : undefined
+  const lines = useMemo(() => frameLines({ layout, opened }, whole), [layout, opened, whole])
+  useEffect(() => void document.openSmall(), [document, layout])
+  const onSelect = (path: string | undefined): void => {
+    const { select, clear } = selectionStore.getState()
+    if (path === undefined) clear()
+    else select(document.id, path, 'fields')
+  }
+  return { document, lines, selected, onSelect }
+}
 
 export function PaneFields() {
-  const { document } = useShownBytes()
-  const layout = useDocument(document, (state) => state.layout)
-  const select = useSelection((state) => state.select)
-  const chosen = useSelection(({ selected }) => (selected?.document === document.id ? selected.path : undefined))
-  return (
-    <FigureFields
-      {...{ layout, document, chosen }}
-      parts={frameParts(layout)}
-      hrefOf={() => '#'}
-      choose={(path) => path !== undefined && select(document.id, path, 'tree')}
-    />
-  )
+  const { document, title } = useShownBytes()
+  const showsSecrets = useView((view) => view.secretsShown)
+  return <FieldsView {...useFrameFields(document)} label={`${title} fields`} scrolls showsSecrets={showsSecrets} />
 }

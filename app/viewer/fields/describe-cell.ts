@@ -1,0 +1,139 @@
+/** What a cell of the Fields view says: its name, value and brackets, and what can be done with it. */
+import {
+  contentStart,
+  getApi,
+  labelValue,
+  valueWords,
+  type Layout,
+  type Range,
+  type Region,
+} from '../../../codec/index.ts'
+import { editKind, type EditKind } from '../editors/edit-kind.ts'
+import { listPath } from '../tree/growth.ts'
+import { rangeOf, type Line } from './field-lines.ts'
+
+export interface Cell extends Range {
+  readonly layout: Layout
+  readonly row: number
+  readonly path: string
+  readonly name: string
+  /** Where its content starts, after the bytes of its length. */
+  readonly content: number
+  readonly value: string
+  /** The meaning or encoding of the value. */
+  readonly note: string
+  readonly kind: EditKind | null
+  /** For a count: the path of its list. */
+  readonly list: string | null
+  /** Whether it stands for several fields or a part of one, in an excerpt. */
+  readonly isSummary: boolean
+}
+
+export interface Bracket {
+  readonly row: number
+  readonly name: string
+  readonly region: Region
+}
+
+/** Longer meanings are left to the inspector. */
+const MAX_NOTE_LENGTH = 30
+const DATE = /^(\d{4}-\d\d-\d\d)T(.*)Z$/
+const COUNTS = new Set(['count', 'compactCount'])
+const LENGTHS = new Set([...COUNTS, 'measure', 'compactMeasure', 'tagCount', 'prefix'])
+
+/** Elements and lengths are named after their array. */
+function nameOf(layout: Layout, row: number): string {
+  if (row === 0 && layout.origin) return 'decompressed'
+  const { role, name } = layout.shape(row)
+  if (role === 'group' && (name === 'header' || name === 'body')) return name
+  if (role !== 'element' && (name !== 'length' || row === 0)) return layout.name(row)
+  const parent = layout.parent(row)
+  if (role === 'element') return `${layout.name(parent)}[${layout.indexOf(row)}]`
+  return layout.shape(parent).role === 'record' ? name : nameOf(layout, parent)
+}
+
+function describeValue(line: Line, row: number, path: string, showsSecrets: boolean): [value: string, note: string] {
+  const { layout } = line
+  const { role, secret } = layout.shape(row)
+  const { text, encoding } = labelValue(layout, row, showsSecrets)
+  if (secret === true && !showsSecrets) return [text, '']
+  if (role === 'tagCount' && text === '0') return ['none', '']
+  if (path === 'header.apiKey') return [[text, getApi(Number(text))?.name].filter(Boolean).join(', '), '']
+  if (encoding === 'zigzag') {
+    // Notes on only some values would put the records of a frame out of line.
+    const isNoted = role === 'measure' || role === 'prefix' || (line.parts !== undefined && text !== '0')
+    return [text.replace(/ bytes?$/, ''), isNoted ? '(zigzag)' : '']
+  }
+  if (encoding !== undefined) return [text, COUNTS.has(role) || text === 'null' ? '' : '(N+1)']
+  const meaning = valueWords(layout, row)?.name ?? ''
+  if (role === 'checksum') return [meaning.endsWith(', matches') ? 'matches' : text, '']
+  const date = DATE.exec(meaning)
+  if (date) return [`${date[1]!} ${date[2]!}`, '']
+  const note = meaning.length > MAX_NOTE_LENGTH ? (/^[A-Z_]{3,}/.exec(meaning)?.[0] ?? '') : meaning
+  return [text, text.includes(note) ? '' : note.replace(', create time', '')]
+}
+
+export function describeCell(line: Line, row: number, showsSecrets = false): Cell {
+  const { layout } = line
+  const shape = layout.shape(row)
+  const path = layout.path(row)
+  const { start, end } = rangeOf(line, row)
+  const part = line.parts?.get(row)
+  const place = { layout, row, path, start, end }
+  if (part && (start !== layout.start(row) || end !== layout.end(row) || !layout.isLeaf(row)))
+    return {
+      ...place,
+      name: part.name,
+      content: part.content,
+      value: part.value,
+      note: '',
+      kind: null,
+      list: null,
+      isSummary: true,
+    }
+  const from = contentStart(shape, layout.bytes, start)
+  const [value, note] = describeValue(line, row, path, showsSecrets)
+  return {
+    ...place,
+    name: nameOf(layout, row),
+    content: LENGTHS.has(shape.role) || from < 0 ? end : from,
+    value,
+    note,
+    kind: editKind(shape, path),
+    list: COUNTS.has(shape.role) ? listOf(layout, row) : null,
+    isSummary: false,
+  }
+}
+
+function listOf(layout: Layout, count: number): string | null {
+  const parent = layout.parent(count)
+  return listPath(layout.shape(parent), layout.path(parent))
+}
+
+/** Arrays have none: their count comes first, and their elements have brackets. */
+function hasBracket(layout: Layout, row: number): boolean {
+  const { role, name, code } = layout.shape(row)
+  if (role === 'root') return layout.origin !== undefined
+  return !(role === 'group' && name === '') && !/(?:array|records)$/i.test(code)
+}
+
+/** The brackets around a row, from the outermost. */
+export const bracketsAround = (layout: Layout, row: number): number[] =>
+  layout
+    .lineage(row)
+    .slice(0, -1)
+    .filter((outer) => hasBracket(layout, outer))
+
+/** The brackets that open before a cell, and those that close after it. */
+export function bracketsOf({ layout, row, end, isSummary }: Cell): { opens: Bracket[]; closes: Bracket[] } {
+  const around = bracketsAround(layout, row)
+  const describe = (outer: number): Bracket => ({
+    row: outer,
+    name: nameOf(layout, outer),
+    region: layout.shape(outer).region,
+  })
+  const isFirst = (outer: number): boolean => row - outer === layout.depth(row) - layout.depth(outer)
+  const isLast = (outer: number): boolean =>
+    isSummary ? layout.end(outer) <= end : layout.subtreeEnd(outer) === layout.subtreeEnd(row)
+  return { opens: around.filter(isFirst).map(describe), closes: around.filter(isLast).map(describe).reverse() }
+}

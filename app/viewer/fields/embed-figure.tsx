@@ -1,0 +1,65 @@
+/** What an embed shows. The share dialog previews it with the same parts, because the CLI's server forbids iframes. */
+import { useMemo, useState, type ReactNode } from 'react'
+import { bySeverity, formatProblem, frameParts, isBroken, sameBytes, type Range } from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { layoutWith, useDocument } from '../../document/shown-bytes.ts'
+import { Legend } from '../legend.tsx'
+import { Excerpt } from './figure.tsx'
+import './embed-figure.css'
+
+interface EmbedFigureProps {
+  readonly document: ByteDocument
+  /** The path of what is shown; empty for the whole frame. A single field is explained from the start. */
+  readonly path: string
+  /** Only these bytes, of the layout that has the path. They cannot be edited, because that would move them. */
+  readonly bytes?: Range | undefined
+  readonly isReadOnly?: boolean
+}
+
+export function EmbedFigure({ document, path, bytes, isReadOnly = false }: EmbedFigureProps) {
+  const layout = useDocument(document, (state) => layoutWith(state, path))
+  const isEdited = useDocument(document, (state) => !isReadOnly && !sameBytes(state.bytes, document.original.bytes))
+  const row = Math.max(0, layout.row(path))
+  const [selected, onSelect] = useState(!bytes && row > 0 && layout.isLeaf(row) ? path : undefined)
+  const { start, end } = bytes ?? { start: layout.start(row), end: layout.end(row) }
+  const parts = useMemo(() => {
+    // An empty key or value has no bytes, so its length is shown with it.
+    const from = start === end && row > 0 ? layout.start(row - 1) : start
+    return frameParts(layout, { start: from, end })
+  }, [layout, row, start, end])
+  // The view itself shows the problems in its bytes.
+  const [problem] = layout.problems
+    .filter((one) => isBroken(one.severity) && (one.start < start || (one.start >= end && end < layout.bytes.length)))
+    .sort(bySeverity)
+  return (
+    <>
+      <Excerpt
+        {...{ document, layout, parts, selected, onSelect }}
+        label="Fields"
+        isReadOnly={isReadOnly || bytes !== undefined}
+      />
+      <Legend />
+      {problem && <p className="embed-problem bad-news">{formatProblem(problem)}</p>}
+      {isEdited && (
+        <p>
+          Edited.{' '}
+          <button type="button" className="figure-reset" onClick={() => document.replace(document.original)}>
+            Reset
+          </button>
+        </p>
+      )}
+    </>
+  )
+}
+
+/** The caption, and the link back to the site. */
+export function EmbedFooter({ href, children }: { readonly href: string; readonly children: ReactNode }) {
+  return (
+    <footer className="embed-footer">
+      {children}
+      <a href={href} target="_blank" rel="noopener">
+        Open in Wirescope
+      </a>
+    </footer>
+  )
+}

@@ -1,0 +1,206 @@
+/** What keys, clicks and editors do in the Fields view. */
+import type { KeyboardEvent, MouseEvent } from 'react'
+import { overlaps, type Edit, type Layout, type Range, type Value } from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { layoutWith } from '../../document/shown-bytes.ts'
+import { keepKeys } from '../../ui/keep-keys.ts'
+import { say } from '../../ui/messages.ts'
+import type { EditorHost } from '../editors/editor-host.ts'
+import { addElement, elementPlace, removeElement, siblingPath } from '../editors/element-edits.ts'
+import { valueInsteadOfNull } from '../editors/new-value.ts'
+import { bracketsAround, describeCell, type Cell } from './describe-cell.ts'
+import { locate, neighbour, type Line, type Position } from './field-lines.ts'
+
+/** The view as it was last rendered. */
+export interface FieldsState {
+  readonly lines: readonly Line[]
+  readonly selected: string | undefined
+  readonly element: HTMLElement | null
+  readonly isReadOnly: boolean
+  readonly secretsOf: (layout: Layout) => readonly Range[]
+  readonly select: (path: string | undefined) => void
+  readonly setEditing: (path: string | undefined) => void
+}
+
+export class FieldCommands implements EditorHost {
+  #state!: FieldsState
+
+  constructor(readonly document: ByteDocument) {}
+
+  update(state: FieldsState): void {
+    this.#state = state
+  }
+
+  #cellAt({ line, index }: Position): Cell {
+    const { lines } = this.#state
+    return describeCell(lines[line]!, lines[line]!.rows[index]!)
+  }
+
+  #position(): Position | undefined {
+    return locate(this.#state.lines, this.#state.selected)
+  }
+
+  #isEditable(cell: Cell): boolean {
+    const { isReadOnly, secretsOf } = this.#state
+    return !isReadOnly && cell.kind !== null && !overlaps(secretsOf(cell.layout), cell.start, cell.end)
+  }
+
+  focus(): void {
+    this.#state.element?.focus({ preventScroll: true })
+  }
+
+  select(path: string | undefined, isEditing = false): void {
+    this.#state.select(path)
+    this.#state.setEditing(isEditing ? path : undefined)
+  }
+
+  #go(position: Position | undefined): void {
+    if (position && this.#state.lines[position.line]) this.select(this.#cellAt(position).path)
+  }
+
+  /** To the next field or the one before; an infinite step goes to the end. */
+  step(by: number): void {
+    const { lines } = this.#state
+    const position = this.#position()
+    if (by === Infinity) this.#go({ line: lines.length - 1, index: (lines.at(-1)?.rows.length ?? 0) - 1 })
+    else if (by === -Infinity || !position) this.#go({ line: 0, index: 0 })
+    else this.#go(neighbour(lines, position, by > 0 ? 1 : -1))
+  }
+
+  #stepLines(by: number): void {
+    const { lines } = this.#state
+    const line = (this.#position()?.line ?? 0) + by
+    if (lines[line]) this.#go({ line, index: 0 })
+    else this.step(by * Infinity)
+  }
+
+  /** Lines wrap, so only the browser knows which cell is above or below. */
+  #stepVertically(by: 1 | -1): void {
+    const { element } = this.#state
+    const from = element?.querySelector('.field.is-active')?.getBoundingClientRect()
+    if (!element || !from) return this.step(by)
+    const distance = ({ top, left, right }: DOMRect): number =>
+      Math.abs(top - from.top) * 1000 + Math.max(0, left - from.left, from.left + 8 - right)
+    const [nearest] = [...element.querySelectorAll<HTMLElement>('.field')]
+      .map((field) => ({ path: field.dataset['path'], box: field.getBoundingClientRect() }))
+      .filter(({ box }) => (box.top - from.top) * by > 1)
+      .sort((a, b) => distance(a.box) - distance(b.box))
+    if (nearest) this.select(nearest.path)
+    else this.#stepLines(by)
+  }
+
+  #selectBracket(): void {
+    const { selected = '' } = this.#state
+    const layout = layoutWith(this.document.store.getState(), selected)
+    const row = layout.row(selected)
+    const outer = row < 0 ? undefined : bracketsAround(layout, row).at(-1)
+    if (outer !== undefined) this.select(layout.path(outer))
+  }
+
+  /** Enter, or a click on a value or on its button. */
+  activate(cell: Cell): void {
+    const { layout, row, path, kind, list } = cell
+    const { role } = layout.shape(row)
+    this.select(path)
+    if (this.#state.isReadOnly || cell.isSummary) return
+    if (list !== null) {
+      const index = Math.max(0, Number(layout.value(row)))
+      keepKeys(this.edit(addElement(list), `${list}[${index}]`))
+    } else if (role === 'opaque') void this.document.open(path)
+    else if (role === 'tagCount' || this.#isEditable(cell)) this.select(path, true)
+    else if (kind !== null) say(`${cell.name} is masked. Show secrets to edit it.`)
+  }
+
+  #enter(): void {
+    const position = this.#position()
+    if (!position) return this.step(1)
+    const cell = this.#cellAt(position)
+    const value = this.#isEditable(cell) ? cell.layout.value(cell.row) : undefined
+    if (typeof value === 'boolean') return keepKeys(this.set(cell.path, !value))
+    this.activate(cell)
+    if (value === null) keepKeys(this.setNull(cell, false))
+  }
+
+  async setNull({ layout, row, path }: Cell, isNull: boolean): Promise<void> {
+    await (isNull ? this.edit({ op: 'null', path }) : this.set(path, await valueInsteadOfNull(layout.shape(row))))
+  }
+
+  /** Removes the selected element or tagged field, or makes the selected field null. */
+  remove(): void {
+    const { selected: path = '', isReadOnly } = this.#state
+    const layout = layoutWith(this.document.store.getState(), path)
+    const row = layout.row(path)
+    if (row < 0 || isReadOnly) return
+    const { field, nullable } = layout.shape(row)
+    const place = elementPlace(path)
+    if (place)
+      keepKeys(this.edit(removeElement(path), place.index > 0 ? siblingPath(path, place.index - 1) : place.list))
+    else if (field && field.tag >= 0) keepKeys(this.edit(removeElement(path)))
+    else if (nullable === true) keepKeys(this.edit({ op: 'null', path }))
+  }
+
+  onKeyDown = (event: KeyboardEvent): void => {
+    if (event.target !== event.currentTarget || event.ctrlKey || event.metaKey || event.altKey) return
+    const actions: Partial<Record<string, () => void>> = {
+      ArrowRight: () => this.step(1),
+      ArrowLeft: () => this.step(-1),
+      ArrowDown: () => this.#stepVertically(1),
+      ArrowUp: () => (event.shiftKey ? this.#selectBracket() : this.#stepVertically(-1)),
+      PageDown: () => this.#stepLines(5),
+      PageUp: () => this.#stepLines(-5),
+      Home: () => this.step(-Infinity),
+      End: () => this.step(Infinity),
+      Enter: () => this.#enter(),
+      F2: () => this.#enter(),
+      Delete: () => this.remove(),
+    }
+    // Escape goes on to whatever is around the view.
+    if (event.key === 'Escape' && !event.defaultPrevented) this.select(undefined)
+    const action = actions[event.key]
+    if (!action || event.defaultPrevented) return
+    event.preventDefault()
+    action()
+  }
+
+  set(path: string, value: Value): Promise<void> {
+    return this.edit({ op: 'set', path, value })
+  }
+
+  async edit(edit: Edit, thenSelect?: string): Promise<void> {
+    await this.document.edit(edit)
+    const state = this.document.store.getState()
+    if (thenSelect !== undefined && layoutWith(state, thenSelect).row(thenSelect) >= 0) this.select(thenSelect)
+    else if (edit.op !== 'set' && state.refusal) say(state.refusal.message)
+  }
+
+  settle(): void {
+    this.document.settle()
+  }
+
+  cancel(path: string): Promise<void> {
+    return this.document.cancel(path)
+  }
+
+  leaveEditor(by?: 1 | -1): void {
+    this.settle()
+    this.focus()
+    this.#state.setEditing(undefined)
+    if (by) this.step(by)
+  }
+
+  editNext(from: string, by: 1 | -1): boolean {
+    const { lines } = this.#state
+    for (let at = locate(lines, from); (at &&= neighbour(lines, at, by));) {
+      const cell = this.#cellAt(at)
+      if (!this.#isEditable(cell) || cell.kind === 'null' || cell.layout.value(cell.row) === null) continue
+      this.select(cell.path, true)
+      return true
+    }
+    return false
+  }
+
+  keepKeyboard = (event: MouseEvent): void => event.preventDefault()
+
+  /** Nothing to do: `CellEditor` moves the focus. */
+  arrive(): void {}
+}

@@ -1,0 +1,254 @@
+/** One line of the Fields view: for each field its name over its bytes, with its value below. */
+import { Fragment, memo, type MouseEvent } from 'react'
+import {
+  formatProblem,
+  hexPairs,
+  isBroken,
+  isCompressed,
+  MASK,
+  overlaps,
+  type Layout,
+  type Problem,
+  type Range,
+} from '../../../codec/index.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
+import { Icon } from '../../ui/icons.tsx'
+import { elementPlace } from '../editors/element-edits.ts'
+import { CellEditor } from './cell-editor.tsx'
+import { bracketsOf, describeCell, type Bracket, type Cell } from './describe-cell.ts'
+import type { FieldCommands } from './field-commands.ts'
+import type { Line } from './field-lines.ts'
+
+/** Bytes that are shown whole, that are shown of a longer value, and that are shown of a selected one. */
+const MAX_BYTES = 16
+const TRUNCATED_BYTES = 7
+const MAX_SELECTED_BYTES = 64
+/** An excerpt has room for more. */
+const MAX_EXCERPT_BYTES = 32
+
+/** What all lines share. */
+export interface LineContext {
+  readonly commands: FieldCommands
+  /** The DOM id of the cell that keys go to. */
+  readonly activeId: string
+  readonly isReadOnly: boolean
+  readonly showsSecrets: boolean
+  readonly secretsOf: (layout: Layout) => readonly Range[]
+}
+
+interface FieldLineProps extends LineContext {
+  readonly line: Line
+  readonly number: number
+  /** The index of the active cell, if it is in this line. */
+  readonly active: number | undefined
+  /** The selected row, if any of it is in this line. */
+  readonly selectedRow: number | undefined
+  readonly isEditing: boolean
+  /** In an excerpt: where the line before ends. */
+  readonly previousEnd: number | undefined
+}
+
+/** A problem at the end of the bytes belongs to the last field. */
+const problemsOf = ({ layout, start, end }: Cell): Problem[] =>
+  layout.problems.filter((problem) => {
+    const offset = Math.min(problem.start, layout.bytes.length - 1)
+    return start <= offset && offset < end
+  })
+
+export const FieldLine = memo(function FieldLine({
+  line,
+  number,
+  active,
+  selectedRow,
+  isEditing,
+  previousEnd,
+  ...context
+}: FieldLineProps) {
+  const { layout } = line
+  const changed = useDocument(context.commands.document, (state) =>
+    state.layout === layout ? state.changed : undefined,
+  )
+  const cells = line.rows.map((row) => describeCell(line, row, context.showsSecrets))
+  const problems = cells.map(problemsOf)
+  return (
+    <div className="field-line" role="row" aria-rowindex={number + 1}>
+      {cells.map((cell, index) => (
+        <Fragment key={`${cell.path} ${cell.name}`}>
+          {line.parts && cell.start > (cells[index - 1]?.end ?? previousEnd ?? cell.start) && (
+            <span className="field-skip" role="gridcell" aria-label="Skipped fields">
+              …
+            </span>
+          )}
+          <Field
+            {...{ cell, selectedRow, context }}
+            isActive={index === active}
+            isEditing={isEditing && index === active}
+            isChanged={overlaps(changed ?? [], cell.start, cell.end)}
+            isFaulty={problems[index]!.some(({ severity }) => isBroken(severity))}
+            maxBytes={line.parts ? MAX_EXCERPT_BYTES : MAX_BYTES}
+          />
+        </Fragment>
+      ))}
+      {problems.flat().map((problem, index) => (
+        <p key={index} role="gridcell" className={`field-problem${isBroken(problem.severity) ? ' is-broken' : ''}`}>
+          {formatProblem(problem)}
+        </p>
+      ))}
+    </div>
+  )
+})
+
+interface FieldProps extends Pick<FieldLineProps, 'selectedRow' | 'isEditing'> {
+  readonly cell: Cell
+  readonly context: LineContext
+  readonly isActive: boolean
+  readonly isChanged: boolean
+  readonly isFaulty: boolean
+  readonly maxBytes: number
+}
+
+function Field({ cell, context, selectedRow, isActive, isEditing, isChanged, isFaulty, maxBytes }: FieldProps) {
+  const { commands, isReadOnly } = context
+  const { layout, row, path, start, content, end } = cell
+  const { role, region } = layout.shape(row)
+  const { opens, closes } = bracketsOf(cell)
+  const secrets = context.secretsOf(layout)
+  const isMasked = !cell.isSummary && overlaps(secrets, start, end)
+  const isSelected = selectedRow !== undefined && selectedRow <= row && row < layout.subtreeEnd(selectedRow)
+  const isTruncated = end - content > maxBytes && row !== selectedRow
+  const limit = isTruncated ? (maxBytes === MAX_BYTES ? TRUNCATED_BYTES : maxBytes) : MAX_SELECTED_BYTES
+  const hex = (from: number, to: number): string =>
+    hexPairs(layout.bytes, secrets, from, Math.min(to, from + limit)).join(' ') + (to > from + limit ? ' …' : '')
+  const value = isMasked ? MASK : cell.value
+  const canAdd = !isReadOnly && (cell.list !== null || (role === 'tagCount' && isActive && !cell.isSummary))
+  const activate = (event: MouseEvent): void => {
+    event.stopPropagation()
+    commands.focus()
+    commands.activate(cell)
+  }
+  const states = {
+    active: isActive,
+    changed: isChanged,
+    faulty: isFaulty,
+    truncated: isTruncated,
+    unread: role === 'undecoded',
+  }
+  return (
+    <div
+      id={isActive ? context.activeId : undefined}
+      className={['field', ...Object.entries(states).flatMap(([name, isOn]) => (isOn ? `is-${name}` : []))].join(' ')}
+      role="gridcell"
+      aria-selected={isSelected || isActive}
+      data-path={path}
+      data-region={region}
+      onClick={() => commands.select(path)}
+    >
+      {opens.length > 0 && <BracketNames {...{ cell, opens, selectedRow, context }} />}
+      <div className="field-main">
+        {opens.map((bracket) => (
+          <i key={bracket.row} className="field-bracket" data-region={bracket.region} />
+        ))}
+        <div className="field-body">
+          <span className="field-name">{cell.name}</span>{' '}
+          <code className="field-bytes">
+            {content > start && <u>{hex(start, content)}</u>} {end > content && <span>{hex(content, end)}</span>}
+          </code>{' '}
+          <div className="field-value">
+            {cell.kind !== null && !isReadOnly ? (
+              <span className="field-box" onClick={activate}>
+                {value}
+              </span>
+            ) : (
+              <span className="field-text">{value}</span>
+            )}{' '}
+            {!isMasked && cell.note !== '' && <span className="field-note">{cell.note}</span>}
+            {canAdd && (
+              <button
+                type="button"
+                className="field-action"
+                tabIndex={-1}
+                aria-label={`Add to ${cell.name}`}
+                onClick={activate}
+              >
+                <Icon name="plus" size={11} />
+                Add
+              </button>
+            )}
+            {role === 'opaque' && !isReadOnly && <Decompression cell={cell} commands={commands} onOpen={activate} />}
+            {isEditing && <CellEditor cell={cell} commands={commands} />}
+          </div>
+        </div>
+        {closes.map((bracket) => (
+          <i key={bracket.row} className="field-bracket is-closing" data-region={bracket.region} />
+        ))}
+      </div>
+    </div>
+  )
+}
+
+interface BracketNamesProps extends Pick<FieldProps, 'cell' | 'context' | 'selectedRow'> {
+  readonly opens: readonly Bracket[]
+}
+
+function BracketNames({
+  cell: { layout, row },
+  opens,
+  selectedRow,
+  context: { commands, isReadOnly },
+}: BracketNamesProps) {
+  // A name can reach over the next fields if no other name starts there.
+  const hasRoom =
+    opens.length === 1 &&
+    row + 1 < layout.subtreeEnd(opens[0]!.row) &&
+    layout.end(opens[0]!.row) - layout.start(row) > 12
+  const click = (act: () => void) => (event: MouseEvent) => {
+    event.stopPropagation()
+    commands.focus()
+    act()
+  }
+  return (
+    <div className={`bracket-names${hasRoom ? ' has-room' : ''}`}>
+      {opens.map((bracket) => (
+        <Fragment key={bracket.row}>
+          <b onClick={click(() => commands.select(layout.path(bracket.row)))}>{bracket.name}</b>{' '}
+          {bracket.row === selectedRow && !isReadOnly && elementPlace(layout.path(bracket.row)) && (
+            <button
+              type="button"
+              className="field-action"
+              tabIndex={-1}
+              aria-label={`Remove ${bracket.name}`}
+              onClick={click(() => commands.remove())}
+            >
+              Remove
+            </button>
+          )}
+        </Fragment>
+      ))}
+    </div>
+  )
+}
+
+interface DecompressionProps {
+  readonly cell: Cell
+  readonly commands: FieldCommands
+  readonly onOpen: (event: MouseEvent) => void
+}
+
+function Decompression({ cell: { layout, row, path }, commands, onOpen }: DecompressionProps) {
+  const opened = useDocument(commands.document, (state) => state.opened.find((one) => one.path === path))
+  if (opened?.failed === null)
+    return (
+      <span className="field-note">
+        {opened.layout ? `→ ${opened.layout.bytes.length.toLocaleString('en')} bytes` : 'Decompressing…'}
+      </span>
+    )
+  if (!isCompressed(layout, row)) return null
+  return (
+    <>
+      <button type="button" className="field-action" tabIndex={-1} onClick={onOpen}>
+        {opened ? 'Retry' : layout.shape(row).type === 'uncompressed' ? 'Show records' : 'Decompress'}
+      </button>
+      {opened && <span role="alert">{opened.failed}</span>}
+    </>
+  )
+}

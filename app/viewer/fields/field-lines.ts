@@ -1,0 +1,116 @@
+/**
+ * Splits a frame into the lines of the Fields view. A line only lists rows, so that this pass stays cheap for 10,000 records;
+ * names and values are computed for the lines in view.
+ */
+import type { FramePart, Layout, Range } from '../../../codec/index.ts'
+import type { DocumentState } from '../../document/byte-document.ts'
+
+export interface Line {
+  readonly layout: Layout
+  /** One for each cell. */
+  readonly rows: readonly number[]
+  /** In an excerpt: the shown parts, by row. */
+  readonly parts?: ReadonlyMap<number, FramePart> | undefined
+}
+
+export interface Position {
+  readonly line: number
+  readonly index: number
+}
+
+/** Smaller elements share a line. */
+const MIN_ELEMENT_ROWS = 8
+/** A longer line ends at the next element, and at twice this anywhere. */
+const MAX_CELLS = 60
+const RECORDS = new Set(['record', 'message'])
+const ELEMENTS = new Set(['element', 'batch'])
+
+function splitLines(layout: Layout, selected: string | undefined, parts?: Line['parts']): Line[] {
+  const selectedRow = selected === undefined ? -1 : layout.row(selected)
+  const lines: Line[] = []
+  let rows: number[] = []
+  const endLine = (): void => {
+    if (rows.length > 0) lines.push({ layout, rows, parts })
+    rows = []
+  }
+  /** By depth: the shape of the last element there, which tells whether the next one has a sibling before it. */
+  const previous: unknown[] = []
+  let recordEnd = 0
+  for (let row = 0; row < layout.rowCount;) {
+    const shape = layout.shape(row)
+    const end = layout.subtreeEnd(row)
+    if (RECORDS.has(shape.role)) {
+      endLine()
+      recordEnd = end
+    } else if (ELEMENTS.has(shape.role)) {
+      const depth = layout.depth(row)
+      const hasSibling = previous[depth] === row || (end < layout.rowCount && layout.depth(end) === depth)
+      previous[depth] = end
+      const isLarge = end - row >= MIN_ELEMENT_ROWS && row >= recordEnd
+      if ((isLarge && hasSibling) || rows.length >= MAX_CELLS) endLine()
+    } else if (rows.length >= 2 * MAX_CELLS) endLine()
+    // A key or value with nested fields is edited as a whole while it is selected.
+    const isWhole = row === selectedRow && shape.format === 'record-value' && shape.nullable === true
+    if (end > row + 1 && !isWhole && !parts?.has(row)) {
+      row++
+      continue
+    }
+    const isEmpty = layout.start(row) === layout.end(row)
+    const isShown = !parts || parts.has(row) || ((isEmpty || isWhole) && parts.has(row - 1))
+    if (isShown && (!isEmpty || shape.code !== 'none')) rows.push(row)
+    // Decompressed records follow their compressed bytes.
+    if (shape.role === 'opaque') endLine()
+    row = end
+  }
+  endLine()
+  return lines
+}
+
+/** The whole frame, with its decompressed records. */
+export function frameLines({ layout, opened }: Pick<DocumentState, 'layout' | 'opened'>, selected?: string): Line[] {
+  const lines = splitLines(layout, selected)
+  if (opened.length === 0) return lines
+  const contents = new Map(opened.map((one) => [layout.row(one.path), one.layout]))
+  return lines.flatMap((line) => [
+    line,
+    ...line.rows.flatMap((row) => {
+      const content = contents.get(row)
+      return content ? splitLines(content, selected) : []
+    }),
+  ])
+}
+
+/** Only these parts of a frame. */
+export const excerptLines = (layout: Layout, parts: readonly FramePart[], selected?: string): Line[] =>
+  splitLines(layout, selected, new Map(parts.map((part) => [part.row, part])))
+
+/** The bytes that a cell stands for. */
+export const rangeOf = ({ layout, parts }: Line, row: number): Range =>
+  parts?.get(row) ?? { start: layout.start(row), end: layout.end(row) }
+
+/** The cell of a path, or else the one with its first byte. */
+export function locate(lines: readonly Line[], path: string | undefined): Position | undefined {
+  if (path === undefined) return undefined
+  const layout = [...new Set(lines.map((line) => line.layout))].find((one) => one.row(path) >= 0)
+  if (!layout) return undefined
+  const row = layout.row(path)
+  const offset = layout.start(row)
+  let covering: Position | undefined
+  for (const [at, line] of lines.entries()) {
+    if (line.layout !== layout || rangeOf(line, line.rows.at(-1)!).end < offset) continue
+    if (layout.start(line.rows[0]!) > offset) break
+    if (line.rows.includes(row)) return { line: at, index: line.rows.indexOf(row) }
+    const index = line.rows.findIndex((one) => layout.start(one) <= offset && offset < rangeOf(line, one).end)
+    if (index >= 0) covering ??= { line: at, index }
+  }
+  return covering
+}
+
+/** The next cell, or with -1 the one before. */
+export function neighbour(lines: readonly Line[], { line, index }: Position, by: 1 | -1): Position | undefined {
+  if (lines[line]?.rows[index + by] !== undefined) return { line, index: index + by }
+  const next = lines[line + by]
+  return next && { line: line + by, index: by === 1 ? 0 : next.rows.length - 1 }
+}
+
+export const countCells = (lines: readonly Line[]): number => lines.reduce((sum, { rows }) => sum + rows.length, 0)

@@ -1,0 +1,67 @@
+/** The Fields view inside a text: an excerpt of a frame, and the explanation of its selected field. */
+import { useMemo } from 'react'
+import { sameBytes, type FramePart, type FrameSpec, type Layout } from '../../../codec/index.ts'
+import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
+import { NodeDetails } from '../readout/node-details.tsx'
+import { excerptLines, locate } from './field-lines.ts'
+import { FieldsView, type FieldSelection } from './fields-view.tsx'
+import '../readout/readout.css'
+import './figure.css'
+
+const documents = new WeakMap<Uint8Array, ByteDocument>()
+
+function documentFor(bytes: Uint8Array, spec: FrameSpec): ByteDocument {
+  const document = documents.get(bytes) ?? createByteDocument({ id: 'figure', bytes, spec })
+  documents.set(bytes, document)
+  return document
+}
+
+/** The document of a figure, shared by all components that show the same array. Its edits are not stored. */
+export function useFigure({ bytes, spec }: { readonly bytes: Uint8Array; readonly spec: FrameSpec }) {
+  const document = documentFor(bytes, spec)
+  const layout = useDocument(document, (state) => state.layout)
+  return { document, layout, isEdited: !sameBytes(layout.bytes, bytes), reset: () => document.replace({ bytes }) }
+}
+
+interface ExcerptProps extends FieldSelection {
+  readonly document: ByteDocument
+  /** The document's current layout, or that of one of its opened rows. */
+  readonly layout: Layout
+  /** What to show. Gaps between them are marked. */
+  readonly parts: readonly FramePart[]
+  readonly label: string
+  readonly isReadOnly?: boolean
+}
+
+export function Excerpt({ layout, parts, ...view }: ExcerptProps) {
+  const { selected } = view
+  const lines = useMemo(() => excerptLines(layout, parts, selected), [layout, parts, selected])
+  const row = selected !== undefined && locate(lines, selected) ? layout.row(selected) : -1
+  return (
+    <>
+      <FieldsView lines={lines} {...view} />
+      {row >= 0 && <FieldDetails layout={layout} row={row} />}
+    </>
+  )
+}
+
+/** How the bytes of a field become its value, since when it exists, and what it is for. */
+export function FieldDetails({ layout, row }: { readonly layout: Layout; readonly row: number }) {
+  return (
+    <div
+      className="field-details"
+      data-region={layout.shape(row).region}
+      role="region"
+      aria-label="About this field"
+      tabIndex={0}
+    >
+      <p className="mono">
+        {layout.path(row)} <span>{layout.shape(row).type}</span>
+      </p>
+      <div className="readout-columns">
+        <NodeDetails layout={layout} row={row} />
+      </div>
+    </div>
+  )
+}
