@@ -1,11 +1,12 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { renderToString } from 'react-dom/server'
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { listApis, smallestFrame } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { choose, grid, hex, pane, paths, renderApp, row, type } from '../../testing/render-app.tsx'
 import { keepNow } from '../../ui/keep-now.ts'
+import { MenuContent } from '../../ui/menu.tsx'
 import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { ByteWriter } from '../../viewer/grid/byte-writer.ts'
 import { openExchanges } from './keep-exchange.ts'
@@ -35,6 +36,8 @@ async function query(): Promise<string> {
   await act(() => keepNow())
   return location.search
 }
+
+beforeAll(() => MenuContent.preload())
 
 describe('the first HTML of a frame pane', () => {
   it('has all bytes and rows, and nothing that was measured, for APIs of every kind', () => {

@@ -1,5 +1,5 @@
 /** The pane of every page that shows frames: one bar, and below it one frame at full width or two side by side. */
-import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type UIEvent } from 'react'
 import { useStore } from 'zustand'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -19,6 +19,7 @@ import { FrameSide, type Panel, type SideHandle } from './frame-side.tsx'
 import { PaneTools } from './pane-tools.tsx'
 import type { PaneView } from './pane-view.ts'
 import './frame-pane.css'
+import './pane-bar.css'
 
 const VIEWS = [
   { value: 'grid', label: 'Grid' },
@@ -98,9 +99,11 @@ export function FramePane(props: FramePaneProps) {
     (isBoth && frame.verdict.level === 'ok' && frames.find(({ verdict }) => verdict.level !== 'ok')) || frame
   const judgedId = judged.shown.document.id
   const showsDetails = panel?.kind === 'details' && panel.id === judgedId
-  /** On a phone the heading gives way as soon as the frame is scrolled. */
-  const hideHeading = ({ target }: React.UIEvent): void => {
-    if ((target as Element).matches('.tree') && matchMedia(NARROW).matches) element.current?.scrollIntoView()
+  // On a phone the heading gives way as soon as the visitor scrolls the frame, but not when a tap does.
+  const isSwiping = useRef(false)
+  const hideHeading = ({ target }: UIEvent): void => {
+    const isInTree = (target as Element).matches('.tree-part *, .parts > :not(.parts-inside)')
+    if (isSwiping.current && isInTree && matchMedia(NARROW).matches) element.current?.scrollIntoView()
   }
   const isHydrated = useIsTakenOver()
 
@@ -110,6 +113,9 @@ export function FramePane(props: FramePaneProps) {
       className="frame-pane"
       data-both={isBoth ? (isHydrated ? 'shown' : 'prerendered') : undefined}
       data-text={showsText}
+      onWheel={() => (isSwiping.current = true)}
+      onTouchMove={() => (isSwiping.current = true)}
+      onPointerDown={() => (isSwiping.current = false)}
       onScrollCapture={hideHeading}
     >
       <ShownBytesProvider value={frame.shown}>
