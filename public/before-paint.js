@@ -55,8 +55,14 @@
   var version = /[?&]v=([^&]*)/.exec(location.search)
   var embed = /[?&]embed\b/.test(location.search)
   if (embed) root.setAttribute('data-embed', '')
-  // Any other fragment is an anchor, which the browser scrolls to by itself.
   var hasData = /^#(\d+\.|[\w-]+=)|&schemas=/.test(location.hash) || /\/compare\/[^#]*#./.test(location.href)
+  // Any other fragment is an anchor. The browser would scroll to it only after the scripts have run.
+  if (location.hash && !hasData)
+    document.addEventListener(
+      'readystatechange',
+      () => document.getElementById(location.hash.slice(1))?.scrollIntoView(),
+      { once: true },
+    )
   if (
     embed ||
     hasData ||

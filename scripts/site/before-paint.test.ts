@@ -18,7 +18,7 @@ function isHidden(path: string, stored: Record<string, string> = {}): boolean {
     location: new URL(path, 'http://localhost/'),
     localStorage: { getItem: (key: string) => stored[key] ?? null },
     performance: { getEntriesByType: () => [] },
-    document: { documentElement, querySelectorAll: () => [] },
+    document: { documentElement, querySelectorAll: () => [], addEventListener: () => undefined },
   })
   return attributes.has('data-other')
 }
