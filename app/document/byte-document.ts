@@ -13,6 +13,13 @@ import { layoutOf, NO_FORMATS, type Source } from './source.ts'
 /** How long the marks of the last edit stay, in milliseconds. */
 export const MARKS_LAST = 4000
 
+/** An edit, and the rows before it. Keystrokes in one field are one edit. */
+export interface LastEdit extends Pick<DocumentState, 'layout' | 'opened'> {
+  /** `write` is typing in the grid. */
+  readonly op: Edit['op'] | 'write'
+  readonly path: string
+}
+
 export interface DocumentState extends Source {
   /** The rows over exactly these bytes. */
   readonly layout: Layout
@@ -20,6 +27,8 @@ export interface DocumentState extends Source {
   readonly changed: readonly Range[]
   /** The path that the last edit set and the text of the value it had before; null after a moment. */
   readonly was: { readonly path: string; readonly text: string } | null
+  /** The edit that led to these bytes; null if something else did, such as an undo. */
+  readonly lastEdit: LastEdit | null
   /** The last edit that did not fit its field, until one fits or the field is left; the bytes did not change. */
   readonly refusal: { readonly path: string; readonly message: string } | null
   /** The compressed rows whose content is open, in the order in which they were opened. */
@@ -85,7 +94,7 @@ const editBytes: typeof applyEdit = async (layout, edit) => {
   return bytes
 }
 
-const UNMARKED = { changed: [], was: null, refusal: null } as const
+const UNMARKED = { changed: [], was: null, lastEdit: null, refusal: null } as const
 
 export function createByteDocument(first: NewDocument, parts: DocumentParts = {}): ByteDocument {
   const { history = createHistory(), applyEdit: splice = editBytes } = parts
@@ -102,7 +111,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   let epoch = 0
   let unmarking: ReturnType<typeof setTimeout> | undefined
   /** What marks compare with: the bytes before the step that is being typed. */
-  let base: { readonly source: Source; readonly layout: Layout } | undefined
+  let base: { readonly source: Source; readonly rows: Pick<DocumentState, 'layout' | 'opened'> } | undefined
   /** The field that is being typed in, what the document was before, and how the undo steps since are forgotten. */
   let typing: { readonly path: string; readonly before: Source; readonly forget: () => void } | undefined
 
@@ -115,7 +124,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   const show = (
     next: Source,
     before: Source & { readonly layout: Layout },
-    was: DocumentState['was'],
+    edit: Pick<DocumentState, 'was' | 'lastEdit'> | null,
     mostMarked = Infinity,
   ): void => {
     const layout = layoutOf(next, first.topics?.names)
@@ -125,7 +134,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       ...next,
       layout,
       changed: changed.reduce((sum, { start, end }) => sum + end - start, 0) > mostMarked ? [] : changed,
-      was,
+      was: edit?.was ?? null,
+      lastEdit: edit?.lastEdit ?? null,
       refusal: null,
     })
     clearTimeout(unmarking)
@@ -152,13 +162,13 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     if (edit.op !== 'set') typing = undefined
     else if (typing?.path !== edit.path) typing = { path: edit.path, before: source(), forget: history.mark(document) }
     const from = history.record(document, source(), typing?.path)
-    if (base?.source !== from) base = { source: from, layout: before.layout }
+    if (base?.source !== from) base = { source: from, rows: { layout: before.layout, opened: before.opened } }
     const isBack = sameBytes(bytes, from.bytes)
     if (isBack) history.drop()
     show(
       { ...source(), bytes: isBack ? from.bytes : bytes },
-      { ...from, layout: base.layout },
-      isBack ? null : wasAt(base.layout, edit),
+      { ...from, ...base.rows },
+      isBack ? null : { was: wasAt(base.rows.layout, edit), lastEdit: { ...base.rows, op: edit.op, path: edit.path } },
     )
   }
   const queue = createEditQueue()
@@ -220,11 +230,12 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       queue.clear()
       typing = undefined
       const from = history.record(document, source(), run, Infinity)
-      if (base?.source !== from) base = { source: from, layout: before.layout }
+      if (base?.source !== from) base = { source: from, rows: { layout: before.layout, opened: before.opened } }
       const isBack = sameBytes(bytes, from.bytes)
       if (isBack) history.drop()
-      const was = isBack || path === undefined ? null : wasAt(base.layout, { op: 'null', path })
-      show({ ...source(), bytes: isBack ? from.bytes : bytes }, { ...from, layout: base.layout }, was, 0)
+      const was = isBack || path === undefined ? null : wasAt(base.rows.layout, { op: 'null', path })
+      const edit = isBack || path === undefined ? null : { was, lastEdit: { ...base.rows, op: 'write' as const, path } }
+      show({ ...source(), bytes: isBack ? from.bytes : bytes }, { ...from, ...base.rows }, edit, 0)
     },
     applySchemas() {
       if (schemas === schemaStore.getState().schemas) return

@@ -11,7 +11,7 @@ interface TopBarProps {
   readonly current: string
 }
 
-/** The bar. It stays visible while the page scrolls. On a phone, the sections and the theme are in the drawer. */
+/** The bar. On a phone, the sections and the theme are in the drawer. */
 export function TopBar({ current }: TopBarProps) {
   const openDialog = useView((view) => view.openDialog)
   return (

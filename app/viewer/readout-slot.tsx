@@ -1,7 +1,11 @@
-/** The foot of the window: the legend and the inspector. Only the user changes its height. */
+/** The foot of the window: the inspector and the legend. Only the user changes its height. */
+import { useEffect, useState } from 'react'
+import { createStore, useStore } from 'zustand'
 import type { ShownBytes } from '../document/shown-bytes.ts'
 import { Icon } from '../ui/icons.tsx'
 import { setSplit, Splitter, useSplit } from '../ui/splitter.tsx'
+import { NARROW, useMedia } from '../ui/use-media.ts'
+import { KeyHint } from './grid/grid-status.tsx'
 import { Legend } from './legend.tsx'
 import { Readout } from './readout/readout.tsx'
 import './readout-slot.css'
@@ -10,32 +14,96 @@ import './readout-slot.css'
 const MIN_EXPANDED = 22
 const EXPANDED = 38
 
+/** On a phone the inspector is a sheet over the tree. `opener` gets the focus back. */
+const sheetStore = createStore<{ readonly isOpen: boolean; readonly opener?: Element | null }>(() => ({
+  isOpen: false,
+}))
+
+/** Shows all details of the selection. On a phone, the inspector is closed until then. */
+export function openInspector(): void {
+  if (matchMedia(NARROW).matches) sheetStore.setState({ isOpen: true, opener: document.activeElement })
+  else setSplit('inspector', `${EXPANDED}dvh`)
+}
+
+function closeSheet(): void {
+  const { opener } = sheetStore.getState()
+  sheetStore.setState({ isOpen: false, opener: null })
+  if (opener instanceof HTMLElement) opener.focus({ preventScroll: true })
+}
+
+const focus = (button: HTMLElement | null): void => button?.focus({ preventScroll: true })
+
 interface ReadoutSlotProps {
-  /** What the page shows; the selection is in one of these. */
+  /** What the page shows, the current frame first. The selection is in one of these. */
   readonly shown: readonly ShownBytes[]
 }
 
-/** Shows all details of the selection. On a phone, the inspector is closed until then. */
-export const openInspector = (): void => setSplit('inspector', `${EXPANDED}dvh`)
-
 export function ReadoutSlot({ shown }: ReadoutSlotProps) {
-  const isExpanded = (useSplit('inspector') ?? 0) >= MIN_EXPANDED
+  const height = useSplit('inspector')
+  const isPhone = useMedia(NARROW)
+  const isSheet = useStore(sheetStore, ({ isOpen }) => isOpen) && isPhone
+  const isExpanded = isPhone ? isSheet : (height ?? 0) >= MIN_EXPANDED
+  useEffect(() => () => sheetStore.setState({ isOpen: false, opener: null }), [])
   return (
-    <aside className="readout-slot" aria-label="Selected field">
-      <Splitter name="inspector" label="Inspector height" orientation="horizontal" resizes="parentElement" />
+    <aside
+      className={isSheet ? 'readout-slot is-sheet' : 'readout-slot'}
+      aria-label="Selected field"
+      onKeyDown={(event) => {
+        if (!isSheet || event.key !== 'Escape' || event.defaultPrevented) return
+        event.preventDefault()
+        closeSheet()
+      }}
+    >
+      {height !== undefined && !isPhone && (
+        <Splitter name="inspector" label="Inspector height" orientation="horizontal" resizes="parentElement" />
+      )}
       <Readout shown={shown} isExpanded={isExpanded} />
-      <button
-        type="button"
-        className="readout-fold"
-        aria-label="More details"
-        aria-expanded={isExpanded}
-        title="Versions, formatted JSON and the bytes as other types"
-        onClick={() => setSplit('inspector', isExpanded ? undefined : `${EXPANDED}dvh`)}
-      >
-        <span>More</span>
-        <Icon name="down" />
-      </button>
-      <Legend hasMarks />
+      {isSheet ? (
+        <button
+          key="close"
+          ref={focus}
+          type="button"
+          className="readout-fold"
+          aria-label="Close the inspector"
+          onClick={closeSheet}
+        >
+          <Icon name="close" />
+        </button>
+      ) : (
+        <button
+          type="button"
+          className="readout-fold"
+          aria-label="More details"
+          aria-expanded={isExpanded}
+          title="The whole path, versions, formatted JSON and the bytes as other types"
+          onClick={() => setSplit('inspector', isExpanded ? undefined : `${EXPANDED}dvh`)}
+        >
+          More <Icon name={isExpanded ? 'down' : 'up'} size={12} />
+        </button>
+      )}
+      <Legend hasMarks>
+        <KeyHints />
+      </Legend>
     </aside>
+  )
+}
+
+/** The keys of a value's editor while one has the focus. */
+function KeyHints() {
+  const [isEditing, setEditing] = useState(false)
+  useEffect(() => {
+    const stop = new AbortController()
+    const follow = (target: EventTarget | null): void =>
+      setEditing(target instanceof Element && target.matches('.tree :is(input, textarea)'))
+    follow(document.activeElement)
+    document.addEventListener('focusin', ({ target }) => follow(target), { signal: stop.signal })
+    document.addEventListener('focusout', ({ relatedTarget }) => follow(relatedTarget), { signal: stop.signal })
+    return () => stop.abort()
+  }, [])
+  return (
+    <p className="legend-keys">
+      {isEditing && <KeyHint name="Tab">next value</KeyHint>}
+      {isEditing ? <KeyHint name="Esc">cancel</KeyHint> : <KeyHint name="?">shortcuts</KeyHint>}
+    </p>
   )
 }

@@ -1,36 +1,41 @@
 /** From the selected row to the one before it, the one after it, and what encloses it: by button, or by key from anywhere. */
-import { useEffect } from 'react'
+import { useEffect, useEffectEvent } from 'react'
 import type { Layout } from '../../../codec/index.ts'
 import { nextLeaf, previousLeaf } from '../grid/leaves.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { isOverlayOpen } from '../../ui/overlay.ts'
+import type { InspectedNode } from './crumbs.tsx'
 
-interface GoToProps {
-  readonly layout: Layout
-  /** The id of the document that the row belongs to. */
-  readonly id: string
-  readonly row: number
+const PLACES = [
+  { label: 'Previous field', icon: 'left', key: '[', find: previousLeaf },
+  { label: 'Next field', icon: 'right', key: ']', find: nextLeaf },
+  { label: 'Parent field', icon: 'out', key: 'u', find: (layout: Layout, row: number) => layout.parent(row) },
+] as const
+
+const select = ({ bytes, layout }: InspectedNode, row: number): void =>
+  selectionStore.getState().select(bytes.document.id, layout.path(row), 'readout')
+
+/** Grid, tree and editors come first where a key is theirs too. */
+export function useGoToKeys(node: InspectedNode | undefined): void {
+  const onKey = useEffectEvent((event: KeyboardEvent): void => {
+    const place = PLACES.find(({ key }) => key === event.key)
+    if (!node || !place || event.defaultPrevented || belongsElsewhere(event)) return
+    const to = place.find(node.layout, node.row)
+    if (to < 0) return
+    event.preventDefault()
+    select(node, to)
+  })
+  useEffect(() => {
+    const stop = new AbortController()
+    document.addEventListener('keydown', (event) => onKey(event), { signal: stop.signal })
+    return () => stop.abort()
+  }, [])
 }
 
-/** The three buttons. Grid, tree and editors come first where a key is theirs too. */
-export function GoTo({ layout, id, row }: GoToProps) {
-  const places = [
-    { label: 'Previous field', icon: 'left', key: '[', to: previousLeaf(layout, row) },
-    { label: 'Next field', icon: 'right', key: ']', to: nextLeaf(layout, row) },
-    { label: 'Parent field', icon: 'out', key: 'u', to: layout.parent(row) },
-  ] as const
-  const go = (to: number): void => selectionStore.getState().select(id, layout.path(to), 'readout')
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent): void => {
-      const place = places.find(({ key }) => key === event.key)
-      if (place === undefined || place.to < 0 || event.defaultPrevented || belongsElsewhere(event)) return
-      event.preventDefault()
-      go(place.to)
-    }
-    document.addEventListener('keydown', onKey)
-    return () => document.removeEventListener('keydown', onKey)
-  })
+/** The three buttons. */
+export function GoTo(node: InspectedNode) {
+  const places = PLACES.map((place) => ({ ...place, to: place.find(node.layout, node.row) }))
   return (
     <div className="readout-steps" role="group" aria-label="Go to">
       {places.map(({ label, icon, key, to }) => (
@@ -42,7 +47,7 @@ export function GoTo({ layout, id, row }: GoToProps) {
           title={`${label} (${key})`}
           // Not `disabled`, which would lose the focus.
           aria-disabled={to < 0}
-          onClick={() => to >= 0 && go(to)}
+          onClick={() => to >= 0 && select(node, to)}
         >
           <Icon name={icon} />
         </button>

@@ -1,11 +1,11 @@
 /** The first column of the readout: the field's bytes, length and content apart, and its value. */
 import { hexText, labelValue, MASK, printable, secretsIn, visibleText, type Layout } from '../../../codec/index.ts'
 import { formatJson, isJson } from '../editors/json-text.ts'
-import { prefixLength } from '../grid/leaves.ts'
+import { fieldStart, prefixLength } from '../grid/leaves.ts'
 import { useView } from '../../ui/view-store.ts'
 
-/** Bytes shown before the rest is only counted. */
-const SHOWN = 8
+/** Bytes that are shown, with those of the length. */
+const MAX_BYTES = 16
 
 interface NodeBytesProps {
   readonly layout: Layout
@@ -14,12 +14,13 @@ interface NodeBytesProps {
 }
 
 export function NodeBytes({ layout, row, isExpanded }: NodeBytesProps) {
-  const start = layout.start(row)
+  const start = fieldStart(layout, row)
   const end = layout.end(row)
-  const content = start + leadLength(layout, row)
+  const content = layout.start(row) + leadLength(layout, row)
+  const room = Math.max(1, MAX_BYTES - (content - start) - (end - start > MAX_BYTES ? 1 : 0))
   const secretsShown = useView((view) => view.secretsShown)
   const { text, look } = labelValue(layout, row, secretsShown)
-  const shownEnd = Math.min(end, content + SHOWN)
+  const shownEnd = Math.min(end, content + room)
   const masked = !secretsShown && secretsIn(layout, row).some((range) => range.start < shownEnd && range.end > content)
   const isHidden = !secretsShown && secretsIn(layout, row).length > 0
   const json = isExpanded && !isHidden ? formattedJson(layout.content(row)) : undefined
@@ -28,7 +29,7 @@ export function NodeBytes({ layout, row, isExpanded }: NodeBytesProps) {
       <p className="big">
         {content > start && <code className="run-big prefix">{hexText(layout.bytes.subarray(start, content))}</code>}
         {end > content && (
-          <code className="run-big">{masked ? MASK : hexText(layout.bytes.subarray(content, end), SHOWN)}</code>
+          <code className="run-big">{masked ? MASK : hexText(layout.bytes.subarray(content, end), room)}</code>
         )}
       </p>
       {json === undefined ? (

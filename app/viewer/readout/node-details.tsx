@@ -1,7 +1,8 @@
 /** The other columns of the readout: how the bytes become the value, which versions have the field, and what it means. */
 import { secretsIn, type Layout } from '../../../codec/index.ts'
 import { useView } from '../../ui/view-store.ts'
-import { derivation } from './derivation.ts'
+import { prefixRow } from '../grid/leaves.ts'
+import { derivation, type Step } from './derivation.ts'
 import { NodeMeaning } from './node-meaning.tsx'
 import { NodeVersions } from './node-versions.tsx'
 
@@ -11,32 +12,42 @@ interface NodeProps {
 }
 
 /** The columns; those with nothing to say are left out. */
-export function NodeDetails({ isExpanded = true, ...props }: NodeProps & { readonly isExpanded?: boolean }) {
+export function NodeDetails(props: NodeProps) {
   const secretsShown = useView((view) => view.secretsShown)
   const masked = !secretsShown && secretsIn(props.layout, props.row).length > 0
   return (
     <>
       <Derivation {...props} masked={masked} />
-      <NodeMeaning {...props} masked={masked} isExpanded={isExpanded} />
-      {isExpanded && <NodeVersions {...props} />}
+      <NodeMeaning {...props} masked={masked} />
+      <NodeVersions {...props} />
     </>
   )
 }
 
 function Derivation({ layout, row, masked }: NodeProps & { readonly masked: boolean }) {
-  const { steps } = derivation(layout, row, masked)
+  const prefix = prefixRow(layout, row)
+  const own = derivation(layout, row, masked).steps
+  // The steps of the length say the same as the first one of its content.
+  const steps =
+    prefix < 0 ? own : [...derivation(layout, prefix).steps, ...own.filter(({ about }) => about !== 'Length')]
   if (steps.length === 0) return null
   const whole = ['none', 'struct'].includes(layout.shape(row).code)
   return (
     <section className="node-steps">
       <h3 className="visually-hidden">{whole ? 'Parts' : 'Encoding'}</h3>
-      <ol>
-        {steps.map(({ about, text }, i) => (
-          <li key={i}>
-            <b>{about}</b> {text}{' '}
-          </li>
-        ))}
-      </ol>
+      <StepList steps={steps} />
     </section>
+  )
+}
+
+export function StepList({ steps }: { readonly steps: readonly Step[] }) {
+  return (
+    <ol>
+      {steps.map(({ about, text }, i) => (
+        <li key={i}>
+          <b>{about}</b> {text}{' '}
+        </li>
+      ))}
+    </ol>
   )
 }

@@ -11,32 +11,28 @@ interface NodeMeaningProps {
   readonly row: number
   /** Whether the bytes are a secret that is not shown. */
   readonly masked: boolean
-  /** Whether the bytes are also read as other types. */
-  readonly isExpanded: boolean
 }
 
-/** The last column; nothing where there is nothing to say. */
-export function NodeMeaning({ layout, row, masked, isExpanded }: NodeMeaningProps) {
+interface Meaning {
+  readonly description: string | undefined
+  readonly value: ReturnType<typeof valueWords>
+}
+
+/** Nothing until the descriptions have arrived. */
+export function useMeaning(layout: Layout, row: number, masked: boolean): Meaning {
   const words = useWords()
-  const description = words === null ? undefined : describeNode(layout, row, words)
   // The derivation has already spelt out checksums, attributes, compression and deltas.
   const isDerived = /\.(crc|attributes|compressed|\w*[oO]ffsetDelta)$/.test(layout.shape(row).words ?? '')
-  const value = words === null || masked || isDerived ? undefined : valueWords(layout, row)
-  const shape = layout.shape(row)
-  const others = useMemo(
-    () =>
-      isExpanded && layout.isLeaf(row) && !masked
-        ? otherTypes(layout.bytes.subarray(layout.start(row), layout.end(row)), shape.code)
-        : [],
-    [layout, row, shape, masked, isExpanded],
-  )
-  // A time is said once.
-  const dated = /\dT\d/.test(value?.name ?? '')
-  const silent = description === undefined && value === undefined
-  if (silent && others.length === 0) return null
+  return {
+    description: words === null ? undefined : describeNode(layout, row, words),
+    value: words === null || masked || isDerived ? undefined : valueWords(layout, row),
+  }
+}
+
+/** What the value means, then what the field is for. */
+export function MeaningText({ description, value }: Meaning) {
   return (
-    <section className="node-meaning">
-      <h3 className="visually-hidden">{silent ? 'The same bytes' : 'Meaning'}</h3>
+    <>
       {value !== undefined && (
         <p>
           <b>{value.name}</b> <KipText text={value.about} />{' '}
@@ -47,6 +43,29 @@ export function NodeMeaning({ layout, row, masked, isExpanded }: NodeMeaningProp
           <KipText text={description} />
         </p>
       )}
+    </>
+  )
+}
+
+/** The last column; nothing where there is nothing to say. */
+export function NodeMeaning({ layout, row, masked }: NodeMeaningProps) {
+  const { description, value } = useMeaning(layout, row, masked)
+  const shape = layout.shape(row)
+  const others = useMemo(
+    () =>
+      layout.isLeaf(row) && !masked
+        ? otherTypes(layout.bytes.subarray(layout.start(row), layout.end(row)), shape.code)
+        : [],
+    [layout, row, shape, masked],
+  )
+  // A time is said once.
+  const dated = /\dT\d/.test(value?.name ?? '')
+  const silent = description === undefined && value === undefined
+  if (silent && others.length === 0) return null
+  return (
+    <section className="node-meaning">
+      <h3 className="visually-hidden">{silent ? 'The same bytes' : 'Meaning'}</h3>
+      <MeaningText description={description} value={value} />
       <dl>
         {others
           .filter(({ type }) => type !== 'time' || !dated)

@@ -1,0 +1,90 @@
+/** A column of the inspector, and the columns that its compact and its expanded form share. */
+import type { ReactNode } from 'react'
+import { hexText } from '../../../codec/index.ts'
+import type { Fault } from '../../document/shown-bytes.ts'
+import { KipText } from '../../text/kip-text.tsx'
+import type { SideEffect } from './side-effects.ts'
+
+/** Characters that fit below a heading in a window of 1280 px. */
+const MAX_TWO_LINES = 130
+
+interface ColumnProps {
+  readonly title: ReactNode
+  /** Of its text. A long one begins in the line of the heading. */
+  readonly length?: number
+  readonly className?: string
+  readonly children: ReactNode
+}
+
+export function Column({ title, length = 0, className = '', children }: ColumnProps) {
+  return (
+    <section className={`readout-column ${length > MAX_TWO_LINES ? 'is-long' : ''} ${className}`}>
+      <h3>{title}</h3> {children}
+    </section>
+  )
+}
+
+export function TextColumn({ title, text }: { readonly title: string; readonly text: string }) {
+  return (
+    <Column title={title} length={text.length}>
+      <p>
+        <KipText text={text} />
+      </p>
+    </Column>
+  )
+}
+
+/** Cause and Fix. */
+export function FaultColumns({ fault }: { readonly fault: Fault }) {
+  return (
+    <>
+      <TextColumn title="Cause" text={fault.cause} />
+      {fault.fix !== undefined && <TextColumn title="Fix" text={fault.fix} />}
+    </>
+  )
+}
+
+const MAX_CHANGE_BYTES = 7
+
+/** The bytes that a fix replaces, and their replacement. */
+export function FaultChange({ before, after }: NonNullable<Fault['change']>) {
+  const show = (bytes: Uint8Array): ReactNode =>
+    bytes.length === 0 ? 'nothing' : <code className="run-big">{hexText(bytes, MAX_CHANGE_BYTES)}</code>
+  return (
+    <p className="big is-change">
+      {show(before)} → {show(after)}
+    </p>
+  )
+}
+
+/** As many fit below the heading. */
+const MAX_ALIGNED_EFFECTS = 6
+
+interface SideEffectsProps {
+  readonly effects: readonly SideEffect[]
+  /** Whether there is room for the digits of checksums. */
+  readonly isExpanded?: boolean
+}
+
+export function SideEffectsColumn({ effects, isExpanded = false }: SideEffectsProps) {
+  const length = effects.reduce((sum, { name, before, after }) => sum + name.length + before.length + after.length, 0)
+  const isDense = effects.length > MAX_ALIGNED_EFFECTS || length > 100
+  return (
+    <Column title="Your edit also changed" className={isDense ? 'side-effects is-long' : 'side-effects'}>
+      <ul>
+        {effects.map(({ name, region, before, after, isChecksum }, i) => (
+          <li key={i} data-region={region}>
+            <code>{name}</code>{' '}
+            {isChecksum && !isExpanded ? (
+              <span title={`${before} → ${after}`}>recomputed</span>
+            ) : (
+              <>
+                {before} → <b>{after}</b>
+              </>
+            )}{' '}
+          </li>
+        ))}
+      </ul>
+    </Column>
+  )
+}

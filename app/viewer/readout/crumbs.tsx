@@ -1,0 +1,91 @@
+/** Where a row is: its path in the names of the tree, its size and its offset. */
+import { useEffect, useRef } from 'react'
+import { hexDigits, plural, type Layout } from '../../../codec/index.ts'
+import { selectionStore } from '../../document/selection.ts'
+import type { ShownBytes } from '../../document/shown-bytes.ts'
+import { elementName } from '../grid/labels.ts'
+import { fieldStart } from '../grid/leaves.ts'
+
+/** A row of one of the shown documents. */
+export interface InspectedNode {
+  readonly bytes: ShownBytes
+  readonly layout: Layout
+  readonly row: number
+}
+
+interface Crumb {
+  readonly name: string
+  readonly path: string
+}
+
+/** From the frame down to the row; what was compressed goes on from the batch that held it. */
+function crumbsOf(layout: Layout, root: string, row: number): Crumb[] {
+  const line = layout.lineage(row).filter((at) => at === row || layout.shape(at).name !== 'body')
+  const crumbs = line.map((at) => ({ name: crumbName(layout, at), path: layout.path(at) }))
+  const { origin } = layout
+  if (!origin) return [{ name: root, path: '' }, ...crumbs.slice(1)]
+  return [...crumbsOf(origin.layout, root, origin.layout.parent(origin.row)), ...crumbs.slice(1)]
+}
+
+/** For an element: only its number, because the array is before it. */
+const crumbName = (layout: Layout, row: number): string =>
+  layout.shape(row).role === 'element' ? `[${String(layout.indexOf(row))}]` : layout.name(row)
+
+/** The way from the frame down to the node, each part a button. */
+export function Crumbs({ bytes, layout, row }: InspectedNode) {
+  const crumbs = crumbsOf(layout, bytes.title, row)
+  const list = useRef<HTMLOListElement>(null)
+  const place = layout.path(row)
+  useEffect(() => {
+    // Where one line is all there is, its end says what is selected. An edit does not move it.
+    if (list.current) list.current.scrollLeft = list.current.scrollWidth
+  }, [place])
+  return (
+    <ol ref={list} className="crumbs" tabIndex={-1}>
+      {crumbs.map(({ name, path }, i) => (
+        <li key={`${String(i)} ${path}`}>
+          {i === crumbs.length - 1 ? (
+            <b aria-current="true">{name}</b>
+          ) : (
+            <button
+              type="button"
+              onClick={() => {
+                // This button goes with the selection.
+                list.current?.focus({ preventScroll: true })
+                selectionStore.getState().select(bytes.document.id, path, 'readout')
+              }}
+            >
+              {name}
+            </button>
+          )}
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+/** Only the row and what it is in, as text: `Record[0] / key`. */
+export function ShortCrumbs({ bytes, layout, row }: InspectedNode) {
+  const parent = layout.shape(row).role === 'element' ? layout.parent(layout.parent(row)) : layout.parent(row)
+  const { origin } = layout
+  const outer = origin ? origin.layout.name(origin.layout.parent(origin.row)) : bytes.title
+  return (
+    <span className="crumbs">
+      {row > 0 && (
+        <span>{parent <= 0 || layout.shape(parent).name === 'body' ? outer : elementName(layout, parent)}</span>
+      )}
+      {row > 0 && ' / '}
+      <b aria-current="true">{row > 0 ? elementName(layout, row) : outer}</b>
+    </span>
+  )
+}
+
+/** With the length before the field. */
+export function NodePlace({ layout, row }: Omit<InspectedNode, 'bytes'>) {
+  const start = fieldStart(layout, row)
+  return (
+    <span className="node-place">
+      {plural(layout.end(row) - start, 'byte')} at <code>0x{hexDigits(start)}</code>
+    </span>
+  )
+}

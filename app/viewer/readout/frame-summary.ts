@@ -1,0 +1,77 @@
+/** What the inspector says while nothing is selected: where the bytes go, how they are encoded, and one thing to try. */
+import { encodingRules, plural, REGIONS, type Layout, type Region } from '../../../codec/index.ts'
+
+export interface Share {
+  /** Null for bytes that were not decoded. */
+  readonly region: Region | null
+  readonly size: number
+}
+
+/** The bytes of each region that the frame has. They add up to its size. */
+export function countShares(layout: Layout): Share[] {
+  const sizes = new Map<Region, number>()
+  let rest = layout.bytes.length
+  for (let row = 0; row < layout.rowCount; row++) {
+    const { role, region } = layout.shape(row)
+    if (!layout.isLeaf(row) || role === 'undecoded') continue
+    const size = layout.end(row) - layout.start(row)
+    sizes.set(region, (sizes.get(region) ?? 0) + size)
+    rest -= size
+  }
+  const shares = REGIONS.map((region) => ({ region, size: sizes.get(region) ?? 0 }))
+  return [...shares, { region: null, size: rest }].filter(({ size }) => size > 0)
+}
+
+/** Undefined for bytes without a schema or a record format. */
+export function describeEncoding(layout: Layout): string | undefined {
+  const { schema, version, readAs, kind } = layout.subject
+  if (schema && version !== undefined)
+    return encodingRules(schema, readAs ?? version).flexible
+      ? 'Flexible: strings and arrays have a varint length, stored as N+1, and every struct ends with its tagged fields.'
+      : 'Not flexible: strings have an int16 length, arrays have an int32 count, and there are no tagged fields.'
+  const role = kind === 'records' && layout.rowCount > 1 ? layout.shape(1).role : undefined
+  if (role === 'batch') return 'A batch has a header of big-endian numbers. Its records use zigzag varints.'
+  return role === 'message'
+    ? 'A message set has big-endian numbers, and an int32 length before each key and value.'
+    : undefined
+}
+
+/** A sentence around the name of a row. */
+export interface Suggestion {
+  readonly row: number
+  readonly before: string
+  readonly after: string
+}
+
+/** The first fields of a frame are enough to choose from. */
+const MAX_SEARCHED_ROWS = 2000
+
+/** An edit that shows something about the encoding, if the frame has a field to edit. */
+export function suggestEdit(layout: Layout): Suggestion | undefined {
+  const fields: number[] = []
+  for (let row = 0; row < Math.min(layout.rowCount, MAX_SEARCHED_ROWS); row++) {
+    const { role, secret } = layout.shape(row)
+    if (role === 'field' && !secret) fields.push(row)
+  }
+  const body = fields.filter((row) => ['request', 'response'].includes(layout.shape(row).region))
+  const hasCode = (pattern: RegExp) => (row: number) =>
+    pattern.test(layout.shape(row).code) && layout.value(row) !== null
+  const andSize = layout.subject.hasSize ? ' and the size' : ''
+
+  const key = fields.find((row) => layout.shape(row).words === 'record.key' && layout.isLeaf(row))
+  if (key !== undefined)
+    return { row: key, before: 'Type in a record’s', after: ', and watch the lengths and the CRC change.' }
+  const text = body.find(hasCode(/^(s|compactS)tring$/))
+  if (text !== undefined) return { row: text, before: 'Type in', after: `, and watch its length${andSize} change.` }
+  const array = body.find(hasCode(/^(a|compactA)rray$/))
+  if (array !== undefined)
+    return { row: array, before: 'Add an element to', after: `, and watch its count${andSize} change.` }
+  const number = body.find(hasCode(/^u?int\d+$/)) ?? fields.find((row) => layout.shape(row).name === 'correlationId')
+  if (number === undefined) return undefined
+  const size = layout.end(number) - layout.start(number)
+  return {
+    row: number,
+    before: 'Change',
+    after: `, and watch its ${plural(size, size > 1 ? 'big-endian byte' : 'byte')}.`,
+  }
+}

@@ -1,0 +1,86 @@
+/** The inspector while nothing is selected. */
+import { useMemo } from 'react'
+import { REGION_NAMES, type Region } from '../../../codec/index.ts'
+import { selectionStore } from '../../document/selection.ts'
+import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+import { StripPicture } from '../grid/strip-picture.tsx'
+import { Column, TextColumn } from './column.tsx'
+import { countShares, describeEncoding, suggestEdit, type Share } from './frame-summary.ts'
+
+/** Short enough for one line with all regions of a frame. */
+const SHARE_NAMES: Readonly<Record<Region, string>> = {
+  ...REGION_NAMES,
+  header: 'header',
+  request: 'body',
+  response: 'body',
+}
+
+interface IdleReadoutProps {
+  readonly bytes: ShownBytes
+  /** Whether there is a selection that these bytes do not have. */
+  readonly isMissing: boolean
+}
+
+export function IdleReadout({ bytes: { document }, isMissing }: IdleReadoutProps) {
+  const layout = useDocument(document, (state) => state.layout)
+  const [shares, encoding, suggestion] = useMemo(
+    () => [countShares(layout), describeEncoding(layout), suggestEdit(layout)] as const,
+    [layout],
+  )
+  const select = (row: number): void => selectionStore.getState().select(document.id, layout.path(row), 'readout', true)
+  return (
+    <div className="readout-brief readout-idle">
+      <Column title="Where the bytes go">
+        <Shares shares={shares} size={layout.bytes.length} />
+      </Column>
+      {encoding !== undefined && (
+        <TextColumn title={layout.subject.schema ? 'Encoding of this version' : 'Encoding'} text={encoding} />
+      )}
+      <Column title="Try it">
+        <p>
+          {isMissing && 'The selected field is not in these bytes. '}
+          {suggestion ? (
+            <>
+              {suggestion.before}{' '}
+              <button type="button" onClick={() => select(suggestion.row)}>
+                {layout.name(suggestion.row)}
+              </button>
+              {suggestion.after} {!isMissing && 'Boxed values are editable; values after = are computed.'}
+            </>
+          ) : (
+            'Select any byte or field to see how it is encoded.'
+          )}
+        </p>
+      </Column>
+    </div>
+  )
+}
+
+/** So that a region of a few bytes can be seen. */
+const MIN_SHARE = 1 / 100
+
+function Shares({ shares, size }: { readonly shares: readonly Share[]; readonly size: number }) {
+  const widths = shares.map((share) => Math.max(share.size, size * MIN_SHARE))
+  const sum = (count: number): number => widths.slice(0, count).reduce((a, b) => a + b, 0)
+  const stretches = shares.map(({ region }, i) => ({
+    region,
+    start: sum(i),
+    end: sum(i + 1),
+    x: sum(i),
+    width: widths[i]!,
+  }))
+  return (
+    <>
+      <div className="region-strip">
+        <StripPicture stretches={stretches} width={sum(widths.length)} />
+      </div>
+      <ul className="readout-shares">
+        {shares.map(({ region, size: count }) => (
+          <li key={region} data-region={region ?? undefined}>
+            <b>{count.toLocaleString('en')}</b> {region === null ? 'not decoded' : SHARE_NAMES[region]}{' '}
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}

@@ -1,0 +1,100 @@
+/** The lengths, counts, checksums and sizes that an edit changed, found by comparing the rows before and after it. */
+import { hexDigits, type Layout, type Region } from '../../../codec/index.ts'
+import type { DocumentState, LastEdit } from '../../document/byte-document.ts'
+import { elementName } from '../grid/labels.ts'
+
+export interface SideEffect {
+  readonly name: string
+  readonly region: Region
+  readonly before: string
+  readonly after: string
+  readonly isChecksum: boolean
+}
+
+const COMPUTED = new Set(['count', 'compactCount', 'measure', 'compactMeasure', 'prefix', 'checksum', 'tagCount'])
+/** Fields of a batch that follow its records. */
+const FOLLOW_RECORDS = new Set(['batch.lastOffsetDelta', 'batch.maxTimestamp', 'batch.baseTimestamp'])
+/** Rows that a parent can have many of. */
+const REPEATED = new Set(['element', 'record', 'batch', 'message', 'tag', 'recordHeader', 'entry'])
+const PREFIXED = new Set(['string', 'compactString', 'bytes', 'compactBytes'])
+
+/** From the edited field outwards. A compressed batch that is still being opened shows its previous content. */
+export function findSideEffects(edit: LastEdit, now: Pick<DocumentState, 'layout' | 'opened'>): SideEffect[] {
+  const inner = now.opened.flatMap(({ path, layout }) => {
+    const before = edit.opened.find((old) => old.path === path)?.layout
+    return before && layout && edit.path.startsWith(layout.path(0)) ? [{ path, before, layout }] : []
+  })
+  return [
+    ...inner.flatMap(({ before, layout }) => compareLayouts(before, layout, edit, edit.path)),
+    ...compareLayouts(
+      edit.layout,
+      now.layout,
+      edit,
+      now.layout.row(edit.path) < 0 ? (inner[0]?.path ?? edit.path) : edit.path,
+    ),
+  ]
+}
+
+function compareLayouts(before: Layout, after: Layout, { op }: LastEdit, path: string): SideEffect[] {
+  const effects: SideEffect[] = []
+  const edited = after.row(path)
+  const line = edited < 0 ? [] : after.lineage(edited)
+  // The path of a moved or removed element now names another one.
+  if (op === 'move' || op === 'remove') line.pop()
+  const isResized = (old: number, row: number): boolean =>
+    before.end(old) - before.start(old) !== after.end(row) - after.start(row)
+
+  const compare = (old: number, row: number): void => {
+    const { role, code, region, words } = after.shape(row)
+    const note = (name: string, read: (layout: Layout, row: number) => string): void => {
+      const [was, is] = [read(before, old), read(after, row)]
+      if (was !== is) effects.push({ name, region, before: was, after: is, isChecksum: role === 'checksum' })
+    }
+    if (after.isLeaf(row)) {
+      if (PREFIXED.has(code)) note(`${elementName(after, row)} length`, readLength)
+      else if (row !== edited && (COMPUTED.has(role) || FOLLOW_RECORDS.has(words ?? '')))
+        note(nameOf(after, row), readNumber)
+      return
+    }
+    const [olds, rows] = [splitChildren(before, old), splitChildren(after, row)]
+    const pairs = rows.single.flatMap((child) => {
+      const partner = olds.single.find((one) => before.shape(one).name === after.shape(child).name)
+      return partner === undefined ? [] : [[partner, child] as const]
+    })
+    // Once elements were added, removed or moved, those at the same index are no longer the same ones.
+    if (olds.repeated.length === rows.repeated.length) {
+      const touched = rows.repeated.flatMap((child, i) =>
+        line.includes(child) || isResized(olds.repeated[i]!, child) ? [[olds.repeated[i]!, child] as const] : [],
+      )
+      if (touched.length === 1) pairs.push(touched[0]!)
+    }
+    for (const [partner, child] of pairs.sort((a, b) => b[1] - a[1]))
+      if (after.isLeaf(child) || line.includes(child) || isResized(partner, child) || after.depth(child) === 1)
+        compare(partner, child)
+  }
+  if (before.rowCount > 0 && after.rowCount > 0) compare(0, 0)
+  return effects
+}
+
+function splitChildren(layout: Layout, row: number): { readonly single: number[]; readonly repeated: number[] } {
+  const children = { single: [] as number[], repeated: [] as number[] }
+  for (const child of layout.children(row))
+    children[REPEATED.has(layout.shape(child).role) ? 'repeated' : 'single'].push(child)
+  return children
+}
+
+/** The count of an array and the length of a field go by the name of what they belong to. */
+function nameOf(layout: Layout, row: number): string {
+  const parent = layout.parent(row)
+  const isLead = layout.shape(row).name === 'length' && !['record', 'root'].includes(layout.shape(parent).role)
+  return isLead ? elementName(layout, parent) : layout.name(row)
+}
+
+function readNumber(layout: Layout, row: number): string {
+  const { role } = layout.shape(row)
+  const value = Number(layout.value(row))
+  if (role === 'checksum') return hexDigits(value, 8)
+  return value === -1 && role !== 'field' ? 'null' : String(value)
+}
+
+const readLength = (layout: Layout, row: number): string => String(layout.content(row)?.length ?? 'null')
