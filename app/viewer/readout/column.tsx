@@ -7,18 +7,20 @@ import type { SideEffect } from './side-effects.ts'
 
 /** Characters that fit below a heading in a window of 1280 px. */
 const MAX_TWO_LINES = 130
+const MAX_THREE_LINES = 180
 
 interface ColumnProps {
   readonly title: ReactNode
-  /** Of its text. A long one begins in the line of the heading. */
+  /** Of its text. A long one begins in the line of the heading, and a very long one gets a wider column. */
   readonly length?: number
   readonly className?: string
   readonly children: ReactNode
 }
 
 export function Column({ title, length = 0, className = '', children }: ColumnProps) {
+  const look = length > MAX_THREE_LINES ? 'is-long is-very-long' : length > MAX_TWO_LINES ? 'is-long' : ''
   return (
-    <section className={`readout-column ${length > MAX_TWO_LINES ? 'is-long' : ''} ${className}`}>
+    <section className={`readout-column ${look} ${className}`}>
       <h3>{title}</h3> {children}
     </section>
   )

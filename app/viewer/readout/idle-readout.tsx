@@ -1,19 +1,13 @@
 /** The inspector while nothing is selected. */
 import { useMemo } from 'react'
-import { REGION_NAMES, type Region } from '../../../codec/index.ts'
+import { REGION_NAMES } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { StripPicture } from '../grid/strip-picture.tsx'
 import { Column, TextColumn } from './column.tsx'
 import { countShares, describeEncoding, suggestEdit, type Share } from './frame-summary.ts'
 
-/** Short enough for one line with all regions of a frame. */
-const SHARE_NAMES: Readonly<Record<Region, string>> = {
-  ...REGION_NAMES,
-  header: 'header',
-  request: 'body',
-  response: 'body',
-}
+const MAX_SHARES_IN_LINE = 4
 
 interface IdleReadoutProps {
   readonly bytes: ShownBytes
@@ -30,7 +24,7 @@ export function IdleReadout({ bytes: { document }, isMissing }: IdleReadoutProps
   const select = (row: number): void => selectionStore.getState().select(document.id, layout.path(row), 'readout', true)
   return (
     <div className="readout-brief readout-idle">
-      <Column title="Where the bytes go">
+      <Column title="Where the bytes go" className={shares.length > MAX_SHARES_IN_LINE ? 'has-many-shares' : ''}>
         <Shares shares={shares} size={layout.bytes.length} />
       </Column>
       {encoding !== undefined && (
@@ -77,7 +71,7 @@ function Shares({ shares, size }: { readonly shares: readonly Share[]; readonly 
       <ul className="readout-shares">
         {shares.map(({ region, size: count }) => (
           <li key={region} data-region={region ?? undefined}>
-            <b>{count.toLocaleString('en')}</b> {region === null ? 'not decoded' : SHARE_NAMES[region]}{' '}
+            <b>{count.toLocaleString('en')}</b> {region === null ? 'not decoded' : REGION_NAMES[region]}{' '}
           </li>
         ))}
       </ul>
