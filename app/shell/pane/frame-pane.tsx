@@ -144,15 +144,7 @@ export function FramePane(props: FramePaneProps) {
             isOpen={showsDetails}
             onToggle={() => setPanel(showsDetails ? undefined : { kind: 'details', id: judgedId })}
           />
-          {!isBoth &&
-            frames.map(
-              ({ shown, badge }, index) =>
-                badge && (
-                  <ShownBytesProvider key={index} value={shown}>
-                    {badge}
-                  </ShownBytesProvider>
-                ),
-            )}
+          {!isBoth && frame.badge}
           <PaneTools
             {...props}
             frame={frame}

@@ -17,12 +17,12 @@ export function SchemaPanel({ side, onClose }: SchemaPanelProps) {
   const { lo, hi } = api.versions
   const versions = lo === hi ? `version ${lo}` : `versions ${lo} to ${hi}`
   const count = fieldCount(schema)
-  useFocusAfter(`[data-side=${side}] [role=tree]`)
+  useFocusAfter(`[data-side=${side}] .tree`)
   return (
     <section className="schema-panel" aria-label={`Message schema of ${schema.name}`}>
-      <div className="tree-head">
+      <div className="schema-head">
         <code>{schema.name}.json</code>
-        <span className="tree-head-fields">
+        <span>
           {count} {count === 1 ? 'field' : 'fields'}, {versions}
         </span>
         <button type="button" autoFocus onClick={onClose}>
