@@ -27,7 +27,7 @@ const BITS = [
 export function BitsEditor({ path, label, value, ofMessage }: BitsEditorProps) {
   const host = useEditorHost()
   return (
-    <>
+    <span className="editor is-wide">
       <Choice
         path={path}
         label="Compression"
@@ -36,6 +36,6 @@ export function BitsEditor({ path, label, value, ofMessage }: BitsEditorProps) {
         onChoose={(codec) => void host.set(path, (value & ~7) | codec)}
       />
       <BitSwitches path={path} label={label} value={value} bits={ofMessage ? BITS.slice(0, 1) : BITS} />
-    </>
+    </span>
   )
 }

@@ -1,6 +1,7 @@
 /** Bytes typed as formatted JSON, text, hexadecimal or base64. */
 import { useState } from 'react'
 import { type Value, plural } from '../../../codec/index.ts'
+import { Choice, openChoices } from './choice.tsx'
 import { DraftField } from './draft-field.tsx'
 import { useEditorHost } from './editor-host.ts'
 import { formatJson, isJson, restoreWhitespace } from './json-text.ts'
@@ -14,10 +15,15 @@ interface BytesEditorProps {
   readonly path: string
   readonly label: string
   readonly value: Uint8Array
+  /** Whether the empty value stands for null. */
+  readonly isNull?: boolean
 }
 
+/** Characters that fit beside the choice of form in a column of values. */
+const ONE_LINE = 18
+
 /** The field with its choice of form, and how many bytes it amounts to. */
-export function BytesEditor({ path, label, value }: BytesEditorProps) {
+export function BytesEditor({ path, label, value, isNull = false }: BytesEditorProps) {
   const host = useEditorHost()
   const part = usePart(value, (whole) => host.set(path, whole))
   const natural = naturalForm(part.value)
@@ -44,31 +50,30 @@ export function BytesEditor({ path, label, value }: BytesEditorProps) {
     setLong: (bytes) => part.set(bytes as Uint8Array).then(() => part.go(part.start)),
   })
   const lossy = (form === 'text' || form === 'JSON') && natural === 'hex' && part.value.length > 0
+  // The field changes its place only when it opens, or with the form: never while one types.
+  const [opened, setOpened] = useState({ form, isWide: draft.text.length > ONE_LINE })
+  if (opened.form !== form) setOpened({ form, isWide: opened.isWide || draft.text.length > ONE_LINE })
   return (
-    <span className="editor">
+    <span className={opened.isWide ? 'editor is-wide' : 'editor'} onKeyDown={openChoices}>
       <DraftField
         long
+        isNull={isNull}
         draft={draft}
         label={`${label} as ${form}`}
         fixed={lossy ? 'These bytes are not text: edit them as hex or base64' : undefined}
         note={part.value.length === value.length ? plural(value.length, 'byte') : undefined}
       >
-        <span className="two-way" role="group" aria-label="Format" onMouseDown={host.keepKeyboard}>
-          {forms.map((choice) => (
-            <button
-              key={choice}
-              type="button"
-              tabIndex={-1}
-              aria-pressed={choice === form}
-              onClick={() => {
-                draft.reset()
-                setForm(choice)
-              }}
-            >
-              {choice}
-            </button>
-          ))}
-        </span>
+        <Choice
+          path={path}
+          label="Format"
+          value={form}
+          options={forms.map((choice) => ({ value: choice, label: choice }))}
+          first={false}
+          onChoose={(choice) => {
+            draft.reset()
+            setForm(choice)
+          }}
+        />
       </DraftField>
       <PartSteps part={part} unit="bytes" />
     </span>

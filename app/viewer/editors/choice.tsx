@@ -1,4 +1,5 @@
 /** A choice among values that have names: the browser's own select, which every device knows how to show. */
+import type { KeyboardEvent } from 'react'
 import { useEditorHost } from './editor-host.ts'
 
 export interface ChoiceOption<T> {
@@ -17,6 +18,15 @@ interface ChoiceProps<T> {
   readonly first?: boolean
   /** The label of a value without a name. The default is the value itself. */
   readonly unnamed?: string
+}
+
+/** Tab goes on to the next field, so the list of names needs a key of its own. */
+export function openChoices(event: KeyboardEvent): void {
+  const list = event.currentTarget.querySelector('select')
+  if (!list || event.target === list || !event.altKey || event.key !== 'ArrowDown') return
+  event.preventDefault()
+  event.stopPropagation()
+  list.focus()
 }
 
 /** A value without a name is listed too. */

@@ -7,6 +7,7 @@ interface DraftFieldProps {
   readonly label: string
   /** Whether it holds text of any length, in as many lines as that takes. */
   readonly long?: boolean
+  readonly isNull?: boolean
   /** Why nothing can be typed; undefined where it can. */
   readonly fixed?: string | undefined
   /** What the value amounts to. */
@@ -20,7 +21,7 @@ const COLUMNS = 64
 const MOST_LINES = 8
 
 /** The sentence is always there, so that readers of screens hear when it changes. */
-export function DraftField({ draft, label, long = false, fixed, note, children }: DraftFieldProps) {
+export function DraftField({ draft, label, long = false, isNull = false, fixed, note, children }: DraftFieldProps) {
   const noteId = useId()
   const { attach, text, message, hint, change, onPaste, onBlur, onKeyDown } = draft
   useEffect(() => {
@@ -36,6 +37,7 @@ export function DraftField({ draft, label, long = false, fixed, note, children }
     'aria-describedby': noteId,
     readOnly: fixed !== undefined,
     title: fixed,
+    placeholder: isNull ? 'null' : undefined,
     autoComplete: 'off',
     autoCapitalize: 'off',
     spellCheck: false,
@@ -57,8 +59,14 @@ export function DraftField({ draft, label, long = false, fixed, note, children }
         />
       )}
       {children}
-      <span id={noteId} className={message === undefined ? 'editor-note' : 'editor-message'} role="status">
-        {message ?? hint ?? note}
+      <span
+        id={noteId}
+        className={
+          message !== undefined ? 'editor-message' : hint === undefined ? 'editor-note' : 'editor-note is-hint'
+        }
+        role="status"
+      >
+        {message ?? hint ?? (isNull ? undefined : note)}
       </span>
     </>
   )

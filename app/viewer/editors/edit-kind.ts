@@ -1,15 +1,18 @@
 /** Which editor a row has. */
 import type { NodeShape } from '../../../codec/index.ts'
+import { whyFixed } from './why-fixed.ts'
 
-/** `line` is one line of text, whatever it is read as; `null` has nothing to edit but whether it is there. */
-export type EditKind = 'line' | 'bool' | 'bytes' | 'bits' | 'magic' | 'null'
+/** `line` is one line of text, whatever it is read as; `list` is an array of scalars in one line; `null` has nothing to edit but whether it is there. */
+export type EditKind = 'line' | 'list' | 'bool' | 'bytes' | 'bits' | 'magic' | 'null'
 
 const EDITABLE = new Set<NodeShape['role']>(['field', 'element', 'tagData', 'nullContent'])
 
 /** Fields that are picked elsewhere on the page. */
 const PICKED = new Set(['header.apiKey', 'header.apiVersion'])
 
-export function editKind(shape: NodeShape, path: string): EditKind | null {
+/** A computed row, such as a length, has an editor only while it `isWrong`. */
+export function editKind(shape: NodeShape, path: string, isWrong = false): EditKind | null {
+  if (isWrong && whyFixed(shape, path) !== null) return 'line'
   if (!EDITABLE.has(shape.role) || PICKED.has(path)) return null
   // What was opened is edited inside.
   // A key or value opens by itself, also while it is being typed, so it keeps its editor.

@@ -1,9 +1,10 @@
 /** One line of text for a number, a text or a uuid, and beside it the names that the value may have. */
-import { useState, type KeyboardEvent } from 'react'
+import { useState } from 'react'
 import {
   base64UrlEncode,
   bitsOf,
   entityTypeOf,
+  hexDigits,
   meaningsOf,
   plural,
   utf8Encode,
@@ -15,6 +16,7 @@ import {
 import { useBroker } from '../../document/broker-store.ts'
 import { layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { BitSwitches } from './bit-switches.tsx'
+import { openChoices } from './choice.tsx'
 import { DraftField } from './draft-field.tsx'
 import { useEditorHost } from './editor-host.ts'
 import { NamedValue } from './named-value.tsx'
@@ -28,11 +30,13 @@ interface LineEditorProps {
   readonly path: string
   readonly label: string
   readonly value: Value
+  /** Whether the empty value stands for null. */
+  readonly isNull?: boolean
 }
 
 const TEXTUAL = new Set<NodeShape['code']>(['string', 'compactString', 'rawText'])
 /** Characters of a text that an input shows whole. */
-const ONE_LINE = 28
+const ONE_LINE = 24
 /** What the editor shows of a value; objects have other editors. */
 const asText = (value: Value): string => (typeof value === 'object' ? '' : String(value))
 
@@ -61,17 +65,8 @@ function topicChoices(
   })
 }
 
-/** Tab goes on to the next field, so the list of names needs a key of its own. */
-function openChoices(event: KeyboardEvent): void {
-  const list = event.currentTarget.querySelector('select')
-  if (!list || event.target === list || !event.altKey || event.key !== 'ArrowDown') return
-  event.preventDefault()
-  event.stopPropagation()
-  list.focus()
-}
-
 /** The input, the names or bits of its value, and what it amounts to or why it does not fit. */
-export function LineEditor({ shape, path, label, value }: LineEditorProps) {
+export function LineEditor({ shape, path, label, value, isNull = false }: LineEditorProps) {
   const { code, field, role } = shape
   const host = useEditorHost()
   const layout = useDocument(useShownBytes().document, (state) => layoutWith(state, path))
@@ -88,9 +83,9 @@ export function LineEditor({ shape, path, label, value }: LineEditorProps) {
   const draft = useDraft({
     path,
     label,
-    shown: part.value,
+    shown: role === 'checksum' ? `0x${hexDigits(Number(value), 8)}` : part.value,
     parse: (typed) => (textual ? parseText(code, typed) : parseNamed(code, choices, typed)),
-    format: asText,
+    format: (next) => (role === 'checksum' ? `0x${hexDigits(Number(next), 8)}` : asText(next)),
     waits: tagged ? (next) => next === field.default : undefined,
     set: (next) => (textual ? part.set(next as string) : host.set(path, next)),
     setLong: textual ? (next) => part.set(next as string).then(() => part.go(part.start)) : undefined,
@@ -99,9 +94,10 @@ export function LineEditor({ shape, path, label, value }: LineEditorProps) {
   const [long, setLong] = useState(textual && part.value.length > ONE_LINE)
   if (!long && textual && /[\n\r]/.test(draft.text)) setLong(true)
   return (
-    <span className="editor" onKeyDown={openChoices}>
+    <span className={long ? 'editor is-wide' : 'editor'} onKeyDown={openChoices}>
       <DraftField
         long={long}
+        isNull={isNull}
         draft={draft}
         label={label}
         note={

@@ -2,8 +2,8 @@
 import { meaningOf, valueMeaningOf, type Role, type Words } from '../../../codec/index.ts'
 import { holdsApiKey } from '../editors/edit-kind.ts'
 import { whyFixed } from '../editors/why-fixed.ts'
-import { describeNode, headerWords } from '../../text/node-place.ts'
-import type { FlatTree } from './flatten.ts'
+import { describeNode, headerWords, schemaPlace } from '../../text/node-place.ts'
+import type { FlatTree } from './flat-tree.ts'
 
 /** The words of a row. */
 export interface RowWords {
@@ -20,13 +20,23 @@ export function describeRow(flat: FlatTree, entry: number, words: Words | null):
   const layout = flat.layoutOf(entry)
   const row = flat.row(entry)
   const shape = flat.shape(entry)
+  if (flat.absent(entry)) return { meaning: '', about: describeAbsent(flat, entry, words) ?? '', fixed: null }
   // The name of the API is beside its number already.
-  const named = shape.region === 'header' || holdsApiKey(shape) || valueMeaningOf(layout, row)?.quiet === true
+  const isObvious = valueMeaningOf(layout, row)?.quiet === true && !shape.name.endsWith('ErrorCode')
+  const named = shape.region === 'header' || holdsApiKey(shape) || isObvious
   return {
-    meaning: (named ? undefined : meaningOf(layout, row)) ?? '',
+    meaning: shape.carries ?? (named ? undefined : meaningOf(layout, row)) ?? '',
     about: headerWords(layout, row)?.brief ?? described(flat, entry, words) ?? '',
     fixed: whyFixed(shape, flat.path(entry)),
   }
+}
+
+function describeAbsent(flat: FlatTree, entry: number, words: Words | null): string | undefined {
+  const [layout, struct, field] = [flat.layoutOf(entry), flat.row(entry), flat.absent(entry)!]
+  // Any row of the struct has the names that lead to it.
+  const tagCount = layout.children(struct).find((row) => layout.shape(row).role === 'tagCount')!
+  const { schema, names } = schemaPlace(layout, tagCount)
+  return words && schema ? (words.field(schema.name, [...names, field.name]) ?? field.schema.about) : undefined
 }
 
 /** Parts that every message has many of; the readout explains them, in the tree it would be the same words over and over. */
@@ -47,8 +57,10 @@ const FAMILIAR = new Set<Role>([
 
 /** The description of the schema's field, or of the part that the row plays. */
 function described(flat: FlatTree, entry: number, words: Words | null): string | undefined {
-  if (words === null) return undefined
   const shape = flat.shape(entry)
+  if (flat.isCompact && shape.role === 'tagCount' && flat.parent(entry) < 0)
+    return 'None is defined here. Each struct still ends with their count.'
+  if (words === null) return undefined
   if (FAMILIAR.has(shape.role) || shape.words === 'records.length') return undefined
   if (shape.words === undefined && shape.role !== 'field') return undefined
   return describeNode(flat.layoutOf(entry), flat.row(entry), words)

@@ -1,7 +1,7 @@
 /** Moves an element to another place of its list by the pointer. */
 import type { PointerEvent } from 'react'
 import { elementPlace } from '../editors/element-edits.ts'
-import type { FlatTree } from './flatten.ts'
+import type { FlatTree } from './flat-tree.ts'
 import type { TreeCommands } from './tree-commands.ts'
 import { moveTo } from './tree-edits.ts'
 
@@ -26,13 +26,13 @@ export function dragElement(
   const { list, index: from } = place
   let to = from
   let marked: Element | null = null
-  const mark = (row: Element | null): void => {
+  const mark = (row: Element | null, edge = ''): void => {
     marked?.removeAttribute('data-drop')
     marked = row
-    marked?.setAttribute('data-drop', '')
+    marked?.setAttribute('data-drop', edge)
   }
   const rowOf = (index: number): Element | null =>
-    tree.querySelector(`[data-path="${CSS.escape(`${list}[${String(index)}]`)}"]`)
+    tree.querySelector(`[data-path="${CSS.escape(`${list}[${String(index)}]`)}"]`)?.closest('.tree-row') ?? null
 
   const onMove = ({ clientX, clientY }: globalThis.PointerEvent): void => {
     const box = tree.getBoundingClientRect()
@@ -42,9 +42,11 @@ export function dragElement(
     const over = path.startsWith(`${list}[`) ? parseInt(path.slice(list.length + 1), 10) : NaN
     if (Number.isNaN(over)) return
     to = over
-    // A line above the row that comes after the element.
-    const adder = document.getElementById(`tree-${commands.id}-${flat.adderOf(flat.parent(entry))}`)
-    mark(to === from ? null : to < from ? rowOf(to) : (rowOf(to + 1) ?? adder))
+    // A line above the row that comes after the element, or below the last row of the list.
+    const next = to < from ? rowOf(to) : rowOf(to + 1)
+    const last = [...tree.querySelectorAll(`[data-path^="${CSS.escape(`${list}[`)}"]`)].at(-1)?.closest('.tree-row')
+    if (to === from) mark(null)
+    else mark(next ?? last ?? null, next ? 'above' : 'below')
   }
   const end = (isDropped: boolean): void => {
     mark(null)

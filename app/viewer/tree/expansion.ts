@@ -1,49 +1,59 @@
-/** Which rows of a tree are open, kept by key so that it outlives edits, as paths do and rows do not. */
-import type { Layout } from '../../../codec/index.ts'
-import { FRAME_KEY, keyOf } from './flatten.ts'
+/** Which rows of a tree are open, stored by key so that it outlives edits, as paths do and rows do not. */
+import type { Layout, NodeShape } from '../../../codec/index.ts'
+import { isHeaderGroup } from './compact-rules.ts'
 
 export interface Expansion {
-  /** Whether rows are open that nobody has touched. */
-  readonly open: boolean
-  /** Keys of the rows that are otherwise. */
-  readonly flipped: ReadonlySet<string>
+  /** Whether rows that nobody has touched are open. Undefined leaves that to the tree. */
+  readonly open: boolean | undefined
+  /** The rows that were opened or closed, by key. */
+  readonly chosen: ReadonlyMap<string, boolean>
 }
 
-export const ALL_OPEN: Expansion = { open: true, flipped: new Set() }
-/** Only the root is open. */
-export const ALL_CLOSED: Expansion = { open: false, flipped: new Set(['']) }
+/** The key of the group around the size. In the compact tree it stands for the header too. */
+export const FRAME_KEY = '/Frame'
 
-export const isOpen = (expansion: Expansion, key: string): boolean => expansion.open !== expansion.flipped.has(key)
+export const UNTOUCHED: Expansion = { open: undefined, chosen: new Map() }
+export const ALL_OPEN: Expansion = { open: true, chosen: new Map() }
+/** Only the root is open. */
+export const ALL_CLOSED: Expansion = { open: false, chosen: new Map([['', true]]) }
+
+/** The key of a row: its path, unless it adds no segment to that. */
+export const keyOf = ({ name, role, label = '' }: NodeShape, path: string): string =>
+  name === '' && role === 'group' ? `${path}/${label}` : path
 
 /** The same with the rows of `keys` opened or closed; itself where they already are. */
-export function withOpen(expansion: Expansion, keys: Iterable<string>, open: boolean): Expansion {
-  const flipped = new Set(expansion.flipped)
-  let touched = false
-  for (const key of keys) {
-    if (isOpen(expansion, key) === open) continue
-    touched = true
-    if (open === expansion.open) flipped.delete(key)
-    else flipped.add(key)
-  }
-  return touched ? { open: expansion.open, flipped } : expansion
+export function withOpen(expansion: Expansion, keys: readonly string[], open: boolean): Expansion {
+  const changed = keys.filter((key) => (expansion.chosen.get(key) ?? expansion.open) !== open)
+  if (changed.length === 0) return expansion
+  return { ...expansion, chosen: new Map([...expansion.chosen, ...changed.map((key) => [key, open] as const)]) }
 }
 
 /** Tests by row, so that walking the tape needs no paths. */
-export function openTest({ open, flipped }: Expansion): (row: number, layout: Layout) => boolean {
-  const flippedRows = new Map<Layout, ReadonlySet<number>>()
-  return (row, layout) => {
-    let rows = flippedRows.get(layout)
-    if (!rows) flippedRows.set(layout, (rows = new Set([...flipped].map((key) => rowOfKey(layout, key)))))
-    return open !== rows.has(row)
+export function openTest({ open, chosen }: Expansion): (layout: Layout, row: number) => boolean | undefined {
+  const chosenRows = new Map<Layout, ReadonlyMap<number, boolean>>()
+  return (layout, row) => {
+    let rows = chosenRows.get(layout)
+    if (!rows) chosenRows.set(layout, (rows = new Map([...chosen].map(([key, on]) => [rowOfKey(layout, key), on]))))
+    return rows.get(row) ?? open
   }
 }
 
 /** Keys of the rows that must be open for `row` to be listed. */
-export function ancestorKeys(layout: Layout, row: number): string[] {
-  const keys = layout.lineage(row).map((at) => keyOf(layout.shape(at), layout.path(at), at === 0))
+export function ancestorKeys(layout: Layout, row: number, isCompact: boolean): string[] {
+  const line = layout.lineage(row)
+  const keys = line.slice(0, -1).flatMap((at, i): string[] => {
+    const [shape, path] = [layout.shape(at), layout.path(at)]
+    const below = layout.shape(line[i + 1]!).role
+    if (!isCompact) return [keyOf(shape, path)]
+    // Records are beside their batch, and headers below their count.
+    if (below === 'record' || (shape.role === 'batch' && below === 'opaque')) return []
+    if (below === 'recordHeader') return [path, `${path}.headerCount`]
+    return isHeaderGroup(shape) ? [FRAME_KEY, path] : [keyOf(shape, path)]
+  })
   const { origin } = layout
-  const outer = origin ? [...ancestorKeys(origin.layout, origin.row), origin.layout.path(origin.row)] : []
-  return [...outer, ...(keys[1] === 'header' ? [FRAME_KEY] : []), ...keys.slice(0, -1)]
+  return origin
+    ? [...ancestorKeys(origin.layout, origin.row, isCompact), origin.layout.path(origin.row), ...keys]
+    : keys
 }
 
 function rowOfKey(layout: Layout, key: string): number {

@@ -1,217 +1,228 @@
-/** The rows of a tree that are to be seen, as one flat list over a layout's tape: four-byte numbers, no object per row. */
-import type { Layout, NodeShape } from '../../../codec/index.ts'
+/** Lists the rows of a layout as a tree shows them: every field, or the compact tree with its tables. */
+import type { Layout } from '../../../codec/index.ts'
+import { absentTagged } from '../editors/absent-tagged.ts'
+import { isFrameGroup, isHeaderCount, isHeaderGroup, isOmitted, isUnwrapped, startsOpen } from './compact-rules.ts'
+import { openTest, UNTOUCHED, type Expansion } from './expansion.ts'
+import { FLAG, FlatTree, locate, SLOT, STRIDE, type Contents } from './flat-tree.ts'
+import { cellRows, planTable, type Table } from './table-columns.ts'
 
-/** Integers an entry: tape row, entry of the parent, n of `[n]`, place among its siblings, host row (or -1). */
-const STRIDE = 5
+export interface FlattenOptions {
+  readonly isCompact?: boolean
+  readonly expansion?: Expansion
+  readonly contents?: Contents
+  /** Pixels for a table at the top level; 0 for no tables. */
+  readonly tableWidth?: number
+  /** Paths that are always listed, also below a folded row. */
+  readonly pinned?: readonly string[]
+  /** A path that is listed although the compact tree would leave it out. */
+  readonly wanted?: string | undefined
+}
 
-/** Decompressed layouts by their host: the compressed row that they came from, and are listed under. */
-export type Contents = ReadonlyMap<number, Layout>
+/** Pixels by which each level is indented, as in tree.css. */
+const INDENT = 12
 
-/** The key of the group around the size. While it is closed, it stands for the header too. */
-export const FRAME_KEY = '/Frame'
-
-/** Whether the children of this row can be added to, and so are followed by a row that offers it. */
-export const grows = (shape: NodeShape): boolean =>
-  shape.code === 'array' ||
-  shape.code === 'compactArray' ||
-  shape.role === 'batch' ||
-  (shape.words === 'opaque.content' && shape.region === 'batch')
-
-export interface RowPlace {
+/** A layout, and what is special among its rows. */
+interface Source {
   readonly layout: Layout
-  readonly row: number
-  /** -1 for the document's own rows. */
   readonly host: number
+  readonly pinned: Set<number>
+  /** The pinned rows and those above them. */
+  readonly leadsToPinned: Set<number>
+  wanted: number
 }
 
-/** What is to be seen of a layout and of its decompressed content. An entry is an index into this list. */
-export class FlatTree {
-  readonly #paths = new Map<number, string>()
-
-  constructor(
-    readonly layout: Layout,
-    readonly contents: Contents,
-    readonly length: number,
-    private readonly cells: Int32Array,
-    /** Siblings by the entry of their parent, the last place for the root. */
-    private readonly sizes: Int32Array,
-  ) {}
-
-  /** The layout that the entry's row belongs to. */
-  layoutOf(entry: number): Layout {
-    return this.contents.get(this.host(entry)) ?? this.layout
-  }
-
-  /** The row of a path, whether it is listed or not. */
-  locate(path: string): RowPlace | undefined {
-    const own = this.layout.row(path)
-    if (own >= 0) return { layout: this.layout, row: own, host: -1 }
-    for (const [host, layout] of this.contents) {
-      const row = layout.row(path)
-      if (row >= 0) return { layout, row, host }
-    }
-    return undefined
-  }
-
-  /** The entry of a path; -1 if it is hidden or gone. */
-  find(path: string): number {
-    const place = this.locate(path)
-    if (!place) return -1
-    const entry = this.entryOf(place.row, place.host)
-    return this.row(entry) === place.row && this.host(entry) === place.host ? entry : -1
-  }
-
-  /** The tape's row. For an entry that offers to add: the row that it adds to. */
-  row(entry: number): number {
-    const row = this.cells[entry * STRIDE]!
-    return row < 0 ? ~row : row
-  }
-  /** Whether the entry has no bytes and offers to add an element after the last. */
-  adds(entry: number): boolean {
-    return this.cells[entry * STRIDE]! < 0
-  }
-  /** -1 for the root. */
-  parent(entry: number): number {
-    return this.cells[entry * STRIDE + 1]!
-  }
-  /** Same-role siblings before this one: the n of `[n]`. */
-  ordinal(entry: number): number {
-    return this.cells[entry * STRIDE + 2]!
-  }
-  /** Place among all siblings, from 1. */
-  position(entry: number): number {
-    return this.cells[entry * STRIDE + 3]!
-  }
-  siblings(entry: number): number {
-    return entry === 0 ? 1 : this.sizes[this.parent(entry)]!
-  }
-  level(entry: number): number {
-    return entry === 0 ? 1 : this.level(this.parent(entry)) + 1
-  }
-  shape(entry: number): NodeShape {
-    return this.layoutOf(entry).shape(this.row(entry))
-  }
-
-  /** The path of the entry's row; of an adding entry that of what it adds to. */
-  path(entry: number): string {
-    let path = this.#paths.get(entry)
-    if (path === undefined) this.#paths.set(entry, (path = this.layoutOf(entry).path(this.row(entry))))
-    return path
-  }
-
-  /** Unlike the path, never the same for two entries: groups without a segment and adding entries have one of their own. */
-  key(entry: number): string {
-    if (this.adds(entry)) return `${this.key(this.parent(entry))}+`
-    return keyOf(this.shape(entry), this.path(entry), entry === 0)
-  }
-
-  /** Whether the rows below are listed; undefined for a row that has none. */
-  expanded(entry: number): boolean | undefined {
-    const row = this.row(entry)
-    const isHost = this.host(entry) < 0 && this.contents.has(row)
-    if (this.adds(entry) || (this.layoutOf(entry).isLeaf(row) && !isHost)) return undefined
-    return entry + 1 < this.length && this.parent(entry + 1) === entry
-  }
-
-  /** The child of an entry that offers to add to it, or -1. */
-  adderOf(entry: number): number {
-    for (let at = entry + 1; entry >= 0 && at < this.length && this.parent(at) >= entry; at++)
-      if (this.adds(at) && this.parent(at) === entry) return at
-    return -1
-  }
-
-  /** The entry of a tape row, or of its nearest ancestor that is to be seen. */
-  entryOf(row: number, host = -1): number {
-    const wanted = sortKey(row, host)
-    let low = 0
-    let high = this.length - 1
-    while (low < high) {
-      const middle = (low + high + 1) >> 1
-      if (this.order(middle) <= wanted) low = middle
-      else high = middle - 1
-    }
-    while (low > 0 && (this.adds(low) || this.orderAfter(low) < wanted)) low = this.parent(low)
-    return low
-  }
-
-  private host(entry: number): number {
-    return this.cells[entry * STRIDE + 4]!
-  }
-
-  private order(entry: number): number {
-    return this.adds(entry) ? this.orderAfter(entry) : sortKey(this.row(entry), this.host(entry))
-  }
-
-  private orderAfter(entry: number): number {
-    return sortKey(this.layoutOf(entry).subtreeEnd(this.row(entry)) - 0.5, this.host(entry))
-  }
+/** The rows to show. */
+export function flatten(layout: Layout, options: FlattenOptions = {}): FlatTree {
+  return new Lister(layout, options).run()
 }
 
-/** Grows along the list: decompressed rows sort as fractions right after their host. */
-const sortKey = (row: number, host: number): number => (host < 0 ? row : host + row / 2 ** 28)
+class Lister {
+  readonly #own: Source
+  readonly #sources = new Map<number, Source>()
+  readonly #contents: Contents
+  readonly #isCompact: boolean
+  readonly #tableWidth: number
+  readonly #isChosen: (layout: Layout, row: number) => boolean | undefined
+  readonly #tables = new Map<number, Table>()
+  #slots = new Int32Array(256 * STRIDE)
+  #sizes = new Int32Array(257)
+  #length = 0
+  /** The entry whose first record has been listed. */
+  #recordsOf: number | undefined
 
-/** The key of a row that is not an adding entry. */
-export const keyOf = (shape: NodeShape, path: string, root: boolean): string =>
-  shape.name === '' && shape.role === 'group' && !root ? `${path}/${shape.label ?? ''}` : path
+  constructor(layout: Layout, options: FlattenOptions) {
+    const { isCompact = false, expansion = UNTOUCHED, contents = new Map<number, Layout>() } = options
+    this.#isCompact = isCompact
+    this.#contents = contents
+    this.#tableWidth = isCompact ? (options.tableWidth ?? 0) : 0
+    this.#isChosen = openTest(expansion)
+    for (const [host, one] of [[-1, layout] as const, ...contents])
+      this.#sources.set(host, { layout: one, host, pinned: new Set(), leadsToPinned: new Set(), wanted: -1 })
+    this.#own = this.#sources.get(-1)!
+    for (const path of options.pinned ?? []) this.#pin(path)
+    const wanted = options.wanted === undefined ? undefined : locate(layout, contents, options.wanted)
+    if (wanted) this.#sources.get(wanted.host)!.wanted = wanted.row
+  }
 
-/** Roles of rows in place of elements; nothing can be added beside them. */
-const UNREAD = new Set<string>(['opaque', 'undecoded', 'message'])
+  run(): FlatTree {
+    const { layout } = this.#own
+    if (layout.rowCount > 0) this.#list(this.#own, 0, -1, 0)
+    if (layout.rowCount > 0 && this.#length === 0) this.#push(this.#own, 0, -1, 0, 0)
+    return new FlatTree({
+      layout,
+      contents: this.#contents,
+      isCompact: this.#isCompact,
+      length: this.#length,
+      slots: this.#slots,
+      sizes: this.#sizes,
+      tables: this.#tables,
+    })
+  }
 
-/** Lists the rows of `layout` below open rows; `isOpen` is asked once for each listed row that has children. */
-export function flatten(
-  layout: Layout,
-  isOpen: (row: number, layout: Layout) => boolean,
-  contents: Contents = new Map(),
-): FlatTree {
-  let cells = new Int32Array((layout.rowCount + (layout.rowCount >> 2) + 16) * STRIDE)
-  let sizes = new Int32Array(cells.length / STRIDE)
-  let length = 0
-  const push = (row: number, parent: number, ordinal: number, position: number, host: number): number => {
-    if ((length + 1) * STRIDE > cells.length) {
-      cells = grown(cells)
-      sizes = grown(sizes)
+  #pin(path: string): void {
+    const place = locate(this.#own.layout, this.#contents, path)
+    if (!place) return
+    const source = this.#sources.get(place.host)!
+    source.pinned.add(place.row)
+    for (const row of place.layout.lineage(place.row)) source.leadsToPinned.add(row)
+    if (place.host >= 0) for (const row of this.#own.layout.lineage(place.host)) this.#own.leadsToPinned.add(row)
+  }
+
+  #push({ host }: Source, row: number, parent: number, ordinal: number, flags: number): number {
+    if ((this.#length + 1) * STRIDE > this.#slots.length) {
+      this.#slots = grown(this.#slots)
+      this.#sizes = grown(this.#sizes)
     }
-    const at = length * STRIDE
-    cells[at] = row
-    cells[at + 1] = parent
-    cells[at + 2] = ordinal
-    cells[at + 3] = position
-    cells[at + 4] = host
-    return length++
-  }
-  const hasFrame = layout.rowCount > 1 && layout.shape(1).words === 'frame'
-  const foldedHeader = hasFrame && !isOpen(1, layout) ? layout.row('header') : -1
-
-  const visit = (within: Layout, host: number, row: number, entry: number): void => {
-    const content = host < 0 ? contents.get(row) : undefined
-    if ((within.isLeaf(row) && !content) || !isOpen(row, within)) return
-    if (content) listChildren(content, row, 0, entry)
-    else listChildren(within, host, row, entry)
+    const slots = this.#slots
+    const at = this.#length * STRIDE
+    slots[at + SLOT.row] = row
+    slots[at + SLOT.parent] = parent
+    slots[at + SLOT.ordinal] = ordinal
+    slots[at + SLOT.position] = ++this.#sizes[parent + 1]!
+    slots[at + SLOT.host] = host
+    slots[at + SLOT.flags] = flags
+    slots[at + SLOT.level] = this.#level(parent) + 1
+    return this.#length++
   }
 
-  const listChildren = (within: Layout, host: number, row: number, entry: number): void => {
-    const end = within.subtreeEnd(row)
-    let place = 0
-    let role = ''
-    let seen = 0
-    for (let child = row + 1; child < end; child = within.subtreeEnd(child)) {
-      if (host < 0 && child === foldedHeader) continue
-      const childRole = within.shape(child).role
+  #level(entry: number): number {
+    return entry < 0 ? 0 : this.#slots[entry * STRIDE + SLOT.level]!
+  }
+
+  #isOpen(layout: Layout, row: number, ordinal: number, isFirst = false): boolean {
+    return this.#isChosen(layout, row) ?? (!this.#isCompact || startsOpen(layout, row, ordinal, isFirst))
+  }
+
+  /** Lists a row and what is below it. */
+  #list(source: Source, row: number, parent: number, ordinal: number): void {
+    const { layout } = source
+    const shape = layout.shape(row)
+    if (this.#isCompact && isUnwrapped(layout, row)) {
+      if (source.pinned.has(row) || source.wanted === row) this.#push(source, row, parent, ordinal, 0)
+      return this.#listChildren(source, row, parent, true)
+    }
+    const content = source.host < 0 && this.#sources.size > 1 ? this.#sources.get(row) : undefined
+    if (!content && !this.#hasChildren(source, row)) return void this.#push(source, row, parent, ordinal, 0)
+    const isRecord = shape.role === 'record'
+    const isOpen = this.#isOpen(layout, row, ordinal, isRecord ? this.#recordsOf !== parent : ordinal === 0)
+    const entry = this.#push(source, row, parent, ordinal, isOpen ? FLAG.open : FLAG.closed)
+    if (content) this.#listChildren(content, 0, entry, isOpen)
+    else if (this.#isCompact && shape.role === 'batch') this.#listBatch(source, row, entry, isOpen)
+    else if (isOpen || source.leadsToPinned.has(row)) this.#listChildren(source, row, entry, isOpen)
+    if (isRecord) this.#recordsOf = parent
+  }
+
+  #hasChildren(source: Source, row: number): boolean {
+    const { layout } = source
+    const [end, shape] = [layout.subtreeEnd(row), layout.shape(row)]
+    for (let child = row + 1; child < end; child = layout.subtreeEnd(child))
+      if (!this.#isCompact || !isOmitted(layout, child, shape) || source.pinned.has(child) || source.wanted === child)
+        return true
+    return end > row + 1 && Boolean(shape.struct?.tagged.length)
+  }
+
+  /** The batch's row has its header; its records are beside it. */
+  #listBatch(source: Source, batch: number, entry: number, isOpen: boolean): void {
+    const { layout } = source
+    const parent = this.#slots[entry * STRIDE + SLOT.parent]!
+    const end = layout.subtreeEnd(batch)
+    let [records, isHeader] = [0, true]
+    for (let child = batch + 1; child < end; child = layout.subtreeEnd(child)) {
+      const { role, words = '' } = layout.shape(child)
+      isHeader &&= words.startsWith('batch.')
+      const content = source.host < 0 && role === 'opaque' ? this.#sources.get(child) : undefined
+      if (content) {
+        this.#push(source, child, parent, 0, 0)
+        this.#listChildren(content, 0, parent, true)
+      } else if (!isHeader) this.#list(source, child, parent, role === 'record' ? records++ : 0)
+      else if (isOpen || source.leadsToPinned.has(child)) this.#list(source, child, entry, 0)
+    }
+  }
+
+  /** Below a folded row, only the way to pinned rows is listed. */
+  #listChildren(source: Source, row: number, entry: number, isOpen: boolean): void {
+    const { layout } = source
+    const [end, shape] = [layout.subtreeEnd(row), layout.shape(row)]
+    const table = isOpen ? this.#planTable(layout, row, entry) : undefined
+    const absent = isOpen && shape.struct?.tagged.length ? [...absentTagged(layout, row)] : []
+    const listAbsent = (below: number): void => {
+      while (absent.length > 0 && absent[0]!.tag < below)
+        this.#push(source, row, entry, shape.struct!.tagged.indexOf(absent.shift()!), FLAG.absent)
+    }
+    let [role, ordinal] = ['', 0]
+    /** In the compact tree, the row that has the header's fields or a record's headers. */
+    let group: { readonly entry: number; readonly isOpen: boolean } | undefined
+    for (let child = row + 1; child < end; child = layout.subtreeEnd(child)) {
+      const own = layout.shape(child)
       // All elements follow each other, so counting the run of one role counts all of them.
-      seen = childRole === role ? seen + 1 : 0
-      role = childRole
-      visit(within, host, child, push(child, entry, seen, ++place, host))
+      ordinal = own.role === role ? ordinal + 1 : 0
+      role = own.role
+      const isNeeded = source.leadsToPinned.has(child)
+      if (role === 'tag') listAbsent(Number(layout.value(child + 1)))
+      if (group && isHeaderGroup(own)) this.#listChildren(source, child, group.entry, group.isOpen)
+      else if (group && role === 'recordHeader') {
+        if (group.isOpen || isNeeded) this.#list(source, child, group.entry, ordinal)
+      } else if (!isOpen && !isNeeded) continue
+      else if (!this.#isCompact) this.#list(source, child, entry, ordinal)
+      else if (isFrameGroup(own) || (isHeaderCount(own) && child + 1 < end)) {
+        const isGroupOpen = this.#isOpen(layout, child, 0)
+        const flags = isGroupOpen ? FLAG.open : FLAG.closed
+        group = { entry: this.#push(source, child, entry, 0, flags), isOpen: isGroupOpen }
+        this.#listChildren(source, child, group.entry, isGroupOpen)
+      } else if (isOmitted(layout, child, shape) && !isNeeded && source.wanted !== child) continue
+      else if (!table || !this.#listCells(source, child, entry, ordinal)) this.#list(source, child, entry, ordinal)
     }
-    if (grows(within.shape(row)) && within.value(row) !== null && !UNREAD.has(role)) push(~row, entry, 0, ++place, host)
-    sizes[entry] = place
+    listAbsent(Infinity)
   }
 
-  if (layout.rowCount > 0) visit(layout, -1, 0, push(0, -1, 0, 1, -1))
-  return new FlatTree(layout, contents, length, cells, sizes)
+  #planTable(layout: Layout, row: number, entry: number): Table | undefined {
+    const table =
+      this.#tableWidth > 0 ? planTable(layout, row, this.#tableWidth - this.#level(entry) * INDENT) : undefined
+    if (table) this.#tables.set(entry, table)
+    return table
+  }
+
+  /** Lists an element as a line of its table. False if it has something that no cell can show. */
+  #listCells(source: Source, element: number, parent: number, ordinal: number): boolean {
+    const { layout } = source
+    const { struct } = layout.shape(element)
+    const rows = struct && cellRows(layout, element, struct)
+    if (!rows) return false
+    const isBetweenCells = (row: number): boolean =>
+      row >= element && row < layout.subtreeEnd(element) && !rows.includes(row)
+    if (source.leadsToPinned.has(element) && [...source.pinned].some(isBetweenCells)) return false
+    const entry = this.#push(source, element, parent, ordinal, FLAG.tableRow)
+    for (let column = 0; column < rows.length; column++) {
+      const row = rows[column]!
+      if (row >= 0) this.#push(source, row, entry, 0, FLAG.cell)
+      else this.#push(source, element, entry, column - struct.fields.length, FLAG.cell | FLAG.absent)
+    }
+    return true
+  }
 }
 
-function grown(cells: Int32Array): Int32Array<ArrayBuffer> {
-  const larger = new Int32Array(cells.length * 2)
-  larger.set(cells)
+function grown(slots: Int32Array): Int32Array<ArrayBuffer> {
+  const larger = new Int32Array(slots.length * 2)
+  larger.set(slots)
   return larger
 }

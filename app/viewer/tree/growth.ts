@@ -1,20 +1,56 @@
 /** What can be added to a row, and under which path. */
-import type { NodeShape } from '../../../codec/index.ts'
+import { plural, type Layout, type NodeShape } from '../../../codec/index.ts'
+import { isArray, isHeaderCount, isRecords } from './compact-rules.ts'
 import { elementNoun } from './element-noun.ts'
+import type { FlatTree } from './flat-tree.ts'
 
-/** The path of the list that adding to this row makes longer; null if the row is not a list. */
+/** A list that can grow. */
+export interface GrowingList {
+  readonly path: string
+  /** What it consists of: `partition`, `record`. */
+  readonly noun: string
+}
+
+/** Roles of rows in place of elements; nothing can be added beside them. */
+const UNREAD = new Set<string>(['undecoded', 'opaqueMessage'])
+
+/** The list that adding to this row makes longer. In the compact tree, a records field adds to its last batch. */
+export function listOf(flat: FlatTree, entry: number): GrowingList | undefined {
+  if (flat.absent(entry)) return undefined
+  const [layout, row, path] = [flat.layoutOf(entry), flat.row(entry), flat.path(entry)]
+  const shape = layout.shape(row)
+  if (UNREAD.has(layout.shape(layout.subtreeEnd(row) - 1).role)) return undefined
+  const last = flat.isCompact && isRecords(shape) ? layout.children(row).at(-1) : undefined
+  if (last !== undefined && layout.shape(last).role === 'batch')
+    return { path: `${layout.path(last)}.records`, noun: 'record' }
+  const list = listPath(shape, path)
+  return list === null ? undefined : { path: list, noun: addedNoun(shape) }
+}
+
+/** The path of the list that a row of this shape holds or counts; null if there is none. */
 export function listPath(shape: NodeShape, path: string): string | null {
   if (shape.role === 'batch' || shape.words === 'opaque.content') return `${path}.records`
   if (shape.role === 'record') return `${path}.headers`
-  if (shape.words === 'record.headerCount') return path.replace(/headerCount$/, 'headers')
-  if (shape.code === 'records' || shape.code === 'compactRecords') return `${path}.batch`
-  return shape.code === 'array' || shape.code === 'compactArray' ? path : null
+  if (isHeaderCount(shape)) return path.replace(/headerCount$/, 'headers')
+  if (isRecords(shape)) return `${path}.batch`
+  return isArray(shape) ? path : null
 }
 
 /** What the list that `listPath` names consists of. */
 export function addedNoun(shape: NodeShape): string {
   if (shape.role === 'batch' || shape.words === 'opaque.content') return 'record'
-  if (shape.role === 'record' || shape.words === 'record.headerCount') return 'header'
-  if (shape.code === 'records' || shape.code === 'compactRecords') return 'batch'
-  return elementNoun(shape.name)
+  if (shape.role === 'record' || isHeaderCount(shape)) return 'header'
+  return isRecords(shape) ? 'batch' : elementNoun(shape.name)
+}
+
+/** `3 records`, `12 records in 4 batches`, as the batches declare them. Undefined for older formats, which declare none. */
+export function countRecords(layout: Layout, row: number): string | undefined {
+  let [records, batches] = [0, 0]
+  for (const batch of layout.children(row).slice(1)) {
+    const count = layout.children(batch).find((child) => layout.shape(child).words === 'batch.recordCount')
+    if (count === undefined) return undefined
+    records += Number(layout.value(count))
+    batches++
+  }
+  return plural(records, 'record') + (batches > 1 ? ` in ${batches} batches` : '')
 }

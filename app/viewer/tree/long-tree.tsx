@@ -4,12 +4,12 @@ import { Virtualizer, type VirtualizerHandle } from 'virtua'
 import { usePrinting } from '../../ui/use-printing.ts'
 
 /** Pixels of a row, before it is measured. */
-const ROW_HEIGHT = 24
+const ROW_HEIGHT = 25
 
 interface LongTreeProps {
   readonly entries: readonly number[]
   readonly row: (entry: number) => ReactElement
-  /** The active row. It is always rendered, because it can have the focus; the tree first scrolls to it. */
+  /** The index of the active line. It is always rendered, because it can have the focus; the tree first scrolls to it. */
   readonly active: number
   readonly ref: RefObject<VirtualizerHandle | null>
 }

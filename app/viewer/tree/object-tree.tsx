@@ -1,40 +1,48 @@
-/** The object tree of the bytes around: every row of the layout, selected, opened and edited in place. */
+/** The object tree of the bytes around, compact or with every field. Its rows are selected, folded and edited in place. */
 import {
   useCallback,
   useEffect,
   useEffectEvent,
+  useImperativeHandle,
   useLayoutEffect,
   useMemo,
   useRef,
   useState,
-  useImperativeHandle,
+  type ReactElement,
   type Ref,
 } from 'react'
 import type { VirtualizerHandle } from 'virtua'
-import type { Layout } from '../../../codec/index.ts'
-import type { OpenedRow } from '../../document/opened-rows.ts'
-import { selectionStore, useSelection, type Selection } from '../../document/selection.ts'
-import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
+import { selectionStore, type Selection } from '../../document/selection.ts'
+import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { useWords } from '../../text/use-words.ts'
 import { showRows } from '../../ui/show-rows.ts'
+import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
 import { useResized } from '../../ui/use-resized.ts'
 import { useView } from '../../ui/view-store.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
 import { offsetDigits } from '../grid/columns.ts'
-import { AdderRow } from './adder-row.tsx'
-import { ALL_CLOSED, ALL_OPEN, ancestorKeys, openTest, withOpen } from './expansion.ts'
-import { flatten, FRAME_KEY, type Contents, type FlatTree } from './flatten.ts'
-import { useShortSpace } from './header-summary.ts'
+import { ALL_CLOSED, ALL_OPEN } from './expansion.ts'
 import { LongTree } from './long-tree.tsx'
-import { problemsByPath, touches } from './row-marks.ts'
-import { TreeCommands, TreeCommandsProvider } from './tree-commands.ts'
+import { measureColumns } from './row-labels.ts'
+import { TableLine } from './table-line.tsx'
+import { TreeCommands, TreeCommandsProvider, type RowPopup } from './tree-commands.ts'
+import { TreeHead } from './tree-head.tsx'
+import type { TreeMarks } from './tree-item.ts'
 import { treeKey, treePaste } from './tree-keys.ts'
 import { TreeRow } from './tree-row.tsx'
+import { useListing } from './use-listing.ts'
 import { usePinnedRow } from './use-pinned-row.ts'
 import './tree.css'
+import './tree-widths.css'
+import './row-value.css'
 
-/** Rows up to which all are in the page; beyond, the page has only those in view. */
-const MOST_ROWS = 300
+/** Rows and cells up to which all are in the page; beyond, the page has only those in view. */
+const MAX_RENDERED_ENTRIES = 400
+
+/** Screen readers read it once when the tree gets the focus. */
+const KEYS =
+  'Enter edits a value. Delete removes an element, a record or a tagged field, and makes a nullable field null. ' +
+  'Insert adds an element. Control D duplicates one, Alt with the up or down arrow moves it. Shift F10 opens a menu.'
 
 export interface TreeHandle {
   expandAll(open: boolean): void
@@ -49,141 +57,104 @@ interface ObjectTreeProps {
 }
 
 /** The head with its columns, and the tree. */
-export function ObjectTree({ hidden, ref }: ObjectTreeProps) {
+export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProps): ReactElement {
   const bytes = useShownBytes()
-  const { id: documentId } = bytes.document
-  const layout = useShownLayout()
-  const was = useDocument(bytes.document, (state) => state.was)
-  const changed = useDocument(bytes.document, (state) => state.changed)
-  const opened = useDocument(bytes.document, (state) => state.opened)
-  const wraps = useView((view) => view.wrapsDescriptions)
-  const selection = useSelection(({ selected }) => (selected?.document === documentId ? selected : null))
-  const words = useWords()
-  const [expansion, setExpansion] = useState(ALL_OPEN)
-  useImperativeHandle(ref, () => ({ expandAll: (open) => setExpansion(open ? ALL_OPEN : ALL_CLOSED) }), [])
-  const [pointed, setPointed] = useState<string | null>(null)
-  const [tagsAt, setTagsAt] = useState<string | null>(null)
-
-  const contents = useMemo(() => findContents(layout, opened), [layout, opened])
-  const flat = useMemo(() => flatten(layout, openTest(expansion), contents), [layout, expansion, contents])
-  const problems = useMemo(
-    () => new Map([...contents.values(), layout].flatMap((one) => [...problemsByPath(one)])),
-    [layout, contents],
-  )
-
-  // A selection inside a compressed batch is revealed once that is decompressed.
-  const place = useMemo(() => selection && flat.locate(selection.path), [flat, selection])
-  const located = place ? selection : null
-  const [seen, setSeen] = useState<Selection | null>(null)
-  if (located !== seen) {
-    setSeen(located)
-    if (selection?.from !== 'tree') {
-      setPointed(null)
-    }
-    const isPointed = selection?.from === 'tree' && pointed !== null
-    if (place && !isPointed) setExpansion(withOpen(expansion, ancestorKeys(place.layout, place.row), true))
-  }
-
-  const pointedEntry = pointed === null ? -1 : entryOfKey(flat, pointed)
-  const foundEntry = useMemo(() => (selection === null ? -1 : flat.find(selection.path)), [flat, selection])
-  const selectedEntry = pointedEntry >= 0 && !flat.adds(pointedEntry) ? pointedEntry : foundEntry
-  const active = pointedEntry >= 0 ? pointedEntry : Math.max(selectedEntry, 0)
-
+  const { stepOf } = bytes
   const element = useRef<HTMLDivElement>(null)
   const scroller = useRef<VirtualizerHandle>(null)
   const typed = useRef({ text: '', time: 0 })
   const [commands] = useState(() => new TreeCommands(bytes))
   const { id } = commands
+  const [popup, openPopup] = useState<RowPopup | null>(null)
+
+  const listing = useListing(!isEveryField, element)
+  const { flat, problems, wrong, located, selected, isExact, maxLength, setExpansion, point } = listing
+  const lines = useMemo(() => flat.lines(), [flat])
+  const columns = useMemo(() => measureColumns(flat, lines), [flat, lines])
+  const active = Math.max(selected, 0)
+  const was = useDocument(bytes.document, (state) => state.was)
+  const changed = useDocument(bytes.document, (state) => state.changed)
+  const words = useWords()
+  const marks = useMemo(
+    (): TreeMarks => ({ problems, wrong, changed, was, stepOf, words }),
+    [problems, wrong, changed, was, stepOf, words],
+  )
+  useImperativeHandle(ref, () => ({ expandAll: (open) => setExpansion(open ? ALL_OPEN : ALL_CLOSED) }), [setExpansion])
 
   const scrollTo = useCallback(
     (entry: number, centre = false): void => {
       const tree = element.current
-      const row = document.getElementById(`tree-${id}-${entry}`)
+      const row = document.getElementById(`tree-${id}-${entry}`)?.closest<HTMLElement>('.tree-row')
       // A long tree has only the rows in view and the active one, wherever that is.
       if (tree && row) showRows(tree, topIn(tree, row), topIn(tree, row) + row.scrollHeight, centre)
-      else scroller.current?.scrollToIndex(entry, { align: centre ? 'center' : 'nearest' })
+      else if (entry >= 0)
+        scroller.current?.scrollToIndex(lines.indexOf(flat.lineOf(entry)), { align: centre ? 'center' : 'nearest' })
     },
-    [id],
+    [id, flat, lines],
   )
   useLayoutEffect(() => {
-    commands.see({
-      flat,
-      active,
-      element: element.current,
-      changeExpansion: setExpansion,
-      point: setPointed,
-      openTags: setTagsAt,
-      scrollTo,
-    })
-  }, [commands, flat, active, scrollTo])
+    const view = { flat, active, wrong, element: element.current, point, openPopup, scrollTo }
+    commands.see({ ...view, changeExpansion: setExpansion })
+  }, [commands, flat, active, wrong, point, setExpansion, scrollTo])
 
-  const isMeasured = useShortSpace(element, (isShort) => {
-    const needsHeader = [selection?.path ?? '', ...problems.keys()].some((path) => /^(size|header)\b/.test(path))
-    if (isShort && !needsHeader) setExpansion((now) => withOpen(now, [FRAME_KEY], false))
-  })
   const pin = usePinnedRow(element)
   const follow = useEffectEvent((to: Selection) =>
     pin.restore(() => {
       // What was clicked does not move, unless its editor would be cut off.
       const isHere = to.from === 'tree'
-      if (selectedEntry < 0 || (isHere && !element.current?.querySelector('.is-editing'))) return
-      scrollTo(selectedEntry, !isHere)
+      if (selected < 0 || (isHere && !element.current?.querySelector('.is-editing'))) return
+      scrollTo(selected, !isHere)
       if (to.focusTree) element.current?.focus({ preventScroll: true })
     }),
   )
   useEffect(() => {
     if (located !== null) follow(located)
-  }, [located])
+  }, [located, isEveryField])
+  const keepInView = (): void => {
+    if (selected >= 0) scrollTo(selected)
+  }
+  // Rows get their height with the descriptions.
+  const onWords = useEffectEvent(keepInView)
+  useEffect(() => onWords(), [words])
   // Something else in the pane was opened or closed.
-  useResized(element, () => {
-    if (selectedEntry >= 0) scrollTo(selectedEntry)
-  })
+  useResized(element, keepInView)
 
-  const row = (entry: number) => {
-    if (flat.adds(entry)) {
-      const key = flat.key(entry)
-      return <AdderRow key={key} flat={flat} entry={entry} active={entry === active} open={tagsAt === key} />
-    }
-    const at = flat.row(entry)
-    const path = flat.path(entry)
-    const isOwn = flat.layoutOf(entry) === layout
+  const popupAt = useMemo(() => {
+    if (!popup) return undefined
+    const entry = flat.find(popup.key)
+    return { kind: popup.kind, entry: entry < 0 ? flat.entryOfKey(popup.key) : entry }
+  }, [flat, popup])
+  const line = (entry: number): ReactElement => {
+    const Line = flat.table(entry) ? TableLine : TreeRow
+    const within = (other = -1): number => (other >= 0 && flat.lineOf(other) === entry ? other : -1)
     return (
-      <TreeRow
+      <Line
         key={flat.key(entry)}
         flat={flat}
         entry={entry}
-        active={entry === active}
-        selected={entry === selectedEntry}
-        changed={changed.length > 0 && isOwn && layout.isLeaf(at) && touches(changed, layout.start(at), layout.end(at))}
-        was={was?.path === path ? was.text : undefined}
-        problem={problems.get(path)}
-        step={isOwn ? bytes.stepOf?.(layout, at) : undefined}
-        tagsOpen={tagsAt === path}
-
-        words={words}
+        marks={marks}
+        active={within(active)}
+        selected={within(selected)}
+        isExact={isExact && within(selected) >= 0}
+        popup={within(popupAt?.entry) >= 0 ? popupAt : undefined}
       />
     )
   }
-  const maxLength = Math.max(...[layout, ...contents.values()].map(({ bytes }) => bytes.length))
-  const long = flat.length > MOST_ROWS
-  const entries = useMemo(() => Array.from({ length: flat.length }, (_, entry) => entry), [flat.length])
 
   return (
     <TreeCommandsProvider value={commands}>
       <EditorHostProvider value={commands}>
         <div
-          className="object-tree"
+          className={isEveryField ? 'object-tree is-every-field' : 'object-tree is-compact'}
           hidden={hidden}
-          data-wrap={wraps}
-          data-measured={isMeasured}
+          data-wrap={useView((view) => view.wrapsDescriptions)}
+          data-hydrated={useIsTakenOver()}
           data-offset-digits={offsetDigits(maxLength)}
           data-size-digits={String(maxLength).length}
+          data-name-width={columns.name}
+          data-type-width={columns.type}
         >
-          <div className="tree-head">
-            <span className="row-offset">offset</span>
-            <span className="row-size">size</span>
-            <span className="tree-head-fields">field, type, value</span>
-          </div>
+          <TreeHead flat={flat} marks={marks} selected={selected} tree={element} />
           <p id={`tree-${id}-keys`} className="visually-hidden">
             {KEYS}
           </p>
@@ -192,19 +163,23 @@ export function ObjectTree({ hidden, ref }: ObjectTreeProps) {
             role="tree"
             tabIndex={0}
             className="tree"
-            aria-label={`${layout.rowCount > 0 ? layout.name(0) : bytes.title} object tree`}
+            aria-label={`${flat.layout.rowCount > 0 ? flat.layout.name(0) : bytes.title} object tree`}
             aria-describedby={`tree-${id}-keys`}
-            aria-activedescendant={`tree-${id}-${active}`}
+            aria-activedescendant={flat.length > 0 ? `tree-${id}-${active}` : undefined}
             onKeyDown={(event) => {
               // Keys in an editor or a choice of a row are not meant for the tree.
-              if (event.target !== event.currentTarget) return
+              if (event.target !== event.currentTarget || flat.length === 0) return
               if (treeKey(event, flat, active, commands, typed.current)) event.preventDefault()
             }}
             {...pin.handlers}
-            onPaste={(event) => treePaste(event, flat, active, commands)}
-            onMouseLeave={() => selectionStore.getState().hover(documentId, null)}
+            onPaste={(event) => flat.length > 0 && treePaste(event, flat, active, commands)}
+            onMouseLeave={() => selectionStore.getState().hover(bytes.document.id, null)}
           >
-            {long ? <LongTree ref={scroller} entries={entries} row={row} active={active} /> : entries.map(row)}
+            {flat.length > MAX_RENDERED_ENTRIES ? (
+              <LongTree ref={scroller} entries={lines} row={line} active={lines.indexOf(flat.lineOf(active))} />
+            ) : (
+              lines.map(line)
+            )}
           </div>
         </div>
       </EditorHostProvider>
@@ -212,30 +187,6 @@ export function ObjectTree({ hidden, ref }: ObjectTreeProps) {
   )
 }
 
-/** Screen readers read it once when the tree gets the focus. */
-const KEYS =
-  'Enter edits a value. Delete removes an element, a record or a tagged field, and makes a nullable field null. ' +
-  'Insert adds an element. Control D duplicates one, Alt with the up or down arrow moves it.'
-
 /** Where a row begins within everything that its tree can scroll to. */
 const topIn = (tree: HTMLElement, row: HTMLElement): number =>
   row.getBoundingClientRect().top - tree.getBoundingClientRect().top - tree.clientTop + tree.scrollTop
-
-function findContents(layout: Layout, opened: readonly OpenedRow[]): Contents {
-  const contents = new Map<number, Layout>()
-  for (const { path, layout: content } of opened) {
-    const row = layout.row(path)
-    // A link may name the batch, whose last row is the compressed one.
-    if (content && row >= 0) contents.set(layout.subtreeEnd(row) - 1, content)
-  }
-  return contents
-}
-
-/** The entry of a key of a row that no path names: the adding row of a list, or a group without a segment. */
-function entryOfKey(flat: FlatTree, key: string): number {
-  if (key.endsWith('+')) return flat.adderOf(flat.find(key.slice(0, -1)))
-  const parent = flat.find(key.replace(/\/[^/]*$/, ''))
-  for (let entry = parent + 1; parent >= 0 && entry < flat.length && flat.parent(entry) >= parent; entry++)
-    if (flat.parent(entry) === parent && flat.key(entry) === key) return entry
-  return -1
-}

@@ -1,69 +1,114 @@
-/** What a row holds: its value as text, and in place of it the editor while the row is selected. */
-import type { MouseEvent, SyntheticEvent } from 'react'
-import { getApi, visibleText, type ValueLabel } from '../../../codec/index.ts'
-import { contentWord, editKind, holdsApiKey } from '../editors/edit-kind.ts'
+/** What a row or a cell holds: its value as text, and in place of it the editor while it is selected. */
+import { useState, type MouseEvent, type ReactElement } from 'react'
+import {
+  getApi,
+  labelValue,
+  meaningsOf,
+  visibleText,
+  type Layout,
+  type NodeShape,
+  type ValueLabel,
+} from '../../../codec/index.ts'
+import { Icon } from '../../ui/icons.tsx'
+import { useView } from '../../ui/view-store.ts'
+import { contentWord, holdsApiKey, type EditKind } from '../editors/edit-kind.ts'
 import { FieldEditor } from '../editors/field-editor.tsx'
 import { NullSwitch } from '../editors/null-switch.tsx'
-import type { FlatTree } from './flatten.ts'
-import { rowName } from './row-name.ts'
-import { useTreeCommands } from './tree-commands.ts'
+import { holdsScalars, isHeaderCount, isRecords } from './compact-rules.ts'
+import type { FlatTree } from './flat-tree.ts'
+import { countRecords } from './growth.ts'
+import { rowName } from './row-labels.ts'
+import { formatScalars } from './row-summary.tsx'
+import { editKindOf, stop, useTreeCommands } from './tree-commands.ts'
+
+/** An entry's value, and how it can be edited. */
+export interface RowContent {
+  readonly shown: ValueLabel
+  readonly kind: EditKind | null
+  /** Whether it is a secret that is not shown. */
+  readonly isMasked: boolean
+  readonly isEditing: boolean
+}
+
+const NOTHING: ValueLabel = { text: '', look: 'none' }
+
+function labelEntry(flat: FlatTree, entry: number, showSecrets: boolean, isWrong: boolean): ValueLabel {
+  const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
+  const shape = layout.shape(row)
+  if (flat.absent(entry)) return { text: 'absent', look: 'idle' }
+  if (flat.isCell(entry) && holdsScalars(layout, row))
+    return { text: formatScalars(layout, row, showSecrets), look: 'plain' }
+  const shown = labelValue(layout, row, showSecrets)
+  if (!flat.isCompact || isWrong) return shown
+  if (isHeaderCount(shape)) return NOTHING
+  if (shape.role === 'tagCount' && shown.look === 'idle') return { text: 'none', look: 'idle' }
+  const records = isRecords(shape) && shown.look !== 'null' ? countRecords(layout, row) : undefined
+  // The inspector explains the encoding.
+  return { text: records ?? shown.text, look: shown.look }
+}
+
+/** `isSelected` opens the editor; `isWrong` gives a computed row one. */
+export function useRowContent(flat: FlatTree, entry: number, isSelected: boolean, isWrong: boolean): RowContent {
+  const secretsShown = useView((view) => view.secretsShown)
+  const kind = editKindOf(flat, entry, isWrong)
+  const isMasked = flat.shape(entry).secret === true && !secretsShown
+  // What is typed can become a secret before all of it is there. Its editor stays open then.
+  const [typing, setTyping] = useState(false)
+  const isEditing = isSelected && kind !== null && kind !== 'null' && (!isMasked || typing)
+  if (typing !== (isEditing && !secretsShown)) setTyping(!typing)
+  return { shown: labelEntry(flat, entry, secretsShown, isWrong), kind, isMasked, isEditing }
+}
+
+const choiceShapes = new WeakMap<NodeShape, boolean>()
+
+/** Whether the editor offers a list of names. */
+function hasChoices(layout: Layout, row: number): boolean {
+  const shape = layout.shape(row)
+  if (!choiceShapes.has(shape))
+    choiceShapes.set(shape, shape.code !== 'uuid' && (meaningsOf(layout, row)?.values.length ?? 0) > 1)
+  return choiceShapes.get(shape)!
+}
 
 interface RowValueProps {
   readonly flat: FlatTree
   readonly entry: number
-  readonly shown: ValueLabel
-  /** Whether it is a secret that is not shown. */
-  readonly masked: boolean
+  readonly content: RowContent
+  readonly isSelected: boolean
   /** Why it cannot be edited, if it cannot. */
-  readonly fixed: string | undefined
-  readonly editing: boolean
+  readonly fixed?: string | undefined
+  /** What the value stands for. */
+  readonly meaning: string
 }
 
-/** Clicks and keys in an editor are not meant for the row around it. */
-const keep = (event: SyntheticEvent): void => event.stopPropagation()
-
 /** A click on a value that can be typed in puts the keyboard there. */
-export function RowValue({ flat, entry, shown, masked, fixed, editing }: RowValueProps) {
+export function RowValue({ flat, entry, content, isSelected, fixed, meaning }: RowValueProps): ReactElement {
   const commands = useTreeCommands()
-  const layout = flat.layoutOf(entry)
-  const row = flat.row(entry)
+  const { shown, kind, isMasked, isEditing } = content
+  const [layout, row, path] = [flat.layoutOf(entry), flat.row(entry), flat.path(entry)]
   const shape = layout.shape(row)
-  const path = flat.path(entry)
-  const kind = editKind(shape, path)
-  // Only the field of a text needs all of it as text; bytes are never copied to be drawn.
-  const value = editing && kind === 'line' ? layout.value(row) : (layout.content(row) ?? layout.value(row))
   const label = rowName(flat, entry)
-  const isNull = value === null && kind !== null && shape.nullable === true
-  const api = holdsApiKey(shape) || path === 'header.apiKey' ? getApi(Number(value)) : undefined
+  const api = holdsApiKey(shape) || path === 'header.apiKey' ? getApi(Number(layout.value(row))) : undefined
   const topic = shape.code === 'uuid' ? commands.bytes.topicNames?.get(layout.value(row) as string) : undefined
+  const name = topic === undefined ? (api?.name ?? meaning) : visibleText(topic)
+  const isTypable = kind !== null && kind !== 'null' && !isMasked
   const edit = (event: MouseEvent): void => {
     event.stopPropagation()
     commands.focusEditor(entry, false)
   }
-  const typable = kind !== null && kind !== 'null' && !masked
-  const text = (
-    <span
-      className={`row-value is-${shown.look}${typable ? ' is-typable' : fixed === undefined ? '' : ' is-computed'}`}
-      title={fixed}
-      onClick={typable ? edit : undefined}
-    >
-      {shown.text}
-      {api !== undefined && <span className="row-value-name"> {api.name}</span>}
-    </span>
-  )
+  const hasSwitch = kind === 'null' && isSelected && shown.look === 'null'
+  const look = isTypable ? ' is-typable' : fixed === undefined || shown.look === 'idle' ? '' : ' is-computed'
   return (
     <>
-      {topic !== undefined && <b className="row-topic">{visibleText(topic)}</b>}
-      {(editing || isNull) && (
-        <span className="row-editor" onClick={keep} onDoubleClick={keep}>
-          {editing && kind !== null ? (
+      {(isEditing || hasSwitch) && (
+        <span className="row-editor" onClick={stop} onDoubleClick={stop}>
+          {isEditing ? (
             <FieldEditor
-              kind={kind}
+              kind={kind!}
               shape={shape}
               path={path}
               label={label}
-              value={value}
-              onNull={(toNull) => void commands.setNull(entry, toNull)}
+              // Only the field of a text needs all of it as text; bytes are never copied to be drawn.
+              value={kind === 'line' ? layout.value(row) : (layout.content(row) ?? layout.value(row))}
             />
           ) : (
             <NullSwitch
@@ -75,8 +120,43 @@ export function RowValue({ flat, entry, shown, masked, fixed, editing }: RowValu
           )}
         </span>
       )}
-      {shown.look !== 'none' && !isNull && (!editing || kind === 'null') && text}
+      {shown.look !== 'none' && !isEditing && !hasSwitch && (
+        <span className={`row-value is-${shown.look}${look}`} title={fixed} onClick={isTypable ? edit : undefined}>
+          <span>{shown.text}</span>
+          {isTypable && !flat.isCell(entry) && hasChoices(layout, row) && <Icon name="down" size={12} />}
+        </span>
+      )}
       {shown.encoding !== undefined && <span className="row-encoding"> ({shown.encoding})</span>}
+      {name !== '' && <span className={topic === undefined ? 'row-meaning' : 'row-meaning row-topic'}> {name}</span>}
     </>
+  )
+}
+
+interface AddButtonProps {
+  /** What is added: `partition`, `CurrentLeader`. */
+  readonly what: string
+  readonly onAdd: () => unknown
+}
+
+/** For the pointer; Insert or Enter does the same from the tree. */
+export function AddButton({ what, onAdd }: AddButtonProps): ReactElement {
+  const commands = useTreeCommands()
+  return (
+    <button
+      type="button"
+      className="row-add"
+      tabIndex={-1}
+      aria-label={`Add ${what}`}
+      title={`Add ${what}`}
+      onDoubleClick={stop}
+      onClick={(event) => {
+        event.stopPropagation()
+        commands.keepKeyboard(event)
+        onAdd()
+      }}
+    >
+      <Icon name="plus" size={12} />
+      Add
+    </button>
   )
 }

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { encodeFrame, getMessage, sampleValue } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { ALL_OPEN, openTest } from './expansion.ts'
+import { ALL_OPEN } from './expansion.ts'
 import { flatten } from './flatten.ts'
 import { TreeCommands } from './tree-commands.ts'
 import { treeKey } from './tree-keys.ts'
@@ -21,14 +21,15 @@ function treeOf(apiKey: number, version: number) {
   const state = { expansion: ALL_OPEN, pointed: null as string | null, tags: null as string | null }
   const layout = () => document.store.getState().layout
   const draw = () => {
-    const flat = flatten(layout(), openTest(state.expansion))
+    const flat = flatten(layout(), { expansion: state.expansion })
     commands.see({
       flat,
       active: 0,
       element: null,
       changeExpansion: (change) => (state.expansion = change(state.expansion)),
       point: (key) => (state.pointed = key),
-      openTags: (path) => (state.tags = path),
+      wrong: [],
+      openPopup: (popup) => (state.tags = popup?.kind === 'tags' ? popup.key : null),
       scrollTo: () => undefined,
     })
     return flat
@@ -119,12 +120,12 @@ describe('the keyboard of a tree', () => {
   })
 
   it('closes and opens, and opens all beside', () => {
-    const { press, state, entry, draw } = treeOf(OFFSET_DELETE, 0)
+    const { press, entry, draw } = treeOf(OFFSET_DELETE, 0)
     press('ArrowLeft', 'header')
     press('ArrowLeft', 'body')
     expect(draw().expanded(entry('header'))).toBe(false)
     press('*', 'header')
-    expect(state.expansion.flipped.size).toBe(0)
+    expect([draw().expanded(entry('header')), draw().expanded(entry('body'))]).toEqual([true, true])
   })
 
   it('finds a row by its first letters', () => {

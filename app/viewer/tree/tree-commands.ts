@@ -1,14 +1,33 @@
 /** What can be done in a tree, by key, by button or from an editor: selecting, opening, and the edits of elements. */
-import { createContext, useContext, type MouseEvent } from 'react'
+import { createContext, useContext, type MouseEvent, type SyntheticEvent } from 'react'
 import type { Edit, Value } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutWith, type ShownBytes } from '../../document/shown-bytes.ts'
 import { keepKeys } from '../../ui/keep-keys.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
-import { editKind } from '../editors/edit-kind.ts'
+import { editKind, type EditKind } from '../editors/edit-kind.ts'
+import { holdsScalars } from './compact-rules.ts'
 import { withOpen, type Expansion } from './expansion.ts'
-import type { FlatTree } from './flatten.ts'
+import type { FlatTree } from './flat-tree.ts'
 import * as edits from './tree-edits.ts'
+
+/** The row's menu, or the form that adds a tagged field or several elements. */
+export interface RowPopup {
+  readonly kind: 'menu' | 'tags' | 'several'
+  /** The key of the row. */
+  readonly key: string
+}
+
+/** Clicks in an editor or a form are not meant for the row around it. */
+export const stop = (event: SyntheticEvent): void => event.stopPropagation()
+
+/** The editor of an entry. A computed row has one only while it is wrong, and an array only as a cell of a table. */
+export function editKindOf(flat: FlatTree, entry: number, isWrong = false): EditKind | null {
+  if (flat.absent(entry) || flat.isSizeAndHeader(entry)) return null
+  const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
+  if (flat.isCell(entry) && holdsScalars(layout, row)) return 'list'
+  return editKind(layout.shape(row), flat.path(entry), isWrong)
+}
 
 /** What commands see of the tree and can change in it; read again for each command. */
 export interface TreeView {
@@ -16,11 +35,13 @@ export interface TreeView {
   /** The entry that keys go to. */
   readonly active: number
   readonly element: HTMLElement | null
+  /** The paths of the rows with a problem. */
+  readonly wrong: readonly string[]
   readonly changeExpansion: (change: (expansion: Expansion) => Expansion) => void
   /** Makes an entry active that no selection can name. */
   readonly point: (key: string | null) => void
-  /** Opens the form that adds tagged fields at this path, or closes it. */
-  readonly openTags: (path: string | null) => void
+  /** Opens a form or the menu at a row, or closes it. */
+  readonly openPopup: (popup: RowPopup | null) => void
   readonly scrollTo: (entry: number) => void
 }
 
@@ -52,12 +73,13 @@ export class TreeCommands implements EditorHost {
     const { flat, point, scrollTo } = this.look()
     if (entry < 0 || entry >= flat.length) return
     this.#wanted = null
-    const nameless =
-      flat.adds(entry) || (entry > 0 && flat.shape(entry).name === '' && flat.shape(entry).role === 'group')
-    point(nameless ? flat.key(entry) : null)
-    // Of such a group the selection is its first row, which covers the same bytes.
-    if (nameless && !flat.adds(entry)) this.select(flat.layoutOf(entry).path(flat.row(entry) + 1))
-    else if (!nameless) this.select(flat.path(entry))
+    const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
+    const isAbsent = flat.absent(entry) !== undefined
+    const isNameless = flat.key(entry) !== flat.path(entry) && !flat.isSizeAndHeader(entry)
+    point(isAbsent || isNameless ? flat.key(entry) : null)
+    // An absent field selects the count that would announce it, and a nameless group its first row.
+    if (isAbsent) this.select(flat.path(entry).replace(/[^.]*$/, '_tags'))
+    else this.select(isNameless ? layout.path(row + 1) : flat.path(entry))
     if (scroll) scrollTo(entry)
   }
 
@@ -67,11 +89,17 @@ export class TreeCommands implements EditorHost {
 
   /** Marks the row under the pointer. */
   hover(entry: number): void {
-    selectionStore.getState().hover(this.bytes.document.id, this.look().flat.path(entry))
+    const { flat } = this.look()
+    selectionStore.getState().hover(this.bytes.document.id, flat.absent(entry) ? null : flat.path(entry))
   }
 
-  closeTags(): void {
-    this.look().openTags(null)
+  open(kind: RowPopup['kind'], entry: number): void {
+    const { flat, openPopup } = this.look()
+    openPopup({ kind, key: flat.key(entry) })
+  }
+
+  closePopup(): void {
+    this.look().openPopup(null)
   }
 
   toggle(entry: number, open?: boolean): void {
@@ -83,13 +111,13 @@ export class TreeCommands implements EditorHost {
 
   /** Enter: edits what can be edited, adds where adding is offered, opens or closes the rest. */
   activate(entry: number): void {
-    const { flat, openTags } = this.look()
-    if (flat.adds(entry)) return void this.add(entry)
+    const { flat, wrong } = this.look()
+    if (flat.absent(entry)) return void this.add(entry)
     const shape = flat.shape(entry)
     const path = flat.path(entry)
-    const kind = editKind(shape, path)
+    const kind = editKindOf(flat, entry, wrong.includes(path))
     const value = flat.layoutOf(entry).value(flat.row(entry))
-    if (shape.role === 'tagCount') openTags(path)
+    if (shape.role === 'tagCount' && kind === null) this.open('tags', entry)
     else if (kind !== null && value === null) void this.setNull(entry, false)
     else if (kind === 'bool') keepKeys(this.set(path, value !== true))
     else if (kind !== null && kind !== 'null') this.focusEditor(entry)
@@ -128,10 +156,10 @@ export class TreeCommands implements EditorHost {
   }
 
   leaveEditor(by: 0 | 1 | -1 = 0): void {
-    const { element, active } = this.look()
+    const { element, active, flat } = this.look()
     this.settle()
     element?.focus({ preventScroll: true })
-    if (by !== 0) this.go(active + by)
+    if (by !== 0) this.go(lineBeside(flat, active, by))
   }
 
   keepKeyboard = (event: MouseEvent): void => {
@@ -144,8 +172,7 @@ export class TreeCommands implements EditorHost {
     const { flat } = this.look()
     const start = flat.find(from)
     for (let entry = start + by; start >= 0 && entry >= 0 && entry < flat.length; entry += by) {
-      if (flat.adds(entry)) continue
-      const kind = editKind(flat.shape(entry), flat.path(entry))
+      const kind = editKindOf(flat, entry)
       if (kind === null || kind === 'null' || flat.layoutOf(entry).value(flat.row(entry)) === null) continue
       this.focusEditor(entry)
       return true
@@ -163,6 +190,9 @@ export class TreeCommands implements EditorHost {
     await document.edit(edit)
     if (thenSelect === undefined || layoutWith(document.store.getState(), thenSelect).row(thenSelect) < 0) return
     this.look().point(null)
+    // What is new is there to be filled in.
+    if (edit.op === 'insert' && !/batch\[\d+\]$/.test(thenSelect))
+      this.look().changeExpansion((expansion) => withOpen(expansion, [thenSelect], true))
     this.select(thenSelect)
     requestAnimationFrame(() => {
       const { flat, scrollTo } = this.look()
@@ -176,22 +206,22 @@ export class TreeCommands implements EditorHost {
     const path = flat.path(entry)
     if (!isNull) {
       this.go(entry, false)
-      if (editKind(flat.shape(entry), path) !== 'null') this.#wanted = path
+      if (editKindOf(flat, entry) !== 'null') this.#wanted = path
     }
     return this.change(() => edits.setNull(this, flat, entry, isNull))
   }
 
-  /** Adds to the list that this entry offers to add to, that it is, or that it is an element of. */
-  add(entry: number): Promise<void> {
-    return this.change((flat) => edits.add(this, flat, entry))
+  /** Adds an absent field, or an element to `list`: by default the one that this entry is, or is an element of. */
+  add(entry: number, list?: string): Promise<void> {
+    return this.change((flat) => edits.add(this, flat, entry, list))
   }
 
   duplicate(entry: number): Promise<void> {
-    return this.change((flat) => edits.duplicate(this, flat, entry))
+    return this.change((flat) => edits.duplicate(this, flat, flat.lineOf(entry)))
   }
 
   move(entry: number, by: -1 | 1): Promise<void> {
-    return this.change((flat) => edits.move(this, flat, entry, by))
+    return this.change((flat) => edits.move(this, flat, flat.lineOf(entry), by))
   }
 
   /** Takes an element or a tagged field out, or makes a nullable field null. */
@@ -205,6 +235,20 @@ export class TreeCommands implements EditorHost {
     keepKeys(done)
     return done
   }
+}
+
+/** The entry so many lines below this one, or above; in a table, in the same column. */
+export function lineBeside(flat: FlatTree, entry: number, by: number): number {
+  const start = flat.lineOf(entry)
+  let line = start
+  for (let left = Math.abs(by); left > 0; left--) {
+    let next = line + Math.sign(by)
+    while (flat.isCell(next)) next += Math.sign(by)
+    if (next < 0 || next >= flat.length) break
+    line = next
+  }
+  const table = flat.table(line)
+  return table !== undefined && table === flat.table(start) ? line + entry - start : line
 }
 
 const Commands = createContext<TreeCommands | null>(null)

@@ -9,9 +9,9 @@ import {
   removeElement,
   siblingPath,
 } from '../editors/element-edits.ts'
-import { emptyBatch, valueInsteadOfNull } from '../editors/new-value.ts'
-import type { FlatTree } from './flatten.ts'
-import { listPath } from './growth.ts'
+import { emptyBatch, valueInsteadOfNull, valueToShow } from '../editors/new-value.ts'
+import type { FlatTree } from './flat-tree.ts'
+import { listOf } from './growth.ts'
 
 /** What makes an edit and then selects a path that it brought. */
 export interface EditMaker {
@@ -25,15 +25,22 @@ export async function setNull(maker: EditMaker, flat: FlatTree, entry: number, i
   await maker.edit(isNull ? { op: 'null', path } : { op: 'set', path, value: await valueInsteadOfNull(shape) })
 }
 
-/** Adds to the list that this entry offers to add to, that it is, or that it is an element of. */
-export async function add(maker: EditMaker, flat: FlatTree, entry: number): Promise<void> {
+/** Adds an absent field, or an element to the list that this entry is, or that it is an element of. */
+export async function add(maker: EditMaker, flat: FlatTree, entry: number, chosenList?: string): Promise<void> {
   const path = flat.path(entry)
+  const absent = flat.absent(entry)
+  if (absent) return maker.edit({ op: 'set', path, value: valueToShow(absent) }, path)
   const place = elementPlace(path)
-  const list = listPath(flat.shape(entry), path) ?? place?.list
+  const list = chosenList ?? listOf(flat, entry)?.path ?? place?.list
   if (list === undefined) return
+  const layout = flat.layoutOf(entry)
+  if (layout.value(flat.row(entry)) === null && list !== place?.list) {
+    await setNull(maker, flat, entry, false)
+    // Records that are no longer null have their first batch.
+    if (list !== path) return
+  }
   // For an element that is not a list itself, the new element comes right after it.
-  const after = place !== null && list === place.list
-  const index = after ? place.index + 1 : countOf(flat.layoutOf(entry), list)
+  const index = list === place?.list ? place.index + 1 : countOf(layout, list)
   const value = list.endsWith('.batch') ? await emptyBatch() : undefined
   await maker.edit(addElement(list, value, index), `${list}[${index}]`)
 }
@@ -45,7 +52,7 @@ export async function addSeveral(
   entry: number,
   what: number | string,
 ): Promise<void> {
-  const list = listPath(flat.shape(entry), flat.path(entry)) ?? elementPlace(flat.path(entry))?.list
+  const list = listOf(flat, entry)?.path ?? elementPlace(flat.path(entry))?.list
   if (list === undefined) return
   const index = countOf(flat.layoutOf(entry), list)
   const values =
@@ -79,7 +86,7 @@ export async function moveTo(maker: EditMaker, flat: FlatTree, entry: number, to
 
 /** Takes an element or a tagged field out, or makes a nullable field null. */
 export async function remove(maker: EditMaker, flat: FlatTree, entry: number): Promise<void> {
-  if (flat.adds(entry)) return
+  if (flat.absent(entry)) return
   const path = flat.path(entry)
   const shape = flat.shape(entry)
   const place = elementPlace(path)
@@ -93,7 +100,11 @@ export async function remove(maker: EditMaker, flat: FlatTree, entry: number): P
 
 function countOf(layout: Layout, list: string): number {
   const first = layout.row(`${list}[0]`)
-  if (first < 0) return 0
-  const role = layout.shape(first).role
-  return layout.children(layout.parent(first)).filter((row) => layout.shape(row).role === role).length
+  if (first >= 0) {
+    const role = layout.shape(first).role
+    return layout.children(layout.parent(first)).filter((row) => layout.shape(row).role === role).length
+  }
+  // Compressed records have no rows here.
+  const declared = list.endsWith('.records') ? layout.row(list.replace(/records$/, 'recordCount')) : -1
+  return declared < 0 ? 0 : Number(layout.value(declared))
 }

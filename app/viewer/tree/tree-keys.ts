@@ -2,10 +2,10 @@
 import type { ClipboardEvent, KeyboardEvent } from 'react'
 import { warn } from '../../ui/messages.ts'
 import { withOpen } from './expansion.ts'
-import type { FlatTree } from './flatten.ts'
-import { listPath } from './growth.ts'
-import { rowName } from './row-name.ts'
-import type { TreeCommands } from './tree-commands.ts'
+import type { FlatTree } from './flat-tree.ts'
+import { listOf } from './growth.ts'
+import { rowName } from './row-labels.ts'
+import { lineBeside, type TreeCommands } from './tree-commands.ts'
 import { addSeveral } from './tree-edits.ts'
 import { typeAhead, TYPE_AHEAD_PAUSE } from './type-ahead.ts'
 
@@ -25,9 +25,8 @@ function actionOf(
   active: number,
   commands: TreeCommands,
 ): (() => unknown) | undefined {
-  const to = (entry: number) => () => {
-    commands.go(Math.min(Math.max(entry, 0), flat.length - 1))
-  }
+  const to = (entry: number) => () => commands.go(entry)
+  const down = (lines: number) => () => commands.go(lineBeside(flat, active, lines))
   const meta = event.ctrlKey || event.metaKey
   if (meta) return event.key.toLowerCase() === 'd' ? () => commands.duplicate(active) : undefined
   if (event.altKey && event.key === 'ArrowUp') return () => commands.move(active, -1)
@@ -36,26 +35,31 @@ function actionOf(
   const open = flat.expanded(active)
   switch (event.key) {
     case 'ArrowDown':
-      return to(active + 1)
+      return down(1)
     case 'ArrowUp':
-      return to(active - 1)
+      return down(-1)
     case 'PageDown':
-      return to(active + PAGE)
+      return down(PAGE)
     case 'PageUp':
-      return to(active - PAGE)
+      return down(-PAGE)
     case 'Home':
       return to(0)
     case 'End':
       return to(flat.length - 1)
     case 'ArrowRight':
-      return open === true ? to(active + 1) : () => commands.toggle(active, true)
+      return open === true || flat.isCell(active + 1) ? to(active + 1) : () => commands.toggle(active, true)
     case 'ArrowLeft':
+      if (flat.isCell(active)) return to(active - 1)
       return open === true ? () => commands.toggle(active, false) : to(flat.parent(active))
     case '*':
       return () => openSiblings(flat, active, commands)
     case 'Enter':
-      if (event.shiftKey && flat.adds(active)) return () => commands.look().openTags(flat.key(active))
+      if (event.shiftKey && listOf(flat, active)) return () => commands.open('several', active)
       return () => commands.activate(active)
+    case 'F10':
+      return event.shiftKey ? () => commands.open('menu', active) : undefined
+    case 'ContextMenu':
+      return () => commands.open('menu', active)
     case 'F2':
     case ' ':
       return () => commands.activate(active)
@@ -66,7 +70,7 @@ function actionOf(
       return commands.bytes.filterBy?.(flat.layoutOf(active), flat.row(active))
     case 'Insert':
     case '+':
-      return () => commands.add(active)
+      return () => commands.add(flat.absent(active) ? active : flat.lineOf(active))
   }
   return undefined
 }
@@ -75,7 +79,7 @@ function actionOf(
 export function treePaste(event: ClipboardEvent, flat: FlatTree, active: number, commands: TreeCommands): void {
   const text = event.clipboardData.getData('text/plain').trim()
   if ((event.target as Element).closest('input, textarea') || !/^(\[\s*[[{"\dtfn\]-]|\{\s*["}])/.test(text)) return
-  const isList = listPath(flat.shape(active), flat.path(active)) !== null || /\]$/.test(flat.path(active))
+  const isList = listOf(flat, active) !== undefined || /\]$/.test(flat.path(active))
   if (!isList) return
   event.preventDefault()
   // One element without the brackets around it is meant too.
@@ -110,7 +114,7 @@ export function treeKey(
   const now = performance.now()
   typed.text = now - typed.time < TYPE_AHEAD_PAUSE ? typed.text + event.key : event.key
   typed.time = now
-  const found = typeAhead(typed.text, flat.length, active, (entry) => (flat.adds(entry) ? '' : rowName(flat, entry)))
+  const found = typeAhead(typed.text, flat.length, active, (entry) => rowName(flat, entry))
   if (found >= 0) commands.go(found)
   return found >= 0
 }

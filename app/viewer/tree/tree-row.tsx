@@ -1,207 +1,200 @@
-/** One row of the tree: where its bytes are, what they are called, and what they hold. */
-import { memo, useMemo, useState } from 'react'
-import { hexDigits, isCompressed, labelType, labelValue, type Problem, type Words } from '../../../codec/index.ts'
-import { editKind } from '../editors/edit-kind.ts'
+/** One row of the tree: where its bytes are, what they are called, what they hold and what they are for. */
+import { memo, useMemo, type ReactElement } from 'react'
+import { hexDigits, isBroken, isCompressed, plural } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
 import type { RowStep } from '../../document/shown-bytes.ts'
-import { useView } from '../../ui/view-store.ts'
 import { Twist } from '../../ui/icons.tsx'
-import { TagForm } from '../editors/tag-form.tsx'
+import { useView } from '../../ui/view-store.ts'
+import { openInspector } from '../readout-slot.tsx'
+import { isFrameGroup } from './compact-rules.ts'
 import { CompressedStatus } from './compressed-status.tsx'
-import { FRAME_KEY, type FlatTree } from './flatten.ts'
-import { summarizeHeader } from './header-summary.ts'
-import { RowActions } from './row-actions.tsx'
-import { rowName } from './row-name.ts'
+import { describeRow } from './describe-row.ts'
+import type { FlatTree } from './flat-tree.ts'
+import { listOf } from './growth.ts'
+import { hasWideType, rowName, rowSize, rowType } from './row-labels.ts'
+import { Popup, RowActions } from './row-menu.tsx'
 import { RowProblem } from './row-problem.tsx'
-import { RowValue } from './row-value.tsx'
-import { describeRow, type RowWords as RowTexts } from './describe-row.ts'
-import { useTreeCommands } from './tree-commands.ts'
+import { RowSummary, summarize, summaryText } from './row-summary.tsx'
+import { AddButton, RowValue, useRowContent } from './row-value.tsx'
+import { nameParts } from './table-columns.ts'
+import { stop, useTreeCommands } from './tree-commands.ts'
+import { classNames, isChanged, itemAttributes, stepOfEntry, type LineProps } from './tree-item.ts'
 
-interface TreeRowProps {
-  readonly flat: FlatTree
-  readonly entry: number
-  readonly active: boolean
-  readonly selected: boolean
-  /** Whether the last edit changed these bytes. */
-  readonly changed: boolean
-  /** The text of the value that the last edit replaced here. */
-  readonly was: string | undefined
-  readonly problem: Problem | undefined
-  /** What the last version step did to it. */
-  readonly step: RowStep | undefined
-  /** Whether the form for tagged fields is open below. */
-  readonly tagsOpen: boolean
-  readonly words: Words | null
-}
+const UNDECODED = new Set<string>(['undecoded', 'opaque', 'opaqueMessage', 'padding'])
 
-/** Offset, size, region spine, guides, name, type, value and description; the editor in place of the value while selected. */
-export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
-  const { flat, entry, active, selected, changed, was, problem, step, tagsOpen, words } = props
+/** Offset, size, name, type, value and description; the editor in place of the value while selected. */
+export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selected, isExact, popup }: LineProps) {
   const commands = useTreeCommands()
   const { id } = commands.bytes.document
-  const layout = flat.layoutOf(entry)
-  const row = flat.row(entry)
+  const [layout, row, path] = [flat.layoutOf(entry), flat.row(entry), flat.path(entry)]
   const shape = layout.shape(row)
-  const path = flat.path(entry)
-  const hovered = useSelection(({ hovered }) => hovered?.document === id && hovered.path === path)
-
-  const name = rowName(flat, entry)
+  const isAbsent = flat.absent(entry) !== undefined
+  const isSelected = selected === entry
+  const isHovered = useSelection(({ hovered }) => hovered?.document === id && hovered.path === path)
   const secretsShown = useView((view) => view.secretsShown)
-  const shown = labelValue(layout, row, secretsShown)
-  const kind = editKind(shape, path)
-  const expanded = flat.expanded(entry)
-  const offset = hexDigits(layout.start(row))
-  const summary = flat.key(entry) === FRAME_KEY ? summarizeHeader(layout) : undefined
-  const isSummary = summary !== undefined && expanded === false
-  const size = layout.end(isSummary ? Math.max(layout.row('header'), row) : row) - layout.start(row)
-  const compressed = layout === flat.layout && layout.isLeaf(row) && isCompressed(layout, row)
-  const undecoded = !compressed && ['undecoded', 'opaque', 'opaqueMessage', 'padding'].includes(shape.role)
-  const group =
-    shape.role === 'root' ||
-    shape.role === 'group' ||
-    shape.role === 'batch' ||
-    shape.role === 'message' ||
-    shape.role === 'record'
-  const plainType = shape.words === 'frame' && shape.type === '' ? 'size prefix' : labelType(shape)
-  const type = shape.carries === undefined ? plainType : `${plainType}, ${shape.carries}`
-  const texts = useMemo(() => describeRow(flat, entry, words), [flat, entry, words])
-  const masked = shape.secret === true && !secretsShown
-  // What is typed can become a secret before all of it is there. Its editor stays open then.
-  const [typing, setTyping] = useState(false)
-  const editable = selected && kind !== null && (shape.nullable === true || kind !== 'null')
-  const editing = editable && (!masked || typing)
-  if (typing !== (editing && !secretsShown)) setTyping(!typing)
-  const look = [
-    'tree-row',
-    group && 'is-group',
-    summary !== undefined && 'has-summary',
-    layout !== flat.layout && 'is-decompressed',
-    hovered && 'is-hovered',
-    selected && 'is-selected',
-    active && 'is-active',
-    changed && 'is-changed',
-    undecoded && 'is-undecoded',
-    problem?.severity === 'error' && 'is-error',
-    tagsOpen && 'is-tall',
-    editing && 'is-editing',
-  ]
+  const content = useRowContent(flat, entry, isSelected && isExact, marks.wrong.includes(path))
+  const texts = useMemo(() => describeRow(flat, entry, marks.words), [flat, entry, marks.words])
+
+  const [name, type, expanded] = [rowName(flat, entry), rowType(flat, entry), flat.expanded(entry)]
+  // The group around the size has the root's path.
+  const problem = isFrameGroup(shape) && !flat.isSizeAndHeader(entry) ? undefined : marks.problems.get(path)
+  const isCompactBatch = flat.isCompact && shape.role === 'batch'
+  const summary =
+    (expanded === false && !content.isEditing) || isCompactBatch ? summarize(flat, entry, secretsShown) : []
+  const hasSummary = summary.length > 0 && !content.isMasked
+  const isPacked = !isAbsent && layout === flat.layout && layout.isLeaf(row) && isCompressed(layout, row)
+  const was = marks.was?.path === path ? marks.was.text : undefined
+  const step = stepOfEntry(flat, entry, marks)
+  const about = (isSelected && content.kind === null && texts.fixed) || texts.about
+  const isField = isAbsent || shape.role === 'field'
+  const look = classNames({
+    'tree-row': true,
+    'is-group': expanded !== undefined,
+    'is-absent': isAbsent,
+    'is-quiet': flat.isCompact && content.shown.look === 'idle',
+    'is-decompressed': layout !== flat.layout,
+    'is-hovered': isHovered,
+    'is-selected': isSelected,
+    'is-active': active === entry,
+    'is-changed': isChanged(flat, entry, marks),
+    'is-undecoded': !isPacked && UNDECODED.has(shape.role),
+    'is-error': isBroken(problem?.severity),
+    'is-editing': content.isEditing,
+    'has-wide-type': hasWideType(flat, entry) && !hasSummary,
+    'has-wide-value': (hasSummary && !isField) || isPacked,
+  })
   return (
     <div
-      id={`tree-${commands.id}-${entry}`}
-      role="treeitem"
-      className={look.filter(Boolean).join(' ')}
-      data-path={path}
-      data-region={shape.role === 'root' ? undefined : shape.region}
-      aria-label={isSummary ? summary : `${name} ${type} ${shown.text}`.replace(/ +/g, ' ').trim()}
-      aria-level={flat.level(entry)}
-      aria-setsize={flat.siblings(entry)}
-      aria-posinset={flat.position(entry)}
-      aria-expanded={expanded}
-      aria-selected={selected}
-      onClick={() => {
-        commands.go(entry, false)
-        if (isSummary) commands.toggle(entry)
-      }}
-      onDoubleClick={() => commands.toggle(entry)}
-      // Not on entering: rows that scroll under a resting pointer must not take over the inspector.
-      onMouseMove={() => commands.hover(entry)}
-    >
-      <RowMargin offset={offset} size={size} level={flat.level(entry)} />
-      {expanded === undefined ? (
-        <span className="row-twist" />
-      ) : (
-        <span
-          className="row-twist"
-          onMouseDown={commands.keepKeyboard}
-          onDoubleClick={(event) => event.stopPropagation()}
-          onClick={(event) => {
-            event.stopPropagation()
-            commands.toggle(entry)
-          }}
-        >
-          <Twist />
-        </span>
+      {...itemAttributes(
+        flat,
+        entry,
+        commands,
+        `${name} ${type} ${content.shown.text} ${hasSummary ? summaryText(summary) : ''}`,
       )}
+      className={look}
+      aria-expanded={expanded}
+      aria-selected={isSelected}
+      onDoubleClick={() => commands.toggle(entry)}
+    >
+      <span className="row-offset">{isAbsent ? '' : hexDigits(layout.start(row))}</span>
+      {!flat.isCompact && <span className="row-size">{isAbsent ? '' : rowSize(flat, entry)}</span>}
+      <span className="row-label">
+        <RowGuides level={flat.level(entry)} />
+        <RowTwist entry={entry} isFoldable={expanded !== undefined} />
+        <span className="row-name">
+          <Breakable name={name} />
+        </span>
+      </span>
       <span className="row-main">
-        {summary !== undefined && <span className="row-summary">{summary}</span>}
-        <span className="row-field">
-          <span className="row-name">{name}</span>
-          <span
-            className="row-type"
-            title={shape.carries === undefined ? shape.type : `${shape.type}, ${shape.carries}`}
-          >
+        {was === undefined ? (
+          <span className="row-type" title={isAbsent ? undefined : shape.type}>
             {type}
           </span>
+        ) : (
+          <span className="row-type row-was">
+            was <s>{was}</s>
+          </span>
+        )}
+        <span className="row-field">
+          {shape.role === 'field' && shape.code === 'struct' && content.shown.look === 'none' && !hasSummary && (
+            <span className="row-struct">{shape.type}</span>
+          )}
           <RowValue
             flat={flat}
             entry={entry}
-            shown={shown}
-            masked={masked}
+            content={content}
+            isSelected={isSelected}
             fixed={texts.fixed ?? undefined}
-            editing={editing}
+            meaning={isPacked || (hasSummary && !isField) ? '' : texts.meaning}
           />
+          {isPacked && <CompressedStatus layout={layout} row={row} />}
+          {hasSummary && !isField && <RowSummary flat={flat} entry={entry} />}
+          <RowAdd flat={flat} entry={entry} />
+          {hasSummary && isField && <RowSummary flat={flat} entry={entry} />}
         </span>
-        {(kind === 'line' || kind === 'bytes') && editing && (
-          <span className="editor-keys" aria-hidden="true">
-            <span>
-              <kbd>Enter</kbd> <kbd>Esc</kbd>
-            </span>
-          </span>
-        )}
-        {was !== undefined && (
-          <span className="row-was">
-            <span>
-              was <s>{was}</s>
-            </span>
-          </span>
-        )}
-        {step && <span className={`row-step is-${step.kind}`}>{step.words}</span>}
-        {compressed && <CompressedStatus layout={layout} row={row} />}
-        {problem !== undefined ? (
+        {problem ? (
           <RowProblem problem={problem} path={path} />
         ) : (
-          <RowWords meaning={compressed ? '' : texts.meaning} about={(selected && texts.fixed) || texts.about} />
+          <RowWords step={step} about={isPacked || (hasSummary && !isField) ? undefined : about} />
         )}
-        {tagsOpen && (
-          <TagForm
-            layout={layout}
-            path={path.replace(/\.?_tags$/, '')}
-            row={layout.parent(row)}
-            onClose={() => commands.closeTags()}
-          />
+        {isSelected && !isAbsent && (
+          <span className="row-place">
+            {plural(rowSize(flat, entry), 'byte')} at 0x{hexDigits(layout.start(row))}.{' '}
+            <button type="button" tabIndex={-1} onClick={openInspector}>
+              Encoding
+            </button>
+          </span>
         )}
+        {popup && <Popup flat={flat} entry={entry} kind={popup.kind} />}
       </span>
-      {(hovered || selected || active) && !tagsOpen && <RowActions flat={flat} entry={entry} />}
+      {(isHovered || isSelected) && <RowActions flat={flat} entry={entry} />}
     </div>
   )
 })
 
-/** The meaning first, then the description. */
-const RowWords = memo(function RowWords({ meaning = '', about = '' }: Partial<RowTexts>) {
-  if (meaning === '' && about === '') return null
+/** One space for each level above, with a guide in it. */
+export function RowGuides({ level }: { readonly level: number }): ReactElement {
+  return <span className="row-guides">{' '.repeat(level - 1)}</span>
+}
+
+/** A name that wraps between its words where its column is too narrow. */
+export const Breakable = memo(function Breakable({ name }: { readonly name: string }) {
+  return nameParts(name).map((part, index) => [index > 0 && <wbr key={index} />, part])
+})
+
+const RowTwist = memo(function RowTwist({
+  entry,
+  isFoldable,
+}: {
+  readonly entry: number
+  readonly isFoldable: boolean
+}) {
+  const commands = useTreeCommands()
+  if (!isFoldable) return <span className="row-twist" />
   return (
-    <span className="row-words">
-      {meaning !== '' && <b>{meaning}</b>}
-      {about !== '' && <span>{about}</span>}
+    <span
+      className="row-twist"
+      onMouseDown={commands.keepKeyboard}
+      onDoubleClick={stop}
+      onClick={(event) => {
+        event.stopPropagation()
+        commands.toggle(entry)
+      }}
+    >
+      <Twist />
     </span>
   )
 })
 
-interface RowMarginProps {
-  /** Hexadecimal; empty for a row without bytes. */
-  readonly offset: string
-  readonly size: number | undefined
-  readonly level: number
+/** A record's headers are added at their count, and in the compact tree a batch's records at the records field. */
+function RowAdd({ flat, entry }: { readonly flat: FlatTree; readonly entry: number }): ReactElement | null {
+  const commands = useTreeCommands()
+  const { role } = flat.shape(entry)
+  const absent = flat.absent(entry)
+  if (absent) return <AddButton what={absent.name} onAdd={() => commands.add(entry)} />
+  if (role === 'tagCount') return <AddButton what="tagged field" onAdd={() => commands.open('tags', entry)} />
+  const isAddedElsewhere = role === 'record' || (role === 'batch' && flat.isCompact)
+  const list = isAddedElsewhere ? undefined : listOf(flat, entry)
+  return list ? <AddButton what={list.noun} onAdd={() => commands.add(entry)} /> : null
 }
 
-/** What is left of every row: offset, size, the spine in the region's colour, a guide for each level. */
-export const RowMargin = memo(function RowMargin({ offset, size, level }: RowMarginProps) {
+/** What the last version step did. */
+export function StepBadge({ step }: { readonly step: RowStep | undefined }): ReactElement | null {
+  return step ? <span className={`row-step is-${step.kind}`}>{step.words}</span> : null
+}
+
+interface RowWordsProps {
+  readonly step: RowStep | undefined
+  /** Undefined where the value takes the room. */
+  readonly about: string | undefined
+}
+
+const RowWords = memo(function RowWords({ step, about }: RowWordsProps) {
+  if (about === undefined && !step) return null
   return (
-    <>
-      <span className="row-offset">{offset}</span>
-      <span className="row-size">{size}</span>
-      <span className="row-spine" />
-      <span className="row-guides">{' '.repeat(level - 1)}</span>
-    </>
+    <span className="row-words">
+      <StepBadge step={step} />
+      {about}
+    </span>
   )
 })

@@ -1,39 +1,24 @@
 /** Adds several elements to a list: so many empty ones, or those of a JSON array. */
 import { useEffect, useRef, useState, type KeyboardEvent, type SubmitEvent } from 'react'
 import { rowToKafkaJson, visibleJson } from '../../../codec/index.ts'
-import type { FlatTree } from '../tree/flatten.ts'
-import { useTreeCommands } from '../tree/tree-commands.ts'
-import { FormButtons } from './form-buttons.tsx'
-import { addSeveral } from '../tree/tree-edits.ts'
+import { numberText } from '../../ui/number-text.ts'
+import { listOf } from './growth.ts'
+import type { FlatTree } from './flat-tree.ts'
+import { useTreeCommands } from './tree-commands.ts'
+import { FormButtons } from '../editors/form-buttons.tsx'
+import { addSeveral } from './tree-edits.ts'
 
 /** More would be a mistake of typing. */
-const MOST = 10_000
+const MAX_COUNT = 10_000
 
 interface SeveralFormProps {
   readonly flat: FlatTree
-  /** The entry that offers to add. */
+  /** The entry of the list. */
   readonly entry: number
-  readonly open: boolean
 }
 
-/** A button, and the form that it opens. */
-export function SeveralForm({ flat, entry, open }: SeveralFormProps) {
-  const commands = useTreeCommands()
-  if (open) return <Form flat={flat} entry={entry} />
-  return (
-    <button
-      type="button"
-      tabIndex={-1}
-      title="Add several, or a JSON array (Shift+Enter)"
-      onMouseDown={commands.keepKeyboard}
-      onClick={() => commands.look().openTags(flat.key(entry))}
-    >
-      several…
-    </button>
-  )
-}
-
-function Form({ flat, entry }: Omit<SeveralFormProps, 'open'>) {
+/** Opens below the row of the list. */
+export function SeveralForm({ flat, entry }: SeveralFormProps) {
   const commands = useTreeCommands()
   const [count, setCount] = useState('10')
   const [json, setJson] = useState('')
@@ -41,7 +26,7 @@ function Form({ flat, entry }: Omit<SeveralFormProps, 'open'>) {
   const input = useRef<HTMLInputElement>(null)
   useEffect(() => input.current?.select(), [])
   const close = (): void => {
-    commands.closeTags()
+    commands.closePopup()
     commands.leaveEditor()
   }
   const add = (what: number | string): void => {
@@ -53,8 +38,8 @@ function Form({ flat, entry }: Omit<SeveralFormProps, 'open'>) {
     event.preventDefault()
     const number = Number(count)
     if (json.trim() !== '') add(json)
-    else if (Number.isInteger(number) && number > 0 && number <= MOST) add(number)
-    else setMessage(`a number from 1 to ${MOST.toLocaleString('en')} is needed`)
+    else if (Number.isInteger(number) && number > 0 && number <= MAX_COUNT) add(number)
+    else setMessage(`a number from 1 to ${numberText(MAX_COUNT)} is needed`)
   }
   return (
     <form
@@ -62,6 +47,7 @@ function Form({ flat, entry }: Omit<SeveralFormProps, 'open'>) {
       aria-label="Add several"
       onSubmit={submit}
       onClick={(event) => event.stopPropagation()}
+      onDoubleClick={(event) => event.stopPropagation()}
       onKeyDown={(event) => {
         event.stopPropagation()
         if (event.key === 'Escape') close()
@@ -107,7 +93,7 @@ function Form({ flat, entry }: Omit<SeveralFormProps, 'open'>) {
 /** What such an array looks like, from the first element that is there. */
 function exampleOf(flat: FlatTree, entry: number): string {
   const layout = flat.layoutOf(entry)
-  if (flat.shape(entry).role === 'batch') return '[{"key": "a", "value": "b"}]'
+  if (listOf(flat, entry)?.noun === 'record') return '[{"key": "a", "value": "b"}]'
   const first = layout.children(flat.row(entry)).find((child) => layout.shape(child).role === 'element')
   const json = first === undefined ? undefined : rowToKafkaJson(layout, first)
   return json === undefined ? '[]' : `[${visibleJson(json).slice(0, 120)}]`

@@ -1,0 +1,30 @@
+/** What there is to copy of a row: its path, its value, its bytes as hexadecimal. */
+import { hexText, printable, secretsIn, type Layout, type Value } from '../../../codec/index.ts'
+import { copyAndSay } from '../../ui/copy-text.ts'
+
+export interface RowCopy {
+  readonly name: 'path' | 'value' | 'hex'
+  readonly copy: () => void
+}
+
+/** A masked secret has only the path, and a group has no value. */
+export function rowCopies(layout: Layout, row: number, showSecrets: boolean): RowCopy[] {
+  const isMasked = !showSecrets && secretsIn(layout, row).length > 0
+  const hasValue = Boolean(layout.content(row)) || layout.value(row) !== undefined
+  const bytes = layout.bytes.subarray(layout.start(row), layout.end(row))
+  const offer = (name: RowCopy['name'], text: () => string): RowCopy => ({
+    name,
+    copy: () => void copyAndSay(`The ${name}`, text()),
+  })
+  return [
+    offer('path', () => layout.path(row)),
+    ...(isMasked || !hasValue ? [] : [offer('value', () => valueToCopy(layout.value(row)))]),
+    ...(isMasked || bytes.length === 0 ? [] : [offer('hex', () => hexText(bytes))]),
+  ]
+}
+
+/** The value as somebody would paste it: text without quotes, other bytes in hexadecimal. */
+function valueToCopy(value: Value | undefined): string {
+  if (value instanceof Uint8Array) return printable(value) ?? hexText(value)
+  return value === undefined || typeof value === 'object' ? 'null' : Object.is(value, -0) ? '-0' : String(value)
+}

@@ -1,0 +1,66 @@
+/** An array of scalars, typed in one line: `1, 2, 3` or `"a", "b"`. */
+import { visibleJson, type NodeShape, type Value, type ValueCode } from '../../../codec/index.ts'
+import { layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
+import { DraftField } from './draft-field.tsx'
+import { useEditorHost } from './editor-host.ts'
+import { parseText, type Parsed } from './parse-text.ts'
+import { useDraft } from './use-draft.ts'
+
+interface ListEditorProps {
+  readonly shape: NodeShape
+  readonly path: string
+  readonly label: string
+}
+
+/** The elements in a text. Brackets and a last comma are optional, and so are quotes if no string has any. */
+export function parseList(code: ValueCode, text: string): Parsed {
+  const inner = text
+    .trim()
+    .replace(/^\[|\]$/g, '')
+    .trim()
+    .replace(/,$/, '')
+  if (inner === '') return { value: [] }
+  if (code === 'string' && inner.includes('"')) return parseStrings(inner)
+  const values: Value[] = []
+  for (const item of inner.split(code === 'string' ? ',' : /\s*,\s*|\s+/)) {
+    const parsed = parseText(code, item.trim())
+    if (parsed.message !== undefined) return parsed
+    values.push(parsed.value)
+  }
+  return { value: values }
+}
+
+function parseStrings(text: string): Parsed {
+  const refusal = { message: 'strings in quotes are needed: "a", "b"' }
+  try {
+    const values = JSON.parse(`[${text}]`) as unknown[]
+    return values.every((value) => typeof value === 'string') ? { value: values } : refusal
+  } catch {
+    return refusal
+  }
+}
+
+export function ListEditor({ shape, path, label }: ListEditorProps) {
+  const host = useEditorHost()
+  const layout = useDocument(useShownBytes().document, (state) => layoutWith(state, path))
+  const row = layout.row(path)
+  const code = shape.element!.kind as ValueCode
+  const elements = row < 0 ? [] : layout.children(row).filter((child) => layout.shape(child).role === 'element')
+  const formatOne = (value: unknown): string => (code === 'string' ? visibleJson(value) : String(value))
+  const isTagged = (shape.field?.tag ?? -1) >= 0
+  const draft = useDraft({
+    path,
+    label,
+    shown: elements.map((child) => formatOne(layout.value(child))).join(', '),
+    parse: (text) => parseList(code, text),
+    format: (values) => (values as readonly Value[]).map(formatOne).join(', '),
+    // An empty tagged array is not sent.
+    waits: isTagged ? (values) => (values as readonly Value[]).length === 0 : undefined,
+    set: (values) => host.set(path, values),
+  })
+  return (
+    <span className="editor">
+      <DraftField draft={draft} label={label} isNull={row >= 0 && layout.value(row) === null} />
+    </span>
+  )
+}

@@ -1,0 +1,98 @@
+/** The formats that the bytes of a row can be read as. */
+import { decodeAs, formatsFor, listFormats, visibleText, type FormatInfo, type Layout } from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import type { MenuGroup } from '../../ui/menu-content.tsx'
+import { readableKind } from './readable.ts'
+
+export interface ReadingGroup {
+  readonly name: string
+  readonly formats: readonly Pick<FormatInfo, 'name' | 'label'>[]
+}
+
+const GROUP_WORDS: Readonly<Record<string, string>> = {
+  plain: 'Plain values',
+  groups: 'Consumer and share groups',
+  security: 'Security',
+  topics: 'Internal topics',
+  control: 'Control records',
+  files: 'Files',
+  registry: 'Schema registry',
+  telemetry: 'Telemetry',
+  frames: 'Frames',
+}
+
+/** Topics whose records Kafka itself writes. */
+const TOPICS = [
+  '__consumer_offsets',
+  '__transaction_state',
+  '__share_group_state',
+  '__cluster_metadata',
+  '__remote_log_metadata',
+]
+
+/** The formats for a row, those that fit first. Trying them takes time, so call it when somebody is about to choose. */
+export const formatGroups = (layout: Layout, row: number): ReadingGroup[] =>
+  readableKind(layout, row) === 'records' ? topicGroups() : groupsFor(bytesAt(layout, row))
+
+/** Reads the row at `path` in a format; an empty name leaves the choice to the codec. */
+export function chooseFormat(document: ByteDocument, path: string, name: string): void {
+  const formats = new Map(document.store.getState().formats)
+  if (name === '') formats.delete(path)
+  else formats.set(path, name)
+  document.replace({ formats })
+}
+
+/** The same choice as a submenu; undefined for a row that has only one reading. */
+export function readAsGroups(document: ByteDocument, layout: Layout, row: number): MenuGroup[] | undefined {
+  const kind = readableKind(layout, row)
+  if (kind === null) return undefined
+  const path = layout.path(row)
+  const chosen = document.store.getState().formats.get(path) ?? ''
+  const plain = [{ name: '', label: 'Automatic' }, ...(kind === 'bytes' ? [{ name: 'bytes', label: 'Bytes' }] : [])]
+  return [{ name: undefined, formats: plain }, ...formatGroups(layout, row)].map(({ name: title, formats }) => ({
+    title,
+    items: formats.map(({ name, label }) => ({
+      label,
+      isCurrent: name === chosen,
+      onSelect: () => chooseFormat(document, path, name),
+    })),
+  }))
+}
+
+const bytesAt = (layout: Layout, row: number): Uint8Array =>
+  layout.content(row) ?? layout.bytes.subarray(layout.start(row), layout.end(row))
+
+/** Bytes up to which the formats that they look like are offered first: looking at more would stop the page. */
+const MAX_SCANNED_BYTES = 128 * 1024
+/** Bytes up to which every format is tried before it is offered as fitting. */
+const MAX_TRIED_BYTES = 64 * 1024
+
+/** Whether the bytes can be read in this format without a problem. */
+const readsToEnd = (bytes: Uint8Array, name: string): boolean =>
+  decodeAs(bytes, { format: `reading:${name}` }).problems.every(({ severity }) => severity === 'info')
+
+/** What fits first, then the rest by their groups. */
+function groupsFor(bytes: Uint8Array): ReadingGroup[] {
+  const likely = bytes.length > MAX_SCANNED_BYTES ? [] : formatsFor(bytes)
+  const fitting = likely.filter(({ name }) => bytes.length > MAX_TRIED_BYTES || readsToEnd(bytes, name))
+  const names = new Set(fitting.map(({ name }) => name))
+  const groups = new Map<string, FormatInfo[]>()
+  for (const format of listFormats()) {
+    if (names.has(format.name)) continue
+    const group = groups.get(format.group)
+    if (group) group.push(format)
+    else groups.set(format.group, [format])
+  }
+  const rest = [...groups].map(([group, formats]) => ({ name: GROUP_WORDS[group] ?? group, formats }))
+  return fitting.length === 0 ? rest : [{ name: 'Detect the format', formats: fitting }, ...rest]
+}
+
+const topicGroups = (): ReadingGroup[] => [
+  {
+    name: 'Records of the topic',
+    formats: TOPICS.map((topic) => ({ name: `topic:${topic}`, label: topic })),
+  },
+]
+
+export const labelOf = (name: string): string =>
+  listFormats().find((one) => one.name === name)?.label ?? visibleText(name.replace(/^topic:/, ''))

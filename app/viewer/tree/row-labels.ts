@@ -1,0 +1,81 @@
+/** The name and the type that a row shows, and how wide their columns must be. */
+import { labelType, plural } from '../../../codec/index.ts'
+import { isArray, isFrameGroup, isHeaderCount, isHeaderGroup } from './compact-rules.ts'
+import type { FlatTree } from './flat-tree.ts'
+
+/** Bytes of a record batch before its records. */
+const BATCH_HEADER_SIZE = 61
+
+/** For an element: only its number, because its type is beside it. */
+export function rowName(flat: FlatTree, entry: number): string {
+  const shape = flat.shape(entry)
+  const { role, name, label = name } = shape
+  const absent = flat.absent(entry)
+  if (absent) return absent.name
+  if (flat.isSizeAndHeader(entry)) return 'Size and header'
+  if (flat.isCompact && isHeaderCount(shape)) return 'headers'
+  switch (role) {
+    case 'element':
+      return `[${flat.ordinal(entry)}]`
+    case 'batch':
+    case 'message':
+    case 'record':
+    case 'recordHeader':
+    case 'tag':
+      return `${label}[${flat.ordinal(entry)}]`
+    default:
+      return label
+  }
+}
+
+/** The bytes that the row stands for. */
+export function rowSize(flat: FlatTree, entry: number): number {
+  const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
+  return layout.end(flat.isSizeAndHeader(entry) ? layout.row('header') : row) - layout.start(row)
+}
+
+/** The wire type. A group of the compact tree has its size there. */
+export function rowType(flat: FlatTree, entry: number): string {
+  const shape = flat.shape(entry)
+  const { role, code, nullable } = shape
+  const absent = flat.absent(entry)
+  if (absent) return `tag ${absent.tag}`
+  if (shape.field && isArray(shape)) return labelType({ type: code === 'array' ? code : 'compact_array', nullable })
+  if (role === 'field' && code === 'struct') return labelType({ type: 'struct', nullable })
+  if (!flat.isCompact) return isFrameGroup(shape) ? 'size prefix' : labelType(shape)
+  if (isHeaderCount(shape)) return plural(Number(flat.layoutOf(entry).value(flat.row(entry))), 'header')
+  if (role === 'batch' && rowSize(flat, entry) >= BATCH_HEADER_SIZE) return `${BATCH_HEADER_SIZE}-byte header`
+  const isSized = isFrameGroup(shape) || isHeaderGroup(shape) || ['record', 'recordHeader', 'message'].includes(role)
+  return isSized || (role === 'element' && flat.expanded(entry) === false)
+    ? plural(rowSize(flat, entry), 'byte')
+    : labelType(shape)
+}
+
+/** Whether the row has no value, so that its type can be as long as the name of a struct. */
+export function hasWideType(flat: FlatTree, entry: number): boolean {
+  const { role, code } = flat.shape(entry)
+  const isGroup = role === 'element' ? code === 'struct' : role === 'root' || role === 'group' || role === 'tag'
+  return isGroup && !flat.absent(entry) && (!flat.isCompact || flat.expanded(entry) !== false)
+}
+
+/** The widths that tree-widths.css has rules for, in characters. */
+const NAME_WIDTHS = [14, 17, 20, 23, 26, 29, 32, 35, 38, 42, 46]
+const TYPE_WIDTHS = [8, 12, 16]
+/** A level's indentation, in characters. */
+const INDENT = 1.6
+/** Lines that are measured. Later ones repeat them. */
+const MAX_MEASURED = 400
+
+/** The widths of the columns for names and types, in characters. */
+export function measureColumns(flat: FlatTree, lines: readonly number[]): { name: number; type: number } {
+  let [name, type] = [0, 0]
+  for (const entry of lines.slice(0, MAX_MEASURED)) {
+    if (flat.table(entry)) continue
+    name = Math.max(name, (flat.level(entry) - 1) * INDENT + rowName(flat, entry).length)
+    if (!hasWideType(flat, entry)) type = Math.max(type, rowType(flat, entry).length)
+  }
+  const roundUp = (widths: readonly number[], least: number): number =>
+    widths.find((one) => one >= least) ?? widths.at(-1)!
+  // Sizes in the compact tree grow while one types.
+  return { name: roundUp(NAME_WIDTHS, name), type: roundUp(TYPE_WIDTHS, flat.isCompact ? Math.max(type, 12) : type) }
+}

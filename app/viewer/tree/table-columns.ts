@@ -1,0 +1,94 @@
+/** Which arrays are tables, and how wide their columns are. Widths follow the schema, so that typing moves nothing. */
+import { labelType, type Layout, type ResolvedField, type ResolvedStruct } from '../../../codec/index.ts'
+import { knownTagField } from './compact-rules.ts'
+
+export interface Table {
+  /** The plain fields, then the tagged ones. */
+  readonly columns: readonly ResolvedField[]
+  /** The value of `grid-template-columns`. */
+  readonly template: string
+  readonly showsTypes: boolean
+}
+
+/** In pixels: a character, the padding of a cell, and the column of indexes without its digits. */
+const CHARACTER = 7.5
+const PADDING = 14
+const INDEX = 30
+
+/** Characters that a value usually needs. */
+const VALUE_WIDTHS: Readonly<Partial<Record<ResolvedField['type']['kind'], number>>> = {
+  bool: 5,
+  int8: 4,
+  int16: 5,
+  uint16: 5,
+  int32: 7,
+  int64: 9,
+  float64: 9,
+  uuid: 22,
+  string: 16,
+  array: 9,
+}
+/** Room for the name of an error beside its code. */
+const ERROR_WIDTH = 10
+
+const isScalar = ({ kind }: ResolvedField['type']): boolean => kind !== 'array' && kind in VALUE_WIDTHS
+const fitsCell = ({ type }: ResolvedField): boolean => isScalar(type.kind === 'array' ? type.element : type)
+
+/** `compact_string?`, `int32`, `array`. */
+export function fieldType({ type, compact, nullable }: ResolvedField): string {
+  const isMeasured = ['string', 'bytes', 'records', 'array'].includes(type.kind)
+  return labelType({ type: compact && isMeasured ? `compact_${type.kind}` : type.kind, nullable })
+}
+
+/** Splits `LogStartOffset` into its words. */
+export const nameParts = (name: string): string[] => name.split(/(?<=[a-z0-9_])(?=[A-Z])|(?<=_)(?=[a-z])/)
+
+/** The table of an array of two or more flat structs, if it fits into `width` pixels. */
+export function planTable(layout: Layout, row: number, width: number): Table | undefined {
+  const { element } = layout.shape(row)
+  if (element?.kind !== 'struct') return undefined
+  const count = Number(layout.value(row))
+  const columns = [...element.struct.fields, ...element.struct.tagged]
+  if (!(count >= 2) || columns.length === 0 || !columns.every(fitsCell)) return undefined
+
+  const index = INDEX + String(count - 1).length * CHARACTER
+  const pixels = (characters: number): number => Math.ceil(characters * CHARACTER + PADDING)
+  const widthsWith = (head: (field: ResolvedField) => number): number[] =>
+    columns.map((field) => pixels(Math.max(head(field), valueWidth(field))))
+  // Types go first, then names wrap.
+  const choices = [
+    widthsWith((field) => field.name.length + 1 + fieldType(field).length * 0.85),
+    widthsWith(({ name }) => name.length),
+    widthsWith(({ name }) => Math.max(Math.ceil(name.length / 2), ...nameParts(name).map(({ length }) => length))),
+  ]
+  const widths = choices.find((choice) => choice.reduce((sum, one) => sum + one, index) <= width)
+  if (!widths) return undefined
+  const tracks = widths.map((least, i) => `minmax(${least}px, ${least * (isWordy(columns[i]!) ? 2 : 1)}fr)`)
+  return { columns, template: `${index}px ${tracks.join(' ')}`, showsTypes: widths === choices[0] }
+}
+
+const isErrorCode = ({ name }: ResolvedField): boolean => name.endsWith('ErrorCode')
+const isWordy = (field: ResolvedField): boolean => field.type.kind === 'string' || isErrorCode(field)
+
+function valueWidth(field: ResolvedField): number {
+  // Tagged fields are mostly absent, and error messages null.
+  if (field.tag >= 0 || isErrorCode(field) || field.name.endsWith('ErrorMessage')) return ERROR_WIDTH
+  return VALUE_WIDTHS[field.type.kind]!
+}
+
+/** The row of each column, -1 for an absent tagged field. Undefined if the element has anything else, such as an unknown tag. */
+export function cellRows(layout: Layout, element: number, struct: ResolvedStruct): number[] | undefined {
+  const rows: number[] = []
+  const end = layout.subtreeEnd(element)
+  let child = element + 1
+  for (; child < end && layout.shape(child).role === 'field'; child = layout.subtreeEnd(child)) rows.push(child)
+  if (rows.length !== struct.fields.length) return undefined
+  if (struct.flexible && (child >= end || layout.shape(child++).role !== 'tagCount')) return undefined
+  for (const field of struct.tagged) {
+    const row = child < end && layout.shape(child).role === 'tag' ? knownTagField(layout, child) : -1
+    const isPresent = row >= 0 && layout.shape(row).field?.tag === field.tag
+    rows.push(isPresent ? row : -1)
+    if (isPresent) child = layout.subtreeEnd(child)
+  }
+  return child === end ? rows : undefined
+}

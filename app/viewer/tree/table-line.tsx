@@ -1,0 +1,137 @@
+/** An element of an array as a line of a table. Its cells are items of the tree, with the editors and keys of rows. */
+import { memo, type ReactElement } from 'react'
+import { hexDigits, isBroken } from '../../../codec/index.ts'
+import { useSelection } from '../../document/selection.ts'
+import { describeRow } from './describe-row.ts'
+import type { FlatTree } from './flat-tree.ts'
+import { rowName, rowType } from './row-labels.ts'
+import { Popup, RowActions } from './row-menu.tsx'
+import { RowProblem } from './row-problem.tsx'
+import { AddButton, RowValue, useRowContent } from './row-value.tsx'
+import { fieldType } from './table-columns.ts'
+import { useTreeCommands } from './tree-commands.ts'
+import { classNames, isChanged, itemAttributes, stepOfEntry, type LineProps, type TreeMarks } from './tree-item.ts'
+import { Breakable, RowGuides, StepBadge } from './tree-row.tsx'
+import './table.css'
+
+// Prerendered frames have one element in each array, so the `style` attributes here never meet the security policy.
+
+/** The first line of a table has the heads above it. */
+export const TableLine = memo(function TableLine(props: LineProps) {
+  const { flat, entry, marks, active, selected, popup } = props
+  const commands = useTreeCommands()
+  const { id } = commands.bytes.document
+  const table = flat.table(entry)!
+  const [layout, path, name] = [flat.layoutOf(entry), flat.path(entry), rowName(flat, entry)]
+  const cells = table.columns.map((_, column) => entry + 1 + column)
+  const next = entry + cells.length + 1
+  const isFirst = flat.table(entry - 1) !== table
+  const isHovered = useSelection(({ hovered }) => hovered?.document === id && hovered.path.startsWith(path))
+  const look = classNames({
+    'tree-row is-table': true,
+    'is-first': isFirst,
+    'is-last': next >= flat.length || flat.table(next) !== table,
+    'is-decompressed': layout !== flat.layout,
+  })
+  return (
+    <div role="group" className={look} data-region={flat.shape(entry).region} data-entry={entry}>
+      <span className="row-offset" aria-hidden="true">
+        {hexDigits(layout.start(flat.row(entry)))}
+      </span>
+      <RowGuides level={flat.level(entry)} />
+      <div className="table-body">
+        {isFirst && <TableHead flat={flat} entry={entry} marks={marks} />}
+        <div
+          className={selected === entry ? 'table-cells is-selected' : 'table-cells'}
+          style={{ gridTemplateColumns: table.template }}
+        >
+          <span
+            {...itemAttributes(flat, entry, commands, `${name} ${rowType(flat, entry)}`)}
+            className={classNames({
+              'table-cell is-index': true,
+              'is-active': active === entry,
+              'is-selected': selected === entry,
+            })}
+            aria-selected={selected === entry}
+          >
+            {name}
+          </span>
+          {cells.map((cell) => (
+            <TableCell key={cell - entry} {...props} entry={cell} />
+          ))}
+        </div>
+        {cells.map((cell) => {
+          const problem = marks.problems.size > 0 ? marks.problems.get(flat.path(cell)) : undefined
+          return problem && <RowProblem key={cell} problem={problem} path={path} />
+        })}
+        {popup && <Popup flat={flat} entry={popup.entry} kind={popup.kind} />}
+      </div>
+      {(isHovered || selected >= 0) && <RowActions flat={flat} entry={selected >= 0 ? selected : entry} />}
+    </div>
+  )
+})
+
+interface TableHeadProps {
+  readonly flat: FlatTree
+  /** Any line of the table. */
+  readonly entry: number
+  readonly marks: TreeMarks
+}
+
+/** The names of the columns. Screen readers get them with each cell. */
+export function TableHead({ flat, entry, marks }: TableHeadProps): ReactElement {
+  const { columns, template, showsTypes } = flat.table(entry)!
+  return (
+    <>
+      <StepBadge step={stepOfEntry(flat, entry, marks)} />
+      <div className="table-cells table-head" aria-hidden="true" style={{ gridTemplateColumns: template }}>
+        <span />
+        {columns.map((field, column) => (
+          <span key={field.name} title={describeRow(flat, entry + 1 + column, marks.words).about}>
+            <Breakable name={field.name} /> {showsTypes && <small>{fieldType(field)}</small>}
+            <StepBadge step={stepOfEntry(flat, entry + 1 + column, marks)} />
+          </span>
+        ))}
+      </div>
+    </>
+  )
+}
+
+function TableCell({ flat, entry, marks, active, selected, isExact }: LineProps): ReactElement {
+  const commands = useTreeCommands()
+  const { id } = commands.bytes.document
+  const [path, name, absent] = [flat.path(entry), rowName(flat, entry), flat.absent(entry)]
+  const isSelected = selected === entry
+  const isHovered = useSelection(({ hovered }) => hovered?.document === id && hovered.path === path)
+  const content = useRowContent(flat, entry, isSelected && isExact, false)
+  const { meaning } = describeRow(flat, entry, null)
+  const look = classNames({
+    'table-cell': true,
+    'is-absent': absent !== undefined,
+    'is-hovered': isHovered,
+    'is-selected': isSelected,
+    'is-active': active === entry,
+    'is-changed': isChanged(flat, entry, marks),
+    'is-error': isBroken(marks.problems.get(path)?.severity),
+    'is-editing': content.isEditing,
+    'is-right': flat.position(entry) * 2 > flat.siblings(entry),
+  })
+  return (
+    <span
+      {...itemAttributes(flat, entry, commands, `${name} ${rowType(flat, entry)} ${content.shown.text} ${meaning}`)}
+      className={look}
+      aria-selected={isSelected}
+      title={meaning === '' ? undefined : meaning}
+      // The whole cell is the box of its value.
+      onClick={() =>
+        content.kind === null || content.isMasked ? commands.go(entry, false) : commands.focusEditor(entry, false)
+      }
+    >
+      {absent ? (
+        <AddButton what={absent.name} onAdd={() => commands.add(entry)} />
+      ) : (
+        <RowValue flat={flat} entry={entry} content={content} isSelected={isSelected} meaning={meaning} />
+      )}
+    </span>
+  )
+}

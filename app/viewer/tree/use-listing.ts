@@ -1,0 +1,137 @@
+/** What a tree lists, and which of its entries the selection is. A new selection unfolds the way to its row. */
+import { useLayoutEffect, useMemo, useState, type Dispatch, type RefObject, type SetStateAction } from 'react'
+import { bySeverity, type Layout, type Problem } from '../../../codec/index.ts'
+import type { OpenedRow } from '../../document/opened-rows.ts'
+import { useSelection, type Selection } from '../../document/selection.ts'
+import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
+import { useView } from '../../ui/view-store.ts'
+import { isUnwrapped, ownerRow } from './compact-rules.ts'
+import { ancestorKeys, UNTOUCHED, withOpen, type Expansion } from './expansion.ts'
+import { locate, type Contents, type FlatTree } from './flat-tree.ts'
+import { flatten } from './flatten.ts'
+
+export interface Listing {
+  readonly flat: FlatTree
+  /** The worst problem of each path. */
+  readonly problems: ReadonlyMap<string, Problem>
+  /** The paths of rows with a problem, or that had one since they were selected. */
+  readonly wrong: readonly string[]
+  /** The selection, once its row is there: one in a compressed batch waits for that to be decompressed. */
+  readonly located: Selection | null
+  /** The selected entry, or -1. */
+  readonly selected: number
+  /** Whether that entry is the selected row itself. */
+  readonly isExact: boolean
+  /** Bytes of the longest layout. */
+  readonly maxLength: number
+  readonly setExpansion: Dispatch<SetStateAction<Expansion>>
+  /** Selects an entry that no path names, by its key. */
+  readonly point: (key: string | null) => void
+}
+
+/** Pixels of a line that a table cannot use: spine, offset, the menu's button and a scrollbar. */
+const TABLE_MARGIN = 90
+
+export function useListing(isCompact: boolean, element: RefObject<HTMLElement | null>): Listing {
+  const { document, fault } = useShownBytes()
+  const layout = useShownLayout()
+  const opened = useDocument(document, (state) => state.opened)
+  const selection = useSelection(({ selected }) => (selected?.document === document.id ? selected : null))
+  const width = useWidth(element)
+  const tableWidth = useView((view) => view.showsTables) ? width - TABLE_MARGIN : 0
+  const [expansion, setExpansion] = useState(UNTOUCHED)
+  const [pointed, point] = useState<string | null>(null)
+  const isPointed = pointed !== null && selection?.from === 'tree'
+
+  const contents = useMemo(() => findContents(layout, opened), [layout, opened])
+  const problems = useMemo(
+    () => new Map([...contents.values(), layout].flatMap((one) => [...problemsByPath(one)])),
+    [layout, contents],
+  )
+  // A row stays while it is being corrected.
+  const [held, setHeld] = useState<string>()
+  const faultPath = fault?.path
+  const wrong = useMemo(() => {
+    const paths = [...problems].flatMap(([path, { severity }]) => (severity === 'info' ? [] : [path]))
+    return [...paths, ...[faultPath, held].filter((path): path is string => Boolean(path))]
+  }, [problems, faultPath, held])
+  const selectedWrong = selection && wrong.includes(selection.path) ? selection.path : undefined
+  if (selectedWrong !== held) setHeld(selectedWrong)
+  // A click on a byte selects its field; a link can ask for the byte's own row.
+  const wanted =
+    isCompact && !isPointed && (selection?.from === 'link' || selection?.from === 'tree') ? selection.path : undefined
+  const wantedRow = useMemo(
+    () => (isOmittedPath(layout, contents, wanted) ? wanted : undefined),
+    [layout, contents, wanted],
+  )
+  const flat = useMemo(
+    () => flatten(layout, { isCompact, expansion, contents, tableWidth, pinned: wrong, wanted: wantedRow }),
+    [layout, isCompact, expansion, contents, tableWidth, wrong, wantedRow],
+  )
+
+  const place = useMemo(() => (selection ? flat.locate(selection.path) : undefined), [flat, selection])
+  const located = place ? selection : null
+  const [seen, setSeen] = useState({ located: null as Selection | null, isCompact })
+  if (located !== seen.located || isCompact !== seen.isCompact) {
+    setSeen({ located, isCompact })
+    if (!isPointed) point(null)
+    const start = isCompact === seen.isCompact ? expansion : UNTOUCHED
+    if (!place || isPointed) setExpansion(start)
+    else {
+      const row = isCompact && wantedRow === undefined ? ownerRow(place.layout, place.row) : place.row
+      const isListed = isCompact === seen.isCompact && [place.row, row].some((at) => flat.entryOf(at, place.host) >= 0)
+      setExpansion(isListed ? start : withOpen(start, ancestorKeys(place.layout, row, isCompact), true))
+    }
+  }
+
+  const selected = useMemo(() => {
+    const entry = isPointed ? flat.entryOfKey(pointed) : -1
+    return entry < 0 && place ? flat.nearest(place) : entry
+  }, [flat, place, pointed, isPointed])
+  const isExact = selected >= 0 && flat.path(selected) === selection?.path
+  const maxLength = Math.max(...[layout, ...contents.values()].map(({ bytes }) => bytes.length))
+  return { flat, problems, wrong, located, selected, isExact, maxLength, setExpansion, point }
+}
+
+function isOmittedPath(layout: Layout, contents: Contents, path: string | undefined): boolean {
+  const place = path === undefined || path === 'header' ? undefined : locate(layout, contents, path)
+  return (
+    place !== undefined && (ownerRow(place.layout, place.row) !== place.row || isUnwrapped(place.layout, place.row))
+  )
+}
+
+/** The element's width in steps of 20 pixels. Unlimited until it has one. */
+function useWidth(element: RefObject<HTMLElement | null>): number {
+  const [width, setWidth] = useState(Infinity)
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(() => {
+      const now = element.current?.offsetWidth ?? 0
+      if (now > 0) setWidth(now - (now % 20))
+    })
+    observer.observe(element.current!)
+    return () => observer.disconnect()
+  }, [element])
+  return width
+}
+
+function findContents(layout: Layout, opened: readonly OpenedRow[]): Contents {
+  const contents = new Map<number, Layout>()
+  for (const { path, layout: content } of opened) {
+    const row = layout.row(path)
+    // A link may name the batch, whose last row is the compressed one.
+    if (content && row >= 0) contents.set(layout.subtreeEnd(row) - 1, content)
+  }
+  return contents
+}
+
+/** The worst problem of each path; of a path that no row has, at the nearest row above. */
+function problemsByPath(layout: Layout): ReadonlyMap<string, Problem> {
+  const worst = new Map<string, Problem>()
+  for (const problem of layout.problems) {
+    let path = problem.path
+    while (path !== '' && layout.row(path) < 0) path = path.replace(/(?:^|[.[])[^.[]*$/, '')
+    const known = worst.get(path)
+    if (known === undefined || bySeverity(problem, known) < 0) worst.set(path, problem)
+  }
+  return worst
+}
