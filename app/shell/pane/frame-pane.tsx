@@ -63,7 +63,9 @@ export function FramePane(props: FramePaneProps) {
   const element = useRef<HTMLDivElement>(null)
   const frame = frames[current]!
   const idOf = (index: number): string => frames[index]!.shown.document.id
-  if (panel && !frames.some((_, index) => idOf(index) === panel.id)) setPanel(undefined)
+  // Other frames have come, as with each keystroke in a pasted text. Details stays open while there is a problem.
+  if (panel && !frames.some((_, index) => idOf(index) === panel.id))
+    setPanel(panel.kind === 'details' && frame.verdict.level !== 'ok' ? { ...panel, id: idOf(current) } : undefined)
 
   useLayoutEffect(
     () =>

@@ -190,6 +190,7 @@ const TITLES: Partial<Record<ProblemCode, string>> = {
 
 function describeBriefly(layout: Layout, { code, path, severity }: Problem): string {
   const row = path === '' ? -1 : layout.row(path)
-  const name = (row > 0 ? layout.name(row) : path.replace(/^.*\./, '')) || 'The input'
+  const name =
+    (row > 0 ? layout.name(row) : path.replace(/^.*\./, '').replace(/^_tags$/, 'tagged_fields')) || 'The input'
   return (TITLES[code] ?? (isBroken(severity) ? '$ does not decode.' : '$ is unusual.')).replace('$', () => name)
 }
