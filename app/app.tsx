@@ -1,5 +1,6 @@
 /** The frame around every page: skip link, top bar, the page that the address names, dialogs, and the live region. */
 import { Suspense, useEffect, useLayoutEffect } from 'react'
+import { loadWords } from '../codec/index.ts'
 import { lazyPart } from './ui/lazy-part.tsx'
 import { MessageArea } from './ui/message-area.tsx'
 import { Awaited } from './ui/overlay.ts'
@@ -15,7 +16,7 @@ const SiteDialog = lazyPart(async () => (await import('./shell/site-dialog.tsx')
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
 
-/** Safari has no `requestIdleCallback`, and an idle CPU does not mean an idle connection. */
+/** Safari has no `requestIdleCallback`. */
 const PRELOAD_DELAY_MS = 200
 
 /** Loads what a paste needs, once the page has loaded or a text box gets the focus. Returns the way to cancel. */
@@ -26,6 +27,7 @@ function preparePaste(): () => void {
     if (signal.aborted) return
     stop.abort()
     void PAGES.paste.preload?.()
+    loadWords().catch(() => undefined)
     preparePasteWorker()
   }
   const wait = (): void => void setTimeout(load, PRELOAD_DELAY_MS)

@@ -11,7 +11,7 @@ test('the front page leads to the illustrated connection, and an exchange opens 
   await question.click()
   await expect(page).toHaveURL(/learn\/#produce$/)
   const request = page.getByRole('region', { name: 'Producer to broker' }).filter({ visible: true })
-  await expect(request.getByRole('link', { name: /^value 70 69 6e 67/ })).toContainText('"ping"')
+  await expect(request.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toContainText('"ping"')
   await question.click()
   await expect(request).toHaveCount(0)
 })
@@ -22,7 +22,10 @@ test('an address opens an exchange and explains one of its fields', async ({ pag
   await expect(about).toContainText('body.Acks')
   await expect(about).toContainText(/all in-sync replicas/)
   await expect(about).toBeInViewport()
-  await page.getByRole('link', { name: /^TimeoutMs/ }).click()
+  await page
+    .getByRole('gridcell', { name: /^TimeoutMs/ })
+    .getByText('TimeoutMs')
+    .click()
   await expect(about).toContainText('body.TimeoutMs')
   await expect(page).toHaveURL(/#produce\/request\/body\.TimeoutMs$/)
   await page.reload()
@@ -58,8 +61,8 @@ test('J goes on from the exchange that the reader has scrolled to', async ({ pag
 
 test('an address shows a field far below', async ({ page }) => {
   await page.goto('learn/#fetch/response/body.Responses[0].Partitions[0].Records.batch[0].records[0].value')
-  const field = page.locator('#fetch').getByRole('link', { name: /^value 70 69 6e 67/ })
-  await expect(field).toHaveAttribute('aria-expanded', 'true')
+  const field = page.locator('#fetch').getByRole('gridcell', { name: /^value 70 69 6e 67/ })
+  await expect(field).toHaveAttribute('aria-selected', 'true')
   await expect(field).toBeInViewport()
 })
 
@@ -124,8 +127,8 @@ test.describe('without scripts', () => {
   test('the whole story is readable', async ({ page }) => {
     await page.goto('learn/')
     await expect(page.getByText('Every message begins with its size.')).toBeVisible()
-    await expect(page.getByRole('link', { name: /^value 70 69 6e 67/ })).toHaveCount(2)
-    await expect(page.getByRole('link', { name: /^value 70 69 6e 67/ }).last()).toBeVisible()
+    await expect(page.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toHaveCount(2)
+    await expect(page.getByRole('gridcell', { name: /^value 70 69 6e 67/ }).last()).toBeVisible()
     await expect(page.getByRole('button', { name: 'Open all' })).toBeHidden()
   })
 })

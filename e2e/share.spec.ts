@@ -67,7 +67,7 @@ async function withArticle(body: string, use: (address: string) => Promise<void>
 
 for (const [what, query, parts] of [
   ['a frame', '', ['correlation_id', '"orders"']],
-  ['one field', '&side=request&at=body.Acks', ['-1, all in-sync replicas', 'The leader responds']],
+  ['one field', '&side=request&at=body.Acks', ['-1 all in-sync replicas', 'The leader responds']],
 ] as const)
   test(`the code of an embed shows ${what} in another page with a strict policy`, async ({ page }) => {
     await openApi(page, 'Produce', `?v=9&values=example${query}`)
@@ -250,7 +250,7 @@ test('bytes that are too large for a link are offered as a file, and an embed sa
   await page
     .getByLabel('A file with bytes')
     .setInputFiles({ name: 'frame.bin', mimeType: '', buffer: Buffer.from(frame) })
-  await page.getByRole('button', { name: 'Decode', exact: true }).click()
+  await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
   await expect(page.getByRole('heading', { level: 1, name: 'Pasted bytes' })).toBeVisible()
   const check = async (): Promise<void> => {
     await share(page)

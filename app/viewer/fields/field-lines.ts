@@ -25,6 +25,10 @@ const MAX_CELLS = 60
 const RECORDS = new Set(['record', 'message'])
 const ELEMENTS = new Set(['element', 'batch'])
 
+/** A key or value with nested fields is one cell while it is selected. */
+export const isEditedWhole = (layout: Layout, row: number): boolean =>
+  row >= 0 && !layout.isLeaf(row) && layout.shape(row).format === 'record-value' && layout.shape(row).nullable === true
+
 function splitLines(layout: Layout, selected: string | undefined, parts?: Line['parts']): Line[] {
   const selectedRow = selected === undefined ? -1 : layout.row(selected)
   const lines: Line[] = []
@@ -33,8 +37,8 @@ function splitLines(layout: Layout, selected: string | undefined, parts?: Line['
     if (rows.length > 0) lines.push({ layout, rows, parts })
     rows = []
   }
-  /** By depth: the shape of the last element there, which tells whether the next one has a sibling before it. */
-  const previous: unknown[] = []
+  /** By depth: the row after the last element there. */
+  const previous: number[] = []
   let recordEnd = 0
   for (let row = 0; row < layout.rowCount;) {
     const shape = layout.shape(row)
@@ -49,8 +53,7 @@ function splitLines(layout: Layout, selected: string | undefined, parts?: Line['
       const isLarge = end - row >= MIN_ELEMENT_ROWS && row >= recordEnd
       if ((isLarge && hasSibling) || rows.length >= MAX_CELLS) endLine()
     } else if (rows.length >= 2 * MAX_CELLS) endLine()
-    // A key or value with nested fields is edited as a whole while it is selected.
-    const isWhole = row === selectedRow && shape.format === 'record-value' && shape.nullable === true
+    const isWhole = row === selectedRow && isEditedWhole(layout, row)
     if (end > row + 1 && !isWhole && !parts?.has(row)) {
       row++
       continue

@@ -2,9 +2,9 @@
 import { useEffect, useMemo, type ComponentProps } from 'react'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
-import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
+import { layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { useView } from '../../ui/view-store.ts'
-import { frameLines } from './field-lines.ts'
+import { frameLines, isEditedWhole } from './field-lines.ts'
 import { FieldsView } from './fields-view.tsx'
 
 type FrameFields = Pick<ComponentProps<typeof FieldsView>, 'document' | 'lines' | 'selected' | 'onSelect'>
@@ -13,8 +13,11 @@ export function useFrameFields(document: ByteDocument): FrameFields {
   const layout = useDocument(document, (state) => state.layout)
   const opened = useDocument(document, (state) => state.opened)
   const selected = useSelection(({ selected }) => (selected?.document === document.id ? selected.path : undefined))
-  // Only a selected key or value changes the lines.
-  const whole = selected !== undefined && /\.(?:key|value)$/.test(selected) ? selected : undefined
+  // Other selections leave the lines as they are.
+  const whole = useDocument(document, (state) => {
+    const inner = layoutWith(state, selected ?? '')
+    return selected !== undefined && isEditedWhole(inner, inner.row(selected)) ? selected : undefined
+  })
   const lines = useMemo(() => frameLines({ layout, opened }, whole), [layout, opened, whole])
   useEffect(() => void document.openSmall(), [document, layout])
   const onSelect = (path: string | undefined): void => {
