@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { exampleFrame, getApi, hexEncode, utf8Encode } from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
-import { ByteWriter } from './byte-writer.ts'
+import { ByteWriter, repairedBytes } from './byte-writer.ts'
 
 const open = (name = 'Produce', version = 9): { document: ByteDocument; writer: ByteWriter } => {
   const api = getApi(name)!
@@ -21,6 +21,12 @@ function type(writer: ByteWriter, start: number, text: string, isInserting = fal
   let at = start
   for (const letter of text) at = writer.put(at, at + (isInserting ? 0 : 1), utf8Encode(letter))
   return at
+}
+
+/** What Apply fix does. */
+function repair({ document }: ByteWriter): void {
+  const bytes = repairedBytes.get(document.store.getState().bytes)
+  if (bytes) document.replace({ bytes })
 }
 
 describe('bytes written into a document', () => {
@@ -87,7 +93,7 @@ describe('bytes written into a document', () => {
     type(writer, value + 2, 'I')
     expect(now(document).bytes[crc]).toBe(0x11)
     expect(writer.store.getState().mended).not.toBeNull()
-    writer.mend()
+    repair(writer)
     expect(now(document).layout.problems).toEqual([])
     expect(now(document).bytes[value + 2]).toBe('I'.charCodeAt(0))
     expect(writer.store.getState().mended).toBeNull()
@@ -144,7 +150,7 @@ it('after any sequence of writing, undo leads back to the first bytes, and redo 
           const { length } = now(document).bytes
           if (one === 'undo') document.undo()
           else if (one === 'end') writer.end()
-          else if (one === 'mend') writer.mend()
+          else if (one === 'mend') repair(writer)
           else if (one === 'back') writer.takeBack()
           else if (typeof one === 'string') writer.choose(one)
           else {

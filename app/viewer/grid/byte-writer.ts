@@ -96,12 +96,6 @@ export class ByteWriter {
     if (writing) this.#write({ ...writing, around })
   }
 
-  /** Gives the lengths and checksums that were written over their right values. */
-  mend(): void {
-    const { mended } = this.store.getState()
-    if (mended) this.document.write(mended, `written ${String(++runs)}`)
-  }
-
   /** Ends the writing: what comes next is a step of its own. */
   end(): void {
     if (this.store.getState().writing) this.store.setState({ writing: null })

@@ -30,9 +30,9 @@ interface WritingBarProps extends GridStatusProps {
 
 function WritingBar({ editor, writer, children }: WritingBarProps) {
   const { inserts, isText, over } = useStore(editor.mode)
-  const { writing, mended } = useStore(writer.store)
+  const writing = useStore(writer.store, (state) => state.writing)
   const focused = useStore(editor.cursor, (cursor) => cursor.focused)
-  if (!writing && !mended && !focused) return children
+  if (!writing && !focused) return children
   const written = writing?.change.bytes.length ?? 0
   const removed = writing && written === 0 ? writing.change.end - writing.change.start : 0
   const what = removed
@@ -49,16 +49,14 @@ function WritingBar({ editor, writer, children }: WritingBarProps) {
       {label}
     </button>
   )
-  const hasAction = follows !== '' || isLeft || mended !== null
+  const hasAction = follows !== '' || isLeft
   return (
-    <p className={writing || mended ? 'legend-keys writing-bar' : 'legend-keys'}>
-      {(writing || focused) && (
-        <span>
-          {what.filter(Boolean).join(' ')}
-          {writing &&
-            `: ${plural(removed || written, 'byte')}${over ? `, ${Math.max(0, over.end - over.start - written)} left` : ''}`}
-        </span>
-      )}
+    <p className={writing ? 'legend-keys writing-bar' : 'legend-keys'}>
+      <span>
+        {what.filter(Boolean).join(' ')}
+        {writing &&
+          `: ${plural(removed || written, 'byte')}${over ? `, ${Math.max(0, over.end - over.start - written)} left` : ''}`}
+      </span>
       {writing && follows !== '' && (
         <span>
           {`${follows[0]!.toUpperCase()}${follows.slice(1)} ${writing.lengths ? 'follow' : 'follows'}. `}
@@ -66,7 +64,6 @@ function WritingBar({ editor, writer, children }: WritingBarProps) {
         </span>
       )}
       {isLeft && action('Update lengths and checksums', () => writer.choose('follow'))}
-      {mended && !isLeft && action('Fix lengths and checksums', () => writer.mend())}
       {focused && !hasAction && isText && <KeyHint name="Esc">{writing ? 'revert' : 'hex'}</KeyHint>}
       {focused && !hasAction && !isText && (
         <>
