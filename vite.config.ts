@@ -1,15 +1,31 @@
 /** The build of the site: relative addresses, so that one build works from any folder of any host. */
 import react from '@vitejs/plugin-react'
-import { defineConfig } from 'vite'
+import { defineConfig, type Plugin } from 'vite'
 import apis from './codec/catalog/apis.json' with { type: 'json' }
 import { contentSecurityPolicy } from './scripts/site/content-security-policy.ts'
 import { LIBRARY_ALIASES } from './scripts/site/library-aliases.ts'
 import { manualPages } from './scripts/site/manual.ts'
 import { staticPages } from './scripts/site/static-pages.ts'
 
+/**
+ * Lets Chromium compile the first script while it is being downloaded. The comment must be the first line, so it is added
+ * after minifying. Other browsers ignore it.
+ */
+const compileEagerly: Plugin = {
+  name: 'compile-eagerly',
+  apply: 'build',
+  generateBundle: {
+    order: 'post',
+    handler(_, bundle) {
+      for (const file of Object.values(bundle))
+        if (file.type === 'chunk' && file.isEntry) file.code = `//# allFunctionsCalledOnLoad\n${file.code}`
+    },
+  },
+}
+
 export default defineConfig({
   base: './',
-  plugins: [react(), manualPages(), contentSecurityPolicy(), staticPages(apis)],
+  plugins: [react(), compileEagerly, manualPages(), contentSecurityPolicy(), staticPages(apis)],
   resolve: { alias: LIBRARY_ALIASES },
   // Otherwise each worker would contain the schema parsers, and not load them on demand.
   // No chunk may import a worker's entry, which WebKit would run a second time.

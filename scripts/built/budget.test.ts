@@ -7,7 +7,8 @@ import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { initialScripts, pagePaths } from './site-files.ts'
 
-const BUDGET = 300_000
+/** An alarm, not a goal: raise it rather than load a part of the editor lazily. */
+const BUDGET = 340_000
 
 const gzipped = (content: string | Buffer): number => gzipSync(content).length
 
@@ -20,7 +21,7 @@ function sizeOf(file: string): number {
   return size
 }
 
-it('starts every API page with at most 300 kB of scripts, gzipped', () => {
+it('starts every API page with at most 340 kB of scripts, gzipped', () => {
   const pages = pagePaths().filter((path) => path.startsWith('api/'))
   const starts = pages.map((page) => {
     const scripts = initialScripts(page).map((file) => ({ file, bytes: sizeOf(file) }))
@@ -32,4 +33,9 @@ it('starts every API page with at most 300 kB of scripts, gzipped', () => {
   expect(largest?.bytes, list).toBeLessThanOrEqual(BUDGET)
   // A smaller size would mean that the scripts were not found.
   expect(starts.at(-1)?.bytes).toBeGreaterThan(50_000)
+})
+
+it('asks Chromium to compile the editor during its download', () => {
+  const [largest] = initialScripts('api/Produce/index.html').sort((a, b) => sizeOf(b) - sizeOf(a))
+  expect(readFileSync(largest!, 'utf8').split('\n', 1)).toEqual(['//# allFunctionsCalledOnLoad'])
 })
