@@ -1,8 +1,8 @@
 /** How pages load on a slow line and a slow processor, with nothing cached; a table of `npm run bench:page`. */
 // @ts-check
-/* global document, HTMLElement, PerformanceObserver, PointerEvent -- in functions that the browser runs */
+/* global ClipboardEvent, DataTransfer, document, HTMLElement, PerformanceObserver, PointerEvent -- in functions that the browser runs */
 
-/** @typedef {{ bitsPerSecond: number, latency: number }} Connection */
+/** @typedef {{ bitsPerSecond: number, latency: number, slowdown?: number }} Connection */
 /** @type {Connection} */
 const MOBILE = { bitsPerSecond: 1_600_000, latency: 150 }
 /** So slow that the network decides, not the CPU. @type {Connection} */
@@ -56,6 +56,30 @@ function tryToEdit() {
   setTimeout(tryToEdit, 50)
 }
 
+/** Runs on the front page: pastes a request as a visitor does who has looked at the page for a moment. */
+function tryToPaste() {
+  const box = document.querySelector('textarea')
+  const paste = () => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', '0000000f 0012 0000 00000001 0005 68656c6c6f')
+    const start = performance.now()
+    document.body.dispatchEvent(new ClipboardEvent('paste', { bubbles: true, cancelable: true, clipboardData }))
+    const wait = () => {
+      if (!document.querySelector('[role=grid] .run')) setTimeout(wait, 10)
+      else performance.measure('first paste', { start })
+    }
+    wait()
+  }
+  if (box && document.readyState === 'complete') setTimeout(paste, 3000)
+  else setTimeout(tryToPaste, 50)
+}
+
+/** Runs in the page. @returns {Figures | undefined} nothing until `tryToPaste` is done */
+function readPasted() {
+  const [measure] = performance.getEntriesByName('first paste')
+  return measure && { 'first paste': measure.duration }
+}
+
 /** Runs in the page. @returns {Figures | undefined} nothing until `tryToUse` is done */
 function readUsable() {
   const [mark] = performance.getEntriesByName('usable')
@@ -102,13 +126,13 @@ function readAtRest() {
  * @param {[script: (argument: any) => void, argument?: unknown]} [use] runs in the page from its start
  * @param {Connection} [connection]
  */
-async function load(browser, screen, address, read, use, { bitsPerSecond, latency } = MOBILE) {
+async function load(browser, screen, address, read, use, { bitsPerSecond, latency, slowdown = SLOWER } = MOBILE) {
   const context = await browser.newContext(screen)
   const page = await context.newPage()
   const session = await context.newCDPSession(page)
   const line = { latency, downloadThroughput: bitsPerSecond / 8, uploadThroughput: -1 }
   await session.send('Network.emulateNetworkConditions', { offline: false, ...line })
-  await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWER })
+  await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
   if (use) await page.addInitScript(...use)
   await page.goto(address, { waitUntil: 'commit' })
   const figures = await page.waitForFunction(read, undefined, { polling: 500, timeout: 120_000 })
@@ -145,25 +169,51 @@ export async function measureLoads(browser, site, count) {
 }
 
 /**
+ * The medians of each site's figures. The sites take turns, so that all meet the same machine.
+ *
+ * @param {Record<string, string>} sites their URLs by name
+ * @param {number} count
+ * @param {(site: string) => Promise<Figures | undefined>} measure
+ */
+async function compareSites(sites, count, measure) {
+  const runs = Object.entries(sites).map(([build, url]) => ({ build, url, loads: /** @type {Figures[]} */ ([]) }))
+  for (let round = 0; round < count; round++) for (const { url, loads } of runs) loads.push((await measure(url)) ?? {})
+  return runs.map(({ build, loads }) => {
+    const median = (/** @type {string} */ name) =>
+      Math.round(loads.map((figures) => figures[name] ?? NaN).sort((a, b) => a - b)[count >> 1] ?? NaN)
+    return { build, ...Object.fromEntries(Object.keys(loads[0] ?? {}).map((name) => [name, median(name)])) }
+  })
+}
+
+/**
  * The median times from a cold start to the first paint and to the first edited byte, in ms, on each connection.
  *
  * @param {import('@playwright/test').Browser} browser
- * @param {string} site
+ * @param {Record<string, string>} sites
  * @param {number} count
  */
-export async function measureFirstEdit(browser, site, count) {
+export async function measureFirstEdit(browser, sites, count) {
   const results = []
   for (const connection of [MOBILE, SLOW]) {
-    /** @type {(Figures | undefined)[]} */
-    const loads = []
-    while (loads.length < count)
-      loads.push(await load(browser, SCREENS.desktop, `${site}api/OffsetDelete/`, readUsable, [tryToEdit], connection))
-    const median = (/** @type {string} */ name) =>
-      Math.round(loads.map((figures) => figures?.[name] ?? NaN).sort((a, b) => a - b)[count >> 1] ?? NaN)
-    results.push({ ...connection, firstPaint: median('first paint'), firstEdit: median('usable') })
+    const builds = await compareSites(sites, count, (site) =>
+      load(browser, SCREENS.desktop, `${site}api/OffsetDelete/`, readUsable, [tryToEdit], connection),
+    )
+    results.push(...builds.map((figures) => ({ ...connection, ...figures })))
   }
   return results
 }
+
+/**
+ * The median time from a first visit's paste to its bytes in the grid, in ms, with the CPU at full speed.
+ *
+ * @param {import('@playwright/test').Browser} browser
+ * @param {Record<string, string>} sites
+ * @param {number} count
+ */
+export const measureFirstPaste = (browser, sites, count) =>
+  compareSites(sites, count, (site) =>
+    load(browser, SCREENS.desktop, site, readPasted, [tryToPaste], { ...MOBILE, slowdown: 1 }),
+  )
 
 /** The results as lines of text. @param {Awaited<ReturnType<typeof measureLoads>>} results */
 export function loadTable(results) {

@@ -1,8 +1,9 @@
 /**
  * `npm run bench:page`: how long the page's main thread works between a key and the painted bytes, for a small document and
  * for a large one; how a capture of 500 MB is read; and how pages load on a slow line. Prints tables, or with `-- --json` the
- * figures as JSON. `--only` measures one of `keys`, `capture`, `loads` and `first-edit`; `--loads 9` loads each page nine
- * times in place of five; `--site FOLDER` measures another build.
+ * figures as JSON. `--only` measures one of `keys`, `capture`, `loads`, `first-edit` and `first-paste`; `--loads 9` loads
+ * each page nine times in place of five; `--site FOLDER` measures another build; `--against FOLDER` measures keystrokes,
+ * first edit and first paste in a second build too, in turns.
  */
 // @ts-check
 /* global document -- in functions that the browser runs */
@@ -14,10 +15,10 @@ import { findBrowser } from '../e2e/support/find-browser.mjs'
 import { encodeFrame, encodeRecords } from '../lib/index.js'
 import { createStaticServer } from '../cli/tap/page/static-server.mjs'
 import { captureTable, measureCapture } from './conversation.mjs'
-import { loadTable, measureFirstEdit, measureLoads } from './loads.mjs'
+import { loadTable, measureFirstEdit, measureFirstPaste, measureLoads } from './loads.mjs'
 
 const KEYS = 30
-const CLIENT_ID = '[data-side=request] [data-path="header.clientId"]'
+const CLIENT_ID = '[data-side=request] [role=tree] [data-path="header.clientId"]'
 
 /** A Produce request with batches of 1,000 records each, as the end of an address. @param {number} size @param {number} [batches] */
 async function largeRequest(size, batches = 1) {
@@ -39,66 +40,72 @@ async function taskTime(session) {
 }
 
 /**
- * Types into the client id, one key after another, and measures each until its byte is painted.
+ * Opens the editor of the client id. Returns a function that types a letter and measures it until it is painted.
  *
  * @param {import('@playwright/test').Page} page
  */
-async function keystrokes(page) {
+async function prepareTyping(page) {
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable', { timeDomain: 'threadTicks' })
-  await page.locator(`${CLIENT_ID} .row-name`).click()
   const field = page.locator(CLIENT_ID).getByRole('textbox')
   await field.click()
-  /** Presses a key and waits for the size of the field. @param {string} key @param {number} size */
-  const press = async (key, size) => {
-    // What the last key started and nobody waits for, such as the address, is not part of the next one.
+  /** Presses a key and waits until the decoded row has so many letters. @param {string} key @param {number} length */
+  return async (key, length) => {
+    // What the last key started and nobody waits for, such as the URL, is not part of the next one.
     await page.waitForTimeout(500)
     const before = await taskTime(session)
     await field.press(key)
     await page.waitForFunction(
-      ([path, text]) => document.querySelector(`${path} .row-size`)?.textContent === text,
-      [CLIENT_ID, String(size)],
+      ([path, text]) => document.querySelector(path ?? '')?.ariaLabel?.endsWith(text ?? ''),
+      [CLIENT_ID, `"${'a'.repeat(length)}"`],
       { polling: 'raf' },
     )
     return (await taskTime(session)) - before
   }
-  /** @type {number[]} */
-  const times = []
-  /** The measuring itself works in the page: as much as with a key that changes nothing. @type {number[]} */
-  const besides = []
-  for (let typed = 1; typed <= KEYS; typed++) {
-    times.push(await press('a', typed + 2))
-    besides.push(await press('Shift', typed + 2))
-  }
-  const own = besides.sort((a, b) => a - b)[KEYS / 2] ?? 0
-  return times.map((time) => time - own).sort((a, b) => a - b)
 }
 
-/** @param {import('@playwright/test').Browser} browser @param {string} site */
-async function measureKeys(browser, site) {
+/** @param {import('@playwright/test').Browser} browser @param {Record<string, string>} sites their URLs by name */
+async function measureKeys(browser, sites) {
   const results = []
-  for (const [name, address] of [
-    ['a small request', 'api/OffsetDelete/'],
-    ['a request of 1 MB', `api/Produce/?v=9${await largeRequest(1_000_000)}`],
+  const at = 'at=header.clientId'
+  for (const [name, url] of [
+    ['a small request', `api/OffsetDelete/?${at}`],
+    ['a request of 1 MB', `api/Produce/?v=9&${at}${await largeRequest(1_000_000)}`],
     // With 250,000 records.
-    ['a request of 25 MB', `api/Produce/?v=9${await largeRequest(25_000_000, 250)}`],
+    ['a request of 25 MB', `api/Produce/?v=9&${at}${await largeRequest(25_000_000, 250)}`],
   ]) {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
-    await page.goto(site + address)
-    const times = await keystrokes(page)
-    results.push({ name, median: times[KEYS / 2], slowest: times[KEYS - 1] })
-    await page.close()
+    const runs = []
+    for (const [build, site] of Object.entries(sites)) {
+      const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+      await page.goto(site + url)
+      const [times, idle] = /** @type {[number[], number[]]} */ ([[], []])
+      runs.push({ build, page, press: await prepareTyping(page), times, idle })
+    }
+    for (let typed = 1; typed <= KEYS; typed++)
+      for (const { press, times, idle } of runs) {
+        times.push(await press('a', typed))
+        // The measuring itself works in the page: as much as with a key that changes nothing.
+        idle.push(await press('Shift', typed))
+      }
+    for (const { build, page, times, idle } of runs) {
+      const own = idle.sort((a, b) => a - b)[KEYS / 2] ?? 0
+      const sorted = times.map((time) => time - own).sort((a, b) => a - b)
+      results.push({ name, build, median: sorted[KEYS / 2], slowest: sorted[KEYS - 1] })
+      await page.close()
+    }
   }
   return results
 }
 
 const {
+  against,
   json,
   loads: count,
   only,
   site: folder,
 } = parseArgs({
   options: {
+    against: { type: 'string' },
     json: { type: 'boolean' },
     loads: { type: 'string', default: '5' },
     only: { type: 'string' },
@@ -106,32 +113,42 @@ const {
   },
 }).values
 if (!/^[1-9]\d*$/.test(count)) throw new Error(`--loads must be a number from 1, not ${count}`)
-if (!/^(keys|capture|loads|first-edit)?$/.test(only ?? ''))
-  throw new Error(`--only must be keys, capture, loads or first-edit, not ${only}`)
+if (!/^(keys|capture|loads|first-edit|first-paste)?$/.test(only ?? ''))
+  throw new Error(`--only must be keys, capture, loads, first-edit or first-paste, not ${only}`)
 const found = findBrowser()
 if ('problem' in found) throw new Error(found.problem)
-const server = createStaticServer(folder ?? fileURLToPath(new URL('../dist', import.meta.url)), '/')
-await new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(undefined)))
-const at = server.address()
-const site = `http://127.0.0.1:${typeof at === 'object' ? at?.port : ''}/`
+/** @type {import('node:http').Server[]} */
+const servers = []
+/** Serves a build and returns its URL. @param {string} root */
+async function serve(root) {
+  const server = createStaticServer(root, '/')
+  servers.push(server)
+  await new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(undefined)))
+  const at = server.address()
+  return `http://127.0.0.1:${typeof at === 'object' ? at?.port : ''}/`
+}
+const site = await serve(folder ?? fileURLToPath(new URL('../dist', import.meta.url)))
+const sites = { this: site, ...(against !== undefined && { other: await serve(against) }) }
 const browser = await chromium.launch({ ...found, chromiumSandbox: process.getuid?.() !== 0 })
 /** @param {string} part */
 const isWanted = (part) => only === undefined || only === part
-const keys = isWanted('keys') ? await measureKeys(browser, site) : undefined
+const keys = isWanted('keys') ? await measureKeys(browser, sites) : undefined
 const capture = isWanted('capture') ? await measureCapture(browser, site) : undefined
 const loads = isWanted('loads') ? await measureLoads(browser, site, Number(count)) : undefined
-const firstEdit = isWanted('first-edit') ? await measureFirstEdit(browser, site, Number(count)) : undefined
+const firstEdit = isWanted('first-edit') ? await measureFirstEdit(browser, sites, Number(count)) : undefined
+const firstPaste = isWanted('first-paste') ? await measureFirstPaste(browser, sites, Number(count)) : undefined
 await browser.close()
-server.close()
+for (const server of servers) server.close()
 
-if (json) console.log(JSON.stringify({ keys, capture, loads, firstEdit }, null, 2))
+if (json) console.log(JSON.stringify({ keys, capture, loads, firstEdit, firstPaste }, null, 2))
 else {
   if (keys) console.log('Work of the main thread from a key to painted bytes, in ms\n')
-  for (const { name, median = NaN, slowest = NaN } of keys ?? [])
+  for (const { name, build, median = NaN, slowest = NaN } of keys ?? [])
     console.log(
-      `${name?.padEnd(20)} median ${median.toFixed(1).padStart(6)}   slowest ${slowest.toFixed(1).padStart(6)}`,
+      `${name?.padEnd(20)} ${build.padEnd(6)} median ${median.toFixed(1).padStart(6)}   slowest ${slowest.toFixed(1).padStart(6)}`,
     )
   if (capture) console.log(`${keys ? '\n' : ''}${captureTable(capture)}`)
   if (loads) console.log(`${(keys ?? capture) ? '\n' : ''}${loadTable(loads)}`)
   if (firstEdit) console.table(firstEdit)
+  if (firstPaste) console.table(firstPaste)
 }
