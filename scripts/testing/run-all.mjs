@@ -1,11 +1,11 @@
 /**
- * `npm test`: builds once, then runs the other stages side by side. Prints each stage's time and ends with
+ * `npm test`: builds once, then runs the other stages side by side. Prints each stage's times and ends with
  * `N passed, N failed`. With `--all` nothing is sampled or skipped, and a missing program is a failure.
  */
 // @ts-check
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs'
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { ensureBrowser } from '../../e2e/support/find-browser.mjs'
 import { kafkaTestsProblem } from '../kafka/installed.mjs'
@@ -21,7 +21,7 @@ import { countPlaywright, countVitest, failuresInVitest, sum, withOutcome } from
  * @property {true} [isSlow] runs only with `--all`
  */
 
-/** @typedef {Count & { name: string, ms: number, failures?: string[] }} Result */
+/** @typedef {Count & { name: string, ms: number, cpuMs: number, failures?: string[] }} Result */
 
 const REPORTS = '.cache/reports'
 /** Failed tests that are repeated at the end. */
@@ -50,7 +50,7 @@ const BUILD = { name: 'build', script: 'prepare' }
  * @type {readonly Stage[]}
  */
 const STAGES = [
-  { name: 'e2e', script: 'test:e2e', count: countPlaywright },
+  { name: 'e2e', script: isAll ? 'test:e2e' : 'test:e2e -- --grep @main', count: countPlaywright },
   { name: 'types', script: 'typecheck' },
   { name: 'lint', script: 'lint' },
   { name: 'format', script: 'format:check' },
@@ -101,16 +101,25 @@ async function runStage(stage) {
   console.log(`  ${name} started, output in ${logPath}`)
   const start = performance.now()
   const log = openSync(logPath, 'w')
-  const [status] = await once(spawn(`npm run --silent ${script}`, { shell: true, stdio: ['ignore', log, log] }), 'exit')
+  const timesPath = `${REPORTS}/${name}.times`
+  const command = `npm run --silent ${script}; status=$?; times > ${timesPath}; exit $status`
+  const [status] = await once(spawn(command, { shell: true, stdio: ['ignore', log, log] }), 'exit')
   closeSync(log)
   const report = readReport(stage)
-  const result = { ...report, ...withOutcome(report, status === 0), name, ms: performance.now() - start }
+  const [ms, cpuMs] = [performance.now() - start, readCpuTime(timesPath)]
+  const result = { ...report, ...withOutcome(report, status === 0), name, ms, cpuMs }
   if (result.failed > 0) console.log(`\n── ${name}\n${readFileSync(logPath, 'utf8')}`)
   console.log(formatResult(result))
   return result
 }
 
-/** @param {Stage} stage @returns {Omit<Result, 'name' | 'ms'>} */
+/** Milliseconds in the output of the shell's `times`: its own and its children's. @param {string} path */
+function readCpuTime(path) {
+  const times = existsSync(path) ? [...readFileSync(path, 'utf8').matchAll(/(\d+)m *([\d.]+)s/g)] : []
+  return times.reduce((total, [, minutes, seconds]) => total + (Number(minutes) * 60 + Number(seconds)) * 1000, 0)
+}
+
+/** @param {Stage} stage @returns {Omit<Result, 'name' | 'ms' | 'cpuMs'>} */
 function readReport({ name, count }) {
   if (count === undefined) return { passed: 0, failed: 0 }
   try {
@@ -124,19 +133,20 @@ function readReport({ name, count }) {
 }
 
 /** @param {Result} result */
-function formatResult({ name, ms, passed, failed }) {
+function formatResult({ name, ms, cpuMs, passed, failed }) {
   const tests = passed > 0 ? `${String(passed + failed).padStart(7)} tests` : ''
-  return `${failed > 0 ? '✗' : '✓'} ${name.padEnd(9)}${(ms / 1000).toFixed(0).padStart(4)} s${tests}`
+  return `${failed > 0 ? '✗' : '✓'} ${name.padEnd(9)}${(ms / 1000).toFixed(0).padStart(4)} s${(cpuMs / 1000).toFixed(0).padStart(6)} s CPU${tests}`
 }
 
 function printSummary() {
-  const total = { ...sum(results), name: 'total', ms: performance.now() }
+  const cpuMs = results.reduce((total, result) => total + result.cpuMs, 0)
+  const total = { ...sum(results), name: 'total', ms: performance.now(), cpuMs }
   for (const test of results.flatMap(({ failures = [] }) => failures).slice(0, MAX_FAILURES)) console.log(`\n✗ ${test}`)
-  console.log(`\nWall time (stages overlap):\n${[...results, total].map(formatResult).join('\n')}\n`)
+  console.log(`\nWall time (stages overlap) and CPU time:\n${[...results, total].map(formatResult).join('\n')}\n`)
   if (missing.length > 0) console.log(`Skipped: the tests that need ${missing.join(', ')} (not installed).`)
   if (!isAll)
     console.log(
-      'Only with `npm test -- --all`: complete sweeps, real Kafka, Firefox and WebKit,' +
+      'Only with `npm test -- --all`: all browser tests, complete sweeps, real Kafka, Firefox and WebKit,' +
         " React's development checks, installs from a fresh clone and a git URL.",
     )
   console.log(`${total.passed} passed, ${total.failed} failed`)
