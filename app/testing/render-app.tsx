@@ -9,6 +9,7 @@ import { PAGES } from '../page-table.tsx'
 import { pasteStore } from '../shell/paste/paste-store.ts'
 import { beginVisits, editedDocuments, wholeAddress } from '../shell/router.ts'
 import { forgetKeys } from '../ui/keep-keys.ts'
+import { ContextMenu, MenuContent } from '../ui/menu.tsx'
 import { messageStore } from '../ui/messages.ts'
 import { viewStore } from '../ui/view-store.ts'
 
@@ -29,7 +30,7 @@ export async function renderApp(url: string, viewport: Viewport = { width: 1440,
   document.head.innerHTML = `<base href="${wholeAddress('./')}">`
   history.pushState(null, '', wholeAddress(url))
   const { route } = beginVisits()
-  await Promise.all([PAGES[route.page].preload?.(), loadWords()])
+  await Promise.all([PAGES[route.page].preload?.(), loadWords(), MenuContent.preload(), ContextMenu.preload()])
   await act(() => Promise.resolve(render(<App />)))
   return userEvent.setup()
 }
