@@ -2,7 +2,7 @@
 import * as Dropdown from '@radix-ui/react-dropdown-menu'
 import { useRef, useState, type ReactNode } from 'react'
 import { Icon } from './icons.tsx'
-import { menuButtonProps, type MenuWords } from './menu.tsx'
+import { menuButtonProps, type MenuWords } from './menu-button.tsx'
 import { useOverlay } from './overlay.ts'
 import { NARROW, useMedia } from './use-media.ts'
 import './menu-content.css'
