@@ -1,6 +1,7 @@
 /** The request and the response of an API in the frame pane, and what only this page does with them. */
 import { useCallback, useMemo } from 'react'
 import { SIDES, type Side } from '../../../codec/index.ts'
+import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS } from '../../document/source.ts'
 import { isWhole, openExchange } from '../../shell/open-exchange.ts'
@@ -34,9 +35,10 @@ async function sendExchange(exchange: Exchange): Promise<void> {
   if (!response || exchange.version() !== version) return
   exchange.response.replace({ bytes: response.bytes, spec: response.spec })
   exchange.view.loadTree([exchange.request, exchange.response])
-  // The request may be hidden next, and would take the focus with it.
+  // Outside Both the request is hidden next, and must keep neither the focus nor the selection.
   const tab = document.querySelector<HTMLElement>('.frame-pane:not([data-both]) [role="tab"]:nth-child(2)')
   if (document.activeElement?.closest('.pane[data-side="request"]')) tab?.focus()
+  if (tab) selectionStore.getState().clear()
   exchange.store.setState({ shownSide: 'response', notice: null })
   await exchange.response.openSmall()
 }
