@@ -1,8 +1,8 @@
 /** Brings rows of a list into view by scrolling that list. In a low window the page may have to scroll too. */
 import { LOW } from './use-media.ts'
 
-/** Pixels that stay free around rows when the page scrolls to them. */
-const PAGE_MARGIN = 40
+/** Pixels that stay free around rows when the page scrolls to them. The inspector covers the foot of the window. */
+const PAGE_MARGIN = 80
 
 /**
  * Scrolls `scroller` so that its content from `top` to `bottom` is in view; what is higher than the view is shown from its

@@ -69,7 +69,7 @@ export function judge(state: JudgedState, { diagnosis, repaired, isGuess }: Evid
   const problems = listProblems(state).filter(({ severity }) => severity !== 'info')
   const [worst] = problems
   if (worst?.code === 'crc-mismatch' && problems.every(({ code }) => code === worst.code))
-    return judgeChecksums(state, problems, diagnosis)
+    return judgeChecksums(state, problems)
   const verdict = (diagnosis && judgeDiagnosis(state, diagnosis, worst)) ?? (worst && judgeProblem(state, worst))
   if (verdict?.fault && worst && repaired) {
     const fix = 'Fix lengths and checksums. The other bytes stay as you typed them.'
@@ -80,17 +80,16 @@ export function judge(state: JudgedState, { diagnosis, repaired, isGuess }: Evid
 }
 
 /** A wrong checksum needs no diagnosis: the decoder has computed the right one. */
-function judgeChecksums(state: JudgedState, problems: readonly Problem[], diagnosis: ToldDiagnosis | null): Verdict {
+function judgeChecksums(state: JudgedState, problems: readonly Problem[]): Verdict {
   const [first] = problems as [Problem]
   const toBytes = (sum: string | number): Uint8Array => Uint8Array.from([24, 16, 8, 0], (by) => Number(sum) >>> by)
-  const cause = diagnosis?.rootCause?.problem ? diagnosis.finding?.text : undefined
   return {
     level: isBroken(first.severity) ? 'error' : 'warning',
     title: problems.length === 1 ? 'The CRC does not match.' : `${problems.length} CRCs do not match.`,
     note: state.spec.side === 'request' ? 'A broker returns CORRUPT_MESSAGE.' : undefined,
     fault: {
       path: first.path,
-      cause: cause ?? formatProblem(first),
+      cause: formatProblem(first),
       fix: `Correct the CRC: write ${first.expected}. No length changes.`,
       change: { before: toBytes(first.actual), after: toBytes(first.expected) },
     },
