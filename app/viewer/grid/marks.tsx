@@ -9,7 +9,7 @@ import { CoveredMark } from './covered-mark.tsx'
 import type { GridEditor } from './grid-editor.ts'
 import { elementName } from './labels.ts'
 import { fieldStart } from './leaves.ts'
-import { place, placeInText } from './outline.ts'
+import { outlineOf, place, placeInText } from './outline.ts'
 import { OverLabel } from './over-label.tsx'
 import { runsOfRows } from './runs.ts'
 import type { GridSize } from './use-grid-size.ts'
@@ -68,12 +68,27 @@ function HoverMark(area: MarkArea) {
   return node === null ? null : <NodeBoxes {...area} range={node.range} name={node.name} kind="hovered" />
 }
 
+/** A box in each of many rows would look like stripes, so they get one outline. */
+const MAX_BOXED_ROWS = 3
+
 /** The box of the selected node. */
 function SelectionMark(area: MarkArea) {
   const { id } = useShownBytes().document
   const path = useSelection(({ selected }) => (selected?.document === id ? selected.path : undefined))
   const node = useNode(area.layout, path)
-  return node && <NodeBoxes {...area} range={node.range} name="" kind="selected" />
+  if (node === null) return null
+  const { range } = node
+  const isJoined = Math.ceil(range.end / area.columns) - Math.floor(range.start / area.columns) > MAX_BOXED_ROWS
+  return (
+    <>
+      {isJoined && (
+        <svg className="mark-outline selected">
+          <path d={outlineOf(range, area).path} />
+        </svg>
+      )}
+      <NodeBoxes {...area} range={range} name="" kind={isJoined ? 'selected is-joined' : 'selected'} />
+    </>
+  )
 }
 
 interface NodeBoxesProps extends MarkArea {
