@@ -17,7 +17,7 @@ test('figures are edited in place and reset, and the lesson has its programs', a
   await page.goto('learn/#produce')
   const frame = page.getByRole('region', { name: 'Producer to broker: Produce' })
   const size = frame.getByTitle('Save these bytes')
-  await frame.getByRole('link', { name: /^value 70 69/ }).press('Enter')
+  await frame.getByText('"ping"', { exact: true }).click()
   const value = frame.getByRole('textbox', { name: 'value' })
   await value.clear()
   await expect(size).toHaveText('114 bytes')
@@ -26,8 +26,9 @@ test('figures are edited in place and reset, and the lesson has its programs', a
   await expect(page.locator('#produce').getByText('Open in editor')).toHaveAttribute('href', /7b2261223a317d/)
   // Compression removes fields that the text is about.
   await frame
-    .getByRole('link', { name: /^attributes/ })
+    .getByRole('gridcell', { name: /^attributes/ })
     .first()
+    .locator('.field-box')
     .click()
   await frame.getByRole('combobox').first().selectOption({ index: 1 })
   await expect(frame).toContainText('1f 8b')

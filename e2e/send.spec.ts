@@ -9,6 +9,10 @@ import { expectValue, hex, openApi, row, type } from './support/workbench.ts'
 
 const status = (page: Page) => page.getByRole('region', { name: 'Broker' }).getByRole('status')
 const sendButton = (page: Page) => page.getByRole('button', { name: 'Send', exact: true })
+async function chooseAction(page: Page, ...items: (string | RegExp)[]): Promise<void> {
+  await page.getByRole('button', { name: 'More actions' }).click()
+  for (const name of items) await page.getByRole('menuitem', { name }).click()
+}
 const origin = (page: Page) => page.locator('.response-origin')
 const go = (page: Page, path: string) => page.goto(new URL(path, page.url()).href)
 
@@ -27,7 +31,7 @@ const test = base.extend<{ broker: ScriptedBroker; flags: string[] }>({
 
 test('the static site shows the command', async ({ page }) => {
   await openApi(page, 'Metadata')
-  await sendButton(page).click()
+  await chooseAction(page, /^Send/)
   await expect(page.getByRole('dialog')).toContainText('wirescope serve --broker localhost:9092 --open')
 })
 
@@ -35,7 +39,7 @@ test('edits, sends, follows the leader and saves the conversation', async ({ pag
   expect(page.url()).not.toContain('secret')
   const lookups = broker.lookups.length
   await go(page, '/api/Fetch/?v=13&values=example')
-  await expect(page.getByRole('radio', { name: /not supported by this broker/ }).first()).toHaveText('13')
+  await expect(page.getByText(/^This broker: v/)).toBeVisible()
   await row(page, 'request', 'body.Topics[0].TopicId').click()
   await row(page, 'request', 'body.Topics[0].TopicId').getByRole('combobox').waitFor()
   await row(page, 'request', 'body.Topics[0].TopicId').getByRole('textbox').press('Alt+ArrowDown')
@@ -50,6 +54,7 @@ test('edits, sends, follows the leader and saves the conversation', async ({ pag
   await page.keyboard.press('Backspace')
   await page.keyboard.press('Control+Enter')
   await expect(status(page)).toContainText('The leader of invoices-0 is node 7')
+  await page.getByRole('tab', { name: /^Request/ }).click()
   expect(broker.received.map((bytes) => bytes.toString('hex'))).toEqual([await hex(page, 'request')])
   expect(await graveFindings(page)).toEqual([])
 
@@ -72,15 +77,8 @@ test('edits, sends, follows the leader and saves the conversation', async ({ pag
 
   await page.setViewportSize({ width: 1280, height: 720 })
   await page.getByText('NOT_LEADER_OR_FOLLOWER').first().click()
-  await page
-    .getByRole('group', { name: 'Side' })
-    .getByRole('button', { name: /^Response/ })
-    .click()
-  await page.keyboard.press('Control+Enter')
-  await expect(page.getByText('Not sent: show the request first').first()).toBeVisible()
-
-  await page.getByRole('button', { name: /^Compare/ }).click()
-  await page.getByRole('menuitem', { name: 'With the example' }).click()
+  await page.getByRole('tab', { name: /^Response/ }).click()
+  await chooseAction(page, 'Compare with', /example/)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Compare')
   await expect(page.getByRole('main')).toContainText('NOT_LEADER_OR_FOLLOWER')
 })
@@ -93,17 +91,18 @@ test('sends a pasted request on a phone, cancels, and is refused a write and a m
   const request = requestOf('DescribeGroups', 5, { groups: ['billing'] })
   await go(page, `/#hex=${request.toString('hex')}`)
   broker.respond = () => undefined
-  await sendButton(page).dblclick()
+  await chooseAction(page, /^Send/)
+  await page.keyboard.press('Control+Enter')
   await expect.poll(() => broker.received).toEqual([request])
   await page.getByRole('button', { name: 'Cancel' }).click()
   await expect(status(page)).toContainText('Cancelled')
   broker.respond = () => ({})
-  await sendButton(page).click()
+  await chooseAction(page, /^Send/)
   await expect(origin(page)).toContainText('Real')
   await expect(origin(page)).toBeVisible()
 
   await go(page, '/api/DeleteTopics/')
-  await sendButton(page).click()
+  await chooseAction(page, /^Send/)
   await expect(status(page)).toContainText('needs --allow-writes')
   await expect(status(page).getByText('--allow-writes', { exact: true })).toHaveCSS('white-space', 'nowrap')
   await expect(origin(page)).toHaveText('Not sent')
@@ -112,7 +111,7 @@ test('sends a pasted request on a phone, cancels, and is refused a write and a m
   await go(page, '/#hex=00')
   await page.locator('textarea').fill((await runWith(['decode', '-f', 'hex'], login)).out)
   await expect(status(page)).toContainText('SaslAuthenticate')
-  await sendButton(page).click()
+  await chooseAction(page, /^Send/)
   await expect(status(page)).toContainText('leaves out or masks bytes')
   expect(broker.received).toEqual([request, request])
 })

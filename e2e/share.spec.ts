@@ -3,6 +3,7 @@ import { createServer } from 'node:http'
 import { expect, test, type Page } from '@playwright/test'
 import { runWith } from '../cli/fake-io.ts'
 import { encodeFrame, encodeRecords, hexEncode, utf8Encode } from '../codec/index.ts'
+import { findings } from './support/axe.ts'
 import { grid, hex, openApi, row, type } from './support/workbench.ts'
 import { freePort } from './support/free-port.ts'
 import { paste } from './support/paste.ts'
@@ -10,10 +11,11 @@ import { paste } from './support/paste.ts'
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Share' })
 
 async function share(page: Page, ...ways: readonly string[]): Promise<void> {
-  await page
-    .getByRole('button', { name: /^Share/ })
-    .first()
-    .click()
+  if (page.url().includes('/api/')) await page.getByRole('button', { name: 'Share', exact: true }).click()
+  else {
+    await page.getByRole('button', { name: 'More actions' }).click()
+    await page.getByRole('menuitem', { name: 'Share…' }).click()
+  }
   for (const way of ways) await dialog(page).getByRole('button', { name: way, exact: true }).click()
 }
 
@@ -188,7 +190,6 @@ test('a field in compressed records of a pasted record set is embedded, and so a
 }) => {
   const records = [{ key: null, value: utf8Encode('inner word') }]
   await paste(page, hexEncode(await encodeRecords([{ attributes: 4, records }])))
-  await page.locator('[data-path$=compressedRecords]').last().click()
   await page.locator('[data-path$="records[0].value"]').first().click()
   await share(page, 'Embed')
   expect(await embedded(page)).toContain('"inner word"')
@@ -264,4 +265,23 @@ test('bytes that are too large for a link are offered as a file, and an embed sa
   await page.getByRole('button', { name: 'Open in editor' }).first().click()
   await expect(page.getByRole('heading', { name: 'Metadata', level: 1 })).toBeVisible()
   await check()
+})
+
+test('Present edits a frame of 10,000 partitions, and survives a reload', async ({ page }) => {
+  const partitions = Array.from({ length: 10_000 }, (_, partitionIndex) => ({ partitionIndex }))
+  const body = { groupId: 'g', topics: [{ name: 't', partitions }] }
+  await paste(page, hexEncode(encodeFrame({ side: 'request', apiKey: 47, version: 0, body })))
+  await share(page, 'Present')
+  await page.reload()
+  const fields = page.getByRole('dialog').getByRole('grid')
+  await expect(fields).toBeFocused()
+  await page.keyboard.press('End')
+  const last = fields.locator('[data-path$="[9999].PartitionIndex"]')
+  await expect(last).toBeInViewport()
+  expect(await fields.getByRole('gridcell').count()).toBeLessThan(1000)
+  await page.keyboard.press('Enter')
+  await page.keyboard.type('255')
+  await page.keyboard.press('Enter')
+  await expect(last).toContainText('00 00 00 ff')
+  expect(await findings(page)).toEqual([])
 })

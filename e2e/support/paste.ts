@@ -7,7 +7,7 @@ export const box = (page: Page): Locator => page.getByRole('textbox', { name: 'B
 export async function paste(page: Page, text: string): Promise<void> {
   await page.goto('')
   await box(page).fill(text)
-  await page.getByRole('button', { name: 'Decode', exact: true }).click()
+  await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
   await expect(page.getByRole('heading', { level: 1, name: 'Pasted bytes' })).toBeVisible()
 }
 

@@ -9,7 +9,7 @@ import { embedHref, siteHrefOfEmbed, type Shared } from './shared-frame.ts'
 /** A picture of this width has at least as many rows as an embed of 640 pixels, the width that most texts leave. */
 const WIDTH = 700
 /** The rows of an embed are higher than those of a picture. */
-const ROWS = 1.15
+const ROWS = 1.25
 /** Room for the lines below the fields, and for the explanation of a single field. */
 const FOOT = 80
 const EXPLANATION = 255

@@ -1,7 +1,6 @@
 /** The Fields view: names over bytes with values below, editable. The editor, figures, embeds and Present all show it. */
 import {
   useEffect,
-  useEffectEvent,
   useId,
   useImperativeHandle,
   useLayoutEffect,
@@ -11,7 +10,7 @@ import {
   type ReactElement,
   type Ref,
 } from 'react'
-import { Virtualizer, type VirtualizerHandle } from 'virtua'
+import { Virtualizer } from 'virtua'
 import type { Layout, Range } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
@@ -25,6 +24,8 @@ import './fields.css'
 
 /** With more cells, a view that scrolls renders only the lines in sight. */
 const MAX_PLAIN_CELLS = 200
+/** After a jump, lines move for a few frames while their estimated heights are replaced by measured ones. */
+const SETTLE_FRAMES = 6
 
 export interface FieldSelection {
   readonly selected: string | undefined
@@ -64,7 +65,6 @@ export function FieldsView({
   showsSecrets = false,
 }: FieldsViewProps) {
   const element = useRef<HTMLDivElement>(null)
-  const scroller = useRef<VirtualizerHandle>(null)
   const activeId = useId()
   const [editing, setEditing] = useState<string>()
   if (editing !== undefined && editing !== selected) setEditing(undefined)
@@ -78,19 +78,19 @@ export function FieldsView({
   }, [commands, lines, selected, isReadOnly, secretsOf, onSelect])
   useImperativeHandle(ref, () => commands, [commands])
 
-  const reveal = useEffectEvent(() => {
-    const view = element.current
-    const field = view?.querySelector('.field.is-active')
-    if (!view || !field || !position || !(scrolls || view.contains(window.document.activeElement))) return
-    const distance = Math.abs(field.getBoundingClientRect().top - view.getBoundingClientRect().top)
-    // Far lines have only estimated offsets, and none before the first measurement.
-    if (scroller.current && (distance > 2 * view.clientHeight || scroller.current.viewportSize === 0))
-      scroller.current.scrollToIndex(position.line, { align: 'center' })
-    else (field.querySelector('.field-editor') ?? field).scrollIntoView({ block: 'nearest' })
-  })
   useEffect(() => {
-    reveal()
-  }, [selected, editing])
+    const view = element.current
+    if (!view || !(scrolls || view.contains(window.document.activeElement))) return
+    let request = 0
+    const reveal = (frames: number): void => {
+      const field = view.querySelector('.field.is-active')
+      field?.querySelector('.field-editor')?.scrollIntoView({ block: 'nearest' })
+      field?.scrollIntoView({ block: 'nearest' })
+      if (frames > 0) request = requestAnimationFrame(() => reveal(frames - 1))
+    }
+    reveal(isVirtual ? SETTLE_FRAMES : 0)
+    return () => cancelAnimationFrame(request)
+  }, [selected, editing, scrolls, isVirtual])
 
   const layout = position && lines[position.line]!.layout
   const row = layout && selected !== undefined ? layout.row(selected) : -1
@@ -123,12 +123,12 @@ export function FieldsView({
           aria-readonly={isReadOnly || undefined}
           aria-activedescendant={position && activeId}
           onKeyDown={commands.onKeyDown}
-          onBlur={({ relatedTarget, currentTarget }) => {
-            if (relatedTarget && !currentTarget.contains(relatedTarget)) setEditing(undefined)
+          onBlur={({ relatedTarget }) => {
+            if (relatedTarget && !relatedTarget.closest('.field-editor')) setEditing(undefined)
           }}
         >
           {isVirtual ? (
-            <Virtualizer ref={scroller} data={lines} bufferSize={100} keepMounted={position ? [position.line] : []}>
+            <Virtualizer data={lines} bufferSize={100} keepMounted={position ? [position.line] : []}>
               {renderLine}
             </Virtualizer>
           ) : (
