@@ -69,8 +69,7 @@ const MAX_MEASURED = 400
 /** The widths of the columns for names and types, in characters. */
 export function measureColumns(flat: FlatTree, lines: readonly number[]): { name: number; type: number } {
   let [name, type] = [0, 0]
-  for (const entry of lines.slice(0, MAX_MEASURED)) {
-    if (flat.table(entry)) continue
+  for (const entry of lines.filter((line) => !flat.table(line)).slice(0, MAX_MEASURED)) {
     name = Math.max(name, (flat.level(entry) - 1) * INDENT + rowName(flat, entry).length)
     if (!hasWideType(flat, entry)) type = Math.max(type, rowType(flat, entry).length)
   }

@@ -6,6 +6,8 @@ import { TableHead } from './table-line.tsx'
 import type { TreeMarks } from './tree-item.ts'
 import { RowGuides, StepBadge } from './tree-row.tsx'
 
+const SETTLE_MS = 80
+
 interface TreeHeadProps {
   readonly flat: FlatTree
   readonly marks: TreeMarks
@@ -21,7 +23,9 @@ export function TreeHead({ flat, marks, selected, tree }: TreeHeadProps): ReactE
   const body = flat.isCompact && marks.stepOf ? flat.layout.row('body') : -1
   return (
     <>
-      <p className="tree-path">{formatPath(flat, selected)}</p>
+      <p className="tree-path">
+        <bdi>{formatPath(flat, selected)}</bdi>
+      </p>
       <div className="tree-head" aria-hidden="true">
         <span className="row-offset">Offset</span>
         {!flat.isCompact && <span className="row-size">Size</span>}
@@ -59,7 +63,7 @@ function useTopTableLine(tree: RefObject<HTMLElement | null>): number {
   const [top, setTop] = useState(-1)
   useEffect(() => {
     const element = tree.current!
-    const onScroll = (): void => {
+    const findTop = (): void => {
       const edge = element.getBoundingClientRect().top
       const line = [...element.querySelectorAll<HTMLElement>('.is-table')].find((one) => {
         const box = one.getBoundingClientRect()
@@ -67,8 +71,18 @@ function useTopTableLine(tree: RefObject<HTMLElement | null>): number {
       })
       setTop(Number(line?.dataset['entry'] ?? -1))
     }
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const onScroll = (): void => {
+      findTop()
+      // After a jump, a long tree renders its lines only now.
+      clearTimeout(timer)
+      timer = setTimeout(findTop, SETTLE_MS)
+    }
     element.addEventListener('scroll', onScroll, { passive: true })
-    return () => element.removeEventListener('scroll', onScroll)
+    return () => {
+      clearTimeout(timer)
+      element.removeEventListener('scroll', onScroll)
+    }
   }, [tree])
   return top
 }
