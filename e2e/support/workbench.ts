@@ -8,7 +8,7 @@ export async function openApi(page: Page, name: string, query = ''): Promise<voi
   await page.goto(`api/${name}/${query}`)
   await expect(page.getByRole('heading', { level: 1, name })).toBeVisible()
   await expect(page.getByRole('grid').first()).toBeVisible()
-  await page.locator('.object-tree[data-measured=true]').first().waitFor({ state: 'attached' })
+  await page.locator('.object-tree[data-hydrated=true]').first().waitFor({ state: 'attached' })
   await page.evaluate(() => document.fonts.ready)
 }
 
@@ -31,17 +31,51 @@ export const row = (page: Page, side: Side, path: string): Locator => tree(page,
 
 /** Selects a row and gives its editor another text, as somebody does who clicks and types. */
 export async function type(page: Page, side: Side, path: string, text: string): Promise<void> {
-  await row(page, side, path).click()
+  // A table's cell has no name.
+  await row(page, side, path)
+    .locator('.row-name')
+    .or(row(page, side, path).and(page.locator('.table-cell')))
+    .click()
   const input = row(page, side, path).getByRole('textbox')
   await input.click()
   await input.fill('')
   await input.pressSequentially(text)
 }
 
+/** Makes a side the one that commands act on: by its tab, or in Both by the focus. */
+export async function showSide(page: Page, side: Side): Promise<void> {
+  const name = side === 'request' ? 'Request' : 'Response'
+  if (await page.getByRole('tab', { name: 'Both', selected: true }).isVisible()) await grid(page, side).focus()
+  else await page.getByRole('tab', { name }).click()
+}
+
+export const valuesMenu = (page: Page): Locator => page.getByRole('button', { name: /^Values/ })
+
+/** Opens a menu, and picks an item of each level by its label. */
+export async function choose(page: Page, button: Locator, ...labels: string[]): Promise<void> {
+  await button.click()
+  await pick(page, ...labels)
+}
+
+/** Picks an item of each level of the open menu. */
+export async function pick(page: Page, ...labels: string[]): Promise<void> {
+  for (const label of labels) await page.getByRole('menu').last().getByText(label, { exact: true }).click()
+}
+
+/** Picks from the pane's "…" menu. */
+export const more = (page: Page, ...labels: string[]): Promise<void> =>
+  choose(page, page.getByRole('button', { name: 'More actions' }), ...labels)
+
+/** Picks from the menu of a row or a cell. */
+export async function rowMenu(page: Page, side: Side, path: string, ...labels: string[]): Promise<void> {
+  await row(page, side, path).dispatchEvent('contextmenu')
+  await pick(page, ...labels)
+}
+
 /** Fills a side with the example. */
 export async function fill(page: Page, side: Side): Promise<void> {
-  await page.getByRole('button', { name: `Fill the ${side} with` }).click()
-  await page.getByRole('menuitem', { name: /^Example/ }).click()
+  await showSide(page, side)
+  await choose(page, valuesMenu(page), 'Fill only this side', 'Example')
 }
 
 /** Waits until a row has a value, also while its editor is in the place of the text. */
