@@ -1,5 +1,5 @@
-/** Brings rows of a list into view by scrolling that list. In a low window the page may have to scroll too. */
-import { LOW } from './use-media.ts'
+/** Brings rows of a list into view by scrolling that list. In a low window and on a phone the page may have to scroll too. */
+import { LOW, NARROW } from './use-media.ts'
 
 /** Pixels that stay free around rows when the page scrolls to them. The inspector covers the foot of the window. */
 const PAGE_MARGIN = 80
@@ -11,7 +11,8 @@ const PAGE_MARGIN = 80
 export function showRows(scroller: HTMLElement, top: number, bottom: number, centre = false): void {
   scroller.scrollTop = findScrollTop(scroller.scrollTop, scroller.clientHeight, top, bottom, centre)
   // The page follows only the keyboard and links. A click must not move it.
-  if (!matchMedia(LOW).matches || !(centre || scroller.matches(':focus-visible, :has(:focus-visible)'))) return
+  if (!matchMedia(`${LOW}, ${NARROW}`).matches || !(centre || scroller.matches(':focus-visible, :has(:focus-visible)')))
+    return
   const offset = scrollY + scroller.getBoundingClientRect().top - scroller.scrollTop
   scrollTo(
     scrollX,
