@@ -33,7 +33,7 @@ interface ExchangeViewProps {
   readonly onBack: () => void
 }
 
-/** An exchange opens at the field that was asked for, at its error, or at the body that says more. */
+/** An exchange opens at the field that was asked for, at its error, or on the side that says more. */
 function findStart({ request, response, row }: ReadExchange, field: OpenConversation['field']) {
   const isResponse = field?.isResponse ?? (row.errors.length > 0 || request?.spec.apiKey !== API.Produce)
   const frame = isResponse ? (response ?? request) : (request ?? response)
@@ -43,7 +43,7 @@ function findStart({ request, response, row }: ReadExchange, field: OpenConversa
   const error = row.errors.length === 0 ? -1 : findField(layout, /errorcode$/i, (code) => code !== 0)
   // The rows of records are made later.
   const isThere = field?.path !== undefined && layout.row(field.path.replace(/\.records\[.*/, '')) >= 0
-  const path = isThere ? field.path : error >= 0 ? layout.path(error) : layout.row('body') >= 0 ? 'body' : undefined
+  const path = isThere ? field.path : error >= 0 ? layout.path(error) : undefined
   return { side: frame === request ? 'request' : 'response', document, path, record: field?.record } as const
 }
 
