@@ -64,6 +64,8 @@ export class Layout {
   readonly #places: Places
   #childrenOf = -1
   #children: number[] = []
+  /** Every view asks for the selected path after each edit, and a search reads all siblings before the row. */
+  #lastFound: { readonly path: string; readonly length: number; readonly row: number } | undefined
 
   constructor(
     readonly tape: Tape,
@@ -159,7 +161,11 @@ export class Layout {
   }
   /** The row of a path, or -1. */
   row(path: string): number {
-    return rowOf(this.tape, path)
+    if (path === '') return rowOf(this.tape, path)
+    const { length } = this.tape
+    if (this.#lastFound?.path !== path || this.#lastFound.length !== length)
+      this.#lastFound = { path, length, row: rowOf(this.tape, path) }
+    return this.#lastFound.row
   }
 
   /** The deepest row over the byte at `offset`, or -1 outside the bytes. */
