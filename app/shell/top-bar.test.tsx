@@ -1,4 +1,4 @@
-import { act, screen, waitFor, within } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { renderApp } from '../testing/render-app.tsx'
 import { MenuContent } from '../ui/menu.tsx'
@@ -7,7 +7,7 @@ const button = (name: string | RegExp): HTMLElement => screen.getByRole('button'
 const queryRail = (): Element | null => document.querySelector('nav.rail')
 
 /** The first dialog suspends, which needs an awaited `act`. */
-const openDialog = (name: string): Promise<void> => act(() => Promise.resolve(button(name).click()))
+const openDialog = (name: string): Promise<boolean> => act(() => Promise.resolve(fireEvent.click(button(name))))
 
 beforeAll(() => MenuContent.preload())
 
