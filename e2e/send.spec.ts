@@ -11,7 +11,7 @@ const status = (page: Page) => page.getByRole('region', { name: 'Broker' }).getB
 const sendButton = (page: Page) => page.getByRole('button', { name: 'Send', exact: true })
 async function chooseAction(page: Page, ...items: (string | RegExp)[]): Promise<void> {
   await page.getByRole('button', { name: 'More actions' }).click()
-  for (const name of items) await page.getByRole('menuitem', { name }).click()
+  for (const name of items) await page.getByRole('menuitem', { name }).press('Enter')
 }
 const origin = (page: Page) => page.locator('.response-origin')
 const go = (page: Page, path: string) => page.goto(new URL(path, page.url()).href)
@@ -99,12 +99,13 @@ test('sends a pasted request on a phone, cancels, and is refused a write and a m
   broker.respond = () => ({})
   await chooseAction(page, /^Send/)
   await expect(origin(page)).toContainText('Real')
-  await expect(origin(page)).toBeVisible()
+  await expect(status(page)).toBeVisible()
 
   await go(page, '/api/DeleteTopics/')
   await chooseAction(page, /^Send/)
   await expect(status(page)).toContainText('needs --allow-writes')
   await expect(status(page).getByText('--allow-writes', { exact: true })).toHaveCSS('white-space', 'nowrap')
+  await page.getByRole('tab', { name: /^Response/ }).click()
   await expect(origin(page)).toHaveText('Not sent')
 
   const login = requestOf('SaslAuthenticate', 1, { authBytes: new TextEncoder().encode('\0user\0password') })

@@ -19,6 +19,7 @@ export function FirstRequest() {
   const [selected, onSelect] = useState<string>()
   return (
     <figure className="first">
+      <h2 className="visually-hidden">A first request</h2>
       <Excerpt {...{ document, layout, parts, selected, onSelect }} label={`${API} request fields`} />
       <Legend />
       <figcaption>
