@@ -34,6 +34,10 @@ describe('the labels of a grid', () => {
     expect([placed.get(3)!.text, placed.get(4)!.text]).toEqual(['', '[12]'])
   })
 
+  test('name a region that starts in the last column', () => {
+    expect(placeLabels([{ offset: 15, text: 'body', isElement: false }], 16).get(15)?.text).toBe('body')
+  })
+
   test.each([8, 16] as const)('never overlap or leave a row of %i bytes, in any example', (columns) => {
     for (const { name } of listApis())
       for (const side of SIDES) {
@@ -41,7 +45,11 @@ describe('the labels of a grid', () => {
           .filter(([, { text }]) => text !== '')
           .map(([offset, { text, isLeft }]) => {
             const from = isLeft ? offset - measureLabel(text) : offset
-            return { from, to: isLeft ? offset : offset + measureLabel(text), row: Math.floor(offset / columns) }
+            return {
+              from,
+              to: isLeft ? offset : offset + measureLabel(text) - (text.endsWith(']') ? 0 : 0.25),
+              row: Math.floor(offset / columns),
+            }
           })
           .sort((a, b) => a.from - b.from)
         spans.forEach(({ from, to, row }, i) => {

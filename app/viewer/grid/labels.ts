@@ -65,6 +65,9 @@ export function findLabels(layout: Layout, start: number, end: number): Label[] 
 const EMS_PER_CELL = 2.06
 const PADDING_EMS = 0.38
 
+/** In cells. */
+const REGION_SLACK = 0.25
+
 function measureLetter(letter: string): number {
   if ('ijlI'.includes(letter)) return 0.28
   if ('frt[]'.includes(letter)) return 0.37
@@ -85,7 +88,9 @@ export function placeLabels(labels: readonly Label[], columns: Columns): Map<num
     const rowStart = offset - (offset % columns)
     const texts = isElement ? [text, text.slice(text.lastIndexOf('['))] : [text]
     const choices = texts.flatMap((choice) => {
-      const width = measureLabel(choice)
+      const full = measureLabel(choice)
+      // A region's label has no padding, so `body` fits above the last byte.
+      const width = isElement ? full : Math.max(full - REGION_SLACK, Math.min(full, rowStart + columns - offset))
       const right = { text: choice, isLeft: false, from: offset, to: offset + width }
       return isElement ? [right, { text: choice, isLeft: true, from: offset - width, to: offset }] : [right]
     })
