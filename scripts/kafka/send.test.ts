@@ -255,7 +255,7 @@ it.each(['plain', 'secure'])(
     const sendByKey = async () => {
       await page.keyboard.press('Control+Enter')
       await expect.poll(status).toMatch(/responded|closed|Not sent/)
-      expect(await status()).toMatch(/responded in \S+ m?s.$/)
+      expect(await status()).toMatch(/responded in \S+ m?s(: 1 created)?.$/)
       await page.getByText(/^Real · /).waitFor()
     }
     const chooseTopic = async (path: string) => {
