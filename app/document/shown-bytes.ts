@@ -1,7 +1,7 @@
 /** Which bytes the components around draw: those of a document, or the content of one of its compressed rows. */
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
-import type { Layout, Range } from '../../codec/index.ts'
+import type { Layout, Range, ResolvedField } from '../../codec/index.ts'
 import type { ByteDocument, DocumentState } from './byte-document.ts'
 
 export interface ShownBytes {
@@ -20,8 +20,8 @@ export interface ShownBytes {
   /** In a comparison: the path that corresponds to the selection on the other side, and the bytes that do not differ. */
   readonly counterpart?: string | undefined
   readonly isSame?: ((layout: Layout, offset: number) => boolean) | undefined
-  /** What the last version step did to a row, if anything. */
-  readonly stepOf?: (layout: Layout, row: number) => RowStep | undefined
+  /** What the last version step did to a row, or to a tagged field that its struct lacks. */
+  readonly stepOf?: (layout: Layout, row: number, absent?: ResolvedField) => RowStep | undefined
 }
 
 /** The cause of a malformed frame, and its fix. */

@@ -33,8 +33,6 @@ export interface MenuItem {
 export interface MenuGroup {
   /** Above the items. */
   readonly title?: string
-  /** Whether the items are short, and several fit in one line. */
-  readonly isDense?: boolean
   readonly items: readonly MenuItem[]
 }
 
@@ -155,8 +153,8 @@ interface GroupsProps {
 function Groups({ groups, select }: GroupsProps) {
   return groups
     .filter(({ items }) => items.length > 0)
-    .map(({ title, isDense, items }, i) => (
-      <Dropdown.Group key={title ?? i} className={isDense ? 'menu-group is-dense' : 'menu-group'}>
+    .map(({ title, items }, i) => (
+      <Dropdown.Group key={title ?? i} className="menu-group">
         {title !== undefined && <Dropdown.Label className="menu-title">{title}</Dropdown.Label>}
         {items.map((item) =>
           item.groups ? (

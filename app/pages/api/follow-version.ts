@@ -63,21 +63,27 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
     return added.get(words)!
   }
   const encoded = { kind: 'encoded', words: `encoded differently in v${String(to)}` } as const
-  return (layout, row) => {
+  return (layout, row, absent) => {
     const { role, field, struct } = layout.shape(row)
     const place = schemaPlace(layout, row)
     const isMessage = struct !== undefined && 'schema' in struct && struct.schema === schema
     if (!isMessage && place.schema !== schema) return undefined
     const path = isMessage ? '' : place.names.join('.')
+    if (absent) {
+      const isNew = changes.get(path === '' ? absent.name : `${path}.${absent.name}`)?.some(isAddition)
+      return isNew ? markAdded(absent.schema.versions?.lo ?? to) : undefined
+    }
     // The row whose fields are below it: the message, an element or a struct.
     const gone = isMessage || role === 'element' || field?.type.kind === 'struct' ? dropped.get(path) : undefined
     if (gone) return { kind: 'dropped', words: `without ${gone.join(', ')}` }
     if (role !== 'field' || field === undefined) return undefined
     const own = changes.get(path)
-    if (own?.some(({ kind }) => kind === 'field-added')) return markAdded(field.schema.versions?.lo ?? to)
+    if (own?.some(isAddition)) return markAdded(field.schema.versions?.lo ?? to)
     return own || (isRewritten && MEASURED.test(field.schema.type)) ? encoded : undefined
   }
 }
+
+const isAddition = ({ kind }: Change): boolean => kind === 'field-added'
 
 const splitPath = (path: string): [parent: string, name: string] => {
   const dot = path.lastIndexOf('.')

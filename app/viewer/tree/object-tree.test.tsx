@@ -81,6 +81,14 @@ describe('the compact tree', () => {
     expect(paths('response').slice(0, before.length)).toEqual(before)
   })
 
+  test('marks an absent tagged field that a version step brought', async () => {
+    const user = await renderApp('api/Fetch/?values=example&v=17')
+    await user.keyboard('.')
+    const step = (name: string) => row('request', `${PARTITIONS}[0].${name}`).querySelector('.row-step')?.textContent
+    await waitFor(() => expect(step('HighWatermark')).toBe('new in v18'))
+    expect(step('ReplicaDirectoryId')).toBeUndefined()
+  })
+
   test('adds an unknown tagged field to a struct that has no row for its tags', async () => {
     const user = await renderApp(PRODUCE)
     fireEvent.contextMenu(row('request', 'body.TopicData[0]'))

@@ -33,7 +33,7 @@ export interface LineProps {
 
 /** What the last version step did to an entry. */
 export const stepOfEntry = (flat: FlatTree, entry: number, { stepOf }: TreeMarks): RowStep | undefined =>
-  flat.layoutOf(entry) === flat.layout && !flat.absent(entry) ? stepOf?.(flat.layout, flat.row(entry)) : undefined
+  flat.layoutOf(entry) === flat.layout ? stepOf?.(flat.layout, flat.row(entry), flat.absent(entry)) : undefined
 
 /** Whether the last edit changed the bytes of an entry that has no rows below it. */
 export function isChanged(flat: FlatTree, entry: number, { changed }: TreeMarks): boolean {
