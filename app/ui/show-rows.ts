@@ -11,8 +11,10 @@ const PAGE_MARGIN = 80
 export function showRows(scroller: HTMLElement, top: number, bottom: number, centre = false): void {
   scroller.scrollTop = findScrollTop(scroller.scrollTop, scroller.clientHeight, top, bottom, centre)
   // The page follows only the keyboard and links. A click must not move it.
-  if (!matchMedia(`${LOW}, ${NARROW}`).matches || !(centre || scroller.matches(':focus-visible, :has(:focus-visible)')))
-    return
+  if (!matchMedia(`${LOW}, ${NARROW}`).matches) return
+  // The tree also centres a byte that was selected in the grid, which has to stay in view.
+  const isLinked = centre && !document.activeElement?.closest('.byte-grid')
+  if (!isLinked && !scroller.matches(':focus-visible, :has(:focus-visible)')) return
   const offset = scrollY + scroller.getBoundingClientRect().top - scroller.scrollTop
   scrollTo(
     scrollX,
