@@ -103,8 +103,8 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
       // What was clicked does not move, unless its editor would be cut off.
       const isHere = to.from === 'tree'
       if (selected < 0 || (isHere && !element.current?.querySelector('.is-editing'))) return
-      scrollTo(selected, !isHere)
       if (to.focusTree) element.current?.focus({ preventScroll: true })
+      scrollTo(selected, !isHere)
     }),
   )
   useEffect(() => {
