@@ -109,6 +109,7 @@ export {
   RECORD_FORMATS,
   type RecordFormat,
 } from './output/record-lines.ts'
+export { formatNumber } from './bytes/numbers.ts'
 export { sameBytes } from './bytes/byte-arrays.ts'
 export { sameSpec } from './inside/frame-spec.ts'
 export { Source as TextLines } from './input/source.ts'

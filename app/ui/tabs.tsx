@@ -1,6 +1,6 @@
 /** A row of tabs: one tab stop, in which arrow keys choose. */
 import type { KeyboardEvent } from 'react'
-import { numberText } from './number-text.ts'
+import { formatNumber } from '../../codec/index.ts'
 import { Icon } from './icons.tsx'
 
 interface Tab<Id extends string> {
@@ -45,7 +45,7 @@ export function Tabs<Id extends string>({ className, label, panel, tabs, value, 
           tabIndex={id === value ? 0 : -1}
           onClick={() => onChange(id)}
         >
-          <span data-text={title}>{title}</span> {count !== undefined && <b>{numberText(count)}</b>}
+          <span data-text={title}>{title}</span> {count !== undefined && <b>{formatNumber(count)}</b>}
           {mark && <Icon name={mark} size={12} />}
         </button>
       ))}

@@ -1,4 +1,5 @@
 /** Which bytes a length, a count or a checksum covers. */
+import { formatNumber } from '../../codec/index.ts'
 import type { Layout, Range } from '../../codec/index.ts'
 
 export interface Covered extends Range {
@@ -11,7 +12,7 @@ export function coveredBy(layout: Layout, row: number): Covered | undefined {
   if (row < 0 || !layout.isLeaf(row)) return undefined
   const start = layout.end(row)
   const until = (end: number, words: (size: string) => string): Covered | undefined =>
-    end > start ? { start, end, words: words(`${(end - start).toLocaleString('en')} bytes`) } : undefined
+    end > start ? { start, end, words: words(`${formatNumber(end - start)} bytes`) } : undefined
   const parentEnd = (): number => layout.end(layout.parent(row))
   switch (layout.shape(row).role) {
     case 'checksum':
@@ -25,7 +26,7 @@ export function coveredBy(layout: Layout, row: number): Covered | undefined {
     case 'compactCount':
     case 'tagCount': {
       const count = Number(layout.value(row))
-      return count > 0 ? until(parentEnd(), (size) => `${count.toLocaleString('en')} in ${size}`) : undefined
+      return count > 0 ? until(parentEnd(), (size) => `${formatNumber(count)} in ${size}`) : undefined
     }
     default:
       return undefined

@@ -1,5 +1,6 @@
 /** The work behind pasting: an input to frames, and the diagnosis of a frame. The worker loads it, and an embed. */
 import {
+  formatNumber,
   countSkippedLines,
   diagnose,
   explanationTitle,
@@ -43,7 +44,7 @@ export async function readText(
   } = await findFrames(input, { form, schemas: await loadSchemas(sources), spans: input.length <= MAX_MARKED_TEXT })
   if (isInputProblem(answer)) return { answer, frames: [], refused: [], hasSecrets: isSecretText }
   const length = answer.chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)
-  step(`Finding the frames in ${length.toLocaleString('en')} bytes`)
+  step(`Finding the frames in ${formatNumber(length)} bytes`)
   const frames: FoundFrame[] = []
   let hasSecrets = isSecretText
   for await (const frame of found) {

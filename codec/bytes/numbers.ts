@@ -1,4 +1,4 @@
-/** Numbers in the order of the network, highest byte first. */
+/** Big-endian numbers in bytes, and numbers in text. */
 
 export const uint16At = (bytes: Uint8Array, at: number): number => (bytes[at]! << 8) | bytes[at + 1]!
 
@@ -8,3 +8,6 @@ export const int32At = (bytes: Uint8Array, at: number): number =>
 /** Exact up to 2^53. */
 export const int64At = (bytes: Uint8Array, at: number): number =>
   int32At(bytes, at) * 2 ** 32 + (int32At(bytes, at + 4) >>> 0)
+
+/** A whole number as `1,204,551`. `toLocaleString` takes tens of milliseconds when it is first used. */
+export const formatNumber = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')

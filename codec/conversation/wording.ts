@@ -1,7 +1,8 @@
 /** Counts, durations, sizes and lists as findings and summaries write them. */
+import { formatNumber } from '../bytes/numbers.ts'
 
 export const formatCount = (count: number, noun: string, nouns = `${noun}s`): string =>
-  `${count.toLocaleString('en')} ${count === 1 ? noun : nouns}`
+  `${formatNumber(count)} ${count === 1 ? noun : nouns}`
 
 /** `0.04 ms`, `47 ms`, `3.0 s`, `2.5 min`. */
 export function formatDuration(micros: number): string {

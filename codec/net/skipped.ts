@@ -1,4 +1,5 @@
 /** What an input holds besides frames: counts by reason, and their wording. */
+import { formatNumber } from '../bytes/numbers.ts'
 
 /** The singular and plural that follow a count, in the order in which they are listed. */
 const WORDING = {
@@ -43,7 +44,7 @@ export const hasUnreadableInput = (counts: Readonly<SkippedCounts>): boolean =>
 export function formatSkipped(counts: Readonly<SkippedCounts>): string | undefined {
   const parts = Object.entries(WORDING).flatMap(([reason, [one, many]]) => {
     const count = counts[reason as SkippedReason] ?? 0
-    return count === 0 ? [] : [`${count.toLocaleString('en')} ${count === 1 ? one : many}`]
+    return count === 0 ? [] : [`${formatNumber(count)} ${count === 1 ? one : many}`]
   })
   return parts.length === 0 ? undefined : `Skipped: ${parts.join('; ')}.`
 }

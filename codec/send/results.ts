@@ -1,4 +1,5 @@
 /** Counts the results of a response that has one for each topic, partition, group or other target. */
+import { formatNumber } from '../bytes/numbers.ts'
 import { apiName } from '../conversation/api-keys.ts'
 import { errorName } from '../conversation/frame-facts.ts'
 import type { Layout } from '../layout/layout.ts'
@@ -53,12 +54,12 @@ export function summarizeResults(request: Layout, response: Layout): string | un
   const results = findResults(response, body, [])
   const failed = results.filter(({ code }) => code !== 0)
   const verb = verbOf(request)
-  const succeeded = `${(results.length - failed.length).toLocaleString('en')} ${verb}`
+  const succeeded = `${formatNumber(results.length - failed.length)} ${verb}`
   if (failed.length === 0) return verb === 'succeeded' || results.length === 0 ? undefined : succeeded
   if (results.length === 1) return undefined
   const errors = [...new Set(failed.map(({ code }) => code))].map((code) => {
     const names = failed.filter((result) => result.code === code).map(nameResult)
     return `${errorName(code)} (${shortenList(names, MAX_NAMES)})`
   })
-  return `${succeeded}, ${failed.length.toLocaleString('en')} failed with ${shortenList(errors, MAX_ERRORS)}`
+  return `${succeeded}, ${formatNumber(failed.length)} failed with ${shortenList(errors, MAX_ERRORS)}`
 }

@@ -1,4 +1,5 @@
 /** Reads the fields of a message by name, as far as they were decoded, and words them for a sentence. */
+import { formatNumber } from '../bytes/numbers.ts'
 import { visibleText } from '../bytes/visible-text.ts'
 import type { Layout } from '../layout/layout.ts'
 import { valueMeaningOf } from '../output/value-meaning.ts'
@@ -10,7 +11,7 @@ const ZERO_UUID = 'A'.repeat(22)
 /** `a, b, c, d, e and 7 more`. */
 export function shortenList(items: readonly string[], max = MAX_NAMES): string {
   const rest = items.length - max
-  return items.slice(0, max).join(', ') + (rest > 0 ? ` and ${rest.toLocaleString('en')} more` : '')
+  return items.slice(0, max).join(', ') + (rest > 0 ? ` and ${formatNumber(rest)} more` : '')
 }
 
 /** A struct or an array element. Of several names, each method takes those that this version has. */

@@ -1,4 +1,5 @@
 /** The facts of an API in one line. */
+import { formatNumber } from '../../../codec/index.ts'
 import type { ApiInfo } from '../../../codec/index.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { useExchange, useVersion } from './exchange.ts'
@@ -15,7 +16,7 @@ export function Facts({ api }: { readonly api: ApiInfo }) {
     ['Versions', rangeWords(api.versions)],
     ['Flexible', flexibleWords(api.flexible, api.versions)],
     ['Headers', `request v${api.requestHeaderVersion(version)}, response v${api.responseHeaderVersion(version)}`],
-    ['Sizes', `request ${request.toLocaleString('en')} bytes, response ${response.toLocaleString('en')}`],
+    ['Sizes', `request ${formatNumber(request)} bytes, response ${formatNumber(response)}`],
   ]
   return (
     <div className="facts" role="group" aria-label={`Facts about ${api.name}`}>

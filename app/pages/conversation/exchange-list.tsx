@@ -2,7 +2,7 @@
 import { useMemo, type KeyboardEvent } from 'react'
 import { usePaste } from '../../shell/paste/paste-store.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
-import { isBroken, isFramed, specTitle, worstOf } from '../../../codec/index.ts'
+import { formatNumber, isBroken, isFramed, specTitle, worstOf } from '../../../codec/index.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { documentOf, knownDocument } from './frame-documents.ts'
@@ -123,7 +123,7 @@ function FrameButton(props: OpenFrameButtonProps & Pick<FoundFrame, 'spec' | 'by
       {isFramed(spec) && !foreign && <span className="exchange-side">{spec.side}</span>}
       {(broken || foreign) && <span className="exchange-bad">{foreign ? 'not Kafka' : 'broken'}</span>}
       {!frame.sure && !broken && !foreign && spec === frame.spec && <span className="exchange-guess">best guess</span>}
-      <span className="exchange-size">{bytes.length.toLocaleString('en')} bytes</span>
+      <span className="exchange-size">{formatNumber(bytes.length)} bytes</span>
     </button>
   )
 }

@@ -1,6 +1,6 @@
 /** A pasted or captured frame and its partner in the frame pane, with the inspector and the Share dialog. */
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
-import { formatForeign, isBroken, isFramed, specTitle, type Layout } from '../../../codec/index.ts'
+import { formatNumber, formatForeign, isBroken, isFramed, specTitle, type Layout } from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
@@ -8,7 +8,6 @@ import { isWhole, openExchange, openSentExchange } from '../../shell/open-exchan
 import { sendRequest } from '../../shell/send/broker-client.ts'
 import { Button } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
-import { numberText } from '../../ui/number-text.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { FramePane, type FramePaneProps } from '../../shell/pane/frame-pane.tsx'
@@ -129,11 +128,11 @@ function usePaneFrame(
 function Heading() {
   const { bytes, layout, spec } = useDocument(useShownBytes().document, (state) => state)
   const lost = layout.problems.length === 0 ? 0 : countUndecoded(layout)
-  const size = `${numberText(bytes.length)} bytes`
+  const size = `${formatNumber(bytes.length)} bytes`
   return (
     <>
       <code className="pane-message">{specTitle(spec)}</code>
-      <span className="pane-size">{lost > 0 ? `${numberText(bytes.length - lost)} of ${size} decoded` : size}</span>
+      <span className="pane-size">{lost > 0 ? `${formatNumber(bytes.length - lost)} of ${size} decoded` : size}</span>
     </>
   )
 }

@@ -1,6 +1,6 @@
 /** Keeps what was pasted: in this tab when the reader goes to another page, and in the browser's storage. */
 import { bytesInAddress } from '../../shell/link/bytes-in-address.ts'
-import { crc32c, specWords } from '../../../codec/index.ts'
+import { formatNumber, crc32c, specWords } from '../../../codec/index.ts'
 import { createKeeper, type Draft } from '../../document/keeper.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { NO_FORMATS, type Source } from '../../document/source.ts'
@@ -122,7 +122,7 @@ function draftOf(one: Conversation): Draft | null | 'secret' {
   return {
     href: '?paste',
     title: 'Pasted bytes',
-    about: frames.length === 1 ? name : `${name} and ${(frames.length - 1).toLocaleString('en')} more`,
+    about: frames.length === 1 ? name : `${name} and ${formatNumber(frames.length - 1)} more`,
     size: [input instanceof Blob ? input.size : first.bytes.length, ...edited.map(({ bytes }) => bytes.length)].reduce(
       (sum, size) => sum + size,
     ),

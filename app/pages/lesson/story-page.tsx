@@ -1,6 +1,6 @@
 /** The illustrated connection: one program writes a word, another reads it, and every byte between them is explained. */
 import { useEffect, useEffectEvent, useState } from 'react'
-import { listApis } from '../../../codec/index.ts'
+import { formatNumber, listApis } from '../../../codec/index.ts'
 import { apiHref, lessonHref, PASTE_HREF, type Visit } from '../../shell/router.ts'
 import { LESSONS, STORY as LESSON } from '../../text/lessons.ts'
 import { Legend } from '../../viewer/legend.tsx'
@@ -76,8 +76,8 @@ export function StoryPage({ visit }: { readonly visit: Visit }) {
       <h1 tabIndex={-1}>{LESSON.title}</h1>
       <p className="lesson-lead">
         A producer sends the record “{WORD}” to Apache Kafka, and a consumer fetches it. These are all the messages that
-        they exchange with the broker: {STORY.length} requests, {STORY.length} responses, {BYTES.toLocaleString('en')}{' '}
-        bytes. Open an exchange, and click a boxed value to edit it.
+        they exchange with the broker: {STORY.length} requests, {STORY.length} responses, {formatNumber(BYTES)} bytes.
+        Open an exchange, and click a boxed value to edit it.
       </p>
       <p className="lesson-actions">
         <button

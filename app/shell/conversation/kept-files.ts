@@ -1,6 +1,6 @@
 /** The files of conversations: in this tab as references, and small ones in the browser's storage, as other documents. */
+import { formatNumber } from '../../../codec/index.ts'
 import { MOST_OF_ONE } from '../../document/kept-documents.ts'
-import { numberText } from '../../ui/number-text.ts'
 import type { ConversationState } from '../../workers/conversation/types.ts'
 import { keptDocuments } from '../kept.ts'
 import { takeFiles } from './open-files.ts'
@@ -37,6 +37,6 @@ export function keepFiles(
     sampleCalled(name.replace(/\.pcap$/, ''))
   )
     return
-  const info = { id: document, href: captureHref(name), title: name, about: `${numberText(exchanges)} exchanges` }
+  const info = { id: document, href: captureHref(name), title: name, about: `${formatNumber(exchanges)} exchanges` }
   void keptDocuments.write({ ...info, size, changedAt: Date.now() }, { files })
 }

@@ -1,6 +1,6 @@
 /** The box for bytes on pages other than the paste page. It leads there as soon as frames are pasted into it. */
 import { type ComponentProps, type KeyboardEvent, useLayoutEffect, useRef } from 'react'
-import { looksLikeSchema, visibleText } from '../../../codec/index.ts'
+import { formatNumber, looksLikeSchema, visibleText } from '../../../codec/index.ts'
 import { navigate, PASTE_HREF } from '../router.ts'
 import { Button } from '../../ui/button.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
@@ -31,7 +31,7 @@ export function PasteField(props: ComponentProps<'textarea'>) {
       id={PASTE_FIELD}
       aria-label="Bytes in any form"
       aria-describedby="paste-found"
-      placeholder={file ? `${visibleText(file.name)}: binary data, ${file.size.toLocaleString('en')} bytes` : HINT}
+      placeholder={file ? `${visibleText(file.name)}: binary data, ${formatNumber(file.size)} bytes` : HINT}
       spellCheck={false}
       autoComplete="off"
       autoCapitalize="off"

@@ -1,6 +1,7 @@
 /** What a pasted text was recognised as: its form to overrule, what was skipped, the token that does not fit, and what a text without bytes says. */
 import { useEffect, useState } from 'react'
 import {
+  formatNumber,
   formatInputProblem,
   formatSkipReason,
   formatUnderstood,
@@ -89,7 +90,7 @@ function selectText(start: number, end: number): void {
   box.setSelectionRange(start, end)
 }
 
-const plural = (count: number, noun: string): string => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
+const plural = (count: number, noun: string): string => `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`
 
 /** `148 bytes, one frame`. */
 function amount(
@@ -169,7 +170,7 @@ export function FrameNames() {
   return (
     <p className="paste-say">
       {names.join(', ')}
-      {more > 0 && ` and ${more.toLocaleString('en')} more`}
+      {more > 0 && ` and ${formatNumber(more)} more`}
     </p>
   )
 }
@@ -224,7 +225,7 @@ function Skipped({ found: { answer, skippedLines = 0, hasSecrets } }: { readonly
             <code>{hasSecrets ? MASK : visibleText(text.replace(/[ \t\r\n]+/g, ' '))}</code>
           </li>
         ))}
-        {skipped.length > LISTED && <li>and {(skipped.length - LISTED).toLocaleString('en')} more</li>}
+        {skipped.length > LISTED && <li>and {formatNumber(skipped.length - LISTED)} more</li>}
       </ol>
     </details>
   )

@@ -1,5 +1,6 @@
 /** The documents that this browser keeps, the newest first, to open again or to remove. */
 import { useEffect, useState } from 'react'
+import { formatNumber } from '../../../codec/index.ts'
 import { keepNow } from '../../ui/keep-now.ts'
 import type { KeptInfo } from '../../document/kept-documents.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
@@ -41,7 +42,7 @@ export function RecentDocuments() {
             <a href={keptHref(info.href, info.id)}>
               <b>{info.title}</b>
               <span className="recent-about">{info.about}</span>
-              <span>{info.size.toLocaleString('en')} bytes</span>
+              <span>{formatNumber(info.size)} bytes</span>
               <time dateTime={new Date(info.changedAt).toISOString()}>{sinceWords(now - info.changedAt)}</time>
             </a>
             <IconButton icon="close" label={`Remove ${info.title}`} onClick={() => remove([info])} />

@@ -1,11 +1,11 @@
 /** The records of the conversation around it: their table, progress, what could not be read, and the exports. */
 import { useEffect, useRef, useState } from 'react'
+import { formatNumber } from '../../../codec/index.ts'
 import type { RecordFormat } from '../../../codec/index.ts'
 import { showSchemaDialog } from '../../document/schema-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { Menu, MenuContent, type MenuWords } from '../../ui/menu.tsx'
 import { showProgress, warn } from '../../ui/messages.ts'
-import { numberText } from '../../ui/number-text.ts'
 import { saveBlob } from '../../ui/save-bytes.ts'
 import type { RecordRow, RecordsState } from '../../workers/conversation/record-list.ts'
 import { Stopped } from '../../workers/worker-client.ts'
@@ -52,7 +52,7 @@ export function RecordsView(props: RecordsViewProps) {
     <div className="records">
       <div className="records-bar">
         <p role="status" aria-busy={isListing}>
-          <b>{numberText(count)}</b> {count === 1 ? 'record' : 'records'}
+          <b>{formatNumber(count)}</b> {count === 1 ? 'record' : 'records'}
           {isListing ? ' so far' : status === 'cancelled' && ', cancelled'}
         </p>
         {isListing && <progress value={state.progress} aria-label="Listing records" />}
@@ -130,7 +130,7 @@ function ExportMenu(words: MenuWords) {
   return (
     <MenuContent
       {...words}
-      groups={[{ title: `Records in the table${status === 'done' ? '' : ' so far'}: ${numberText(count)}`, items }]}
+      groups={[{ title: `Records in the table${status === 'done' ? '' : ' so far'}: ${formatNumber(count)}`, items }]}
     />
   )
 }

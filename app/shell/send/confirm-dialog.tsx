@@ -1,5 +1,5 @@
 /** Asks before a request deletes or overwrites something. */
-import { visibleText } from '../../../codec/index.ts'
+import { formatNumber, visibleText } from '../../../codec/index.ts'
 import { useBroker, type Confirmation } from '../../document/broker-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -31,7 +31,7 @@ export function ConfirmDialog({ action, targets, doubt, answer }: Confirmation) 
             {targets.slice(0, MAX_TARGETS).map((target, index) => (
               <li key={index}>{target}</li>
             ))}
-            {rest > 0 && <li>and {rest.toLocaleString('en')} more</li>}
+            {rest > 0 && <li>and {formatNumber(rest)} more</li>}
           </ul>
         )}
         {targets.length === 0 && doubt === undefined && <p>It names no targets.</p>}

@@ -1,5 +1,6 @@
 /** An address to copy, or a text that has one: how long it is, and whether a password is in it. */
 import { useRef, useState } from 'react'
+import { formatNumber } from '../../../codec/index.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { Button } from '../../ui/button.tsx'
 import { copyText } from '../../ui/copy-text.ts'
@@ -37,7 +38,7 @@ export function CopyField({ label, text, frames, showSecrets }: CopyFieldProps) 
         onFocus={(event) => event.target.select()}
       />
       <div className="share-acts">
-        <p aria-live="polite">{outcome || `${text.length.toLocaleString('en')} characters`}</p>
+        <p aria-live="polite">{outcome || `${formatNumber(text.length)} characters`}</p>
         <Button look="solid" onClick={() => void copy()}>
           Copy {label.toLowerCase()}
         </Button>

@@ -1,6 +1,6 @@
 /** Present: the Fields view in full screen, explained one field at a time. */
 import { useEffect, useEffectEvent, useRef, type ComponentRef, type KeyboardEvent } from 'react'
-import { captionFor, REGIONS } from '../../../codec/index.ts'
+import { formatNumber, captionFor, REGIONS } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutWith, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { IconButton } from '../../ui/button.tsx'
@@ -97,7 +97,7 @@ function Stage({ document, title }: ShownBytes) {
         <Legend hasMarks regions={regions} />
         <p role="status">
           {line &&
-            `${describeCell(line, line.rows[position.index]!).name}, field ${number.toLocaleString('en')} of ${count.toLocaleString('en')}`}
+            `${describeCell(line, line.rows[position.index]!).name}, field ${formatNumber(number)} of ${formatNumber(count)}`}
         </p>
         <IconButton
           icon="left"

@@ -1,7 +1,7 @@
 /** The menu that copies a frame, or what is selected of it, in the forms that people and programs take; and saves its bytes. */
 import { save } from '../../ui/save-bytes.ts'
 import { useState } from 'react'
-import { literalLabel, LITERAL_LANGUAGES, overlaps } from '../../../codec/index.ts'
+import { formatNumber, literalLabel, LITERAL_LANGUAGES, overlaps } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { useSelection } from '../../document/selection.ts'
 import { layoutShown, layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
@@ -15,7 +15,7 @@ import { copyOf, fileNameOf, partOfFrame, type CopyForm } from './copy-forms.ts'
 /** Languages that many clients are written in. The command has more. */
 const LANGUAGES = LITERAL_LANGUAGES.filter((language) => !['node', 'erlang', 'elixir'].includes(language))
 
-const plural = (count: number): string => `${count.toLocaleString('en')} ${count === 1 ? 'byte' : 'bytes'}`
+const plural = (count: number): string => `${formatNumber(count)} ${count === 1 ? 'byte' : 'bytes'}`
 
 export function CopyMenu(words: MenuWords) {
   const [value, onChange] = useState('frame')

@@ -1,5 +1,5 @@
 /** Details of a verdict: where decoding fails, where the mistake is, and the explanations that fit, each with its fix. */
-import { formatProblem, formatRemark, type Layout } from '../../../codec/index.ts'
+import { formatNumber, formatProblem, formatRemark, type Layout } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { KipText } from '../../text/kip-text.tsx'
@@ -155,14 +155,13 @@ function Progress({
   diagnosis: ToldDiagnosis
   layout: Layout
 }) {
-  const total = layout.bytes.length.toLocaleString('en')
+  const total = formatNumber(layout.bytes.length)
   if (foreign) return <p className="diagnosis-verdict">Not Kafka</p>
   if (breaksAt?.offset === 0) return <p className="diagnosis-verdict">Nothing decodes</p>
   if (breaksAt)
     return (
       <p className="diagnosis-verdict">
-        Stops at {offsetText(breaksAt.offset)}: the {breaksAt.offset.toLocaleString('en')} of {total} bytes before it
-        decode
+        Stops at {offsetText(breaksAt.offset)}: the {formatNumber(breaksAt.offset)} of {total} bytes before it decode
       </p>
     )
   const words: Partial<Record<typeof severity, string>> = {

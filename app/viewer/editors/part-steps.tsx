@@ -1,5 +1,6 @@
 /** Which part of a long value its field shows, and the way to the others. */
 import { useState } from 'react'
+import { formatNumber } from '../../../codec/index.ts'
 import { useEditorHost } from './editor-host.ts'
 import { parseText } from './parse-text.ts'
 import { PART_SIZE, type Part } from './use-part.ts'
@@ -9,8 +10,6 @@ interface PartStepsProps {
   /** What is counted: bytes or characters. */
   readonly unit: string
 }
-
-const grouped = (count: number): string => count.toLocaleString('en')
 
 /** Steps back and forth, and a field for the place to go to; nothing for a value that is shown as a whole. */
 export function PartSteps({ part: { start, end, length, go }, unit }: PartStepsProps) {
@@ -50,7 +49,7 @@ export function PartSteps({ part: { start, end, length, go }, unit }: PartStepsP
         />
       </label>
       <span>
-        to {grouped(Math.max(start, end - 1))} of {grouped(length)} {unit}
+        to {formatNumber(Math.max(start, end - 1))} of {formatNumber(length)} {unit}
       </span>
     </span>
   )

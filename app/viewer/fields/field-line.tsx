@@ -1,6 +1,7 @@
 /** One line of the Fields view: for each field its name over its bytes, with its value below. */
 import { Fragment, memo, type MouseEvent } from 'react'
 import {
+  formatNumber,
   formatProblem,
   hexPairs,
   isBroken,
@@ -239,7 +240,7 @@ function Decompression({ cell: { layout, row, path }, commands, onOpen }: Decomp
   if (opened?.failed === null)
     return (
       <span className="field-note">
-        {opened.layout ? `→ ${opened.layout.bytes.length.toLocaleString('en')} bytes` : 'Decompressing…'}
+        {opened.layout ? `→ ${formatNumber(opened.layout.bytes.length)} bytes` : 'Decompressing…'}
       </span>
     )
   if (!isCompressed(layout, row)) return null

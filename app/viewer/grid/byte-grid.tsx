@@ -11,6 +11,7 @@ import {
   type Ref,
   type RefObject,
 } from 'react'
+import { formatNumber } from '../../../codec/index.ts'
 import type { Layout, Range } from '../../../codec/index.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
@@ -183,7 +184,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
         {tools && <tools.GridFoot editor={tools.editor} layout={layout} length={length} />}
         {length < bytes.length && (
           <p className="byte-rest">
-            The first {length.toLocaleString('en')} of {bytes.length.toLocaleString('en')} bytes are shown.
+            The first {formatNumber(length)} of {formatNumber(bytes.length)} bytes are shown.
           </p>
         )}
       </div>

@@ -1,6 +1,7 @@
 /** What keys, paste and copy do in a grid of bytes. */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import {
+  formatNumber,
   printable,
   secretsIn,
   utf8Encode,
@@ -385,7 +386,7 @@ export class GridEditor {
       (bytes) => {
         this.#write(bytes)
         this.leave()
-        say(`${bytes.length.toLocaleString('en')} ${bytes.length === 1 ? 'byte is' : 'bytes are'} written`)
+        say(`${formatNumber(bytes.length)} ${bytes.length === 1 ? 'byte is' : 'bytes are'} written`)
       },
       (error: unknown) => {
         if (!(error instanceof LoadFailure)) warn(error instanceof Error ? error.message : String(error))

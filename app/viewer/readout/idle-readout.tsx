@@ -1,6 +1,6 @@
 /** The inspector while nothing is selected. */
 import { useMemo } from 'react'
-import { REGION_NAMES } from '../../../codec/index.ts'
+import { formatNumber, REGION_NAMES } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import { StripPicture } from '../grid/strip-picture.tsx'
@@ -71,7 +71,7 @@ function Shares({ shares, size }: { readonly shares: readonly Share[]; readonly 
       <ul className="readout-shares">
         {shares.map(({ region, size: count }) => (
           <li key={region} data-region={region ?? undefined}>
-            <b>{count.toLocaleString('en')}</b> {region === null ? 'not decoded' : REGION_NAMES[region]}{' '}
+            <b>{formatNumber(count)}</b> {region === null ? 'not decoded' : REGION_NAMES[region]}{' '}
           </li>
         ))}
       </ul>

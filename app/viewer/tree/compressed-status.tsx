@@ -1,5 +1,6 @@
 /** In a compressed row: the sizes before and after, or the way to decompress it. */
 import type { ReactElement } from 'react'
+import { formatNumber } from '../../../codec/index.ts'
 import type { Layout } from '../../../codec/index.ts'
 import { isOverLimit } from '../../document/opened-rows.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
@@ -60,6 +61,6 @@ export function CompressedStatus({ layout, row }: CompressedStatusProps) {
 }
 
 function describeSizes(compressed: number, decompressed: number): string {
-  const ratio = (decompressed / Math.max(compressed, 1)).toLocaleString('en', { maximumFractionDigits: 1 })
-  return `→ ${decompressed.toLocaleString('en')} bytes, ratio ${ratio}`
+  const ratio = Math.round((decompressed / Math.max(compressed, 1)) * 10) / 10
+  return `→ ${formatNumber(decompressed)} bytes, ratio ${ratio}`
 }

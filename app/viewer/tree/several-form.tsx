@@ -1,7 +1,6 @@
 /** Adds several elements to a list: so many empty ones, or those of a JSON array. */
 import { useEffect, useRef, useState, type KeyboardEvent, type SubmitEvent } from 'react'
-import { rowToKafkaJson, visibleJson } from '../../../codec/index.ts'
-import { numberText } from '../../ui/number-text.ts'
+import { formatNumber, rowToKafkaJson, visibleJson } from '../../../codec/index.ts'
 import { listOf } from './growth.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { useTreeCommands } from './tree-commands.ts'
@@ -39,7 +38,7 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
     const number = Number(count)
     if (json.trim() !== '') add(json)
     else if (Number.isInteger(number) && number > 0 && number <= MAX_COUNT) add(number)
-    else setMessage(`a number from 1 to ${numberText(MAX_COUNT)} is needed`)
+    else setMessage(`a number from 1 to ${formatNumber(MAX_COUNT)} is needed`)
   }
   return (
     <form

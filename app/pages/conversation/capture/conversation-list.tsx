@@ -1,6 +1,6 @@
 /** The table of exchanges, and the common filters. */
-import { numberText } from '../../../ui/number-text.ts'
 import { useCallback, useState } from 'react'
+import { formatNumber } from '../../../../codec/index.ts'
 import { useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Menu } from '../../../ui/menu.tsx'
@@ -59,7 +59,7 @@ export function Chips({ state }: { readonly state: ConversationState }) {
     <div className="list-chips" role="group" aria-label="Common filters">
       <div>
         <button type="button" aria-pressed={filter === ''} onClick={() => conversation.filter('')}>
-          All <b>{numberText(exchanges)}</b>
+          All <b>{formatNumber(exchanges)}</b>
         </button>
         {CHIPS.map(({ filter: word, label }) => (
           <button
@@ -71,7 +71,7 @@ export function Chips({ state }: { readonly state: ConversationState }) {
               conversation.showList()
             }}
           >
-            {label} <b>{numberText(counts[word])}</b>
+            {label} <b>{formatNumber(counts[word])}</b>
           </button>
         ))}
         {isSearching && (

@@ -1,7 +1,7 @@
 /** Saves the exchanges of the list as a file for other programs. */
 import { useState } from 'react'
+import { formatNumber } from '../../../../codec/index.ts'
 import { SECRET_CHOICES } from '../../../document/secret-content.ts'
-import { numberText } from '../../../ui/number-text.ts'
 import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
 import { MenuContent, type MenuWords } from '../../../ui/menu.tsx'
 import { say, warn } from '../../../ui/messages.ts'
@@ -55,7 +55,7 @@ export function ExportMenu(words: MenuWords) {
         subject: { title: 'Secrets', value: secrets, options: SECRET_CHOICES, onChange: setSecrets },
       })}
       groups={[
-        { title: count === 1 ? 'One exchange' : `All ${numberText(count)} exchanges in the list`, items: items() },
+        { title: count === 1 ? 'One exchange' : `All ${formatNumber(count)} exchanges in the list`, items: items() },
         ...(selected === null ? [] : [{ title: 'Only the selected one', items: items(selected) }]),
       ]}
     />

@@ -1,5 +1,5 @@
 /** Filters that do not fit beside the field, and what can be written in it. */
-import { numberText } from '../../../ui/number-text.ts'
+import { formatNumber } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
 import { MenuContent, type MenuWords } from '../../../ui/menu.tsx'
 import type { Counted } from '../../../workers/conversation/types.ts'
@@ -32,7 +32,7 @@ export function FilterMenu(words: MenuWords) {
       groups={[
         {
           items: FILTERS.map(({ filter, label, hint }) => ({
-            label: `${label} ${numberText(counts?.[filter] ?? 0)}`,
+            label: `${label} ${formatNumber(counts?.[filter] ?? 0)}`,
             ...(hint !== undefined && { hint }),
             onSelect: () => conversation.filter(filter),
           })),

@@ -1,10 +1,9 @@
 /** The head of the list of live traffic: where it comes from, whether it goes on, and what can be done about it. */
 import { useEffect, useRef } from 'react'
-import { visibleText } from '../../../../codec/index.ts'
+import { formatNumber, visibleText } from '../../../../codec/index.ts'
 import { useBroker } from '../../../document/broker-store.ts'
 import { useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
-import { numberText } from '../../../ui/number-text.ts'
 import type { ConversationState, TapState } from '../../../workers/conversation/types.ts'
 import { focusList } from '../capture/conversation-rows.tsx'
 import { FilterField } from '../capture/filter-field.tsx'
@@ -37,7 +36,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
   const isOpen = status === 'open'
   const isRunning = isOpen && !isPaused
   const words = status === 'connecting' ? 'connecting' : isRunning ? 'live' : isOpen ? 'paused' : 'ended'
-  const speed = isRunning && perSecond > 0 ? `${numberText(perSecond)} frames/s` : undefined
+  const speed = isRunning && perSecond > 0 ? `${formatNumber(perSecond)} frames/s` : undefined
   return (
     <>
       <header className={`list-head live-head ${isRunning ? 'is-live' : ''}`}>
@@ -91,7 +90,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
       {dropped > 0 && (
         <p className="list-note">
           {plural(dropped, 'older frame')} {dropped === 1 ? 'was' : 'were'} dropped: the newest{' '}
-          {numberText(Math.round(keep / 2 ** 20))} MiB are kept.
+          {formatNumber(Math.round(keep / 2 ** 20))} MiB are kept.
         </p>
       )}
       <Remarks remarks={state.remarks} />

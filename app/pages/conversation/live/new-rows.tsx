@@ -1,7 +1,7 @@
 /** Says at the foot of the list how many rows came that are not in view, and leads to them. */
+import { formatNumber } from '../../../../codec/index.ts'
 import { useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
-import { numberText } from '../../../ui/number-text.ts'
 import type { TapState } from '../../../workers/conversation/types.ts'
 
 interface NewRowsProps {
@@ -24,7 +24,7 @@ export function NewRows({ tap: { isPaused, waiting }, count, onFollow }: NewRows
         onFollow()
       }}
     >
-      {numberText(all)} new
+      {formatNumber(all)} new
     </Button>
   )
 }

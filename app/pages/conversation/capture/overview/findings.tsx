@@ -1,8 +1,7 @@
 /** The findings by severity, each with a way to the field that proves it. */
-import { type Finding, formatCount, visibleText } from '../../../../../codec/index.ts'
+import { formatNumber, type Finding, formatCount, visibleText } from '../../../../../codec/index.ts'
 import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../../ui/button.tsx'
-import { numberText } from '../../../../ui/number-text.ts'
 import type { Overview } from '../../../../workers/conversation/types.ts'
 import { useFirstRows } from './tables.tsx'
 
@@ -45,7 +44,7 @@ export function Findings({ overview: { findings, omittedFindings, isFinal }, onS
               </p>
             </div>
             <small>
-              {finding.count > 1 && <b>{numberText(finding.count)}× </b>}
+              {finding.count > 1 && <b>{formatNumber(finding.count)}× </b>}
               {finding.code}
             </small>
             <Button look="line" aria-describedby={`finding-${String(i)}`} onClick={() => show(finding)}>

@@ -1,6 +1,7 @@
 /** The tables of the overview: traffic, which can be sorted and filters the list, and the assignments of groups. */
 import { useState, type ReactNode } from 'react'
 import {
+  formatNumber,
   FIGURE_COLUMNS,
   formatAssignment,
   formatCount,
@@ -12,7 +13,6 @@ import {
 import type { GroupHistory, LabelledRow, LabelledTable, TimeScale, TrafficFigures } from '../../../../../codec/index.ts'
 import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../../ui/button.tsx'
-import { numberText } from '../../../../ui/number-text.ts'
 import { timeText } from '../row-words.ts'
 
 const PAGE_SIZE = 100
@@ -22,7 +22,7 @@ export function useFirstRows<Item>(items: readonly Item[], first = PAGE_SIZE): r
   const [limit, setLimit] = useState(first)
   const more = items.length > limit && (
     <Button look="line" className="overview-more" onClick={() => setLimit(limit + PAGE_SIZE)}>
-      Show more ({numberText(items.length - limit)} left)
+      Show more ({formatNumber(items.length - limit)} left)
     </Button>
   )
   return [items.slice(0, limit), more]

@@ -1,8 +1,14 @@
 /** Requests, errors and latency over time. Dragging, or Shift with arrow keys, puts a time range into the filter. */
 import { useState, type KeyboardEvent, type PointerEvent } from 'react'
-import { formatCount, formatDuration, type TimeRange, timeRangeOf, withTimeRange } from '../../../../../codec/index.ts'
+import {
+  formatNumber,
+  formatCount,
+  formatDuration,
+  type TimeRange,
+  timeRangeOf,
+  withTimeRange,
+} from '../../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../../shell/conversation/conversation-store.ts'
-import { numberText } from '../../../../ui/number-text.ts'
 import type { TimelineData } from '../../../../workers/conversation/types.ts'
 import { timeText } from '../row-words.ts'
 
@@ -81,9 +87,9 @@ export function Timeline({ scale: { start, step, count }, intervals, totals }: T
           title="Requests"
           values={intervals.map((one) => one.requests)}
           behind={totals}
-          format={(max) => `${numberText(max)} per ${formatDuration(step)}`}
+          format={(max) => `${formatNumber(max)} per ${formatDuration(step)}`}
         />
-        <Band name="errors" title="Errors" values={intervals.map((one) => one.errors)} format={numberText} />
+        <Band name="errors" title="Errors" values={intervals.map((one) => one.errors)} format={formatNumber} />
         <Band name="latency" title="p99 latency" values={latencies} format={formatDuration} />
       </div>
       <p className="timeline-axis">
