@@ -1,4 +1,5 @@
 /** Checks a solution by decoding it. */
+import { withRowLabels } from '../../text/row-labels.ts'
 import {
   diagnose,
   encodeScalar,
@@ -73,7 +74,7 @@ export async function findMistake(
   const diagnosis = diagnose(frame, SPEC)
   if (field !== undefined) return selected === field ? undefined : describeSelection(diagnosis.layout, selected)
   const mistake = await checkFrame(exercise, diagnosis)
-  return mistake && (slips.find(([pattern]) => pattern.test(typed))?.[1] ?? mistake)
+  return mistake && (slips.find(([pattern]) => pattern.test(typed))?.[1] ?? withRowLabels(mistake))
 }
 
 function explain({ spec, rootCause, explanations: [best] }: Diagnosis, problem: Problem, hasGap: boolean): string {
@@ -106,7 +107,7 @@ async function checkFrame({ values = {}, around }: Exercise, diagnosis: Diagnosi
 
 function describeSelection(layout: Layout, selected: string | undefined): string {
   if (selected === undefined || layout.row(selected) < 0) return 'Select a byte first.'
-  return `That is ${selected}: ${labelValue(layout, layout.row(selected)).text}.`
+  return `That is ${layout.name(layout.row(selected))}: ${labelValue(layout, layout.row(selected)).text}.`
 }
 
 function compareValue(layout: Layout | undefined, path: string, expected: string | number | null): string | undefined {

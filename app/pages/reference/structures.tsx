@@ -65,12 +65,13 @@ export function Headers({ words }: { readonly words: Words }) {
         const { message, title, rule } = HEADERS[side]
         const { fields, flexibleVersions } = getMessage(message)
         const rows = fields.map(({ name, type, versions, nullableVersions }) => [
-          name,
+          // As the editor's rows are called.
+          name.replace(/(?<=.)(?=[A-Z])/g, '_').toLowerCase(),
           linkType(nullableVersions ? `nullable_${type}` : type),
           formatVersions(versions),
           linkKips(words.field(message, [name])),
         ])
-        const tags = ['Tagged fields', linkType('TAG_BUFFER'), formatVersions(flexibleVersions), 'Usually empty: 00.']
+        const tags = ['tagged_fields', linkType('TAG_BUFFER'), formatVersions(flexibleVersions), 'Usually empty: 00.']
         return (
           <Entry key={side} page="headers" id={side} title={title}>
             <p>

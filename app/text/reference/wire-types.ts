@@ -94,6 +94,6 @@ export const WIRE_TYPES: readonly WireType[] = [
     type: 'tags',
     example: '0=01, 5=68 69',
     about:
-      'The tagged fields, also written TAGGED_FIELDS or _tagged_fields (KIP-482). A count, then the tag, size and data of each field, in ascending order of tags. Count, tag and size are UNSIGNED_VARINTs, none of them stored plus one. An empty buffer is 00.',
+      'The row tagged_fields of the editor, also written TAGGED_FIELDS or _tagged_fields (KIP-482). A count, then the tag, size and data of each field, in ascending order of tags. Count, tag and size are UNSIGNED_VARINTs, none of them stored plus one. An empty buffer is 00.',
   },
 ]

@@ -1,4 +1,5 @@
 /** Details of a verdict: where decoding fails, where the mistake is, and the explanations that fit, each with its fix. */
+import { withRowLabels } from '../../text/row-labels.ts'
 import { formatNumber, formatProblem, formatRemark, type Layout } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
@@ -78,7 +79,7 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
       {inner.slice(0, MAX_INNER_PROBLEMS).map((problem, i) => (
         <p key={i} className="diagnosis-remark">
           <button type="button" className="diagnosis-problem" onClick={() => select(problem.path)}>
-            {formatProblem(problem)}
+            {withRowLabels(formatProblem(problem))}
           </button>
         </p>
       ))}
@@ -101,7 +102,7 @@ function Findings({ diagnosis, layout, said, onStep, onPlace }: FindingsProps) {
   const { remarks, explanations, problems, consequences = [] } = diagnosis
   const independent = problems
     .filter((_, i) => !consequences.includes(i))
-    .map(formatProblem)
+    .map((problem) => withRowLabels(formatProblem(problem)))
     .filter((sentence) => !said.includes(sentence))
   return (
     <>
@@ -112,7 +113,7 @@ function Findings({ diagnosis, layout, said, onStep, onPlace }: FindingsProps) {
             {consequences.length === 1 ? '1 problem follows' : `${consequences.length} problems follow`} from this
           </summary>
           {consequences.map((i) => (
-            <p key={i}>{formatProblem(problems[i]!)}</p>
+            <p key={i}>{withRowLabels(formatProblem(problems[i]!))}</p>
           ))}
         </details>
       )}
@@ -124,7 +125,7 @@ function Findings({ diagnosis, layout, said, onStep, onPlace }: FindingsProps) {
       {remarks.map((remark) => (
         <p key={`${remark.code} ${String(remark.offset)}`} className="diagnosis-remark">
           <Place place={remark} onPlace={onPlace} />
-          {formatRemark(remark) !== said && formatRemark(remark)}
+          {withRowLabels(formatRemark(remark)) !== said && withRowLabels(formatRemark(remark))}
         </p>
       ))}
       {explanations.length > 0 && (
@@ -208,7 +209,7 @@ interface PlaceProps extends Pick<FindingsProps, 'onPlace'> {
 function Place({ place, onPlace }: PlaceProps) {
   return (
     <button type="button" className="diagnosis-place" onClick={() => onPlace(place)}>
-      <code>{offsetText(place.offset)}</code> {place.path}
+      <code>{offsetText(place.offset)}</code> {withRowLabels(place.path)}
     </button>
   )
 }

@@ -1,4 +1,5 @@
 /** One explanation of broken bytes: what it means, and the ways to follow it. */
+import { withRowLabels } from '../../text/row-labels.ts'
 import {
   bareSpec,
   explanationTitle,
@@ -21,7 +22,7 @@ interface ExplanationItemProps {
 
 export function ExplanationItem({ explanation, layout, said, onStep }: ExplanationItemProps) {
   const { fix, asIs, problems } = explanation
-  const sentence = formatExplanation(explanation)
+  const sentence = withRowLabels(formatExplanation(explanation))
   const { bytes } = layout
   return (
     <li>

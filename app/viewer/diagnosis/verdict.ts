@@ -1,4 +1,5 @@
 /** The verdict on a frame: what the pane's bar says about it, what the inspector adds, and what Apply fix does. */
+import { withRowLabels } from '../../text/row-labels.ts'
 import {
   bareSpec,
   bySeverity,
@@ -89,7 +90,7 @@ function judgeChecksums(state: JudgedState, problems: readonly Problem[]): Verdi
     note: state.spec.side === 'request' ? 'A broker returns CORRUPT_MESSAGE.' : undefined,
     fault: {
       path: first.path,
-      cause: formatProblem(first),
+      cause: withRowLabels(formatProblem(first)),
       fix: `Correct the CRC: write ${first.expected}. No length changes.`,
       change: { before: toBytes(first.actual), after: toBytes(first.expected) },
     },
@@ -113,8 +114,8 @@ function judgeDiagnosis(state: JudgedState, diagnosis: ToldDiagnosis, worst: Pro
     note: best?.doubt && fixable ? 'This is one possible cause.' : undefined,
     fault: {
       path: findPath(layout, finding.path, finding.offset),
-      cause: finding.text,
-      fix: finding.remedy,
+      cause: withRowLabels(finding.text),
+      fix: finding.remedy && withRowLabels(finding.remedy),
       change: change && showChange(state, change, change.secrets ?? []),
     },
     cause: isEarlier ? { start: rootCause.offset, end: Math.max(rootCause.end, rootCause.offset + 1) } : undefined,
@@ -133,7 +134,7 @@ function judgeProblem(state: JudgedState, problem: Problem): Verdict {
   return {
     level: isBroken(problem.severity) ? 'error' : 'warning',
     title: describeBriefly(layout, problem),
-    fault: { path: findPath(layout, problem.path, problem.start), cause: formatProblem(problem) },
+    fault: { path: findPath(layout, problem.path, problem.start), cause: withRowLabels(formatProblem(problem)) },
   }
 }
 
@@ -189,7 +190,6 @@ const TITLES: Partial<Record<ProblemCode, string>> = {
 
 function describeBriefly(layout: Layout, { code, path, severity }: Problem): string {
   const row = path === '' ? -1 : layout.row(path)
-  const name =
-    (row > 0 ? layout.name(row) : path.replace(/^.*\./, '').replace(/^_tags$/, 'tagged_fields')) || 'The input'
+  const name = (row > 0 ? layout.name(row) : withRowLabels(path).replace(/^.*\./, '')) || 'The input'
   return (TITLES[code] ?? (isBroken(severity) ? '$ does not decode.' : '$ is unusual.')).replace('$', () => name)
 }

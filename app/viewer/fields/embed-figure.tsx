@@ -1,5 +1,6 @@
 /** What an embed shows. The share dialog previews it with the same parts, because the CLI's server forbids iframes. */
 import { useMemo, useState, type ReactNode } from 'react'
+import { withRowLabels } from '../../text/row-labels.ts'
 import { bySeverity, formatProblem, frameParts, isBroken, sameBytes, type Range } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith, useDocument } from '../../document/shown-bytes.ts'
@@ -39,7 +40,7 @@ export function EmbedFigure({ document, path, bytes, isReadOnly = false }: Embed
         isReadOnly={isReadOnly || bytes !== undefined}
       />
       <Legend />
-      {problem && <p className="embed-problem bad-news">{formatProblem(problem)}</p>}
+      {problem && <p className="embed-problem bad-news">{withRowLabels(formatProblem(problem))}</p>}
       {isEdited && (
         <p>
           Edited.{' '}

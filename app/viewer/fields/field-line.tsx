@@ -1,5 +1,6 @@
 /** One line of the Fields view: for each field its name over its bytes, with its value below. */
 import { Fragment, memo, type MouseEvent } from 'react'
+import { withRowLabels } from '../../text/row-labels.ts'
 import {
   formatNumber,
   formatProblem,
@@ -92,7 +93,7 @@ export const FieldLine = memo(function FieldLine({
       ))}
       {problems.flat().map((problem, index) => (
         <p key={index} role="gridcell" className={`field-problem${isBroken(problem.severity) ? ' is-broken' : ''}`}>
-          {formatProblem(problem)}
+          {withRowLabels(formatProblem(problem))}
         </p>
       ))}
     </div>

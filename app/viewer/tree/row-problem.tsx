@@ -1,10 +1,11 @@
 /** What is wrong with a row, in the words of the codec. */
+import { withRowLabels } from '../../text/row-labels.ts'
 import { formatProblem, isBroken, type Problem } from '../../../codec/index.ts'
 
 /** Signal red only for what stops or contradicts the reading; what is merely odd stays grey. */
 export function RowProblem({ problem, path }: { readonly problem: Problem; readonly path: string }) {
-  const sentence = formatProblem(problem)
-  const words = inPlace(sentence, path)
+  const sentence = withRowLabels(formatProblem(problem))
+  const words = inPlace(sentence, withRowLabels(path))
   return isBroken(problem.severity) ? (
     <span className="row-problem" title={sentence}>
       {words}

@@ -1,0 +1,17 @@
+/** Paths in sentences, with the names that the rows have on the screen. URLs, JSON and the CLI keep the paths themselves. */
+
+const HEADER_LABELS: Readonly<Record<string, string>> = {
+  apiKey: 'request_api_key',
+  apiVersion: 'request_api_version',
+  correlationId: 'correlation_id',
+  clientId: 'client_id',
+  clientInstanceId: 'client_instance_id',
+}
+
+/** `header.apiKey` becomes `request_api_key`, and `body._tags` becomes `body.tagged_fields`. */
+export const withRowLabels = (text: string): string =>
+  text
+    .replace(/\bheader\.(\w+)/g, (path, name: string) =>
+      Object.hasOwn(HEADER_LABELS, name) ? HEADER_LABELS[name]! : path,
+    )
+    .replace(/\b_tags\b(\[)?/g, (_, index?: string) => (index ? 'tagged_field[' : 'tagged_fields'))
