@@ -17,7 +17,7 @@ test.use({
   ],
 })
 
-test('the clicked byte changes, far down a zoomed grid, after a font swap, maximising and resizing', async ({
+test('the clicked byte changes, far down a zoomed grid, after a font swap, a change of tab and resizing', async ({
   page,
 }) => {
   const fonts: Route[] = []
@@ -27,7 +27,7 @@ test('the clicked byte changes, far down a zoomed grid, after a font swap, maxim
   const rearrangements = [
     () => expect.poll(() => fonts.length).toBe(2),
     () => Promise.all([...fonts.map((route) => route.continue()), page.evaluate(() => document.fonts.ready)]),
-    () => page.getByRole('button', { name: 'Show only the request' }).click(),
+    () => page.getByRole('tab', { name: 'Both' }).click(),
     () => page.setViewportSize({ width: 390, height: 844 }),
   ]
   for (const [i, rearrange] of rearrangements.entries()) {

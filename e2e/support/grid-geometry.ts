@@ -1,8 +1,8 @@
-/** Where the first grid really draws its text. These functions run in the page, so each uses only its arguments. */
+/** Where the current frame's grid draws its text. These functions run in the page, so each uses only its arguments. */
 
 /** The centre of a byte's digits or of its character, scrolled into view; null while it is not drawn. */
 export function locateByte(offset: number, column: 'bytes' | 'ascii' = 'bytes'): { x: number; y: number } | null {
-  const grid = document.querySelector('[role=grid]')
+  const grid = document.querySelector('.pane.is-current [role=grid]')
   if (!grid) return null
   const row = grid.querySelector(`[aria-rowindex="${(offset >> 4) + 1}"]`)
   const cell = row?.querySelectorAll(`.${column}`)[(offset >> 3) % 2]
@@ -29,9 +29,12 @@ export function hasOldByteAbove(point: { x: number; y: number } | null): boolean
   })
 }
 
-/** Pixels of the text column that the grid's edge or scrollbar hides. */
+/** Pixels of the digits and the text column that the grid's edge or scrollbar hides. */
 export function clippedTextWidth(): number {
-  const grid = document.querySelector('[role=grid]')!
-  const { right } = grid.querySelector('.ascii + .ascii')!.getBoundingClientRect()
+  const grid = document.querySelector('.pane.is-current [role=grid]')!
+  const cells = [...grid.querySelector('.byte-row')!.querySelectorAll('.run, .ascii')]
+  // A text column that is switched off has no width.
+  const boxes = cells.map((cell) => cell.getBoundingClientRect()).filter(({ width }) => width > 0)
+  const right = Math.max(...boxes.map((box) => box.right))
   return Math.max(0, Math.floor(right - grid.getBoundingClientRect().left - grid.clientWidth))
 }

@@ -82,3 +82,16 @@ export async function fill(page: Page, side: Side): Promise<void> {
 export async function expectValue(page: Page, side: Side, path: string, value: string): Promise<void> {
   await expect.poll(() => row(page, side, path).getAttribute('aria-label')).toContain(value)
 }
+
+/** Opens a folded row by its arrow, which leaves the selection alone. */
+export async function unfold(page: Page, side: Side, path: string): Promise<void> {
+  await expect(row(page, side, path)).toHaveAttribute('aria-expanded', 'false')
+  await row(page, side, path).locator('.row-twist').click()
+}
+
+/** Picks a version from the stepper's menu. */
+export async function chooseVersion(page: Page, version: number): Promise<void> {
+  await page.getByRole('button', { name: /^Version: / }).click()
+  await page.getByRole('menuitemradio', { name: new RegExp(`^v${String(version)}\\b`) }).click()
+  await expect(page.getByRole('button', { name: `Version: v${String(version)}`, exact: true })).toBeVisible()
+}
