@@ -15,7 +15,6 @@ import { KEY, Page } from './page.ts'
 const PRODUCE = 'api/Produce/?v=9&values=example'
 /** Offsets in that request. */
 const [CRC, ATTRIBUTES, RECORDS] = [0x3c, 0x40, 0x68]
-const MAXIMISE = '[aria-label^="Show only the request"]'
 
 const server = createStaticServer(resolve('dist'), '/wirescope/')
 beforeAll(async () => {
@@ -57,7 +56,8 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
     await page.type('saslhand')
     await page.click('[role=option]', 'SaslHandshake')
     await expectHex('0000000c 0011 0001 00000000 0000 0000')
-    await page.click('[role=radio][aria-label^="Version 0"]')
+    await page.click('[aria-label^="Version: "]')
+    await page.click('[role=menuitemradio]', 'v0')
     await expectHex('0000000c 0011 0000 00000000 0000 0000')
   })
 
@@ -68,7 +68,7 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
     await page.click('.editor-input')
     await page.type(`shop${KEY.enter}`)
     await expectHex(edited)
-    await page.click('button', 'Add topic')
+    await page.click('[aria-label="Add topic"]')
     await expectHex('00000024 002f 0000 00000000 0000 000473686f70 00000002 0000 00000001 00000000 0000 00000000')
     await page.click('[aria-label^=Undo]')
     await expectHex(edited)
@@ -80,10 +80,12 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
     await expectHex(edited)
   })
 
-  test('overwrite the clicked byte, also after maximising and resizing', async () => {
+  test('overwrite the clicked byte, also in Both and after resizing', async () => {
     const before = await openProduce()
     const changedOffsets = async () => [...(await readBytes())].flatMap((byte, i) => (byte === before[i] ? [] : [i]))
-    for (const rearrange of [() => undefined, () => page.click(MAXIMISE), () => page.resize(560)]) {
+    await page.click('[aria-label="More actions"]')
+    await page.click('[role=menuitemcheckbox]', 'Text beside the bytes')
+    for (const rearrange of [() => undefined, () => page.click('[role=tab]', 'Both'), () => page.resize(560)]) {
       await rearrange()
       for (const [offset, column, keys] of [
         [0x80, 'bytes', '41'],
@@ -106,7 +108,7 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
     await page.goto(largeRequestUrl())
     await clickByte(0x100)
     expect(await page.evaluate(clippedTextWidth)).toBe(0)
-    await page.click(MAXIMISE)
+    await page.type('m')
     await clickByte(0x1800e)
     await page.type('41')
     await expectHex(`${'61'.repeat(14)} 41 61`, `[aria-rowindex="${0x1800 + 1}"]`)
@@ -116,21 +118,32 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
   test('compress a batch with gzip and zstd', async () => {
     // Three empty tag buffers follow the records.
     const records = (await openProduce()).subarray(RECORDS, -3)
-    await page.click('[data-path$="batch[0].attributes"] .row-name')
     for (const [codec, inflate] of [
       [1, gunzipSync],
       [4, decompress],
     ] as const) {
-      await expectText('[aria-label=Compression]', 'zstd')
+      await expectText('[aria-label^=Compression]', 'zstd')
       // The list of a select is a native window, which WebDriver's pointer does not reach.
       await page.evaluate((value) => {
-        const select = document.querySelector<HTMLSelectElement>('[aria-label=Compression]')!
+        const select = document.querySelector<HTMLSelectElement>('[aria-label^=Compression]')!
         select.value = value
         select.dispatchEvent(new Event('change', { bubbles: true }))
       }, String(codec))
       await expect.poll(async () => (await readBytes()).readInt16BE(ATTRIBUTES)).toBe(codec)
       expect(Buffer.from(inflate((await readBytes()).subarray(RECORDS, -3)))).toEqual(records)
     }
+  })
+
+  test('edit a cell of a table, and a value in the Fields view', async () => {
+    await page.goto('api/Metadata/?values=example&side=response')
+    await page.click('[data-path="body.Brokers[0].Port"]')
+    await page.type(`7${KEY.tab}x${KEY.enter}`)
+    await expect.poll(() => readHex('[data-side=response]')).toContain('000000070278')
+    await page.click('button', 'Fields')
+    await page.click('[data-side=response] .field[data-path="body.ControllerId"] .field-box')
+    await page.type(`258${KEY.enter}`)
+    await page.click('button', 'Grid')
+    await expect.poll(() => readHex('[data-side=response]')).toContain('00000102')
   })
 
   test('copy bytes and paste them over others', async () => {

@@ -273,7 +273,7 @@ it.each(['plain', 'secure'])(
     await sendByKey()
     await untilLeader(topic)
 
-    await page.goto('/api/Produce/?v=13&values=example')
+    await page.goto('/api/Produce/?v=13&values=example&tree=every')
     await page.getByRole('button', { name: 'Refresh' }).click()
     await chooseTopic('body.TopicData[0].TopicId')
     const batch = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
