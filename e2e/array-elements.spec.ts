@@ -1,36 +1,43 @@
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { expectHex, openApi, row, tree, type } from './support/workbench.ts'
+import { expectHex, expectValue, openApi, row, rowMenu, tree, type } from './support/workbench.ts'
 
 const head = (size: string) => `${size} 002f 0000 00000000 0000 0000`
 const topic = (name: string) => `${name} 00000001 00000000`
 
-test('a topic is added, named, moved, duplicated and removed, each with exactly its bytes', async ({ page }) => {
-  await openApi(page, 'OffsetDelete')
-  await tree(page, 'request').getByRole('button', { name: '+ Add topic' }).click()
-  await expectHex(page, 'request', `${head('00000020')} 00000002 ${topic('0000')} 0000 00000000`)
-  await type(page, 'request', 'body.Topics[1].Name', 'b')
-  await expectHex(page, 'request', `${head('00000021')} 00000002 ${topic('0000')} 000162 00000000`)
+test(
+  'a topic is added, named, moved, duplicated and removed, each with exactly its bytes',
+  { tag: '@main' },
+  async ({ page }) => {
+    await openApi(page, 'OffsetDelete')
+    await row(page, 'request', 'body.Topics').getByRole('button', { name: 'Add topic' }).click()
+    await expectHex(page, 'request', `${head('00000020')} 00000002 ${topic('0000')} 0000 00000000`)
+    await type(page, 'request', 'body.Topics[1].Name', 'b')
+    await expectHex(page, 'request', `${head('00000021')} 00000002 ${topic('0000')} 000162 00000000`)
 
-  await row(page, 'request', 'body.Topics[1]').click()
-  await page.keyboard.press('Alt+ArrowUp')
-  await expectHex(page, 'request', `${head('00000021')} 00000002 000162 00000000 ${topic('0000')}`)
+    await row(page, 'request', 'body.Topics[1]').click()
+    await page.keyboard.press('Alt+ArrowUp')
+    await expectHex(page, 'request', `${head('00000021')} 00000002 000162 00000000 ${topic('0000')}`)
 
-  await row(page, 'request', 'body.Topics[0]').click()
-  await page.keyboard.press('Control+d')
-  await expectHex(page, 'request', `${head('00000028')} 00000003 000162 00000000 000162 00000000 ${topic('0000')}`)
+    await row(page, 'request', 'body.Topics[0]').click()
+    await page.keyboard.press('Control+d')
+    await expectHex(page, 'request', `${head('00000028')} 00000003 000162 00000000 000162 00000000 ${topic('0000')}`)
 
-  await row(page, 'request', 'body.Topics[2]').click()
-  await page.keyboard.press('Delete')
-  await expectHex(page, 'request', `${head('0000001e')} 00000002 000162 00000000 000162 00000000`)
-  await expect(row(page, 'request', 'body.Topics[2]')).toHaveCount(0)
-})
+    await row(page, 'request', 'body.Topics[2]').click()
+    await page.keyboard.press('Delete')
+    await expectHex(page, 'request', `${head('0000001e')} 00000002 000162 00000000 000162 00000000`)
+    await expect(row(page, 'request', 'body.Topics[2]')).toHaveCount(0)
+  },
+)
 
-test('the buttons of a row duplicate, move and remove it', async ({ page }) => {
+test('the menu of a row duplicates, moves and removes it', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   const act = async (path: string, name: RegExp): Promise<void> => {
     await row(page, 'request', path).hover()
-    await row(page, 'request', path).getByRole('button', { name }).click()
+    await row(page, 'request', path)
+      .getByRole('button', { name: /^Actions for/ })
+      .click()
+    await page.getByRole('menuitem', { name }).click()
   }
   await act('body.Topics[0]', /^Duplicate/)
   await expectHex(page, 'request', `${head('00000024')} 00000002 ${topic('0000')} ${topic('0000')}`)
@@ -46,9 +53,7 @@ test('several elements are added at once: so many, or those of a JSON array', as
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openApi(page, 'OffsetDelete', '?values=example')
   const topics = row(page, 'request', 'body.Topics')
-  const adder = tree(page, 'request').getByRole('treeitem', { name: /^\+ Add topic$/i })
-  await adder.hover()
-  await adder.getByRole('button', { name: 'several…' }).click()
+  await rowMenu(page, 'request', 'body.Topics', 'Add several…')
   const form = page.getByRole('form', { name: 'Add several' })
   await form.getByLabel('How many').fill('12')
   await page.keyboard.press('Enter')
@@ -56,21 +61,20 @@ test('several elements are added at once: so many, or those of a JSON array', as
   await page.keyboard.press('Control+z')
   await expect(topics).toContainText('2 elements')
 
-  await adder.hover()
-  await adder.getByRole('button', { name: 'several…' }).click()
+  await rowMenu(page, 'request', 'body.Topics', 'Add several…')
   await form
     .getByLabel('or a JSON array')
     .fill('[{"name":"returns","partitions":[{"partitionIndex":4}]},{"name":"stock"}]')
   await form.getByRole('button', { name: 'Add', exact: true }).click()
   await expect(row(page, 'request', 'body.Topics[2].Partitions[0].PartitionIndex')).toContainText('4')
-  await expect(row(page, 'request', 'body.Topics[3].Name')).toContainText('"stock"')
+  await expect(row(page, 'request', 'body.Topics[3]')).toContainText('"stock"')
 
   // The keyboard alone does the same: the array is pasted where the list is.
   await row(page, 'request', 'body.Topics[0].Partitions').locator('.row-name').click()
   await tree(page, 'request').focus()
   await page.evaluate(() => navigator.clipboard.writeText('[{"partitionIndex": 7}]'))
   await page.keyboard.press('Control+v')
-  await expect(row(page, 'request', 'body.Topics[0].Partitions[2].PartitionIndex')).toContainText('7')
+  await expectValue(page, 'request', 'body.Topics[0].Partitions[2].PartitionIndex', 'int32 7')
 })
 
 test('an element is moved by drag, and by key', async ({ page }) => {

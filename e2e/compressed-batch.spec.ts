@@ -1,49 +1,59 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { expectHex, grid, hex, openApi, row, tree } from './support/workbench.ts'
+import { choose, expectHex, grid, hex, more, openApi, pick, row, tree, unfold, valuesMenu } from './support/workbench.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const RECORDS = `${BATCH}.compressedRecords`
 
 const compressed = (page: Page) => row(page, 'request', RECORDS)
 const inside = (page: Page, path: string) => row(page, 'request', path)
-const gridSwitch = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const caption = (page: Page) => page.getByText('Decompressed bytes', { exact: true })
+const compression = (page: Page) => row(page, 'request', BATCH).getByRole('combobox', { name: /^Compression of/ })
 
-/** A Produce request of two records, compressed by choosing so in the attributes. */
-async function openCompressed(page: Page, codec: string): Promise<void> {
-  await openApi(page, 'Produce', '?v=9')
-  await page.getByRole('button', { name: 'Fill the request with' }).click()
-  await page.getByRole('menuitem', { name: /^Example/ }).click()
-  await expect(row(page, 'request', `${BATCH}.records[1].value`)).toContainText('teapot')
-  await row(page, 'request', `${BATCH}.attributes`).click()
-  await row(page, 'request', `${BATCH}.attributes`).getByRole('combobox', { name: 'Compression' }).selectOption(codec)
-  await expect(compressed(page)).toHaveAttribute('aria-expanded', 'true')
+/** Switches the grid between the frame's bytes and the decompressed ones. */
+async function showDecompressed(page: Page, isShown: boolean): Promise<void> {
+  await page.getByRole('button', { name: 'More actions' }).click()
+  await page.getByRole('menuitemcheckbox', { name: 'Decompressed bytes', checked: !isShown }).click()
+  await expect(page.getByRole('grid', { name: /decompressed$/ })).toHaveCount(isShown ? 1 : 0)
 }
 
-test('a zstd batch opens by itself in the same tree, and the grid follows the selection', async ({ page }) => {
-  await openCompressed(page, 'zstd')
-  await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('matches')
-  await expect(compressed(page)).toContainText(/zstd\d+ bytes→ 138 bytes/)
-  await expect(inside(page, `${BATCH}.records[0].value`)).toContainText('kettle')
-  await expect(inside(page, `${BATCH}.records[1].value`)).toContainText('teapot')
-  // Offsets count from the first decompressed byte.
-  await expect(inside(page, `${BATCH}.records[0].length`)).toContainText('0000')
-  const [wire, box] = [await hex(page, 'request'), await tree(page, 'request').boundingBox()]
-  await inside(page, `${BATCH}.records[0].length`).click()
-  await expect(gridSwitch(page, 'Decompressed')).toHaveAttribute('aria-pressed', 'true')
-  expect(await hex(page, 'request')).toHaveLength(2 * 138)
-  expect(await tree(page, 'request').boundingBox()).toEqual(box)
-  await gridSwitch(page, 'Wire').click()
-  await expectHex(page, 'request', wire)
-})
+/** A Produce request of two records, compressed by choosing so in the batch's row. */
+async function openCompressed(page: Page, codec: string): Promise<void> {
+  await openApi(page, 'Produce', '?v=9&values=example')
+  await expect(row(page, 'request', `${BATCH}.records[1]`)).toContainText('teapot')
+  await compression(page).selectOption(codec)
+  await expect(compressed(page)).toContainText('→ 138 bytes')
+}
+
+test(
+  'a zstd batch opens by itself in the same tree, and the grid follows the selection',
+  { tag: '@main' },
+  async ({ page }) => {
+    await openCompressed(page, 'zstd')
+    await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
+    await expect(compressed(page)).toContainText(/zstd\d+ bytes→ 138 bytes/)
+    await expect(inside(page, `${BATCH}.records[0].value`)).toContainText('kettle')
+    await expect(inside(page, `${BATCH}.records[1]`)).toContainText('teapot')
+    // Offsets count from the first decompressed byte.
+    await expect(inside(page, `${BATCH}.records[0]`).locator('.row-offset')).toHaveText('0000')
+    const [wire, box] = [await hex(page, 'request'), await tree(page, 'request').boundingBox()]
+    await inside(page, `${BATCH}.records[0].offsetDelta`).locator('.row-name').click()
+    await expect(caption(page)).toBeVisible()
+    expect(await hex(page, 'request')).toHaveLength(2 * 138)
+    expect(await tree(page, 'request').boundingBox()).toEqual(box)
+    await showDecompressed(page, false)
+    await expectHex(page, 'request', wire)
+  },
+)
 
 test('what is selected in a compressed batch is copied like all other bytes', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openCompressed(page, 'gzip')
+  await unfold(page, 'request', `${BATCH}.records[1]`)
   await inside(page, `${BATCH}.records[1].key`).locator('.row-name').click()
   await page.getByRole('button', { name: 'Copy the request as' }).click()
   await page.getByRole('menuitemradio', { name: /^key, 10 bytes/ }).click()
-  await page.getByRole('menuitem', { name: 'Python', exact: true }).click()
+  await pick(page, 'Source code', 'Python')
   await expect
     .poll(async () => {
       const code = await page.evaluate(() => navigator.clipboard.readText())
@@ -58,19 +68,20 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
 }) => {
   await openCompressed(page, 'zstd')
   const before = await hex(page, 'request')
+  await unfold(page, 'request', BATCH)
   const crc = await row(page, 'request', `${BATCH}.crc`).locator('.row-value').textContent()
   const value = `${BATCH}.records[0].value`
   await inside(page, value).click()
   await expect(page).toHaveURL(/open=.*compressedRecords/)
   await expect(page).toHaveURL(/at=.*records\[0\]\.value/)
   const address = page.url()
-  await gridSwitch(page, 'Wire').click()
+  await showDecompressed(page, false)
   const text = inside(page, value).getByRole('textbox')
   await text.fill('{"item":"samovar","quantity":100}')
   await expect(compressed(page)).toContainText(/zstd\d+ bytes→ 141 bytes/)
   await expect(grid(page, 'request').locator('.mark-changed').first()).toBeVisible()
   await expect(row(page, 'request', `${BATCH}.crc`)).not.toContainText(crc ?? '')
-  await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('matches')
+  await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
   const after = await hex(page, 'request')
   expect(after).not.toBe(before)
 
@@ -81,7 +92,7 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
   await other.goto(page.url())
   await expect(inside(other, value)).toHaveAttribute('aria-selected', 'true')
   await expect(compressed(other)).toContainText(/zstd\d+ bytes→ 141 bytes/)
-  await gridSwitch(other, 'Wire').click()
+  await showDecompressed(other, false)
   await expectHex(other, 'request', after)
   await context.close()
 
@@ -93,42 +104,50 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
 
 test('records are added, duplicated and removed inside', async ({ page }) => {
   await openCompressed(page, 'gzip')
+  await unfold(page, 'request', BATCH)
   await inside(page, `${BATCH}.records[1]`).click()
   await page.keyboard.press('Control+d')
-  await expect(inside(page, `${BATCH}.records[2].value`)).toContainText('teapot')
+  await expect(inside(page, `${BATCH}.records[2]`)).toContainText('teapot')
   await expect(inside(page, `${BATCH}.records[2]`)).toHaveAttribute('aria-selected', 'true')
   await expect(row(page, 'request', `${BATCH}.recordCount`)).toContainText('3')
   await inside(page, `${BATCH}.records[0]`).click()
   await page.keyboard.press('Delete')
   await expect(row(page, 'request', `${BATCH}.recordCount`)).toContainText('2')
   await expect(inside(page, `${BATCH}.records[0].value`)).toContainText('teapot')
-  await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('matches')
+  await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
 })
 
 test('decompressed records fold by key, and go with their batch', async ({ page }) => {
   await openCompressed(page, 'snappy')
-  await row(page, 'request', RECORDS).click()
+  await more(page, 'Every field')
+  await page.keyboard.press('Escape')
+  await compressed(page).locator('.row-name').click()
   await tree(page, 'request').first().focus()
   await page.keyboard.press('Enter')
   await expect(inside(page, `${BATCH}.records[0]`)).toHaveCount(0)
   await page.keyboard.press('Enter')
   await inside(page, `${BATCH}.records[0]`).click()
-  await page.getByRole('button', { name: 'Reset' }).click()
-  await expect(gridSwitch(page, 'Wire')).toHaveCount(0)
+  await expect(caption(page)).toBeVisible()
+  await choose(page, valuesMenu(page), 'Reset my edits')
+  await expect(compressed(page)).toHaveCount(0)
+  await expect(caption(page)).toHaveCount(0)
 })
 
 test('compression and magic are chosen by name, and the records go along', async ({ page }) => {
   await openCompressed(page, 'lz4')
   const plain = `${BATCH}.records[0].value`
+  await unfold(page, 'request', BATCH)
+  await row(page, 'request', `${BATCH}.attributes`).click()
   await row(page, 'request', `${BATCH}.attributes`).getByRole('combobox', { name: 'Compression' }).selectOption('none')
   await expect(row(page, 'request', plain)).toContainText('kettle')
-  await row(page, 'request', `${BATCH}.records[0].headerCount`).hover()
+  await unfold(page, 'request', `${BATCH}.records[0].headerCount`)
   await row(page, 'request', `${BATCH}.records[0].headers[0]`).click()
   await page.keyboard.press('Delete')
   await row(page, 'request', `${BATCH}.magic`).click()
   await row(page, 'request', `${BATCH}.magic`).getByRole('combobox').selectOption('1')
   const message = 'body.TopicData[0].PartitionData[0].Records.message'
   await expect(row(page, 'request', `${message}[0].value`)).toContainText('kettle')
+  await unfold(page, 'request', `${message}[1]`)
   await expect(row(page, 'request', `${message}[1].value`)).toContainText('teapot')
   await expect(row(page, 'request', `${message}[1].crc`)).toContainText('matches')
 })
@@ -136,7 +155,7 @@ test('compression and magic are chosen by name, and the records go along', async
 test('in a low window, a byte inside and its row are in view together', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 600 })
   await openCompressed(page, 'gzip')
-  await gridSwitch(page, 'Decompressed').click()
+  await showDecompressed(page, true)
   const selected = page.locator('.tree-row.is-selected')
   for (const run of [grid(page, 'request').locator('.run').first(), grid(page, 'request').locator('.run').last()]) {
     await run.click()

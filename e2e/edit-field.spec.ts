@@ -2,19 +2,23 @@ import { expect } from '@playwright/test'
 import { encodeFrame } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { expectHex, grid, openApi, row, type } from './support/workbench.ts'
+import { expectHex, grid, openApi, row, rowMenu, type } from './support/workbench.ts'
 
 // size, header (key 47, version 0, correlation id 0, client id ""), group "", one topic "" with partition 0
 const SMALLEST = '0000001a 002f 0000 00000000 0000 0000 00000001 0000 00000001 00000000'
 
-test('a group id of OffsetDelete changes its own bytes and the frame size, and no others', async ({ page }) => {
-  await openApi(page, 'OffsetDelete')
-  await expectHex(page, 'request', SMALLEST)
-  await type(page, 'request', 'body.GroupId', 'shop')
-  await expectHex(page, 'request', '0000001e 002f 0000 00000000 0000 000473686f70 00000001 0000 00000001 00000000')
-  await expect(page.getByRole('region', { name: 'Request', exact: true })).toContainText('34 bytes')
-  await expectHex(page, 'response', '0000001a 00000000 0000 00000000 00000001 0000 00000001 00000000 0000')
-})
+test(
+  'a group id of OffsetDelete changes its own bytes and the frame size, and no others',
+  { tag: '@main' },
+  async ({ page }) => {
+    await openApi(page, 'OffsetDelete')
+    await expectHex(page, 'request', SMALLEST)
+    await type(page, 'request', 'body.GroupId', 'shop')
+    await expectHex(page, 'request', '0000001e 002f 0000 00000000 0000 000473686f70 00000001 0000 00000001 00000000')
+    await expect(page.getByRole('tab', { name: 'Request' })).toContainText('34 bytes')
+    await expectHex(page, 'response', '0000001a 00000000 0000 00000000 00000001 0000 00000001 00000000 0000')
+  },
+)
 
 test('a number that does not fit is said at the field, and the bytes stay at the last good value', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
@@ -26,7 +30,7 @@ test('a number that does not fit is said at the field, and the bytes stay at the
   await expectHex(page, 'request', SMALLEST.replace(/00000000$/, '0ccccccc'))
 })
 
-test('undo and redo go through edits, by button and by key', async ({ page }) => {
+test('undo and redo go through edits, by button and by key', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await type(page, 'request', 'body.GroupId', 'a')
   const edited = '0000001b 002f 0000 00000000 0000 000161 00000001 0000 00000001 00000000'
@@ -45,9 +49,9 @@ test('undo and redo go through edits, by button and by key', async ({ page }) =>
 test('a nullable client id is switched to null and back', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await row(page, 'request', 'header.clientId').click()
-  await row(page, 'request', 'header.clientId').getByText('null', { exact: true }).click()
+  await rowMenu(page, 'request', 'header.clientId', 'Set to null')
   await expectHex(page, 'request', SMALLEST.replace('00000000 0000 0000', '00000000 ffff 0000'))
-  await row(page, 'request', 'header.clientId').getByText('text', { exact: true }).click()
+  await rowMenu(page, 'request', 'header.clientId', 'Set to empty text')
   await expectHex(page, 'request', SMALLEST)
 })
 
@@ -55,7 +59,7 @@ test('an unknown tagged field is added by its number', async ({ page }) => {
   await openApi(page, 'ApiVersions', '?v=3')
   const tags = row(page, 'request', 'body._tags')
   await tags.click()
-  await tags.getByRole('button', { name: /tagged field/i }).click()
+  await tags.getByRole('button', { name: 'Add tagged field' }).click()
   const form = page.getByRole('group', { name: 'Add a tagged field' })
   await form.getByRole('textbox').first().fill('100')
   await form.getByLabel('hex bytes').fill('cafe')

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import apis from '../codec/catalog/apis.json' with { type: 'json' }
 import { someOf } from '../codec/testdata/runs.ts'
 import { test } from './support/shared-tab.ts'
-import { grid } from './support/workbench.ts'
+import { grid, showSide } from './support/workbench.ts'
 
 /** Few enough that a slow machine is far from the time limit. */
 const AT_ONCE = 5
@@ -38,8 +38,10 @@ for (let first = 0; first < sampled.length; first += AT_ONCE) {
       await page.goto(`api/${name}/?v=${version}`)
       await expect(page.getByRole('heading', { level: 1, name, exact: true })).toBeVisible()
       await expect(grid(page, 'request').locator('.run').first()).toBeVisible()
+      await page.locator('.object-tree[data-hydrated=true]').first().waitFor({ state: 'attached' })
+      await showSide(page, 'response')
       await expect(grid(page, 'response').locator('.run').first()).toBeVisible()
-      await expect(page.getByRole('radio', { name: new RegExp(`^Version ${version}\\b`) })).toBeChecked()
+      await expect(page.getByRole('button', { name: `Version: v${version}`, exact: true })).toBeVisible()
     }
     expect(faults).toEqual([])
   })

@@ -1,29 +1,28 @@
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { expectHex, expectValue, hex, openApi, row } from './support/workbench.ts'
+import { choose, expectHex, expectValue, hex, openApi, row, showSide, tree, valuesMenu } from './support/workbench.ts'
 
 test('Example fills both sides with an exchange that fits together, and the address keeps the choice', async ({
   page,
 }) => {
   await openApi(page, 'OffsetDelete')
   const smallest = await hex(page, 'request')
-  const values = page.getByRole('group', { name: 'Values of both sides' })
-  const [small, example] = [
-    values.getByRole('button', { name: 'Smallest' }),
-    values.getByRole('button', { name: 'Example' }),
-  ]
-  await expect(small).toHaveAttribute('aria-pressed', 'true')
-  await example.click()
-  await expect(example).toHaveAttribute('aria-pressed', 'true')
+  const values = valuesMenu(page)
+  await expect(values).toHaveAccessibleName('Values: Smallest')
+  await choose(page, values, 'Example')
+  await expect(values).toHaveAccessibleName('Values: Example')
   await expect(page).toHaveURL(/values=example/)
   for (const side of ['request', 'response'] as const) {
-    await expect(row(page, side, 'header.correlationId')).toContainText('7')
+    await showSide(page, side)
+    await expect(tree(page, side)).toContainText(/correlation_id.*?7/)
     await expect(row(page, side, 'body.Topics[0].Name')).toContainText('"orders"')
   }
   await page.reload()
+  await showSide(page, 'request')
   await expect(row(page, 'request', 'body.GroupId')).toContainText('"shop"')
 
-  // It goes along to the next API, and neither is pressed once the values are the reader's own.
+  // It goes along to the next API, and the menu says when the values are edited.
+  await page.getByRole('button', { name: 'APIs', exact: true }).click()
   await page
     .getByRole('link', { name: /^\d* ?Heartbeat$/ })
     .first()
@@ -32,15 +31,14 @@ test('Example fills both sides with an exchange that fits together, and the addr
   await expect(row(page, 'request', 'body.GroupId')).toContainText('"shop"')
   await row(page, 'request', 'body.GenerationId').click()
   await row(page, 'request', 'body.GenerationId').getByRole('textbox').fill('12')
-  await expect(example).toHaveAttribute('aria-pressed', 'false')
-  await expect(small).toHaveAttribute('aria-pressed', 'false')
+  await expect(values).toHaveAccessibleName('Values: Example edited')
 
   await openApi(page, 'OffsetDelete', '?values=example')
-  await small.click()
+  await choose(page, values, 'Smallest')
   await expectHex(page, 'request', smallest)
   await expect(page).not.toHaveURL(/values=/)
   await page.keyboard.press('Control+z')
-  await expect(example).toHaveAttribute('aria-pressed', 'true')
+  await expect(values).toHaveAccessibleName('Values: Example')
   await expect(page).toHaveURL(/values=example/)
 })
 
@@ -53,6 +51,7 @@ test('a link to an example carries only the side that was edited', async ({ page
   const other = await context.newPage()
   await other.goto(page.url())
   await expectValue(other, 'request', 'body.GroupId', '"bakery"')
+  await showSide(other, 'response')
   await expect(row(other, 'response', 'body.Topics[1].Name')).toContainText('"payments"')
   await context.close()
 })

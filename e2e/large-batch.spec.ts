@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { encodeFrame, encodeRecords } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
-import { openApi, row } from './support/workbench.ts'
+import { expectValue, openApi, row, tree } from './support/workbench.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const RECORDS = `${BATCH}.compressedRecords`
@@ -52,7 +52,7 @@ test('little that comes to much is taken apart by a worker too', async ({ page }
 test('what is over the limit is said, and read further when asked for', async ({ page }) => {
   await openApi(page, 'Produce', await linkTo(new Uint8Array(65 * MIB)))
   await open(page)
-  await expect(page.locator('.problems')).toContainText(/67,?108,?864|64 MiB/)
+  await expect(tree(page, 'request')).toContainText(/67,?108,?864|64 MiB/)
   const more = compressed(page).getByRole('button', { name: 'Read up to 256 MiB' })
   await more.click()
   await expect(compressed(page)).toContainText(/68,157,4\d\d bytes/)
@@ -76,7 +76,7 @@ test('the records of a very large batch are laid out when somebody opens them, a
   await delta.click()
   await delta.getByRole('textbox').fill('9')
   await delta.getByRole('textbox').press('Enter')
-  await expect(delta).toContainText('9')
+  await expectValue(page, 'request', `${BATCH}.records[0].offsetDelta`, 'varint 9')
   await page.keyboard.press('PageUp')
-  await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('matches')
+  await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
 })

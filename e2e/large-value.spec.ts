@@ -25,6 +25,10 @@ async function openLarge(page: Page): Promise<void> {
 const field = (page: Page) => row(page, 'request', VALUE).getByRole('textbox', { name: 'value as hex' })
 const place = (page: Page) => row(page, 'request', VALUE).getByRole('textbox', { name: 'from' })
 
+/** The inspector counts the value with its length, which takes three bytes. */
+const expectSize = (page: Page, size: number): Promise<void> =>
+  expect(page.locator('.node-place')).toContainText(`${(size + 3).toLocaleString('en')} bytes`)
+
 test('a click on a large value puts a part of it into the page, and the others are a step away', async ({ page }) => {
   await openLarge(page)
   await row(page, 'request', VALUE).locator('.row-value').click()
@@ -48,15 +52,15 @@ test('what is typed into a part changes no other byte of the value', async ({ pa
   // 899,998 is 3585 times 251 and 163.
   await expect(field(page)).toHaveValue('a3 a4')
   await field(page).fill('a3 a4 ff')
-  await expect(row(page, 'request', `${BATCH}.records[0].valueLength`)).toContainText(String(SIZE + 1))
-  await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('CRC-32C, matches')
+  await expectSize(page, SIZE + 1)
+  await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
   await place(page).fill('0')
   await place(page).press('Enter')
   await expect(field(page)).toHaveValue(/^00 01 02 /)
 
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect(row(page, 'request', `${BATCH}.records[0].valueLength`)).toContainText(String(SIZE))
-  await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('CRC-32C, matches')
+  await expectSize(page, SIZE)
+  await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
 })
 
 test('the address of the page leaves out a large value, and a reload still shows it', async ({ page }) => {
@@ -64,7 +68,7 @@ test('the address of the page leaves out a large value, and a reload still shows
   await row(page, 'request', VALUE).locator('.row-value').click()
   await expect(page).toHaveURL(/at=[^#]*$/)
   await page.reload()
-  await expect(row(page, 'request', `${BATCH}.records[0].valueLength`)).toContainText(String(SIZE))
+  await expectSize(page, SIZE)
 })
 
 freshTest('the address has a large value where the browser stores nothing', async ({ page }) => {
@@ -73,5 +77,5 @@ freshTest('the address has a large value where the browser stores nothing', asyn
   await row(page, 'request', VALUE).locator('.row-value').click()
   await expect(page).toHaveURL(/at=[^#]*#1\./)
   await page.reload()
-  await expect(row(page, 'request', `${BATCH}.records[0].valueLength`)).toContainText(String(SIZE))
+  await expectSize(page, SIZE)
 })

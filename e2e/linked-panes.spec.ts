@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { grid, openApi, row, tree } from './support/workbench.ts'
+import { grid, more, openApi, row, tree } from './support/workbench.ts'
 
 test('hovering a row marks its bytes, and hovering bytes marks their row', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
@@ -11,7 +11,7 @@ test('hovering a row marks its bytes, and hovering bytes marks their row', async
   await expect(row(page, 'request', 'body.GroupId')).not.toHaveClass(/is-hovered/)
 })
 
-test('a click on bytes selects their row, and a click on a row its bytes', async ({ page }) => {
+test('a click on bytes selects their row, and a click on a row its bytes', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await grid(page, 'request').locator('.run').filter({ hasText: '00 2f' }).click()
   await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'true')
@@ -21,7 +21,7 @@ test('a click on bytes selects their row, and a click on a row its bytes', async
   await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'false')
 })
 
-test('bytes and tree are walked by keyboard only', async ({ page }) => {
+test('bytes and tree are walked by keyboard only', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await grid(page, 'request').focus()
   await page.keyboard.press('Home')
@@ -41,7 +41,7 @@ test('bytes and tree are walked by keyboard only', async ({ page }) => {
 
 test('a field of the schema leads to its row, and fields of other versions are marked', async ({ page }) => {
   await openApi(page, 'Fetch', '?v=4')
-  await page.getByRole('button', { name: 'Schema', exact: true }).first().click()
+  await more(page, 'Schema')
   const region = page.getByRole('region', { name: 'Message schema of FetchRequest' })
   await expect(region.getByText('"RackId"')).toBeVisible()
   const lineOf = (field: string) => region.getByRole('button').filter({ hasText: `"${field}"` })

@@ -1,4 +1,4 @@
-/** The strip at the foot of the page: where the selected row is, its bytes, and how they become its value. */
+/** The inspector: where the selected row is, its bytes, and how they become its value. */
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
 import { fill, openApi, row, type } from './support/workbench.ts'
@@ -8,14 +8,20 @@ const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const readout = (page: Page) => page.getByRole('complementary', { name: 'Selected field' })
 const steps = (page: Page) => readout(page).locator('.node-steps li')
 
+const expand = (page: Page) => page.getByRole('button', { name: 'More details' }).click()
+
+/** Selects a row of the example, and opens the inspector's details. */
 async function openProduce(page: Page, path: string): Promise<void> {
-  await openApi(page, 'Produce', '?v=9')
-  await fill(page, 'request')
-  await row(page, 'request', path).locator('.row-name').click()
+  await openApi(page, 'Produce', `?v=9&values=example&side=request&at=${path}`)
+  await expand(page)
 }
 
-test('a compact string is taken apart: length, one less, text', async ({ page }) => {
-  await openProduce(page, 'body.TopicData[0].Name')
+test('a compact string is taken apart: length, one less, text', { tag: '@main' }, async ({ page }) => {
+  await openApi(page, 'Produce', '?v=9&values=example')
+  await row(page, 'request', 'body.TopicData[0].Name').locator('.row-name').click()
+  await expect(readout(page).locator('.crumbs')).toHaveText('TopicData[0] / Name')
+  await expect(readout(page).locator('.run-big')).toHaveText(['07', '6f 72 64 65 72 73'])
+  await expand(page)
   await expect(readout(page).locator('.crumbs')).toHaveText('RequestTopicData[0]Name')
   await expect(readout(page).locator('.run-big')).toHaveText(['07', '6f 72 64 65 72 73'])
   await expect(steps(page)).toHaveText([/Varint 00000111 = 7/, /7 − 1.*6 bytes/, /UTF-8/])
@@ -51,7 +57,6 @@ test('a group says what it consists of', async ({ page }) => {
 
 test('versions tell where a field ends and what is new there', async ({ page }) => {
   await openProduce(page, 'body.TopicData[0].Name')
-  await page.getByRole('button', { name: 'More details' }).click()
   await expect(readout(page).locator('.version-spans li')).toHaveText([
     '0 to 8, int16 length',
     '9 to 12, compact length',
@@ -63,7 +68,7 @@ test('a structure inside a bytes field has versions and words of its own', async
   await openApi(page, 'SyncGroup', '?v=5')
   await fill(page, 'response')
   await row(page, 'response', 'body.Assignment.AssignedPartitions[0].Topic').locator('.row-name').click()
-  await page.getByRole('button', { name: 'More details' }).click()
+  await expand(page)
   await expect(readout(page)).toContainText('Versions of ConsumerProtocolAssignment')
   await expect(readout(page).locator('.node-meaning p')).not.toBeEmpty()
 })
@@ -100,9 +105,12 @@ test('of a password that is masked neither steps nor buttons give anything away'
   await openApi(page, 'SaslAuthenticate', '?v=2')
   const bytes = row(page, 'request', 'body.AuthBytes')
   await bytes.click()
-  await bytes.getByRole('button', { name: 'hex', exact: true }).click()
+  await bytes.getByRole('combobox', { name: 'Format' }).selectOption('hex')
   await bytes.getByRole('textbox').fill('00 61 6c 69 63 65 00 73 33 63 72 33 74')
   await row(page, 'request', 'body.AuthBytes.password').locator('.row-name').click()
+  await expect(readout(page).locator('.crumbs b')).toHaveText('password')
+  await expect(readout(page)).not.toContainText(/73 33|s3cr3t/)
+  await expand(page)
   await expect(steps(page).last()).toContainText('masked until secrets are shown')
   await expect(readout(page)).not.toContainText('73 33')
   await expect(readout(page).getByRole('button', { name: 'Copy the value' })).toHaveCount(0)

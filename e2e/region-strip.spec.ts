@@ -1,7 +1,9 @@
 /** The strip above a grid is its map: it shows which bytes are in view, and scrolls to others. */
 import { expect, type Locator, type Page } from '@playwright/test'
+import { encodeFrame, encodeRecords } from '../codec/index.ts'
+import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
-import { fill, grid, openApi } from './support/workbench.ts'
+import { grid, openApi } from './support/workbench.ts'
 
 const strip = (page: Page): Locator => page.locator('[data-side=request] .strip-view')
 
@@ -14,13 +16,20 @@ async function framed(page: Page): Promise<{ from: number; to: number }> {
 
 const scrolled = (page: Page): Promise<number> => grid(page, 'request').evaluate(({ scrollTop }) => scrollTop)
 
+/** A Produce request with more bytes than any grid shows at once. */
+async function longRequest(): Promise<Uint8Array> {
+  const records = await encodeRecords([{ records: [{ key: null, value: new Uint8Array(1200) }] }])
+  const topicData = [{ name: 'orders', partitionData: [{ index: 0, records }] }]
+  const body = { transactionalId: null, acks: 1, timeoutMs: 0, topicData }
+  return encodeFrame({ side: 'request', apiKey: 0, version: 9, body })
+}
+
 async function openLong(page: Page): Promise<void> {
   // All of its 30 bytes are in view.
   await openApi(page, 'OffsetDelete')
   await expect(page.locator('.strip-view')).toHaveCount(2)
   await expect(strip(page)).toBeHidden()
-  await openApi(page, 'Produce', '?v=9')
-  await fill(page, 'request')
+  await openApi(page, 'Produce', `?v=9${linkedRequest(await longRequest())}`)
   await expect(strip(page)).toBeVisible()
 }
 

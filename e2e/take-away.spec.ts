@@ -1,17 +1,19 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
-import { hex, openApi, row } from './support/workbench.ts'
+import { hex, more, openApi, pick, row } from './support/workbench.ts'
 import { paste } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
 const copied = (page: Page): Promise<string> => page.evaluate(() => navigator.clipboard.readText())
+
+const LANGUAGES = ['C', 'Go', 'Java', 'JavaScript', 'Python', 'Rust', 'Ruby']
 
 /** Copies in one form, and gives the text. */
 async function copyAs(page: Page, menu: string, form: string, part?: RegExp): Promise<string> {
   await page.evaluate(() => navigator.clipboard.writeText('before'))
   await page.getByRole('button', { name: menu }).click()
   if (part) await page.getByRole('menuitemradio', { name: part }).click()
-  await page.getByRole('menuitem', { name: form, exact: true }).click()
+  await pick(page, ...(LANGUAGES.includes(form) ? ['Source code', form] : [form]))
   await expect.poll(() => copied(page)).not.toBe('before')
   return copied(page)
 }
@@ -30,8 +32,7 @@ test('each form of a frame is read back to the same bytes by another parser', as
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openApi(page, 'Heartbeat', '?v=4&values=example')
   const bytes = await hex(page, 'request')
-  for (const language of ['C', 'Go', 'Java', 'JavaScript', 'Python', 'Rust', 'Ruby'])
-    expect(numbersIn(await copyAs(page, REQUEST, language)), language).toBe(bytes)
+  for (const language of LANGUAGES) expect(numbersIn(await copyAs(page, REQUEST, language)), language).toBe(bytes)
   expect((await copyAs(page, REQUEST, 'Hex')).replaceAll(' ', '')).toBe(bytes)
   expect(Buffer.from(await copyAs(page, REQUEST, 'Base64'), 'base64').toString('hex')).toBe(bytes)
   const lines = (await copyAs(page, REQUEST, 'Hex with fields')).split('\n')
@@ -41,7 +42,7 @@ test('each form of a frame is read back to the same bytes by another parser', as
   expect(cells.map((line) => line.split(' | ')[1]!.replace(/[` ]/g, '')).join('')).toBe(bytes)
   const json = JSON.parse(await copyAs(page, REQUEST, 'Kafka JSON')) as object
   expect(json).toMatchObject({ groupId: 'shop', generationId: 1, groupInstanceId: 'shop-1' })
-  const shell = await copyAs(page, REQUEST, 'printf | nc sends the bytes to a broker from a shell')
+  const shell = await copyAs(page, REQUEST, 'printf | nc')
   const [, format = ''] = /^printf '(.*)' \| nc /.exec(shell) ?? []
   const octal = format.replace(/\\(\d{3})|(.)/g, (_, code: string | undefined, letter: string) =>
     (code === undefined ? letter.charCodeAt(0) : parseInt(code, 8)).toString(16).padStart(2, '0'),
@@ -57,7 +58,7 @@ test('what is selected is copied alone', async ({ page, context }) => {
   expect(await copyAs(page, REQUEST, 'Kafka JSON', /GroupId/)).toBe('"shop"')
 })
 
-test('bytes are saved as a file', async ({ page }) => {
+test('bytes are saved as a file', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'Heartbeat', '?v=4&values=example')
   await page.getByRole('button', { name: REQUEST }).click()
   const [download] = await Promise.all([
@@ -71,9 +72,9 @@ test('bytes are saved as a file', async ({ page }) => {
 test('a pasted frame has the same menu, and its link opens the same bytes', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await paste(page, '00000012 0012 0000 00000007 0008 64656d6f2d617070')
-  const menu = 'Copy ApiVersions v0 request as'
-  expect(numbersIn(await copyAs(page, menu, 'Go'))).toBe('0000001200120000000000070008' + '64656d6f2d617070')
-  const link = await copyAs(page, menu, 'Link opens these bytes anywhere')
+  expect(numbersIn(await copyAs(page, REQUEST, 'Go'))).toBe('0000001200120000000000070008' + '64656d6f2d617070')
+  await more(page, 'Share…')
+  const link = await page.getByRole('dialog').getByRole('textbox', { name: 'Link' }).inputValue()
   expect(link).toMatch(/\?paste#hex=000000120012000000000007000864656d6f2d617070$/)
   const other = await context.newPage()
   await other.goto(link)

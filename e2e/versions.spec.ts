@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { expectHex, openApi, row } from './support/workbench.ts'
+import { chooseVersion, expectHex, openApi, row } from './support/workbench.ts'
 
 test('from Fetch v11 to v12 compact encodings and tag counts appear', async ({ page }) => {
-  await openApi(page, 'Fetch', '?v=11')
+  await openApi(page, 'Fetch', '?v=11&tab=both&tree=every')
   await expect(row(page, 'request', 'body.Topics.length')).toContainText('int32')
   await expect(row(page, 'request', 'body._tags')).toHaveCount(0)
   await expect(row(page, 'request', 'header._tags')).toHaveCount(0)
@@ -12,13 +12,13 @@ test('from Fetch v11 to v12 compact encodings and tag counts appear', async ({ p
   const forgottenOfV11 = '00000001 0000 00000001 00000000'
   await expectHex(page, 'request', `00000059 0001 000b 00000000 0000 ${fixed} ${topicOfV11} ${forgottenOfV11} 0000`)
 
-  await page.getByRole('radio', { name: /^Version 12\b/ }).click()
+  await chooseVersion(page, 12)
   await expect(page).toHaveURL(/v=12/)
   await expect(row(page, 'request', 'body.Topics.length')).toContainText('uvarint')
   await expect(row(page, 'request', 'body._tags')).toBeVisible()
   await expect(row(page, 'request', 'header._tags')).toBeVisible()
   await expect(row(page, 'response', 'header._tags')).toBeVisible()
-  await expect(page.getByRole('definition').filter({ hasText: 'v2 / v1' })).toBeVisible()
+  await expect(page.getByRole('definition').filter({ hasText: 'request v2, response v1' })).toBeVisible()
   await page.getByRole('button', { name: 'About' }).click()
   await expect(page.getByText('Version 12 is flexible')).toBeVisible()
   // Counts and lengths plus one in one byte, the new LastFetchedEpoch, a tag count after each structure and the header.
@@ -29,13 +29,15 @@ test('from Fetch v11 to v12 compact encodings and tag counts appear', async ({ p
 
 test('the stepper goes by keyboard and marks what each version is', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9')
-  const versions = page.getByRole('radiogroup', { name: 'Version' })
-  await expect(versions.getByRole('radio', { name: /^Version 9\b/ })).toHaveAccessibleName(/flexible/)
-  await expect(versions.getByRole('radio', { name: /^Version 8\b/ })).not.toHaveAccessibleName(/flexible/)
-  await expect(versions.getByRole('radio', { name: /^Version 0\b/ })).toHaveAccessibleName(
-    /removed from current brokers/,
-  )
-  await versions.getByRole('radio', { name: /^Version 9\b/ }).focus()
+  await page.getByRole('button', { name: 'Version: v9' }).click()
+  const version = (name: RegExp) => page.getByRole('menuitemradio', { name })
+  await expect(version(/^v9\b/)).toBeChecked()
+  await expect(version(/^v9\b/)).toHaveAccessibleName(/flexible/i)
+  await expect(version(/^v8\b/)).not.toHaveAccessibleName(/flexible/i)
+  await expect(
+    page.getByRole('group', { name: /removed/i }).getByRole('menuitemradio', { name: /^v0\b/ }),
+  ).toBeVisible()
+  await page.keyboard.press('Escape')
   await page.keyboard.press('ArrowRight')
   await expect(page).toHaveURL(/v=10/)
   await page.keyboard.press('Home')
@@ -44,12 +46,12 @@ test('the stepper goes by keyboard and marks what each version is', async ({ pag
   await expect(page).toHaveURL(/v=13/)
 })
 
-test('edited values go along to another version', async ({ page }) => {
+test('edited values go along to another version', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'OffsetFetch', '?v=5')
   await row(page, 'request', 'body.GroupId').click()
   await row(page, 'request', 'body.GroupId').getByRole('textbox').fill('shop')
   await expect(row(page, 'request', 'body.GroupId')).toContainText('4 bytes')
-  await page.getByRole('radio', { name: /^Version 6\b/ }).click()
+  await chooseVersion(page, 6)
   await expect(
     row(page, 'request', 'body.GroupId')
       .getByRole('textbox')

@@ -1,39 +1,46 @@
 import { expect, type Page } from '@playwright/test'
+import { locateByte } from './support/grid-geometry.ts'
 import { holdLaterScripts } from './support/late-parts.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { expectHex, expectValue, grid, hex, openApi, row } from './support/workbench.ts'
+import { expectHex, expectValue, grid, hex, more, openApi, row, showSide, unfold } from './support/workbench.ts'
 
 const CLIENT = 'header.clientId'
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const bar = (page: Page) => page.locator('.writing-bar')
 
+const unfoldHeader = (page: Page) => row(page, 'request', 'header').locator('.row-twist').click()
+
 /** Selects a field in the tree and goes on in the bytes, with the caret on its content. */
 async function enterAt(page: Page, path: string): Promise<void> {
+  if (path === CLIENT && (await row(page, 'request', path).count()) === 0) await unfoldHeader(page)
   await row(page, 'request', path).locator('.row-name').click()
   await grid(page, 'request').focus()
 }
 
-test('hexadecimal digits write over the bytes, the tree follows each key, and one undo takes all back', async ({
-  page,
-}) => {
-  await openApi(page, 'OffsetDelete', '?values=example')
-  const before = await hex(page, 'request')
-  await enterAt(page, CLIENT)
-  await page.keyboard.type('64')
-  await expectValue(page, 'request', CLIENT, 'dhop-1')
-  await page.keyboard.type('65736b')
-  await expectValue(page, 'request', CLIENT, 'desk-1')
-  await expect(row(page, 'request', CLIENT)).toContainText('was "shop-1"')
-  await expect(page.locator('.mark-old')).toHaveText(['73', '68', '6f', '70'])
-  await expect(bar(page)).toContainText('Overwriting: 4 bytes')
-  await page.keyboard.press('Control+z')
-  await expectHex(page, 'request', before)
-  await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
-})
+test(
+  'hexadecimal digits write over the bytes, the tree follows each key, and one undo takes all back',
+  { tag: '@main' },
+  async ({ page }) => {
+    await openApi(page, 'OffsetDelete', '?values=example')
+    const before = await hex(page, 'request')
+    await enterAt(page, CLIENT)
+    await page.keyboard.type('64')
+    await expectValue(page, 'request', CLIENT, 'dhop-1')
+    await page.keyboard.type('65736b')
+    await expectValue(page, 'request', CLIENT, 'desk-1')
+    await expect(row(page, 'request', CLIENT)).toContainText('was "shop-1"')
+    await expect(page.locator('.mark-old')).toHaveText(['73', '68', '6f', '70'])
+    await expect(bar(page)).toContainText('Overwriting: 4 bytes')
+    await page.keyboard.press('Control+z')
+    await expectHex(page, 'request', before)
+    await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
+  },
+)
 
 test('inserted and deleted bytes change lengths, and Escape takes back what was written', async ({ page }) => {
   await openApi(page, 'OffsetDelete', '?values=example')
   const before = await hex(page, 'request')
+  await unfoldHeader(page)
   await enterAt(page, 'body.GroupId')
   await page.keyboard.press('i')
   await page.keyboard.type('6d79')
@@ -65,6 +72,7 @@ test('text is written with T, and an element that is deleted is no longer counte
 
 test('a checksum follows, or stays as it was; one that is written over stays until it is fixed', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9&values=example')
+  await unfold(page, 'request', BATCH)
   const crc = row(page, 'request', `${BATCH}.crc`)
   await expect(crc).toContainText('matches')
   await enterAt(page, `${BATCH}.records[0].value`)
@@ -82,13 +90,13 @@ test('a checksum follows, or stays as it was; one that is written over stays unt
   await enterAt(page, `${BATCH}.records[0].value`)
   await page.keyboard.type('5b')
   await expect(crc).not.toContainText('matches')
-  await bar(page).getByRole('button', { name: 'Fix lengths and checksums' }).click()
+  await page.getByRole('button', { name: 'Apply fix' }).click()
   await expect(crc).toContainText('matches')
   await expectValue(page, 'request', `${BATCH}.records[0].value`, '["item')
 })
 
 test('where the bytes no longer decode, the tree keeps what is before the break', async ({ page }) => {
-  await openApi(page, 'OffsetDelete', '?values=example')
+  await openApi(page, 'OffsetDelete', '?values=example&tree=every')
   await enterAt(page, 'body.Topics.length')
   await page.keyboard.type('7f')
   await expectValue(page, 'request', 'body.GroupId', '"shop"')
@@ -119,9 +127,10 @@ test('bytes are pasted in any form, over a selected range too', async ({ page, c
   await expect(page.locator('.message')).toContainText('nothing here looks like bytes')
 })
 
-test('bytes are found as hexadecimal, as text and as numbers', async ({ page }) => {
+test('bytes are found as hexadecimal, as text and as numbers', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'Metadata', '?v=9&values=example')
-  await grid(page, 'response' as const).focus()
+  await showSide(page, 'response')
+  await grid(page, 'response').focus()
   await page.keyboard.press('Control+f')
   const search = page.getByRole('search', { name: 'Find in the bytes' })
   const status = search.getByRole('status')
@@ -143,10 +152,10 @@ test('bytes are found as hexadecimal, as text and as numbers', async ({ page }) 
   await expect(grid(page, 'response')).toBeFocused()
 })
 
-test('the search has a button too, for those without a keyboard', async ({ page }) => {
+test('the search has a menu item too, for those without a keyboard', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openApi(page, 'OffsetDelete', '?values=example')
-  await page.getByRole('button', { name: 'Find in the bytes' }).click()
+  await more(page, 'Find in the bytes')
   await page.keyboard.type('payments')
   await expect(page.locator('.mark-found')).not.toHaveCount(0)
   await expect(row(page, 'request', 'body.Topics[1].Name')).toHaveAttribute('aria-selected', 'true')
@@ -188,16 +197,14 @@ test('a range is selected by Shift, and copied', async ({ page, context }) => {
   await expect(bar(page)).toContainText('4 bytes that are selected: 1 byte, 3 left')
 })
 
-/** The middle of a digit, or of a letter. */
+async function showText(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'More actions' }).click()
+  await page.getByRole('menuitemcheckbox', { name: 'Text beside the bytes', checked: false }).click()
+}
+
+/** The middle of a byte's digits, or of its letter. */
 async function placeOf(page: Page, offset: number, of: 'bytes' | 'ascii' = 'bytes') {
-  const half = grid(page, 'request')
-    .locator('.byte-row')
-    .nth(offset >> 4)
-    .locator(`.${of}`)
-    .nth((offset & 15) >> 3)
-  const { x, y, width, height } = (await half.boundingBox())!
-  const [letters, at] = of === 'bytes' ? [25, (offset & 7) * 3 + 1.5] : [8, (offset & 7) + 0.5]
-  return { x: x + (width / letters) * at, y: y + height / 2 }
+  return (await page.evaluate<ReturnType<typeof locateByte>>(`(${String(locateByte)})(${String(offset)}, '${of}')`))!
 }
 
 test('bytes are selected with the mouse: by a drag, by Shift and a click, and a field by a double click', async ({
@@ -217,6 +224,7 @@ test('bytes are selected with the mouse: by a drag, by Shift and a click, and a 
     await page.mouse.move(b.x, b.y, { steps: 5 })
     await page.mouse.up()
   }
+  await showText(page)
   // The client id is "shop-1".
   await enterAt(page, CLIENT)
   await drag(0x0e, 0x11)
@@ -234,6 +242,7 @@ test('bytes are selected with the mouse: by a drag, by Shift and a click, and a 
 
 test('after a click on a letter, keys write text; after one on a digit, hexadecimal digits', async ({ page }) => {
   await openApi(page, 'OffsetDelete', '?values=example')
+  await showText(page)
   await enterAt(page, CLIENT)
   const click = async (of: 'bytes' | 'ascii'): Promise<void> => {
     const { x, y } = await placeOf(page, 0x0e, of)
@@ -249,6 +258,7 @@ test('after a click on a letter, keys write text; after one on a digit, hexadeci
 
 test('the caret stays in view where the line below the bytes takes room', async ({ page }) => {
   await openApi(page, 'Fetch', '?v=12&values=example')
+  await showSide(page, 'response')
   const bytes = grid(page, 'response')
   const { height } = (await bytes.boundingBox())!
   await bytes.click({ position: { x: 90, y: height - 10 } })
@@ -321,7 +331,7 @@ test('bytes go in front of the value of a record too', async ({ page }) => {
   await page.keyboard.type('abc')
   await expect(row(page, 'request', value)).toContainText('abc{')
   await expect(bar(page)).toContainText('Lengths and the checksum follow')
-  await expect(bar(page)).not.toContainText('Fix')
+  await expect(page.getByRole('button', { name: 'Apply fix' })).toHaveCount(0)
 })
 
 test('an undo within a byte takes the caret back to its first digit', async ({ page }) => {
@@ -384,7 +394,7 @@ test('Ctrl+A selects more each time, up to all bytes; a list without an element 
   await page.keyboard.press('Delete')
   await expect(row(page, 'request', 'body.Topics')).toContainText('1 element')
   await expect(bar(page)).toContainText('Lengths follow')
-  await expect(page.getByRole('button', { name: 'Fix lengths and checksums' })).toHaveCount(0)
+  await expect(page.getByRole('button', { name: 'Apply fix' })).toHaveCount(0)
   const before = await hex(page, 'request')
   await enterAt(page, 'body.Topics[0]')
   for (let step = 0; step < 6; step++) await page.keyboard.press('Control+a')
