@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { encodeFrame, hexEncode } from '../codec/index.ts'
 import { graveFindings } from './support/axe.ts'
 import { test } from './support/shared-tab.ts'
-import { openApi, type } from './support/workbench.ts'
+import { more, openApi, type } from './support/workbench.ts'
 
 const CAPTURES = 'codec/testdata/captures'
 const differences = (page: Page) => page.locator('.aligned-row[data-kind]')
@@ -35,14 +35,16 @@ test('two pastes show their one real difference, a link opens them, and a broken
   await expect(differences(page)).toHaveText([/\+ added.*"b"/])
   await page.getByRole('button', { name: 'Inputs' }).click()
   await page.getByRole('textbox', { name: 'Input B' }).fill(metadata(['a', 'c'], 2).replace('73686f7000', '73686f70'))
-  await expect(page.getByText('B is malformed. Its structure departs from A at 0x0012, in header._tags.')).toBeVisible()
+  await expect(
+    page.getByText('B is malformed. Its structure departs from A at 0x0012, in header.tagged_fields.'),
+  ).toBeVisible()
 })
 
-test('an edit is compared with the original, and edited further by keyboard', async ({ page }) => {
+test('an edit is compared with the original, and edited further by keyboard', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'Produce', '?v=9&values=example')
   await type(page, 'request', 'body.TimeoutMs', '5')
-  await page.getByRole('button', { name: 'Compare the request with' }).click()
-  await page.getByRole('menuitem', { name: 'With the unedited original' }).click()
+  await more(page, 'Compare with')
+  await page.getByRole('menuitem', { name: /unedited original/i }).press('Enter')
   await expect(differences(page)).toHaveText([/30000.*changed.*TimeoutMs/])
   for (const key of ['n', 'ArrowRight', 'Enter']) await page.getByRole('tree').press(key)
   await expect(page.getByRole('textbox', { name: 'TimeoutMs' })).toBeFocused()
@@ -53,8 +55,8 @@ test('an edit is compared with the original, and edited further by keyboard', as
 
 test('a version names its releases, and is one click from the one before', async ({ page }) => {
   await openApi(page, 'JoinGroup', '?v=1&values=example')
-  await expect(page.locator('.facts')).toContainText('removed in 4.0.0, back in 4.0.1')
-  await page.getByRole('button', { name: 'Compare versions' }).click()
+  await expect(page.locator('.version-changes')).toContainText('removed in 4.0.0, back in 4.0.1')
+  await page.locator('.version-changes button').click()
   await expect(differences(page)).toHaveText([/changed.*request_api_version/, /added.*RebalanceTimeoutMs/])
   await page.getByRole('combobox', { name: 'Convert B to version' }).selectOption('6')
   await expect(differences(page).filter({ hasText: 'GroupId' })).toContainText('re-encoded')

@@ -3,25 +3,31 @@ import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
 import { FrameList, readConversation } from '../codec/index.ts'
-import { captureBytes, drop, exchanges, frame, selected, startDrop } from './support/conversation.ts'
+import { captureBytes, drop, exchanges, frame, selected, showFrame, startDrop } from './support/conversation.ts'
 import { expectKept } from './support/kept.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 
 const filter = 'Filter exchanges'
 
-test('a dropped capture shows who spoke to whom, and the bytes of the selected exchange', async ({ page }) => {
-  await page.goto('')
-  await drop(page, 'kcat-group-sll.pcap')
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('kcat-group-sll.pcap')
-  await expect(page.getByRole('button', { name: 'All 38' })).toHaveAttribute('aria-pressed', 'true')
-  const list = page.getByRole('listbox', { name: 'Exchanges' })
-  await expect(list).toContainText(/Rebalance of shop, 3\.0 s/)
-  await expect(list).toContainText('rdkafka closed connection')
-  await exchanges(page).filter({ hasText: 'JoinGroup' }).click()
-  await expect(frame(page, 'Request')).toContainText('JoinGroup v5')
-  await expect(frame(page, 'Response').locator('[data-path="body.GenerationId"]')).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Selected exchange' })).toContainText('latency 3.0 s')
-})
+test(
+  'a dropped capture shows who spoke to whom, and the bytes of the selected exchange',
+  { tag: '@main' },
+  async ({ page }) => {
+    await page.goto('')
+    await drop(page, 'kcat-group-sll.pcap')
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('kcat-group-sll.pcap')
+    await expect(page.getByRole('button', { name: 'All 38' })).toHaveAttribute('aria-pressed', 'true')
+    const list = page.getByRole('listbox', { name: 'Exchanges' })
+    await expect(list).toContainText(/Rebalance of shop, 3\.0 s/)
+    await expect(list).toContainText('rdkafka closed connection')
+    await exchanges(page).filter({ hasText: 'JoinGroup' }).click()
+    await showFrame(page, 'Request')
+    await expect(frame(page, 'Request')).toContainText('JoinGroup v5')
+    await showFrame(page, 'Response')
+    await expect(frame(page, 'Response').locator('[data-path="body.GenerationId"]')).toBeVisible()
+    await expect(page.getByRole('region', { name: 'Selected exchange' })).toContainText('latency 3.0 s')
+  },
+)
 
 test('the filter answers as one types, and the address has it and the selection', async ({ page }) => {
   await page.goto('')
@@ -59,6 +65,7 @@ test('the filter answers as one types, and the address has it and the selection'
   await page.goto(url)
   await drop(page, 'kcat-group-sll.pcap')
   await expect(selected(page)).toContainText('Fetch')
+  await showFrame(page, 'Request')
   await expect(frame(page, 'Request')).toContainText('Fetch')
 })
 
@@ -107,6 +114,7 @@ test('reading can be cancelled, and what was read can be used', async ({ page })
   await drop(page, 'java-client.pcap', bytes, Math.ceil(3e9 / bytes.length))
   await expect(page.getByRole('progressbar', { name: 'Reading the file' })).toBeVisible()
   await exchanges(page).first().click()
+  await showFrame(page, 'Request')
   await expect(frame(page, 'Request')).toContainText('ApiVersions')
   await page.getByRole('button', { name: 'Cancel' }).click()
   await expect(page.getByText(/^Stopped after/)).toBeVisible()
@@ -151,7 +159,7 @@ test('everything can be done by keyboard', async ({ page }) => {
   await expect(selected(page)).toBeInViewport()
 })
 
-test('an exchange opens in the workbench, and back leads to the same place', async ({ page }) => {
+test('an exchange opens in the workbench, and back leads to the same place', { tag: '@main' }, async ({ page }) => {
   await page.goto('')
   await drop(page, 'kcat-group-sll.pcap')
   await page.getByRole('searchbox', { name: filter }).fill('OffsetCommit')
@@ -182,7 +190,7 @@ test('on a phone the list comes first, and an exchange has the screen for itself
   await exchanges(page).filter({ hasText: 'FindCoordinator' }).first().click()
   await expect(page.getByRole('listbox', { name: 'Exchanges' })).toBeHidden()
   await expect(frame(page, 'Response').getByRole('tree')).toBeVisible()
-  await page.getByRole('button', { name: /^Request \d/ }).click()
+  await showFrame(page, 'Request')
   await expect(frame(page, 'Request').getByRole('tree')).toBeVisible()
   await expect(frame(page, 'Response')).toBeHidden()
   await page.getByRole('button', { name: 'Next exchange' }).click()

@@ -19,7 +19,7 @@ async function editClient(page: Page): Promise<void> {
   await expectBytes(pastedGrid(page, REQUEST), EDITED)
 }
 
-test('frames, the chosen one and its edits are there again after a reload', async ({ page }) => {
+test('frames, the chosen one and its edits are there again after a reload', { tag: '@main' }, async ({ page }) => {
   await paste(page, `${METADATA}\n${MENDED}`)
   await expect(frames(page)).toHaveCount(2)
   await editClient(page)
@@ -75,7 +75,7 @@ test('a file that is too large for a text is there again after a reload', async 
     mimeType: 'application/octet-stream',
     buffer: Buffer.concat(Array<Uint8Array>(40).fill(frame)),
   })
-  await page.getByRole('button', { name: 'Decode', exact: true }).click()
+  await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
   await expect(frames(page)).toHaveCount(40)
   await expectKept(page, [/^Pasted bytes, Metadata v1 request and 39 more/])
   await page.reload()

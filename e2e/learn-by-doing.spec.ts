@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test, type Locator } from '@playwright/test'
 import { graveFindings } from './support/axe.ts'
-import { grid, openApi, row } from './support/workbench.ts'
+import { expectValue, grid, openApi, rowMenu } from './support/workbench.ts'
 
 const MAX_TAB_STOPS = 40
 
@@ -92,10 +92,9 @@ test('each of the ten exercises refuses a wrong solution and accepts a right one
     grid(page, 'request').locator('.run').getByText(hex, { exact: true }).first().click()
   const write = (hex: string) => () => page.getByLabel(/in hex/).fill(hex)
   const setNull = (index: number) => async () => {
-    const value = row(page, 'request', `body.TopicData[0].PartitionData[0].Records.batch[0].records[${index}].value`)
-    await value.click()
-    await value.getByRole('button', { name: 'null' }).click()
-    await expect(value.getByRole('textbox')).toHaveCount(0)
+    const value = `body.TopicData[0].PartitionData[0].Records.batch[0].records[${index}].value`
+    await rowMenu(page, 'request', value, 'Set to null')
+    await expectValue(page, 'request', value, 'null')
   }
   const repaired = '0012 0003 00000007 0003 6c6162 00 05 64656d6f 04 312e30 00'
   const solutions = [
@@ -123,7 +122,7 @@ test('each of the ten exercises refuses a wrong solution and accepts a right one
   expect(await graveFindings(page)).toEqual([])
 })
 
-test('exercises are solved by keyboard alone', async ({ page }) => {
+test('exercises are solved by keyboard alone', { tag: '@main' }, async ({ page }) => {
   const result = page.getByRole('status', { name: 'Result' })
   const { keyboard } = page
   await page.goto('exercises/correlation-id/')

@@ -1,7 +1,7 @@
 /** The page of live traffic: rows appear, pause, filter, open, clear; the tap ends and comes back; the secret stays secret. */
 import { expect, test, type Page } from '@playwright/test'
 import { findings } from './support/axe.ts'
-import { exchanges, frame, selected, showExchanges } from './support/conversation.ts'
+import { exchanges, frame, selected, showExchanges, showFrame } from './support/conversation.ts'
 import { LiveTap } from './support/live-tap.ts'
 
 let tap: LiveTap
@@ -45,7 +45,7 @@ test('frames appear as they come, and the list follows the newest until somebody
   await expect(button(page, /^\d+ new$/)).toBeHidden()
 })
 
-test('a pause stops the list and not the traffic', async ({ page }) => {
+test('a pause stops the list and not the traffic', { tag: '@main' }, async ({ page }) => {
   await openList(page)
   tap.send(20)
   await expectAll(page)
@@ -72,8 +72,9 @@ test('an exchange opens and stays in view while others come, and gets its answer
   tap.send(3)
   await exchanges(page).last().click()
   await expect(frame(page, 'Request')).toBeVisible()
-  await expect(frame(page, 'Response')).toBeHidden()
+  await expect(page.getByRole('tab', { name: 'Response' })).toBeHidden()
   tap.send(150)
+  await showFrame(page, 'Response')
   await expect(frame(page, 'Response')).toBeVisible()
   await expect(selected(page)).toBeInViewport()
   await page.keyboard.press('j')
@@ -114,6 +115,7 @@ test('when the tap ends, all that came stays, and one button connects again', as
   await tap.end()
   await expect(page.getByText('The tap has ended')).toBeVisible()
   await exchanges(page).first().click()
+  await showFrame(page, 'Request')
   await expect(frame(page, 'Request')).toBeVisible()
   await button(page, 'Reconnect').click()
   await expect(page.getByText('The tap still does not respond')).toBeVisible()

@@ -1,35 +1,41 @@
 import { expect } from '@playwright/test'
-import { box, BROKEN, COMPACT, expectBytes, MENDED, paste, pastedGrid, showFix } from './support/paste.ts'
+import { box, BROKEN, COMPACT, expectBytes, MENDED, paste, pastedGrid, showFix, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
-test('a broken frame says what is wrong, and its fix shows the bytes it changes before it changes them', async ({
-  page,
-}) => {
-  await paste(page, BROKEN)
-  const grid = pastedGrid(page, 'ApiVersions v5 response')
-  const diagnosis = page.getByRole('region', { name: 'Diagnosis' })
-  await expect(diagnosis.getByRole('heading', { level: 3 })).toContainText(/compact length.*02/i)
-  await expect(grid.locator('.byte-marks')).toContainText('likely cause')
+test(
+  'a broken frame says what is wrong, and its fix shows the bytes it changes before it changes them',
+  { tag: '@main' },
+  async ({ page }) => {
+    await paste(page, BROKEN)
+    const grid = pastedGrid(page, 'ApiVersions v5 response')
+    const diagnosis = page.getByRole('region', { name: 'Diagnosis' })
+    await expect(page.getByRole('complementary', { name: 'Selected field' })).toContainText(/compact length.*02/i)
+    await expect(grid.locator('.byte-marks')).toContainText('likely cause')
 
-  await showFix(diagnosis)
-  await expect(diagnosis).toContainText('Stops at 0x0010')
-  await expect(diagnosis.locator('del').first()).toHaveText('01')
-  await expect(diagnosis.locator('ins').first()).toHaveText('02')
-  await expectBytes(grid, BROKEN)
+    await showFix(page)
+    await expect(diagnosis.getByRole('heading', { level: 3 })).toContainText(/compact length.*02/i)
+    await expect(diagnosis).toContainText('Stops at 0x0010')
+    await expect(diagnosis.locator('del').first()).toHaveText('01')
+    await expect(diagnosis.locator('ins').first()).toHaveText('02')
+    await expectBytes(grid, BROKEN)
 
-  await diagnosis.getByRole('button', { name: 'Apply fix' }).first().click()
-  await expectBytes(grid, MENDED)
-  await expect(diagnosis).toContainText('All 23 bytes decode')
+    await diagnosis.getByRole('button', { name: 'Apply fix' }).first().click()
+    await expectBytes(grid, MENDED)
+    await expect(verdict(page)).toContainText('Well-formed')
+    await expect(diagnosis).toBeHidden()
 
-  await page.keyboard.press('Control+z')
-  await expectBytes(grid, BROKEN)
-  await expect(diagnosis).toContainText('Stops at 0x0010')
-})
+    await page.keyboard.press('Control+z')
+    await expectBytes(grid, BROKEN)
+    await showFix(page)
+    await expect(diagnosis).toContainText('Stops at 0x0010')
+  },
+)
 
 test('the place of the mistake selects its bytes', async ({ page }) => {
   await paste(page, BROKEN)
-  await page.getByRole('button', { name: 'Details', exact: true }).click()
+  await showFix(page)
   await page.getByRole('button', { name: '0x000a body.ApiKeys' }).first().click()
+  await page.getByRole('button', { name: 'Close the details' }).click()
   await expect(page.getByRole('tree').locator('[data-path="body.ApiKeys"]')).toHaveAttribute('aria-selected', 'true')
   await expect(page.getByRole('complementary', { name: 'Selected field' })).toContainText('ApiKeys')
 })
@@ -40,7 +46,7 @@ test('a broken frame opens in the workbench with its diagnosis, and is fixed the
   await expect(page.getByRole('heading', { level: 1, name: 'ApiVersions' })).toBeVisible()
   const response = page.getByRole('region', { name: 'Response', exact: true })
   await expectBytes(response.getByRole('grid'), BROKEN)
-  await showFix(response)
+  await showFix(page)
   await response.getByRole('button', { name: 'Apply fix' }).first().click()
   await expectBytes(response.getByRole('grid'), MENDED)
   await expect(page).toHaveURL(/api\/ApiVersions\/\?v=5.*#1\./)

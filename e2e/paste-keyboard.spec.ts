@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { BROKEN, box, expectBytes, MENDED, pastedGrid } from './support/paste.ts'
+import { BROKEN, box, expectBytes, MENDED, pastedGrid, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
 /** Puts a text on the clipboard, as copying it elsewhere does. */
@@ -32,13 +32,14 @@ test('bytes are pasted, read and fixed from the front page by keyboard only', as
   await expect(title).toBeFocused()
   const grid = pastedGrid(page, 'ApiVersions v5 response')
   await expectBytes(grid, BROKEN)
+  await expect(verdict(page).getByRole('button', { name: 'Apply fix' })).toBeEnabled()
   await tabTo(page, 'Apply fix')
   await page.keyboard.press('Enter')
   await expectBytes(grid, MENDED)
-  await expect(page.getByRole('region', { name: 'Diagnosis' }).getByRole('heading', { level: 3 })).toBeFocused()
+  await expect(verdict(page).getByRole('status')).toBeFocused()
 })
 
-test('pasting outside a field decodes at once, and Back returns', async ({ page }) => {
+test('pasting outside a field decodes at once, and Back returns', { tag: '@main' }, async ({ page }) => {
   await page.goto('api/OffsetDelete/')
   const grid = page.getByRole('grid', { name: 'Bytes of the request' })
   await expect(grid).toBeVisible()

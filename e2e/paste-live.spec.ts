@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { box, expectBytes, pastedGrid } from './support/paste.ts'
+import { box, expectBytes, pastedGrid, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
@@ -12,7 +12,9 @@ test('a sample is diagnosed beside its request, follows the text, and keeps its 
   await expect(box(page)).toBeFocused()
   await page.getByRole('button', { name: 'A typical mistake' }).click()
   const grid = pastedGrid(page, 'ApiVersions v3 response')
-  await expect(page.getByRole('region', { name: 'Diagnosis' })).toContainText(['no problems', 'KIP-511'])
+  await expect(verdict(page)).toHaveAttribute('data-level', 'error')
+  await expect(page.getByRole('tab', { name: 'Request' })).not.toHaveAttribute('data-mark')
+  await expect(page.getByRole('complementary', { name: 'Selected field' })).toContainText('KIP-511')
   await expect(page.locator('.text-editor pre span').first()).toHaveText("# The client's request")
 
   await page.locator('[data-path="body.ClientSoftwareName"]').click()

@@ -1,30 +1,32 @@
 import { expect } from '@playwright/test'
-import { box, expectBytes, paste, pastedGrid } from './support/paste.ts'
+import { box, diagnosis, expectBytes, paste, pastedGrid, showFix, verdict } from './support/paste.ts'
 import { freshTest, test } from './support/shared-tab.ts'
+import { more } from './support/workbench.ts'
 
 test('what is not Kafka is named, and nothing of it is claimed', async ({ page }) => {
   await paste(page, '47 45 54 20 2f 20 48 54 54 50 2f 31 2e 31 0d 0a 48 6f 73 74 3a 20 78 0d 0a 0d 0a')
-  const diagnosis = page.getByRole('region', { name: 'Diagnosis' })
-  await expect(diagnosis).toContainText('not Kafka')
-  await expect(diagnosis).toContainText('HTTP request')
+  await expect(verdict(page)).toContainText(/not Kafka/i)
+  await showFix(page)
+  await expect(diagnosis(page)).toContainText('not Kafka')
+  await expect(diagnosis(page)).toContainText('HTTP request')
   await expect(page.getByRole('button', { name: 'Open in editor' })).toBeHidden()
 })
 
 test('a response that fits several APIs is called none of them until one is chosen', async ({ page }) => {
   await paste(page, '0000000a 00000007 00000000 0000')
-  const diagnosis = page.getByRole('region', { name: 'Diagnosis' })
-  await expect(diagnosis.getByRole('heading', { level: 3 })).toHaveText(/^Could be /)
-  await diagnosis.getByRole('button', { name: 'Alternatives' }).click()
+  await expect(verdict(page).getByRole('status')).toHaveText(/^Well-formed Could be /)
+  await verdict(page).getByRole('button', { name: 'Alternatives' }).click()
   await page.getByRole('button', { name: 'Decode this way' }).first().click()
-  await expect(diagnosis.getByRole('heading', { level: 3 })).toHaveText(/: no problems\.$/)
+  await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
 })
 
 test('a request that is newer than the catalog says so, and its header is read', async ({ page }) => {
   const header = '0003 000f 00000009 0003 617070 01 00 10 12345678123456781234567812345678'
   await paste(page, `0000003c ${header} 02 ${'00'.repeat(16)} 07 6f7264657273 00 01 00 00`)
-  const sentence = page.getByRole('region', { name: 'Diagnosis' }).getByRole('heading', { level: 3 })
-  await expect(sentence).toContainText(/version 15 is newer than this catalog, .* as of \d{4}-\d\d-\d\d/)
   await expect(page.getByRole('tree')).toContainText('EjRWeBI0VngSNFZ4EjRWeA')
+  await showFix(page)
+  const sentence = diagnosis(page).getByRole('heading', { level: 3 })
+  await expect(sentence).toContainText(/version 15 is newer than this catalog, .* as of \d{4}-\d\d-\d\d/)
 })
 
 test('a field that a log leaves out is named at the row that lacks it', async ({ page }) => {
@@ -46,7 +48,7 @@ test('side, API and version of a frame are chosen by hand, and undo takes the ch
   await page.getByRole('button', { name: 'Undo' }).click()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(pastedGrid(page, 'OffsetDelete v0 request')).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Diagnosis' })).toContainText('All 30 bytes decode')
+  await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
 })
 
 test('a value that has no page of its own is edited where it is shown', async ({ page }) => {
@@ -65,7 +67,7 @@ test('a request log becomes frames, and says where an empty batch replaces what 
     '[2026-02-03] DEBUG Completed request:{"requestHeader":{"requestApiKey":0,"requestApiVersion":9,"correlationId":7,"clientId":"app"},"request":{"transactionalId":null,"acks":-1,"timeoutMs":30000,"topicData":[{"name":"orders","partitionData":[{"index":0,"recordsSizeInBytes":78}]}]},"response":{"responses":[],"throttleTimeMs":0}}',
   )
   await expect(page.locator('#paste-found')).toContainText('an empty batch of 61 bytes')
-  await page.getByRole('button', { name: 'Decode', exact: true }).click()
+  await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
   await page.getByRole('button', { name: 'body.TopicData[0].PartitionData[0].Records' }).click()
   await expect(
     page.getByRole('tree').first().locator('[data-path="body.TopicData[0].PartitionData[0].Records"]'),
@@ -78,7 +80,8 @@ test('a compressed batch of a record set opens in its tree', async ({ page }) =>
     page,
     'AAAAAAAAAAAAAABbAAAAAAKYthKHAAEAAAABAAABkeBa+BgAAAGR4Fr4GP//////////////////AAAAAh+LCAAAAAAAAgOTYmBgYMrmSa9SyM9LZZACciC8kvJ8BgCGmtsfHAAAAA==',
   )
-  await page.getByRole('tree').getByRole('treeitem').filter({ hasText: 'compressed records' }).click()
+  await expect(page.getByRole('tree').locator('[data-path="records.batch[0].records[0].value"]')).toBeVisible()
+  await more(page, 'Expand all')
   await expect(page.getByRole('tree').locator('[data-path="records.batch[0].records[1].value"]')).toBeVisible()
 })
 
@@ -91,7 +94,7 @@ freshTest('reading a text is shown and can be stopped', async ({ page }) => {
   await expect(page.getByText('Decoding was cancelled')).toBeVisible()
 })
 
-test('a password in pasted bytes is masked until it is asked for', async ({ page }) => {
+test('a password in pasted bytes is masked until it is asked for', { tag: '@main' }, async ({ page }) => {
   await paste(page, '0000001d 0024 0001 00000002 0003 636c69 0000000c 00 75736572 00 736563726574')
   const password = page.locator('[data-path="body.AuthBytes.password"]')
   await expect(password).toContainText('••••••••')
@@ -107,7 +110,7 @@ test('a file is read, be it a dump or bytes as they are', async ({ page }) => {
   for (const buffer of [frame, Buffer.from(frame.toString('hex'))]) {
     await page.goto('')
     await page.getByLabel('A file with bytes').setInputFiles({ name: 'frame', mimeType: '', buffer })
-    await page.getByRole('button', { name: 'Decode', exact: true }).click()
+    await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
     await expect(page.getByText('22 bytes, 1 frame')).toBeVisible()
     await expect(page.getByRole('grid', { name: /ApiVersions/ })).toBeVisible()
   }
@@ -123,7 +126,7 @@ test('binary data that is too large for the box is read as well', async ({ page 
   const buffer = Buffer.concat([size, rest])
   await page.getByLabel('A file with bytes').setInputFiles({ name: 'large.bin', mimeType: '', buffer })
   await expect(page.getByPlaceholder('large.bin: binary data, 1,280,098 bytes')).toBeVisible()
-  await page.getByRole('button', { name: 'Decode', exact: true }).click()
+  await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
   await expect(page.getByText('1,280,098 bytes, 1 frame')).toBeVisible()
   await expect(page.getByRole('grid', { name: /Metadata/ })).toBeVisible()
 })

@@ -23,22 +23,26 @@ Node 1: 127.0.0.1:9092
 ===================================================================
 `
 
-test('a followed stream shows requests beside their responses, with the direction of each', async ({ page }) => {
-  await paste(page, STREAM)
-  await expect(page.getByText('3 frames, both directions')).toBeVisible()
-  const frames = page.getByRole('region', { name: 'Frames' })
-  const exchange = frames.getByRole('listitem').filter({ hasText: '7' }).first()
-  await expect(exchange.getByRole('button')).toHaveText([
-    /from the client.*ApiVersions v0.*request.*22 bytes/,
-    /from the server.*ApiVersions v0.*response.*20 bytes/,
-  ])
-  await expectBytes(pastedGrid(page, 'ApiVersions v0 request'), REQUEST)
-  await expectBytes(pastedGrid(page, 'ApiVersions v0 response'), RESPONSE)
+test(
+  'a followed stream shows requests beside their responses, with the direction of each',
+  { tag: '@main' },
+  async ({ page }) => {
+    await paste(page, STREAM)
+    await expect(page.getByText('3 frames, both directions')).toBeVisible()
+    const frames = page.getByRole('region', { name: 'Frames' })
+    const exchange = frames.getByRole('listitem').filter({ hasText: '7' }).first()
+    await expect(exchange.getByRole('button')).toHaveText([
+      /from the client.*ApiVersions v0.*request.*22 bytes/,
+      /from the server.*ApiVersions v0.*response.*20 bytes/,
+    ])
+    await expectBytes(pastedGrid(page, 'ApiVersions v0 request'), REQUEST)
+    await expectBytes(pastedGrid(page, 'ApiVersions v0 response'), RESPONSE)
 
-  await frames.getByRole('button', { name: /OffsetDelete v0/ }).click()
-  await expectBytes(pastedGrid(page, 'OffsetDelete v0 request'), LATER)
-  await expect(page.getByRole('grid')).toHaveCount(1)
-})
+    await frames.getByRole('button', { name: /OffsetDelete v0/ }).click()
+    await expectBytes(pastedGrid(page, 'OffsetDelete v0 request'), LATER)
+    await expect(page.getByRole('grid')).toHaveCount(1)
+  },
+)
 
 test('request and response of a stream open side by side in the workbench, and the way back leads to the stream', async ({
   page,

@@ -1,14 +1,14 @@
 import { expect, type Page } from '@playwright/test'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
-import { fill, grid, hex, openApi, row } from './support/workbench.ts'
+import { fill, grid, hex, openApi, row, rowMenu } from './support/workbench.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 
 /** Gives a bytes field other bytes, typed in hexadecimal. */
 async function typeHex(page: Page, path: string, bytes: string): Promise<void> {
   await row(page, 'request', path).click()
-  await row(page, 'request', path).getByRole('button', { name: 'hex', exact: true }).click()
+  await row(page, 'request', path).getByRole('combobox', { name: 'Format' }).selectOption({ label: 'hex' })
   await row(page, 'request', path).getByRole('textbox').fill(bytes)
 }
 
@@ -16,11 +16,7 @@ test('a value is read as JSON by hand, stays so in a link, and undo takes it bac
   await openApi(page, 'Produce', '?v=9')
   await fill(page, 'request')
   const value = `${BATCH}.records[0].value`
-  await row(page, 'request', value).click()
-  const readAs = row(page, 'request', value).getByRole('combobox', { name: 'Read value as' })
-  // What fits is looked for when the choice is entered.
-  await readAs.focus()
-  await readAs.selectOption('JSON')
+  await rowMenu(page, 'request', value, 'Read as', 'JSON')
   await expect(row(page, 'request', value).locator('.row-type')).toContainText('JSON')
   await expect(page).toHaveURL(/as=body.*value~json/)
   const context = await browser.newContext()
@@ -33,7 +29,7 @@ test('a value is read as JSON by hand, stays so in a link, and undo takes it bac
 })
 
 test('an assignment opens by itself and is edited inside; its length follows', async ({ page }) => {
-  await openApi(page, 'SyncGroup', '?v=5')
+  await openApi(page, 'SyncGroup', '?v=5&tree=every')
   await fill(page, 'response')
   const assignment = row(page, 'response', 'body.Assignment')
   await expect(assignment).toContainText('ConsumerProtocolAssignment')
@@ -42,12 +38,11 @@ test('an assignment opens by itself and is edited inside; its length follows', a
   await topic.click()
   await topic.getByRole('textbox').fill('orders-eu')
   await expect(row(page, 'response', 'body.Assignment.length')).toContainText('47')
-  await assignment.click()
-  await assignment.getByRole('combobox', { name: 'Read Assignment as' }).selectOption('Bytes')
+  await rowMenu(page, 'response', 'body.Assignment', 'Read as', 'Bytes')
   await expect(topic).toHaveCount(0)
 })
 
-test('a password is masked in row, bytes and readout until it is asked for', async ({ page }) => {
+test('a password is masked in row, bytes and readout until it is asked for', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'SaslAuthenticate', '?v=2')
   await typeHex(page, 'body.AuthBytes', '00 61 6c 69 63 65 00 73 33 63 72 33 74')
   const password = row(page, 'request', 'body.AuthBytes.password')
@@ -63,14 +58,15 @@ test('a password is masked in row, bytes and readout until it is asked for', asy
   await expect(password).toContainText('••••••••')
 })
 
-test('a wrong CRC is said and set right by one button', async ({ page }) => {
+test('a wrong CRC is said and set right by one button', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'Produce', '?v=9')
   const frame = Buffer.from(await hex(page, 'request'), 'hex')
   const crc = frame.indexOf(Buffer.from('595fb7dd', 'hex'))
   frame.fill(0, crc, crc + 4)
   await openApi(page, 'Produce', `?v=9${linkedRequest(frame)}`)
+  await expect(page.getByRole('group', { name: 'Verdict' })).toContainText('The CRC does not match.')
   await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('0x00000000')
-  await page.getByRole('button', { name: 'Correct the CRC' }).click()
+  await page.getByRole('button', { name: 'Apply fix' }).click()
   await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('0x595fb7dd')
-  await expect(page.getByRole('button', { name: 'Correct the CRC' })).toHaveCount(0)
+  await expect(page.getByRole('button', { name: 'Apply fix' })).toHaveCount(0)
 })

@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
+import { more } from './support/workbench.ts'
 
 const FOLDER = 'codec/testdata/values'
 const table = (page: Page) => page.getByRole('grid', { name: 'Records' })
@@ -41,12 +42,13 @@ test('decodes a capture with added schemas, edits a field, and shares it', async
   await tree(page).getByText('"buyer1@shop.example"').click()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('me@example.org')
+  await more(page, 'Every field')
   await expect(tree(page).getByRole('treeitem', { name: /^email\.length.* 14\b/ })).toBeVisible()
-  await page.getByRole('button', { name: /^Share Produce.*request/ }).click()
+  await more(page, 'Share…')
   await expect(page.getByRole('dialog')).toContainText('It includes the schema order-v1.avsc.')
   const other = await browser.newPage()
   await other.goto(await page.getByRole('textbox', { name: 'Link' }).inputValue())
-  await other.getByRole('button', { name: 'Record table' }).click()
+  await more(other, 'Record table')
   await expect(table(other).getByRole('row', { name: /me@example\.org/ })).toContainText('avro, id 12')
   await other.close()
 
@@ -65,15 +67,15 @@ test('finds a key in a compressed batch of the sample, and explains its partitio
   await page.getByRole('link', { name: /Avro and Protobuf/ }).click()
   await expect(table(page)).toContainText('"sent_at":"2026-03-02T08:30:00.500Z"')
   await table(page).getByText('ship-0').first().click()
-  await page.getByRole('button', { name: 'Wire', exact: true }).first().click()
-  await page
-    .getByRole('button', { name: /^Find in the bytes/ })
-    .first()
-    .click()
+  await more(page, 'Decompressed bytes')
+  await expect(page.getByRole('grid', { name: /decompressed$/ })).toBeHidden()
+  await more(page, 'Find in the bytes')
+  await expect(page.getByRole('search', { name: 'Find in the bytes' }).locator('input')).toBeFocused()
   await page.keyboard.type('ship-3')
   await expect(page.getByRole('search', { name: 'Find in the bytes' })).toContainText(
     /1 of 1: text at \w+, decompressed/,
   )
+  await page.getByRole('button', { name: 'More details' }).click()
   await page.getByRole('button', { name: 'Why this partition?' }).click()
   await expect(page.getByRole('dialog')).toContainText('partition 0 of shipments-proto')
   await expect(page.getByLabel('Partition count')).toHaveValue('1')

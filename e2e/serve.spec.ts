@@ -2,7 +2,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from '@playwright/test'
-import { captureBytes, exchanges, frame, showExchanges } from './support/conversation.ts'
+import { captureBytes, exchanges, frame, showExchanges, showFrame } from './support/conversation.ts'
 import { expectBytes, MENDED, pastedGrid } from './support/paste.ts'
 import { startCli, type RunningCli } from './support/start-cli.ts'
 
@@ -26,6 +26,7 @@ test('a compressed capture opens, and its selection survives a reload and Back',
   await exchanges(page).filter({ hasText: 'SaslHandshake' }).first().click()
   await expect(page).toHaveURL(/\/\?serve&exchange=\d+$/)
   await page.reload()
+  await showFrame(page, 'Request')
   await expect(frame(page, 'Request')).toContainText('SaslHandshake')
   await page
     .getByRole('banner')
@@ -33,10 +34,11 @@ test('a compressed capture opens, and its selection survives a reload and Back',
     .click()
   await expect(exchanges(page)).toHaveCount(0)
   await page.goBack()
+  await showFrame(page, 'Request')
   await expect(frame(page, 'Request')).toContainText('SaslHandshake')
 })
 
-test('a hex dump is decoded at once, also after a reload', async ({ page }) => {
+test('a hex dump is decoded at once, also after a reload', { tag: '@main' }, async ({ page }) => {
   await page.goto(await serve({ 'dump.txt': MENDED }))
   await expectBytes(pastedGrid(page, /ApiVersions/), MENDED)
   await expect(page).toHaveURL(/\/\?serve$/)

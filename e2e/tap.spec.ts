@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { exchanges, frame, showExchanges } from './support/conversation.ts'
+import { exchanges, frame, showExchanges, showFrame } from './support/conversation.ts'
 import { startCli } from './support/start-cli.ts'
 
 let home: string
@@ -33,6 +33,7 @@ test('frames of a live client appear, a pause stops the list, and a frame opens'
   await page.getByRole('button', { name: 'Pause' }).click()
   await expect(page.getByRole('button', { name: /^\d+ new$/ })).toBeVisible()
   await exchanges(page).filter({ hasText: 'ApiVersions' }).first().click()
+  await showFrame(page, 'Request')
   await expect(frame(page, 'Request')).toContainText('ApiVersions')
   await page.getByRole('button', { name: 'Resume' }).click()
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { grid, openApi, row, type } from './support/workbench.ts'
+import { grid, openApi, row, showSide, type } from './support/workbench.ts'
 
 test('a token stays open while it is typed and is masked afterwards, also for copying', async ({ page }) => {
   await openApi(page, 'RenewDelegationToken', '?v=2')
@@ -33,22 +33,33 @@ test('masked bytes do not leave the page in a link, also in that of the other si
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openApi(page, 'CreateDelegationToken', '?v=3')
+  await showSide(page, 'response')
   await type(page, 'response', 'body.Hmac', 's3cr3t')
   await row(page, 'response', 'body.ThrottleTimeMs').click()
   await page.evaluate(() => navigator.clipboard.writeText('before'))
-  const choose = async (side: string, item: RegExp, answer: RegExp): Promise<void> => {
-    await page.getByRole('button', { name: `Copy the ${side} as` }).click()
+  const choose = async (item: RegExp, answer: RegExp): Promise<void> => {
+    await page.getByRole('button', { name: 'Copy the response as' }).click()
     await page.getByRole('menuitem', { name: item }).click()
     await expect(page.getByText(answer)).toBeVisible()
   }
   // Each message takes the place of the last one.
-  await choose('response', /^Link/, /^Not copied/)
-  await choose('response', /^Download/, /^Not saved/)
-  await choose('request', /^Link/, /^Not copied/)
+  await choose(/^Base64/, /^Not copied/)
+  await choose(/^Download/, /^Not saved/)
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('before')
+
+  // A link has both sides, whichever is shown.
+  await showSide(page, 'request')
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  const link = await page.getByRole('textbox', { name: 'Link' }).inputValue()
+  await page.goto('about:blank')
+  await page.goto(link)
+  await expect(page.getByText('The secrets in this link are masked')).toBeVisible()
+  await showSide(page, 'response')
+  await page.getByRole('button', { name: 'Show secrets' }).click()
+  await expect(row(page, 'response', 'body.Hmac')).toContainText('******')
 })
 
-test('Save masks a password unless secrets are included', async ({ page }) => {
+test('Save masks a password unless secrets are included', { tag: '@main' }, async ({ page }) => {
   await page.goto('')
   await page.getByLabel('A file with bytes').setInputFiles('codec/testdata/secrets/sasl-plain.pcap')
   for (const isIncluded of [false, true]) {

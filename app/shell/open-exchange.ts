@@ -22,7 +22,9 @@ export function isWhole(frame: Source): frame is WholeFrame {
 export function openExchange(frame: WholeFrame, partner?: Source): void {
   const { side, apiKey, version } = frame.spec
   const fits = partner && isWhole(partner) && fitsBeside(frame, partner)
-  navigate(apiHref(getApi(apiKey)?.name ?? String(apiKey), `?v=${String(version)}&side=${side}`), {
+  // A URL that names a side shows only that one, even if both frames are small.
+  const query = `?v=${String(version)}${fits && side === 'request' ? '' : `&side=${side}`}`
+  navigate(apiHref(getApi(apiKey)?.name ?? String(apiKey), query), {
     ...(fits && { [partner.spec.side]: partner }),
     [side]: frame,
   })

@@ -51,6 +51,10 @@ export const exchanges = (page: Page): Locator =>
 export const selected = (page: Page): Locator =>
   page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option', { selected: true })
 
+/** Opens the tab of a side. */
+export const showFrame = (page: Page, side: 'Request' | 'Response'): Promise<void> =>
+  page.getByRole('tab', { name: side }).click()
+
 /** A frame of the selected exchange. */
 export const frame = (page: Page, side: 'Request' | 'Response'): Locator =>
   page.getByRole('region', { name: side, exact: true })

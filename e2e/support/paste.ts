@@ -15,10 +15,13 @@ export async function paste(page: Page, text: string): Promise<void> {
 export const pastedGrid = (page: Page, title: string | RegExp): Locator =>
   page.getByRole('grid', { name: typeof title === 'string' ? `Bytes of ${title}` : title })
 
-/** Opens the line that says what is wrong. */
-export async function showFix(inside: Page | Locator): Promise<void> {
-  await inside.getByRole('button', { name: 'Details', exact: true }).first().click()
-  await expect(inside.getByRole('button', { name: 'Close', exact: true })).toBeVisible()
+export const verdict = (page: Page): Locator => page.getByRole('group', { name: 'Verdict' })
+export const diagnosis = (page: Page): Locator => page.getByRole('region', { name: 'Diagnosis' })
+
+/** Opens the details of the verdict. */
+export async function showFix(page: Page): Promise<void> {
+  await verdict(page).getByRole('button', { name: 'Details', exact: true }).click()
+  await expect(diagnosis(page).getByRole('button', { name: 'Close the details' })).toBeVisible()
 }
 
 /** The bytes in a grid, as digits without spaces. */

@@ -1,6 +1,7 @@
 /** The verdict's fixed place in the pane's bar: one short sentence, with Details and Apply fix. */
 import { useRef } from 'react'
 import { specWords } from '../../../codec/index.ts'
+import { selectionStore } from '../../document/selection.ts'
 import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { say } from '../../ui/messages.ts'
@@ -12,11 +13,13 @@ import './verdict-slot.css'
 const SHORT_TITLES = { ok: 'Well-formed', warning: 'Warning', error: 'Malformed' } as const
 
 /** Applies a fix, or decodes the frame in another way, as one step of undo. */
-export function applyFix({ shown: { document }, onStep }: JudgedFrame, fix: NonNullable<Verdict['fix']>): void {
+export function applyFix({ shown: { document, fault }, onStep }: JudgedFrame, fix: NonNullable<Verdict['fix']>): void {
   const isSame = 'bytes' in fix && fix.bytes === document.store.getState().bytes
   if (!('bytes' in fix)) {
     for (const edit of fix) void document.edit(edit)
     document.settle()
+    // Only the problem kept its row unfolded.
+    if (fault) selectionStore.getState().select(document.id, fault.path, 'readout')
   } else if (onStep) onStep(fix)
   else document.replace({ bytes: fix.bytes, spec: fix.spec })
   say(isSame ? `Decoded as ${specWords(fix.spec)}.` : 'Fix applied. Undo restores the bytes.')
