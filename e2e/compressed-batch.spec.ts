@@ -1,6 +1,18 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { choose, expectHex, grid, hex, more, openApi, pick, row, tree, unfold, valuesMenu } from './support/workbench.ts'
+import {
+  choose,
+  expectHex,
+  grid,
+  hex,
+  more,
+  openApi,
+  pick,
+  row,
+  tree,
+  unfold,
+  valuesMenu,
+} from './support/workbench.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const RECORDS = `${BATCH}.compressedRecords`
@@ -107,7 +119,7 @@ test('records are added, duplicated and removed inside', async ({ page }) => {
   await unfold(page, 'request', BATCH)
   await inside(page, `${BATCH}.records[1]`).click()
   await page.keyboard.press('Control+d')
-  await expect(inside(page, `${BATCH}.records[2]`)).toContainText('teapot')
+  await expect(inside(page, `${BATCH}.records[2].value`)).toContainText('teapot')
   await expect(inside(page, `${BATCH}.records[2]`)).toHaveAttribute('aria-selected', 'true')
   await expect(row(page, 'request', `${BATCH}.recordCount`)).toContainText('3')
   await inside(page, `${BATCH}.records[0]`).click()

@@ -15,7 +15,7 @@ test(
     await expectHex(page, 'request', SMALLEST)
     await type(page, 'request', 'body.GroupId', 'shop')
     await expectHex(page, 'request', '0000001e 002f 0000 00000000 0000 000473686f70 00000001 0000 00000001 00000000')
-    await expect(page.getByRole('tab', { name: 'Request' })).toContainText('34 bytes')
+    await expect(page.getByRole('group', { name: 'Facts about OffsetDelete' })).toContainText('request 34 bytes')
     await expectHex(page, 'response', '0000001a 00000000 0000 00000000 00000001 0000 00000001 00000000 0000')
   },
 )

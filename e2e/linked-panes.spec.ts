@@ -1,6 +1,19 @@
-import { expect } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { locateByte } from './support/grid-geometry.ts'
 import { test } from './support/shared-tab.ts'
 import { grid, more, openApi, row, tree } from './support/workbench.ts'
+
+/** Waits until the selection's box surrounds the bytes from `start` to before `end`, and neither neighbour. */
+async function expectBoxed(page: Page, start: number, end: number): Promise<void> {
+  const isBoxed = async (offset: number): Promise<boolean> => {
+    const { x, y } = (await page.evaluate(locateByte, offset))!
+    const box = (await grid(page, 'request').locator('.mark.selected').boundingBox())!
+    return x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height
+  }
+  await expect
+    .poll(() => Promise.all([start - 1, start, end - 1, end].map(isBoxed)))
+    .toEqual([false, true, true, false])
+}
 
 test('hovering a row marks its bytes, and hovering bytes marks their row', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
@@ -17,7 +30,7 @@ test('a click on bytes selects their row, and a click on a row its bytes', { tag
   await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'true')
   await expect(page).toHaveURL(/side=request&at=header\.apiKey/)
   await row(page, 'request', 'body.GroupId').click()
-  await expect(grid(page, 'request').locator('.byte-marks')).toContainText('GroupId')
+  await expectBoxed(page, 14, 16)
   await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'false')
 })
 
@@ -35,7 +48,7 @@ test('bytes and tree are walked by keyboard only', { tag: '@main' }, async ({ pa
   await page.keyboard.press('ArrowDown')
   await expect(row(page, 'request', 'header.correlationId')).toHaveAttribute('aria-selected', 'true')
   // And back: what the tree selects is boxed among the bytes.
-  await expect(grid(page, 'request').locator('.byte-marks')).toContainText('correlation_id')
+  await expectBoxed(page, 8, 12)
   await expect(page).toHaveURL(/side=request&at=header\.correlationId/)
 })
 
@@ -48,7 +61,7 @@ test('a field of the schema leads to its row, and fields of other versions are m
   await expect(lineOf('RackId')).toContainText('not in v4')
   await expect(lineOf('MaxWaitMs')).not.toContainText('not in v4')
   await region.getByText('"MaxWaitMs"').click()
-  await expect(grid(page, 'request').locator('.byte-marks')).toContainText('MaxWaitMs')
+  await expectBoxed(page, 18, 22)
   await region.getByRole('button', { name: 'Back to the tree' }).click()
   await expect(row(page, 'request', 'body.MaxWaitMs')).toHaveAttribute('aria-selected', 'true')
   await expect(row(page, 'request', 'body.MaxWaitMs')).toBeVisible()

@@ -71,8 +71,11 @@ test('"About" tells what the API is for, since when it exists, and why its heade
 
 test('a version says what it has that the one before had not', async ({ page }) => {
   await openApi(page, 'Produce', '?v=13')
-  await expect(page.locator('.version-changes')).toContainText('TopicId')
-  await expect(page.locator('.version-changes button')).toHaveAttribute('title', /v12 to v13 adds TopicId/)
+  await expect(page.locator('.version-changes')).toContainText('adds TopicId, drops Name')
+  await expect(page.locator('.version-changes button')).toHaveAttribute(
+    'title',
+    /^Request: adds TopicData\.TopicId.*v12 and v13/,
+  )
   await chooseVersion(page, 9)
   await expect(page.locator('.version-changes button')).toHaveAttribute('title', /compact lengths/)
 })

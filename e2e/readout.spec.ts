@@ -67,7 +67,7 @@ test('versions tell where a field ends and what is new there', async ({ page }) 
 test('a structure inside a bytes field has versions and words of its own', async ({ page }) => {
   await openApi(page, 'SyncGroup', '?v=5')
   await fill(page, 'response')
-  await row(page, 'response', 'body.Assignment.AssignedPartitions[0].Topic').locator('.row-name').click()
+  await row(page, 'response', 'body.Assignment.AssignedPartitions[0].Topic').click()
   await expand(page)
   await expect(readout(page)).toContainText('Versions of ConsumerProtocolAssignment')
   await expect(readout(page).locator('.node-meaning p')).not.toBeEmpty()

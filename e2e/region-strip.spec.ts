@@ -16,20 +16,20 @@ async function framed(page: Page): Promise<{ from: number; to: number }> {
 
 const scrolled = (page: Page): Promise<number> => grid(page, 'request').evaluate(({ scrollTop }) => scrollTop)
 
-/** A Produce request with more bytes than any grid shows at once. */
-async function longRequest(): Promise<Uint8Array> {
-  const records = await encodeRecords([{ records: [{ key: null, value: new Uint8Array(1200) }] }])
+/** A Produce request with a value of `size` bytes. */
+async function longRequest(size: number): Promise<Uint8Array> {
+  const records = await encodeRecords([{ records: [{ key: null, value: new Uint8Array(size) }] }])
   const topicData = [{ name: 'orders', partitionData: [{ index: 0, records }] }]
   const body = { transactionalId: null, acks: 1, timeoutMs: 0, topicData }
   return encodeFrame({ side: 'request', apiKey: 0, version: 9, body })
 }
 
-async function openLong(page: Page): Promise<void> {
+async function openLong(page: Page, size = 1200): Promise<void> {
   // All of its 30 bytes are in view.
   await openApi(page, 'OffsetDelete')
   await expect(page.locator('.strip-view')).toHaveCount(2)
   await expect(strip(page)).toBeHidden()
-  await openApi(page, 'Produce', `?v=9${linkedRequest(await longRequest())}`)
+  await openApi(page, 'Produce', `?v=9${linkedRequest(await longRequest(size))}`)
   await expect(strip(page)).toBeVisible()
 }
 
@@ -71,7 +71,7 @@ for (const [width, height] of [
   })
 
 /** Two lines of eight bytes are one element. */
-const rowHeight = (element: Element): number => parseFloat(getComputedStyle(element).getPropertyValue('--row'))
+const rowHeight = (element: Element): number => parseFloat(getComputedStyle(element).gridAutoRows)
 
 test('a finger moves the view too', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ baseURL, hasTouch: true, viewport: { width: 390, height: 844 } })
@@ -95,7 +95,8 @@ test('a finger moves the view too', async ({ browser, baseURL }) => {
 })
 
 test('scrolling changes no element of the grid', async ({ page }) => {
-  await openLong(page)
+  // Frames up to 512 bytes are drawn whole.
+  await openLong(page, 390)
   const changes = await grid(page, 'request').evaluate(async (element) => {
     const seen: MutationRecord[] = []
     const observer = new MutationObserver((records) => seen.push(...records))
