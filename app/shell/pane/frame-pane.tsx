@@ -107,6 +107,11 @@ export function FramePane(props: FramePaneProps) {
     const isInTree = (target as Element).matches('.tree-part *, .parts > :not(.parts-inside)')
     if (isSwiping.current && isInTree && matchMedia(NARROW).matches) element.current?.scrollIntoView()
   }
+  const toggleDetails = (): void => {
+    setPanel(showsDetails ? undefined : { kind: 'details', id: judgedId })
+    // Details needs the heading's room too.
+    if (!showsDetails && matchMedia(NARROW).matches) element.current?.scrollIntoView()
+  }
   const isHydrated = useIsTakenOver()
 
   return (
@@ -144,7 +149,7 @@ export function FramePane(props: FramePaneProps) {
             frame={judged}
             namesFrame={isBoth}
             isOpen={showsDetails}
-            onToggle={() => setPanel(showsDetails ? undefined : { kind: 'details', id: judgedId })}
+            onToggle={toggleDetails}
           />
           {!isBoth && frame.badge}
           <PaneTools
