@@ -55,7 +55,7 @@ test('an edit is compared with the original, and edited further by keyboard', { 
 
 test('a version names its releases, and is one click from the one before', async ({ page }) => {
   await openApi(page, 'JoinGroup', '?v=1&values=example')
-  await expect(page.locator('.version-changes')).toContainText('removed in 4.0.0, back in 4.0.1')
+  await expect(page.locator('.version-changes')).toContainText('removed in 4.0, back in 4.0.1')
   await page.locator('.version-changes button').click()
   await expect(differences(page)).toHaveText([/changed.*request_api_version/, /added.*RebalanceTimeoutMs/])
   await page.getByRole('combobox', { name: 'Convert B to version' }).selectOption('6')

@@ -166,7 +166,14 @@ test('a teacher previews an embed, copies a slide and presents the frame', async
   await embed.setViewportSize({ width: 640, height: 600 })
   await embed.goto(/src="(.*?)"/.exec(code)![1]!.replaceAll('&amp;', '&'))
   await expect(embed.getByRole('main')).toContainText('"orders"')
-  await expect(embed.getByRole('main')).toHaveText((await preview.textContent())!)
+  // The preview is read-only, so it has no Add buttons.
+  const readEmbed = () =>
+    embed.getByRole('main').evaluate((main) => {
+      const copy = main.cloneNode(true) as HTMLElement
+      for (const button of copy.querySelectorAll('[aria-label^="Add to "]')) button.remove()
+      return copy.textContent
+    })
+  await expect.poll(readEmbed).toBe(await preview.textContent())
   await embed.getByRole('link', { name: /^Acks/ }).press('Enter')
   await expect(embed.getByRole('region', { name: 'About this field' })).toBeInViewport()
   await embed.close()

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
-import { fill, grid, hex, openApi, row, rowMenu } from './support/workbench.ts'
+import { expectValue, fill, grid, hex, openApi, row, rowMenu, type Side } from './support/workbench.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 
@@ -12,11 +12,21 @@ async function typeHex(page: Page, path: string, bytes: string): Promise<void> {
   await row(page, 'request', path).getByRole('textbox').fill(bytes)
 }
 
+async function readAs(page: Page, side: Side, path: string, format: string): Promise<void> {
+  await rowMenu(page, side, path, 'Read as')
+  // A submenu stays open only for a pointer that travels towards it.
+  const trigger = (await page.getByRole('menuitem', { name: 'Read as' }).boundingBox())!
+  const submenu = page.getByRole('menu', { name: 'Read as' })
+  const { x, width } = (await submenu.boundingBox())!
+  await page.mouse.move(x + width / 2, trigger.y + trigger.height / 2, { steps: 8 })
+  await submenu.getByText(format, { exact: true }).click()
+}
+
 test('a value is read as JSON by hand, stays so in a link, and undo takes it back', async ({ page, browser }) => {
   await openApi(page, 'Produce', '?v=9')
   await fill(page, 'request')
   const value = `${BATCH}.records[0].value`
-  await rowMenu(page, 'request', value, 'Read as', 'JSON')
+  await readAs(page, 'request', value, 'JSON')
   await expect(row(page, 'request', value).locator('.row-type')).toContainText('JSON')
   await expect(page).toHaveURL(/as=body.*value~json/)
   const context = await browser.newContext()
@@ -38,7 +48,7 @@ test('an assignment opens by itself and is edited inside; its length follows', a
   await topic.click()
   await topic.getByRole('textbox').fill('orders-eu')
   await expect(row(page, 'response', 'body.Assignment.length')).toContainText('47')
-  await rowMenu(page, 'response', 'body.Assignment', 'Read as', 'Bytes')
+  await readAs(page, 'response', 'body.Assignment', 'Bytes')
   await expect(topic).toHaveCount(0)
 })
 
@@ -67,6 +77,6 @@ test('a wrong CRC is said and set right by one button', { tag: '@main' }, async 
   await expect(page.getByRole('group', { name: 'Verdict' })).toContainText('The CRC does not match.')
   await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('0x00000000')
   await page.getByRole('button', { name: 'Apply fix' }).click()
-  await expect(row(page, 'request', `${BATCH}.crc`)).toContainText('0x595fb7dd')
+  await expectValue(page, 'request', `${BATCH}.crc`, '0x595fb7dd')
   await expect(page.getByRole('button', { name: 'Apply fix' })).toHaveCount(0)
 })

@@ -1,4 +1,5 @@
 /** Details of a verdict: where decoding fails, where the mistake is, and the explanations that fit, each with its fix. */
+import { flushSync } from 'react-dom'
 import { withRowLabels } from '../../text/row-labels.ts'
 import { formatNumber, formatProblem, formatRemark, type Layout } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -6,6 +7,7 @@ import { useDocument } from '../../document/shown-bytes.ts'
 import { KipText } from '../../text/kip-text.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { useFocusAfter } from '../../ui/use-focus-after.ts'
+import { NARROW } from '../../ui/use-media.ts'
 import type { ToldDiagnosis } from '../../workers/paste-types.ts'
 import { ExplanationItem } from './explanation-item.tsx'
 import { offsetText } from './fix-preview.tsx'
@@ -39,7 +41,11 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
     applyFix(frame, next)
     onClose()
   }
-  const select = (path: string): void => selectionStore.getState().select(shown.document.id, path, 'readout')
+  const select = (path: string): void => {
+    // On a phone the selected row is the inspector, so the tree has to return.
+    if (matchMedia(NARROW).matches) flushSync(onClose)
+    selectionStore.getState().select(shown.document.id, path, 'readout')
+  }
   return (
     <section
       className="diagnosis"
