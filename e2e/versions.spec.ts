@@ -32,10 +32,10 @@ test('the stepper goes by keyboard and marks what each version is', async ({ pag
   await page.getByRole('button', { name: 'Version: v9' }).click()
   const version = (name: RegExp) => page.getByRole('menuitemradio', { name })
   await expect(version(/^v9\b/)).toBeChecked()
-  await expect(version(/^v9\b/)).toHaveAccessibleName(/flexible/i)
-  await expect(version(/^v8\b/)).not.toHaveAccessibleName(/flexible/i)
+  await expect(version(/^v9\b/)).toHaveAccessibleName(/compact lengths, tagged fields/)
+  await expect(version(/^v8\b/)).not.toHaveAccessibleName(/compact lengths, tagged fields/)
   await expect(
-    page.getByRole('group', { name: /removed/i }).getByRole('menuitemradio', { name: /^v0\b/ }),
+    page.locator('.menu-group', { hasText: /removed/i }).getByRole('menuitemradio', { name: /^v0\b/ }),
   ).toBeVisible()
   await page.keyboard.press('Escape')
   await page.keyboard.press('ArrowRight')

@@ -59,7 +59,12 @@ export async function choose(page: Page, button: Locator, ...labels: string[]): 
 
 /** Picks an item of each level of the open menu. */
 export async function pick(page: Page, ...labels: string[]): Promise<void> {
-  for (const label of labels) await page.getByRole('menu').last().getByText(label, { exact: true }).click()
+  for (const [level, label] of labels.entries()) {
+    const item = page.getByRole('menu').last().getByText(label, { exact: true })
+    // By key in a submenu: one that opens to the left closes when the pointer jumps to it.
+    if (level === 0) await item.click()
+    else await item.locator('..').press('Enter')
+  }
 }
 
 /** Picks from the pane's "…" menu. */
