@@ -30,13 +30,11 @@ test('from Fetch v11 to v12 compact encodings and tag counts appear', async ({ p
 test('the stepper goes by keyboard and marks what each version is', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9')
   await page.getByRole('button', { name: 'Version: v9' }).click()
-  const version = (name: RegExp) => page.getByRole('menuitemradio', { name })
-  await expect(version(/^v9\b/)).toBeChecked()
-  await expect(version(/^v9\b/)).toHaveAccessibleName(/compact lengths, tagged fields/)
-  await expect(version(/^v8\b/)).not.toHaveAccessibleName(/compact lengths, tagged fields/)
-  await expect(
-    page.locator('.menu-group', { hasText: /removed/i }).getByRole('menuitemradio', { name: /^v0\b/ }),
-  ).toBeVisible()
+  const version = (group: string, number: number) =>
+    page.getByRole('group', { name: group, exact: true }).getByRole('menuitemradio', { name: `v${String(number)} ` })
+  await expect(version('Flexible', 9)).toBeChecked()
+  await expect(version('Not flexible', 8)).not.toBeChecked()
+  await expect(version('Removed in Kafka 4.0', 0)).toBeVisible()
   await page.keyboard.press('Escape')
   await page.keyboard.press('ArrowRight')
   await expect(page).toHaveURL(/v=10/)

@@ -154,7 +154,7 @@ function Groups({ groups, select }: GroupsProps) {
   return groups
     .filter(({ items }) => items.length > 0)
     .map(({ title, items }, i) => (
-      <Dropdown.Group key={title ?? i} className="menu-group">
+      <Dropdown.Group key={title ?? i} className="menu-group" aria-label={title}>
         {title !== undefined && <Dropdown.Label className="menu-title">{title}</Dropdown.Label>}
         {items.map((item) =>
           item.groups ? (
