@@ -174,7 +174,7 @@ test('a teacher previews an embed, copies a slide and presents the frame', async
       return copy.textContent
     })
   await expect.poll(readEmbed).toBe(await preview.textContent())
-  await embed.getByRole('link', { name: /^Acks/ }).press('Enter')
+  await embed.getByRole('gridcell', { name: /^Acks/ }).getByText('Acks').click()
   await expect(embed.getByRole('region', { name: 'About this field' })).toBeInViewport()
   await embed.close()
   // The preset stays when another frame is chosen.

@@ -34,7 +34,7 @@ test('a field that a log leaves out is named at the row that lacks it', async ({
     page,
     "kafka.protocol.parser:Sending request 2 HeartbeatRequest(version=3, group_id='g', generation_id=4, member_id='m', group_instance_id=None)",
   )
-  await expect(page.getByRole('tree').locator('[data-path="header"]')).toContainText('clientId is missing')
+  await expect(page.getByRole('tree').locator('[data-path="header"]')).toContainText('client_id is missing')
 })
 
 test('side, API and version of a frame are chosen by hand, and undo takes the choice back', async ({ page }) => {

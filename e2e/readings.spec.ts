@@ -26,16 +26,17 @@ test('a value is read as JSON by hand, stays so in a link, and undo takes it bac
   await openApi(page, 'Produce', '?v=9')
   await fill(page, 'request')
   const value = `${BATCH}.records[0].value`
+  const jsonType = (tab: Page) => tab.locator(`[data-path^="${value}."] .row-type`)
   await readAs(page, 'request', value, 'JSON')
-  await expect(row(page, 'request', value).locator('.row-type')).toContainText('JSON')
+  await expect(jsonType(page)).toHaveText('JSON')
   await expect(page).toHaveURL(/as=body.*value~json/)
   const context = await browser.newContext()
   const other = await context.newPage()
   await other.goto(page.url())
-  await expect(row(other, 'request', value).locator('.row-type')).toContainText('JSON')
+  await expect(jsonType(other)).toHaveText('JSON')
   await context.close()
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect(row(page, 'request', value).locator('.row-type')).not.toContainText('JSON')
+  await expect(jsonType(page)).toHaveCount(0)
 })
 
 test('an assignment opens by itself and is edited inside; its length follows', async ({ page }) => {

@@ -16,6 +16,7 @@ import {
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
+import { withRowLabels } from '../../text/row-labels.ts'
 import { convertFrame } from '../../shell/compare/compare-menu.tsx'
 import { isWhole } from '../../shell/open-exchange.ts'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -142,7 +143,7 @@ export function FrameComparison({ inspectorPlace, ...documents }: FrameCompariso
           className="bad-news"
           onClick={() => selectionStore.getState().select(departure.side, departure.path, 'readout')}
         >
-          {formatDeparture(departure)}
+          {withRowLabels(formatDeparture(departure))}
         </button>
       )}
       <div className={view === 'trees' ? 'compare-panes' : 'compare-panes is-grids'}>
