@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { someOf } from '../codec/testdata/runs.ts'
-import { graveFindings } from './support/axe.ts'
+import { findings } from './support/axe.ts'
 import { test } from './support/shared-tab.ts'
 import { grid, tree } from './support/workbench.ts'
 
@@ -8,13 +8,13 @@ const THEMES = ['light', 'dark'] as const
 const PAGES = [
   ['the front page', ''],
   ['OffsetDelete', 'api/OffsetDelete/?v=0&side=request&at=body.GroupId'],
-  ['Fetch v17', 'api/Fetch/?v=17'],
+  ['Fetch v17', 'api/Fetch/?v=17&side=response'],
 ] as const
 
 for (const [colorScheme, what, address] of someOf(
   THEMES.flatMap((theme) => PAGES.map((page) => [theme, ...page] as const)),
 ))
-  test(`axe finds nothing serious on ${what} in the ${colorScheme} theme`, async ({ page }) => {
+  test(`axe finds nothing on ${what} in the ${colorScheme} theme`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
     await page.goto(address)
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
@@ -25,17 +25,13 @@ for (const [colorScheme, what, address] of someOf(
       await expect(grid(page, 'response').locator('.run').first()).toBeVisible()
       await expect(tree(page, 'response').getByRole('treeitem').first()).toBeVisible()
     }
-    expect(await graveFindings(page)).toEqual([])
+    expect(await findings(page)).toEqual([])
   })
 
-test('the theme that is chosen stays', async ({ page }) => {
+test('the theme that is chosen stays', { tag: '@main' }, async ({ page }) => {
   await page.goto('api/OffsetDelete/')
   await expect(page.locator('html')).not.toHaveAttribute('data-theme', 'dark')
-  await page
-    .getByRole('button', { name: /dark/i })
-    .or(page.getByRole('radio', { name: /dark/i }))
-    .first()
-    .click()
+  for (const now of ['system', 'light']) await page.getByRole('button', { name: `Theme, now ${now}` }).click()
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
   await page.reload()
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')

@@ -5,12 +5,13 @@ import { findings } from './support/axe.ts'
 import { drop, exchanges, frame } from './support/conversation.ts'
 import { BROKEN, paste, showFix } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
-import { grid, openApi, row } from './support/workbench.ts'
+import { grid, more, openApi, row, rowMenu, valuesMenu } from './support/workbench.ts'
 
 // axe looks at each of some thousand elements.
 test.describe.configure({ timeout: 300_000 })
 
 const WELL = '00000012 0012 0000 00000007 0008 64656d6f2d617070'
+const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click()
 
 /** Types one text after another into the search. */
@@ -24,7 +25,7 @@ async function search(page: Page, ...texts: readonly string[]): Promise<void> {
     await expect(
       page
         .getByRole('option')
-        .or(page.getByText(/^No API fits/))
+        .or(page.getByText(/^No API, field/))
         .first(),
     ).toBeVisible()
   }
@@ -34,13 +35,14 @@ async function search(page: Page, ...texts: readonly string[]): Promise<void> {
 async function select(page: Page): Promise<void> {
   await openApi(page, 'OffsetDelete')
   await row(page, 'request', 'body.GroupId').locator('.row-name').click()
-  await expect(page.getByRole('group', { name: 'Details', exact: true })).toBeVisible()
+  await expect(page.locator('.readout')).toContainText('GroupId')
   await expect(row(page, 'request', 'body.GroupId').getByRole('textbox')).toBeVisible()
 }
 
 const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'the front page': (page) => page.goto(''),
   'an API': (page) => openApi(page, 'Fetch', '?v=17'),
+  records: (page) => openApi(page, 'Produce', '?values=example'),
   'a pasted frame': (page) => paste(page, WELL),
   'several pasted frames': (page) => paste(page, `${WELL} ${WELL} ${BROKEN}`),
   'the page without pasted bytes': (page) => page.goto('?paste'),
@@ -48,6 +50,7 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
     await page.goto('')
     await drop(page, 'kcat-group-sll.pcap')
     await exchanges(page).filter({ hasText: 'UNSUPPORTED_VERSION' }).first().click()
+    await page.getByRole('tab', { name: /^Response/ }).click()
     await expect(frame(page, 'Response').getByRole('tree')).toBeVisible()
   },
   'the filters of a capture': async (page) => {
@@ -69,7 +72,7 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'a chapter': (page) => page.goto('learn/compression/'),
   'an unknown page': (page) => page.goto('api/OffsetRemove/'),
   'the results of a search': (page) => search(page, 'group'),
-  'a search without results after one with some': (page) => search(page, 'group', 'crc'),
+  'a search without results after one with some': (page) => search(page, 'group', 'zzzz'),
   'an open diagnosis': async (page) => {
     await paste(page, BROKEN)
     await showFix(page)
@@ -82,21 +85,27 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   },
   'one side alone': async (page) => {
     await select(page)
-    await press(page, 'Show only the request')
+    await page.getByRole('tab', { name: 'Request' }).click()
     await expect(grid(page, 'response')).toBeHidden()
   },
   'a schema': async (page) => {
     await openApi(page, 'OffsetDelete')
-    await press(page, 'Schema')
+    await more(page, 'Schema')
     await expect(page.getByRole('region', { name: /^Message schema/ })).toBeVisible()
   },
   'a field that is edited': async (page) => {
     await select(page)
     await row(page, 'request', 'body.GroupId').getByRole('textbox').fill('shop')
   },
-  'the low readout of a phone': async (page) => {
+  'a selected row on a phone': async (page) => {
     await page.setViewportSize({ width: 390, height: 844 })
     await select(page)
+  },
+  'the inspector of a phone': async (page) => {
+    await page.setViewportSize({ width: 390, height: 844 })
+    await select(page)
+    await press(page, 'Encoding')
+    await expect(page.getByRole('button', { name: 'Close the inspector' })).toBeVisible()
   },
   'the whole readout': async (page) => {
     await select(page)
@@ -104,8 +113,44 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   },
   'an open menu': async (page) => {
     await openApi(page, 'OffsetDelete')
-    await press(page, 'Fill the request with')
+    await valuesMenu(page).click()
     await expect(page.getByRole('menu')).toBeVisible()
+  },
+  'a table with a selected cell': async (page) => {
+    await openApi(page, 'Metadata', '?values=example&side=response')
+    await row(page, 'response', 'body.Brokers[1].Port').click()
+    await expect(page.locator('.table-cell').getByRole('textbox')).toBeFocused()
+  },
+  'the Fields view': async (page) => {
+    await openApi(page, 'Produce', '?values=example')
+    await press(page, 'Fields')
+    await page.getByRole('gridcell', { name: /^TimeoutMs/ }).click()
+  },
+  'the menu of a row': async (page) => {
+    await openApi(page, 'Produce', '?values=example')
+    await rowMenu(page, 'request', `${BATCH}.records[0].value`, 'Read as')
+    await expect(page.getByRole('menu')).toHaveCount(2)
+  },
+  'a problem': async (page) => {
+    await openApi(page, 'Produce', `?values=example&side=request&at=${BATCH}.crc`)
+    await grid(page, 'request').focus()
+    await page.keyboard.type('00')
+    await expect(page.getByRole('button', { name: 'Apply fix' })).toBeEnabled()
+  },
+  'the menu of versions': async (page) => {
+    await openApi(page, 'Fetch')
+    await press(page, /^Version: /)
+    await expect(page.getByRole('menu')).toBeVisible()
+  },
+  'the list of APIs': async (page) => {
+    await openApi(page, 'OffsetDelete')
+    await press(page, 'APIs')
+    await expect(
+      page
+        .getByRole('dialog')
+        .getByRole('link', { name: /Fetch$/ })
+        .first(),
+    ).toBeVisible()
   },
   'a dialog': async (page) => {
     await openApi(page, 'OffsetDelete')

@@ -4,7 +4,7 @@ import { CLI_RELEASES, type Names, readFixture, readJson, RELEASES } from '../sc
 import { drop, exchanges, frame, selected, showExchanges } from './support/conversation.ts'
 import { expectBytes, paste, pastedGrid } from './support/paste.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { expectHex, expectValue, openApi, row } from './support/workbench.ts'
+import { expectHex, expectValue, openApi, row, showSide } from './support/workbench.ts'
 
 interface SiteFixture extends Record<'link' | 'nestedLink' | 'request' | 'response', string> {
   readonly localStorage: Readonly<Record<string, string>>
@@ -53,6 +53,7 @@ async function expectPingCapture(page: Page): Promise<void> {
   await showExchanges(page)
   await expect(exchanges(page)).toHaveCount(7)
   await exchanges(page).last().click()
+  await showSide(page, 'response')
   await expect(frame(page, 'Response')).toContainText('"ping"')
 }
 
@@ -68,9 +69,10 @@ for (const release of RELEASES)
 
     test('a link restores both edited frames and the selection', async ({ page }) => {
       await page.goto(site.link)
-      await expectHex(page, 'request', site.request)
       await expectHex(page, 'response', site.response)
       await expect(row(page, 'response', 'body.ThrottleTimeMs')).toHaveAttribute('aria-selected', 'true')
+      await showSide(page, 'request')
+      await expectHex(page, 'request', site.request)
     })
 
     test('a link restores a decompressed batch and the format chosen inside it', async ({ page }) => {
@@ -84,8 +86,9 @@ for (const release of RELEASES)
       await page.evaluate((items) => void Object.assign(localStorage, items), site.localStorage)
       await openApi(page, 'Heartbeat')
       await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
-      const list = page.getByRole('navigation', { name: 'All APIs' })
-      await list.getByRole('button', { name: 'Show sidebar' }).click()
+      await expect(page.getByRole('navigation', { name: 'All APIs' })).toBeHidden()
+      await page.getByRole('button', { name: 'APIs' }).click()
+      const list = page.getByRole('dialog')
       await expect(list.getByRole('button', { name: /^Producing/ })).toHaveAttribute('aria-expanded', 'false')
       await expect(list.getByRole('button', { name: /^Transactions/ })).toHaveAttribute('aria-expanded', 'true')
     })

@@ -6,7 +6,7 @@ import { exchanges } from './support/conversation.ts'
 import { linkedRequest } from './support/link.ts'
 import { BROKEN, showFix } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
-import { openApi, row, type } from './support/workbench.ts'
+import { openApi, row, type, unfold } from './support/workbench.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 /** Nearly half as wide again as the site's text font. */
@@ -17,13 +17,19 @@ function findCovered(): string[] {
   const controls = document.querySelectorAll(
     'a, button, input, select, textarea, summary, [role=treeitem], [role=option]',
   )
+  // Where the page scrolls as a whole, it scrolls behind its bars. The selected row must be clear of them.
+  const bars = [...document.querySelectorAll('.topbar, .readout-slot')].filter(
+    (bar) => getComputedStyle(bar).position === 'sticky' && document.documentElement.scrollHeight > innerHeight,
+  )
+  const isScrolledBehind = (control: Element, top: Element): boolean =>
+    !control.closest('.is-selected') && bars.some((bar) => bar.contains(top) && !bar.contains(control))
   return [...controls].flatMap((control) => {
     const box = control.getClientRects()[0]
     if (!box) return []
     for (const share of [0.2, 0.5, 0.8]) {
       const stack = document.elementsFromPoint(box.x + box.width * share, box.y + box.height / 2)
       // A control that is scrolled out of view is not in the stack.
-      if (stack.includes(control) && !control.contains(stack[0]!))
+      if (stack.includes(control) && !control.contains(stack[0]!) && !isScrolledBehind(control, stack[0]!))
         return `${control.ariaLabel ?? control.textContent} is under ${stack[0]!.outerHTML.slice(0, 80)}`
     }
     return []
@@ -58,14 +64,16 @@ for (const [font, serve, width, height] of someOf(
     await openApi(page, 'Produce', '?v=13&values=example')
     for (const path of [
       'body.TopicData[0].TopicId',
+      BATCH,
       `${BATCH}.attributes`,
       `${BATCH}.records[0].value`,
       'body.TimeoutMs',
     ]) {
+      if (path.endsWith('attributes')) await unfold(page, 'request', BATCH)
       await row(page, 'request', path).locator('.row-name').click()
-      await page.locator('.is-editing').evaluate((editing) => editing.scrollIntoView({ block: 'center' }))
+      await page.locator('.tree-row.is-selected').evaluate((editing) => editing.scrollIntoView({ block: 'center' }))
       await expectUncovered(page, path)
-      expect(await page.locator('.is-editing').evaluate((e) => e.scrollWidth - e.clientWidth), path).toBe(0)
+      expect(await page.locator('.tree-row.is-selected').evaluate((e) => e.scrollWidth - e.clientWidth), path).toBe(0)
     }
     await page.locator('.editor-input').fill('soon')
     await expect(page.locator('.editor-message')).toBeInViewport({ ratio: 0.5 })
@@ -93,7 +101,7 @@ for (const [kind, topics] of [
     await openApi(
       page,
       'Metadata',
-      `?v=1${linkedRequest(encodeFrame({ side: 'request', apiKey: 3, version: 1, body }))}`,
+      `?v=1&tree=every${linkedRequest(encodeFrame({ side: 'request', apiKey: 3, version: 1, body }))}`,
     )
     await type(page, 'request', 'header.correlationId', 'x')
     await expect(page.locator('.editor-message')).toBeVisible()
@@ -102,6 +110,8 @@ for (const [kind, topics] of [
     const { y } = (await next.boundingBox())!
     await next.locator('.row-name').click()
     await expect(next).toHaveAttribute('aria-selected', 'true')
-    await expect.poll(async () => (await row(page, 'request', 'header.correlationId').boundingBox())!.y).toBe(y - 24)
+    await expect(page.locator('.editor-message')).toHaveCount(0)
+    const above = (await row(page, 'request', 'header.correlationId').boundingBox())!
+    expect(above.y + above.height).toBe(y)
     expect((await next.boundingBox())!.y).toBe(y)
   })

@@ -25,7 +25,7 @@ test('a click on a byte selects its row', async ({ page }) => {
   await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'true')
 })
 
-test('what is typed right after Enter goes into the value', async ({ page }) => {
+test('what is typed right after Enter goes into the value', { tag: '@main' }, async ({ page }) => {
   const release = await openEarly(page)
   await row(page, 'request', 'body.GroupId').locator('.row-name').click()
   await page.keyboard.press('Enter')
@@ -105,7 +105,7 @@ test('a link with edited bytes shows no other bytes before them', async ({ page 
 for (const [name, button] of [
   ['a menu', 'Copy the request as'],
   ['a dialog', 'Share'],
-  ['a dialog of every page', 'Keyboard shortcuts'],
+  ['a dialog of every page', 'APIs'],
 ] as const)
   test(`Escape takes back the request for ${name} that is not there yet`, async ({ page }) => {
     const release = await openEarly(page)
@@ -137,7 +137,7 @@ test('Escape after a click counts also before the first script is there', async 
   await page.getByRole('button', { name: 'Copy the request as' }).click()
   await page.keyboard.press('Escape')
   await release()
-  await expect(page.locator('.row-words', { hasText: /request/ }).first()).toBeAttached()
+  await expect(page.locator('.object-tree[data-hydrated=true]').first()).toBeAttached()
   await page.waitForLoadState('networkidle')
   await expect(page.getByRole('menu')).toHaveCount(0)
 })
@@ -166,7 +166,7 @@ for (const width of [1440, 390])
     await page.evaluate(() => document.fonts.ready)
     await expect(page.locator('.title-summary')).not.toBeEmpty()
     await expect(page.locator('.version-changes')).toContainText('adds')
-    await expect(page.locator('.row-words', { hasText: /request/ }).first()).toBeAttached()
+    await expect(row(page, 'request', 'body.MaxWaitMs').locator('.row-words')).not.toBeEmpty()
     expect(await places()).toEqual(before)
   })
 

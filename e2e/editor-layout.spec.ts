@@ -1,46 +1,216 @@
 /** The editor has room on a laptop, shows what can be edited, and changes its layout only on request. */
-import { expect, type Locator } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { expectHex, grid, hex, openApi, row, tree } from './support/workbench.ts'
+import { choose, chooseVersion, expectHex, grid, hex, more, openApi, row, tree } from './support/workbench.ts'
 
 const LAPTOP = { width: 1280, height: 720 }
-const VALUE = 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0].value'
+const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
+const VALUE = `${BATCH}.records[0].value`
 const overflowOf = (element: Locator) =>
   element.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)
+
+/** The texts of the elements that are truncated. */
+const findTruncated = (elements: Locator): Promise<string[]> =>
+  elements.evaluateAll((all) =>
+    all
+      .filter((one) => one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 1)
+      .map((one) => one.textContent),
+  )
+
+/** The names of the visible controls outside the tree. */
+const listControls = (page: Page): Promise<string[]> =>
+  page
+    .locator('a[href], button, input, select, textarea, summary, [role=separator][tabindex]')
+    .filter({ visible: true })
+    .evaluateAll((all) => all.filter((one) => !one.closest('.tree')).map((one) => one.ariaLabel ?? one.textContent))
+
+const boxesOf = (...elements: Locator[]) => Promise.all(elements.map((element) => element.boundingBox()))
+
+for (const size of [{ width: 1440, height: 900 }, LAPTOP])
+  test(
+    `at ${size.width}x${size.height} Produce shows all its bytes, its first record and few controls`,
+    { tag: '@main' },
+    async ({ page }) => {
+      await page.setViewportSize(size)
+      await openApi(page, 'Produce', '?values=example')
+      const descriptions = tree(page, 'request').locator('.row-words')
+      const check = async (): Promise<void> => {
+        await expect(row(page, 'request', 'body.Acks')).toContainText('Replicas that must acknowledge')
+        const bytes = await hex(page, 'request')
+        expect(bytes).toHaveLength(2 * (4 + parseInt(bytes.slice(0, 8), 16)))
+        const runs = grid(page, 'request').locator('.run')
+        const values = [`${BATCH}.records[0].key`, VALUE].map((path) =>
+          row(page, 'request', path).locator('.row-field'),
+        )
+        for (const part of [runs.first(), runs.last(), ...values]) await expect(part).toBeInViewport({ ratio: 1 })
+        expect([
+          await page.evaluate(() => scrollY),
+          await tree(page, 'request').evaluate((box) => box.scrollTop),
+        ]).toEqual([0, 0])
+        expect(await findTruncated(descriptions)).toEqual([])
+        const controls = await listControls(page)
+        expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(30)
+      }
+      await check()
+      await row(page, 'request', `${BATCH}.records[0].key`).locator('.row-name').click()
+      await expect(page.locator('.readout')).toContainText('Record[0] / key')
+      await check()
+    },
+  )
 
 test('a laptop shows three rows of bytes and eight of the body, below a folded header', async ({ page }) => {
   await page.setViewportSize(LAPTOP)
   for (const api of ['Metadata', 'Fetch', 'Produce']) {
-    await openApi(page, api, '?values=example')
+    await openApi(page, api, '?values=example&tree=compact&side=request')
     await expect(grid(page, 'request').getByRole('row').nth(2)).toBeInViewport({ ratio: 1 })
     await expect(tree(page, 'request').locator('[data-path^="body."]').nth(7)).toBeInViewport({ ratio: 1 })
   }
-  await page.getByRole('treeitem', { name: /^Size \d+ · Header v2 · id 7 · "shop-1"$/ }).click()
+  await tree(page, 'request')
+    .getByRole('treeitem', { name: /^Size and header.*"shop-1"/ })
+    .locator('.row-twist')
+    .click()
   await expect(row(page, 'request', 'header.clientId')).toBeVisible()
+  await page.getByRole('tab', { name: 'Response' }).click()
   await grid(page, 'response').locator('.run').nth(1).click()
   await expect(row(page, 'response', 'header.correlationId')).toHaveAttribute('aria-selected', 'true')
 })
 
-test('OffsetDelete shows both trees and all descriptions, which can wrap', async ({ page }) => {
+test('a larger window shows no fewer rows, and the badges of a version step truncate no name', async ({ page }) => {
+  await openApi(page, 'Fetch', '?values=example')
+  const countRows = () =>
+    tree(page, 'request').evaluate((box) => {
+      const { bottom } = box.getBoundingClientRect()
+      return [...box.querySelectorAll('[data-path^="body."]')].filter(
+        (one) => one.getBoundingClientRect().bottom <= bottom,
+      ).length
+    })
+  const inLarge = await countRows()
+  await page.setViewportSize(LAPTOP)
+  expect(await countRows()).toBeLessThanOrEqual(inLarge)
+  expect(await countRows()).toBeGreaterThan(9)
+
+  await chooseVersion(page, 0)
+  for (const tab of ['Request', 'Both']) {
+    await page.getByRole('tab', { name: tab }).click()
+    await expect(tree(page, 'request').locator('.row-step').first()).toBeVisible()
+    expect(await findTruncated(page.locator('.row-label, .row-name, .row-words, .row-step')), tab).toEqual([])
+  }
+})
+
+test('OffsetDelete shows both trees and all descriptions, which can be truncated', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   const descriptions = page.locator('.tree-row[data-path]:not([data-path=""], [data-path="body"]) .row-words')
   await expect(descriptions.filter({ visible: true })).toHaveCount(21)
+  expect(await findTruncated(descriptions)).toEqual([])
   expect([await overflowOf(tree(page, 'request')), await overflowOf(tree(page, 'response'))]).toEqual([0, 0])
-  await page.getByRole('checkbox', { name: 'Wrap descriptions' }).first().check()
-  expect(await descriptions.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length)).toBe(0)
+  await more(page, 'Whole descriptions')
+  await expect.poll(() => findTruncated(descriptions)).not.toEqual([])
+})
+
+test('Details takes the place of the tree, and leaves the bytes and Apply fix in view', async ({ page }) => {
+  await page.setViewportSize(LAPTOP)
+  await page.goto('')
+  await page.getByText('A typical mistake').click()
+  await expect(page.getByRole('button', { name: 'Apply fix' })).toBeEnabled()
+  const details = page.getByRole('region', { name: 'Diagnosis' })
+  const bytes = grid(page, 'response')
+  const before = await boxesOf(bytes)
+  await page.getByRole('button', { name: 'Details', exact: true }).click()
+  await expect(details.getByRole('button', { name: 'Apply fix' }).first()).toBeInViewport({ ratio: 1 })
+  await expect(tree(page, 'response')).toBeHidden()
+  await expect(bytes.locator('.run').last()).toBeInViewport({ ratio: 1 })
+  expect(await boxesOf(bytes)).toEqual(before)
+  const scrollbars = await page
+    .locator('.pane:has(.diagnosis) *')
+    .evaluateAll(
+      (all) =>
+        all.filter(
+          (one) => one.scrollHeight > one.clientHeight + 1 && /auto|scroll/.test(getComputedStyle(one).overflowY),
+        ).length,
+    )
+  expect(scrollbars).toBeLessThanOrEqual(1)
+})
+
+for (const [width, height, tab] of [
+  [1440, 900, ''],
+  [1280, 720, '&tab=both'],
+  [720, 800, ''],
+] as const)
+  test(`at ${width}x${height} nothing moves when a codec is chosen or a problem appears`, async ({ page }) => {
+    await page.setViewportSize({ width, height })
+    await openApi(page, 'Produce', `?values=example${tab}`)
+    const batch = row(page, 'request', BATCH)
+    const fixed = [
+      grid(page, 'request').locator('.byte-row').first(),
+      page.getByRole('button', { name: 'More actions' }),
+    ]
+    await batch.locator('.row-name').click()
+    const before = await boxesOf(batch, ...fixed)
+    await batch.getByRole('combobox').selectOption({ label: 'gzip' })
+    await expect.poll(() => hex(page, 'request')).toContain('1f8b08')
+    expect(await boxesOf(batch, ...fixed)).toEqual(before)
+
+    await grid(page, 'request').locator('.run').first().click()
+    const well = await boxesOf(...fixed)
+    await page.keyboard.type('7f')
+    await expect(page.getByRole('button', { name: 'Apply fix' })).toBeEnabled()
+    expect(await boxesOf(...fixed)).toEqual(well)
+  })
+
+test('a message covers neither the top bar nor the bar of the pane', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-write'])
+  await openApi(page, 'Produce')
+  await choose(page, page.getByRole('button', { name: 'Copy the request as' }), 'Hex')
+  await expect(page.locator('.message')).toContainText('copied')
+  const [message, bar] = await boxesOf(page.locator('.message'), page.locator('.pane-bar'))
+  expect(message!.y).toBeGreaterThan(bar!.y + bar!.height)
+})
+
+/** The contrast of an element's border with each background that it touches. Runs in the page. */
+function measureBorder(element: Element): number {
+  const canvas = document.createElement('canvas').getContext('2d', { willReadFrequently: true })!
+  const layersOf = (inner: Element | null): string[] =>
+    inner ? [...layersOf(inner.parentElement), getComputedStyle(inner).backgroundColor] : []
+  const luminance = (layers: string[]): number => {
+    for (const layer of layers) Object.assign(canvas, { fillStyle: layer }).fillRect(0, 0, 1, 1)
+    const [r, g, b] = [...canvas.getImageData(0, 0, 1, 1).data].map((byte) => ((byte / 255 + 0.055) / 1.055) ** 2.4)
+    return 0.2126 * r! + 0.7152 * g! + 0.0722 * b! + 0.05
+  }
+  const { borderBottomColor, borderBottomWidth } = getComputedStyle(element)
+  const border = luminance([...layersOf(element), borderBottomWidth === '0px' ? 'transparent' : borderBottomColor])
+  const around = [element, element.parentElement].map((one) => luminance(layersOf(one)))
+  return Math.min(...around.map((other) => Math.max(border / other, other / border)))
+}
+
+test('editable boxes have a contrast of 3:1 in both themes', async ({ page }) => {
+  const check = async (what: string, box: Locator): Promise<void> => {
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await page.emulateMedia({ colorScheme })
+      expect.soft(await box.evaluate(measureBorder), `${what}, ${colorScheme}`).toBeGreaterThanOrEqual(3)
+    }
+  }
+  await openApi(page, 'Metadata', '?values=example&side=response')
+  const throttle = row(page, 'response', 'body.ThrottleTimeMs')
+  await check('a row', throttle.locator('.is-typable'))
+  await throttle.locator('.row-name').hover()
+  await check('a hovered row', throttle.locator('.is-typable'))
+  await throttle.locator('.row-name').click()
+  await check('a selected row', throttle.getByRole('textbox'))
+  await page.getByRole('button', { name: 'Fields', exact: true }).click()
+  await check('the Fields view', page.locator('.is-current [data-path="body.ClusterId"] .field-box'))
 })
 
 test('hovering previews every field of Produce without scrolling the inspector', async ({ page }) => {
   await page.setViewportSize(LAPTOP)
-  await openApi(page, 'Produce', '?v=9&values=example')
+  await openApi(page, 'Produce', '?v=9&values=example&tree=every')
   await row(page, 'request', 'body.Acks').hover()
   await expect(page.locator('.readout')).toContainText(/Acks.*Preview.*Replicas that must acknowledge/)
-  const overflowing = await page.locator('.tree-row[data-path]').evaluateAll(async (rows) => {
+  const overflowing = await page.locator('.is-current .tree-row[data-path]').evaluateAll(async (rows) => {
     const paths = []
     for (const one of rows) {
       one.dispatchEvent(new MouseEvent('mousemove', { bubbles: true }))
       await Promise.resolve()
-      const { scrollHeight, clientHeight } = document.querySelector('.readout-columns')!
+      const { scrollHeight, clientHeight } = document.querySelector('.readout')!
       if (!one.matches('.is-hovered') || scrollHeight > clientHeight) paths.push(one.dataset.path)
     }
     return paths
@@ -49,7 +219,9 @@ test('hovering previews every field of Produce without scrolling the inspector',
 })
 
 test('splitters move by pointer and by key, and are remembered', async ({ page }) => {
-  await openApi(page, 'Produce', '?v=9&values=example')
+  await openApi(page, 'Produce', '?v=9&values=example&tab=both')
+  // The inspector has its splitter while it is expanded.
+  await page.getByRole('button', { name: 'More details' }).click()
   const splitters = ['Request width', 'Grid height', 'Inspector height'].map((name) =>
     page.getByRole('separator', { name }).first(),
   )
@@ -68,7 +240,16 @@ test('splitters move by pointer and by key, and are remembered', async ({ page }
   await page.reload()
   await expect.poll(positions).toEqual(moved)
   for (const splitter of splitters) await splitter.press('Enter')
+  await expect(splitters[2]!).toHaveCount(0)
+  await page.getByRole('button', { name: 'More details' }).click()
   expect(await positions()).toEqual([x, gridY, inspectorY])
+
+  await page.getByRole('tab', { name: 'Request' }).click()
+  const widthOf = async () => (await grid(page, 'request').boundingBox())!.width
+  const width = await widthOf()
+  await page.getByRole('separator', { name: 'Grid width' }).press('ArrowRight')
+  await page.reload()
+  await expect.poll(widthOf).toBeGreaterThan(width + 20)
 })
 
 test('JSON is edited formatted in a wide editor, and only what is typed changes', async ({ page }) => {

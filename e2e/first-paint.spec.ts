@@ -1,20 +1,23 @@
+import { resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
-import { holdLaterScripts } from './support/late-parts.ts'
-import { grid, hex, openApi, row, tree, type } from './support/workbench.ts'
+import { holdLaterScripts, holdScripts } from './support/late-parts.ts'
+import { grid, hex, openApi, row, showSide, tree, type, unfold } from './support/workbench.ts'
 
 const heading = (page: Page, name: string) => page.getByRole('heading', { level: 1, name, exact: true })
 
 async function expectPage(page: Page, name: string): Promise<void> {
   await expect(heading(page, name)).toBeVisible()
-  for (const side of ['request', 'response'] as const) {
-    await expect(grid(page, side).locator('.run').first()).toBeVisible()
-    await expect(tree(page, side).getByRole('treeitem').first()).toBeVisible()
-  }
+  await expect(grid(page, 'request').locator('.run').first()).toBeVisible()
+  await expect(tree(page, 'request').getByRole('treeitem').first()).toBeVisible()
+  await showSide(page, 'response')
+  await expect(grid(page, 'response').locator('.run').first()).toBeVisible()
+  await expect(tree(page, 'response').getByRole('treeitem').first()).toBeVisible()
 }
 
 const go = (page: Page, name: string) =>
   page
-    .getByRole('navigation')
+    .getByRole('navigation', { name: 'All APIs' })
     .getByRole('link', { name: new RegExp(`\\b${name}$`) })
     .click()
 
@@ -28,6 +31,8 @@ test('the page of an API paints before any script arrives that its HTML does not
 })
 
 test('the first script alone opens another API', async ({ page }) => {
+  // Wide enough for the list of APIs.
+  await page.setViewportSize({ width: 1680, height: 900 })
   await holdLaterScripts(page, 'api/OffsetDelete/')
   await openApi(page, 'OffsetDelete')
   await go(page, 'OffsetFetch')
@@ -43,6 +48,7 @@ test('the first script alone edits a record, writes the link and reports a wrong
   await type(page, 'request', `${batch}.records[0].key`, 'abc')
   await expect.poll(() => hex(page, 'request')).toContain('06616263')
   await expect(page).toHaveURL(/#1\./)
+  await unfold(page, 'request', batch)
   await row(page, 'request', `${batch}.crc`).click()
   await grid(page, 'request').focus()
   await page.keyboard.type('0000')
@@ -59,3 +65,28 @@ for (const [address, name] of [
     await expectPage(page, name)
     await expect(page).toHaveURL(new RegExp(`/api/${name}/`))
   })
+
+test('a link with an anchor shows its place before the scripts, and all the time while they arrive', async ({
+  page,
+}) => {
+  for (const address of ['reference/errors/#UNKNOWN_TOPIC_ID', 'manual/site/#slides']) {
+    const anchor = page.locator(address.slice(address.indexOf('#')))
+    const release = await holdScripts(page, ['before-paint.js'])
+    await page.goto(address, { waitUntil: 'commit' })
+    await expect(anchor).toBeVisible()
+    await expect(anchor).toBeInViewport()
+    const before = await anchor.elementHandle()
+    await release()
+    await page.waitForLoadState('networkidle')
+    expect(await anchor.evaluate((element, old) => element === old, before), address).toBe(true)
+    await expect(anchor).toBeInViewport()
+    await page.unrouteAll()
+  }
+})
+
+test('a page that is opened as a file says how to serve it', async ({ page }) => {
+  for (const path of ['index.html', 'api/Produce/index.html', 'manual/site/index.html']) {
+    await page.goto(pathToFileURL(resolve('dist', path)).href)
+    await expect(page.getByRole('alert').filter({ hasText: 'Wirescope needs a web server' }), path).toBeInViewport()
+  }
+})

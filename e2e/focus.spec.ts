@@ -1,14 +1,7 @@
 /** The focus never falls on the body: whoever uses the keyboard goes on where they were. */
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { fill, hex, openApi, row, tree } from './support/workbench.ts'
-
-/** What has the focus, in a few words: its role or element, and its name. */
-const focused = (page: Page): Promise<string> =>
-  page.evaluate(() => {
-    const element = document.activeElement ?? document.body
-    return `${element.getAttribute('role') ?? element.localName} ${element.getAttribute('aria-label') ?? element.textContent.trim().slice(0, 30)}`
-  })
+import { fill, grid, hex, more, openApi, pick, row, tree } from './support/workbench.ts'
 
 const onBody = (page: Page): Promise<boolean> => page.evaluate(() => document.activeElement === document.body)
 
@@ -24,11 +17,13 @@ test('on every stop of Tab on the front page', async ({ page }) => {
   }
 })
 
-test('after a dialog or a menu is closed', async ({ page }) => {
+test('after a dialog or a menu is closed', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'Produce', '?v=9')
   for (const [name, role] of [
     ['Share', 'dialog'],
-    ['Paste bytes', 'dialog'],
+    ['Decode', 'dialog'],
+    ['APIs', 'dialog'],
+    ['More actions', 'menu'],
     ['Copy the request as', 'menu'],
   ] as const) {
     const opener = page.getByRole('button', { name }).first()
@@ -55,26 +50,29 @@ test('after the panel About is closed by its button or by Escape', async ({ page
   }
 })
 
-test('after one side fills the window, and after both are back', async ({ page }) => {
-  await openApi(page, 'Produce')
-  // The focus is in the side that goes away.
-  await tree(page, 'response').focus()
+test('after the side that has it is hidden', async ({ page }) => {
+  await openApi(page, 'Produce', '?tab=both')
+  await row(page, 'response', 'body.ThrottleTimeMs').locator('.row-name').click()
   await page.keyboard.press('Escape')
-  await page.getByRole('button', { name: 'Show only the request' }).focus()
-  await page.keyboard.press('Enter')
-  await expect.poll(() => focused(page)).toContain('Show both sides')
-  await page.keyboard.press('Enter')
-  await expect.poll(() => focused(page)).toContain('Show only the request')
-  await tree(page, 'response').focus()
-  await page.getByRole('heading', { name: 'Request', exact: true }).dblclick()
+  await grid(page, 'response').focus()
+  await page.getByRole('tab', { name: 'Request' }).click()
   await expect(tree(page, 'response')).toBeHidden()
-  await expect.poll(() => onBody(page)).toBe(false)
+  await expect(page.getByRole('tab', { name: 'Request' })).toBeFocused()
+  for (const name of ['Response', 'Both']) {
+    await page.keyboard.press('ArrowRight')
+    await expect(page.getByRole('tab', { name, selected: true })).toBeFocused()
+  }
+  await tree(page, 'request').focus()
+  await page.keyboard.press('Escape')
+  await page.getByRole('heading', { level: 1 }).focus()
+  await page.keyboard.press('m')
+  await expect(page.getByRole('tree')).toHaveCount(1)
+  expect(await onBody(page)).toBe(false)
 })
 
 test('after the schema is closed', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
-  await page.getByRole('button', { name: 'Schema' }).first().focus()
-  await page.keyboard.press('Enter')
+  await more(page, 'Schema')
   const schema = page.getByRole('region', { name: /^Message schema/ })
   await expect(schema).toBeVisible()
   expect(await onBody(page)).toBe(false)
@@ -84,8 +82,8 @@ test('after the schema is closed', async ({ page }) => {
   await expect.poll(() => onBody(page)).toBe(false)
 })
 
-test('after an element is removed, by key and by button', async ({ page }) => {
-  await openApi(page, 'OffsetDelete')
+test('after an element is removed, by key and by menu', async ({ page }) => {
+  await openApi(page, 'OffsetDelete', '?tree=every')
   await fill(page, 'request')
   const partition = (at: number) => row(page, 'request', `body.Topics[0].Partitions[${String(at)}]`)
   await partition(1).locator('.row-name').click()
@@ -95,8 +93,9 @@ test('after an element is removed, by key and by button', async ({ page }) => {
   await expect(tree(page, 'request')).toBeFocused()
   await partition(0).locator('.row-name').click()
   await partition(0)
-    .getByRole('button', { name: /remove/i })
+    .getByRole('button', { name: /^Actions for/ })
     .click()
+  await pick(page, 'Remove')
   await expect(partition(0)).toHaveCount(0)
   await expect.poll(() => onBody(page)).toBe(false)
 })
@@ -132,14 +131,15 @@ test('after undo and redo have nothing more to do', async ({ page }) => {
   }
 })
 
-test('after an element is moved or duplicated by its button', async ({ page }) => {
+test('after an element is moved or duplicated by its menu', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9')
   await fill(page, 'request')
   const record = row(page, 'request', 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0]')
   const before = await hex(page, 'request')
   for (const name of [/^Move down/, /^Duplicate/]) {
     await record.locator('.row-name').click()
-    await record.getByRole('button', { name }).focus()
+    await page.keyboard.press('Shift+F10')
+    await page.getByRole('menuitem', { name }).focus()
     await page.keyboard.press('Enter')
     await expect.poll(() => hex(page, 'request')).not.toBe(before)
     await expect(tree(page, 'request')).toBeFocused()
@@ -153,6 +153,7 @@ test('after each button of the readout that goes to another row', async ({ page 
   const readout = page.getByRole('complementary', { name: 'Selected field' })
   const start = row(page, 'request', 'body.Topics[0].Name').locator('.row-name')
   await start.click()
+  await readout.getByRole('button', { name: 'More details' }).click()
   for (const name of ['Request', 'Topics']) {
     await start.click()
     await readout.getByRole('button', { name, exact: true }).focus()

@@ -41,11 +41,11 @@ test('paper has every row of grid and tree, of both sides, and the whole readout
   await page.setViewportSize({ width: 794, height: 1123 })
   await openApi(page, 'Produce', '?v=9')
   await fill(page, 'request')
-  await row(page, 'request', 'body.Acks').click()
+  await row(page, 'request', 'body.Acks').locator('.row-name').click()
   await expect(readout(page).locator('.node-steps')).toBeVisible()
   await print(page)
   for (const side of ['request', 'response'] as const)
-    for (const rows of [grid(page, side).locator('.byte-row'), tree(page, side).locator('.tree-row:not(.is-adder)')]) {
+    for (const rows of [grid(page, side).locator('.byte-row'), tree(page, side).locator('.tree-row')]) {
       await expect(rows.last()).toBeVisible()
       expect(await cutBy(rows)).toEqual([])
     }
@@ -71,34 +71,42 @@ test('paper also has the rows of a long message that the screen does not draw', 
   await expect(last).toHaveCount(0)
 })
 
-test('at 200 % zoom, bytes and the selected row are on the first screen', async ({ browser, baseURL }) => {
-  const context = await browser.newContext({ baseURL, viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 })
-  const page = await context.newPage()
-  for (const api of ['Fetch', 'AlterPartitionReassignments']) {
-    await openApi(page, api)
-    await grid(page, 'request').locator('.run').nth(3).click()
+test('at 200 % zoom the page scrolls as a whole, and a clicked byte stays in view with its inspector', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 720, height: 450 })
+  for (const api of ['Produce', 'Fetch', 'AlterPartitionReassignments']) {
+    await openApi(page, api, '?values=example')
+    const rows = page.locator('.is-current :is(.byte-row, .tree-row)')
+    expect(await cutBy(rows), api).toEqual([])
+    const run = grid(page, 'request').locator('.run').nth(3)
+    await run.click()
     await expect(readout(page).locator('.crumbs')).toContainText('correlation_id')
-    const selected = row(page, 'request', 'header.correlationId')
-    await expect.poll(() => isSeen(selected), api).toBe(true)
-    expect(await isSeen(grid(page, 'request').locator('.byte-row').first()), api).toBe(true)
-    expect(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight)).toBe(true)
+    expect([await isSeen(run), await isSeen(readout(page).locator('.crumbs'))], api).toEqual([true, true])
+    await page.keyboard.press('Enter')
+    await expect.poll(() => isSeen(row(page, 'request', 'header.correlationId')), api).toBe(true)
+    expect(await page.evaluate(() => scrollY), api).toBeGreaterThan(0)
   }
-  await context.close()
+  await page.goto('')
+  await page.getByText('A typical mistake').click()
+  await expect(page.getByRole('button', { name: 'Apply fix' })).toBeVisible()
+  await expect(page.locator('.is-current .tree-row').last()).toBeVisible()
+  expect(await cutBy(page.locator('.is-current :is(.byte-row, .tree-row)'))).toEqual([])
 })
 
-test('in a low window the readout has two lines, and all of it opens on demand', async ({ page }) => {
+test('in a low window the readout is brief, and all of it opens on demand', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 560 })
   await openApi(page, 'Produce', '?v=9')
   await row(page, 'request', 'body.Acks').locator('.row-name').click()
-  const steps = readout(page).locator('.node-steps')
+  const whole = readout(page).getByRole('group', { name: 'Details' })
   await expect(details(page)).toHaveAttribute('aria-expanded', 'false')
-  await expect(steps).toBeHidden()
+  await expect(whole).toBeHidden()
   expect((await readout(page).boundingBox())!.height).toBeLessThan(90)
   await details(page).click()
-  await expect(steps).toBeVisible()
-  expect(await isSeen(steps)).toBe(true)
+  await expect(whole).toBeVisible()
+  expect(await isSeen(whole.locator('.node-steps'))).toBe(true)
   await details(page).click()
-  await expect(steps).toBeHidden()
+  await expect(whole).toBeHidden()
 })
 
 test('a window that is lower than 400 px scrolls, with grid, tree and readout in it', async ({ page }) => {
@@ -113,7 +121,7 @@ test('a window that is lower than 400 px scrolls, with grid, tree and readout in
     await expect(readout(page).locator('.crumbs')).toContainText('size')
     await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight))
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(100)
-    await expect.poll(() => isSeen(row(page, 'request', 'size')), address).toBe(true)
+    await expect.poll(() => isSeen(tree(page, 'request').getByRole('treeitem').last()), address).toBe(true)
     expect(await isSeen(readout(page).locator('.crumbs')), address).toBe(true)
   }
 })

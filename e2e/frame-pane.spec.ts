@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { listApis } from '../codec/index.ts'
 import { someOf } from '../codec/testdata/runs.ts'
 import { test } from './support/shared-tab.ts'
-import { fill, grid, openApi, row, tree } from './support/workbench.ts'
+import { fill, grid, more, openApi, row, tree } from './support/workbench.ts'
 
 const WIDTHS = [390, 768, 1440, 2560] as const
 const CLICKS = 4
@@ -64,7 +64,7 @@ const selected = (page: Page) =>
       // A box is drawn around the bytes.
       return inner.height > 0 && inner.top >= outer.top - 3 && inner.bottom <= outer.bottom + 3
     }
-    const row = document.querySelector('.tree-row.is-selected')
+    const row = document.querySelector('[role=treeitem].is-selected')
     const pane = row?.closest('.parts')
     const mark = pane?.querySelector('.mark.selected') ?? null
     const editor = document.querySelector('.is-editing > .row-main')
@@ -89,8 +89,7 @@ for (const { name } of someOf(APIS))
     for (const width of WIDTHS) {
       await page.setViewportSize({ width, height: width < 500 ? 844 : 900 })
       for (const part of ['grid', 'tree'] as const) {
-        const selector =
-          part === 'grid' ? '[data-side=request] .run' : '[data-side=request] .tree-row:not(.is-adder) .row-name'
+        const selector = part === 'grid' ? '[data-side=request] .run' : '[data-side=request] .tree-row .row-name'
         for (const i of (await visible(page, selector)).keys()) {
           // An open editor moves the rows below it.
           const points = await centres(page, selector)
@@ -118,30 +117,37 @@ test('the row and the bytes of a link are in view, also when the readout arrives
   }
 })
 
-test('one side fills the window by button, key and double click, and Escape shows both again', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 })
-  await openApi(page, 'Produce')
-  const response = page.getByRole('region', { name: 'Response', exact: true })
-  await page.getByRole('button', { name: 'Show only the request' }).click()
-  await expect(response).toBeHidden()
-  // Grid and tree are beside each other now.
-  const [left, right] = [await grid(page, 'request').boundingBox(), await tree(page, 'request').boundingBox()]
+test('one side has its grid beside its tree, and Both has each above it', { tag: '@main' }, async ({ page }) => {
+  await openApi(page, 'OffsetDelete')
+  const boxes = async () => [(await grid(page, 'request').boundingBox())!, (await tree(page, 'request').boundingBox())!]
+  const [above, below] = await boxes()
+  expect(below!.y).toBeGreaterThan(above!.y + above!.height - 1)
+  await page.keyboard.press('m')
+  await expect(grid(page, 'response')).toBeHidden()
+  const [left, right] = await boxes()
   expect(right!.x).toBeGreaterThan(left!.x + left!.width - 1)
   await page.keyboard.press('Escape')
-  await expect(response).toBeVisible()
-  await page.keyboard.press('m')
-  await expect(response).toBeHidden()
-  await page.keyboard.press('m')
-  await page.getByRole('heading', { name: 'Response', exact: true }).dblclick()
+  await expect(grid(page, 'response')).toBeVisible()
+  await page.getByRole('tab', { name: 'Response' }).click()
   await expect(grid(page, 'request')).toBeHidden()
-  await expect(response).toBeVisible()
+  await expect(grid(page, 'response')).toBeVisible()
+})
+
+test('the pointer reaches an item of a submenu, in small steps or in one', async ({ page }) => {
+  for (const steps of [20, 1]) {
+    await openApi(page, 'Produce')
+    await more(page, 'Compare with')
+    const { x, y, width, height } = (await page.getByRole('menuitem', { name: 'The example' }).boundingBox())!
+    await page.mouse.move(x + width / 2, y + height / 2, { steps })
+    await page.mouse.down()
+    await page.mouse.up()
+    await expect(page.getByRole('heading', { level: 1 }), `${steps} steps`).toHaveText('Compare')
+  }
 })
 
 test('the bytes that a length or a checksum covers are outlined', async ({ page }) => {
-  await openApi(page, 'Produce', '?v=9')
-  await fill(page, 'request')
+  await openApi(page, 'Produce', '?v=9&values=example&tree=every')
   const covered = page.locator('.mark-covered-words')
-  // More bytes move the rows down.
   await expect(row(page, 'request', 'size')).toContainText('241')
   await row(page, 'request', 'size').click()
   await expect(covered).toHaveText('241 bytes')

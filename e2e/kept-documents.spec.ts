@@ -21,22 +21,30 @@ async function editGroup(page: Page, text: string): Promise<void> {
 const recent = (page: Page) => page.getByRole('region', { name: 'Recent documents' })
 const goHome = (page: Page): Promise<void> => page.getByRole('link', { name: 'Wirescope, front page' }).click()
 
-test('an edit is there again after going to another API at once and back, and can still be undone', async ({
-  page,
-}) => {
-  await openApi(page, 'OffsetDelete')
-  await editGroup(page, 'shop')
+async function goToOffsetFetch(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'APIs' }).click()
   await page
+    .getByRole('dialog')
     .getByRole('link', { name: /\bOffsetFetch\b/ })
     .first()
     .click()
   await expect(page.getByRole('heading', { level: 1, name: 'OffsetFetch' })).toBeVisible()
-  await page.goBack()
-  await expectHex(page, 'request', SHOP)
-  await expect(page).toHaveURL(/#1\./)
-  await page.getByRole('button', { name: 'Undo' }).click()
-  await expectHex(page, 'request', SMALLEST)
-})
+}
+
+test(
+  'an edit is there again after going to another API at once and back, and can still be undone',
+  { tag: '@main' },
+  async ({ page }) => {
+    await openApi(page, 'OffsetDelete')
+    await editGroup(page, 'shop')
+    await goToOffsetFetch(page)
+    await page.goBack()
+    await expectHex(page, 'request', SHOP)
+    await expect(page).toHaveURL(/#1\./)
+    await page.getByRole('button', { name: 'Undo' }).click()
+    await expectHex(page, 'request', SMALLEST)
+  },
+)
 
 test('a link that only names an API shows the edits that this tab has there; a new visit shows the smallest instance', async ({
   page,
@@ -87,24 +95,20 @@ test('a document that is too large for its address is there again after another 
     'Produce',
     `?v=9#1.${Buffer.from(deflateRaw(Buffer.concat([head, frame]))).toString('base64url')}`,
   )
-  const size = page.getByRole('region', { name: 'Request', exact: true }).locator('.pane-size')
+  const size = page.getByRole('group', { name: 'Facts about Produce' })
   await expect(size).toContainText(/700,1\d\d bytes/)
   for (const [path, expected] of [
     ['body.TopicData[0]', /1,400,2\d\d bytes/],
     ['body.TopicData[1]', /2,100,2\d\d bytes/],
   ] as const) {
-    await row(page, 'request', path).click()
+    await row(page, 'request', path).locator('.row-name').click()
     await page.keyboard.press('Control+d')
     await expect(size).toContainText(expected)
   }
   await expectKept(page, [/^Produce v9, request edited/])
   await expect(page).toHaveURL(/v=9[^#]*$/)
 
-  await page
-    .getByRole('link', { name: /\bOffsetFetch\b/ })
-    .first()
-    .click()
-  await expect(page.getByRole('heading', { level: 1, name: 'OffsetFetch' })).toBeVisible()
+  await goToOffsetFetch(page)
   await page.reload()
   await expect(page.getByRole('heading', { level: 1, name: 'OffsetFetch' })).toBeVisible()
   await page.goBack()
@@ -209,11 +213,7 @@ for (const [how, deny] of [
     await openApi(page, 'OffsetDelete')
     await editGroup(page, 'shop')
     await expect(page).toHaveURL(/#1\./)
-    await page
-      .getByRole('link', { name: /\bOffsetFetch\b/ })
-      .first()
-      .click()
-    await expect(page.getByRole('heading', { level: 1, name: 'OffsetFetch' })).toBeVisible()
+    await goToOffsetFetch(page)
     await page.goBack()
     await expectHex(page, 'request', SHOP)
     await page.reload()

@@ -1,20 +1,24 @@
 import { readFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
-import { hex } from './support/workbench.ts'
+import { expect } from '@playwright/test'
+import { freshTest, test } from './support/shared-tab.ts'
 
-test('the front page leads to the illustrated connection, and an exchange opens into its bytes', async ({ page }) => {
-  await page.goto('')
-  await page.getByRole('link', { name: /Read the illustrated Kafka connection/ }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The illustrated Kafka connection')
-  const question = page.getByRole('button', { name: /Please store “ping”/ })
-  await expect(question).toHaveAttribute('aria-expanded', 'false')
-  await question.click()
-  await expect(page).toHaveURL(/learn\/#produce$/)
-  const request = page.getByRole('region', { name: 'Producer to broker' }).filter({ visible: true })
-  await expect(request.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toContainText('"ping"')
-  await question.click()
-  await expect(request).toHaveCount(0)
-})
+test(
+  'the front page leads to the illustrated connection, and an exchange opens into its bytes',
+  { tag: '@main' },
+  async ({ page }) => {
+    await page.goto('')
+    await page.getByRole('link', { name: /Read the illustrated Kafka connection/ }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('The illustrated Kafka connection')
+    const question = page.getByRole('button', { name: /Please store “ping”/ })
+    await expect(question).toHaveAttribute('aria-expanded', 'false')
+    await question.click()
+    await expect(page).toHaveURL(/learn\/#produce$/)
+    const request = page.getByRole('region', { name: 'Producer to broker' }).filter({ visible: true })
+    await expect(request.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toContainText('"ping"')
+    await question.click()
+    await expect(request).toHaveCount(0)
+  },
+)
 
 test('an address opens an exchange and explains one of its fields', async ({ page }) => {
   await page.goto('learn/#produce/request/body.Acks')
@@ -79,22 +83,6 @@ test('exchanges stay open when the reader comes back', async ({ page }) => {
   await expect(open).toHaveCount(7)
 })
 
-test('all exchanges open and close together', async ({ page }) => {
-  await page.goto('learn/')
-  await page.getByRole('button', { name: 'Open all' }).click()
-  await expect(page.locator('.story > li[data-open]')).toHaveCount(7)
-  await page.getByRole('button', { name: 'Close all' }).click()
-  await expect(page.locator('.story > li[data-open]')).toHaveCount(0)
-})
-
-test('an exchange opens in the workbench, where its bytes can be changed', async ({ page }) => {
-  await page.goto('learn/')
-  await page.getByRole('listitem').filter({ hasText: 'Please store' }).getByText('Open in editor').click()
-  await expect(page).toHaveURL(/api\/Produce\//)
-  expect(await hex(page, 'request')).toContain('70696e67')
-  await expect(page.getByText('does not decode')).toHaveCount(0)
-})
-
 test('the bytes of a frame can be saved', async ({ page }) => {
   await page.goto('learn/#produce')
   const [download] = await Promise.all([
@@ -105,26 +93,9 @@ test('the bytes of a frame can be saved', async ({ page }) => {
   expect(readFileSync(await download.path()).readInt32BE()).toBe(readFileSync(await download.path()).length - 4)
 })
 
-test('each chapter has its frame, and its links lead to pages that exist', async ({ page }) => {
-  await page.goto('learn/')
-  const chapters = await page
-    .getByRole('region', { name: 'What comes next' })
-    .getByRole('listitem')
-    .getByRole('link')
-    .all()
-  const titles = await Promise.all(chapters.map((link) => link.innerText()))
-  expect(titles).toHaveLength(8)
-  for (const title of titles) {
-    // The first is in the list, and each chapter links to the next.
-    await page.getByRole('link', { name: title, exact: true }).click()
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
-    await expect(page.getByRole('region', { name: /^\w+ (request|response)$/ })).toBeVisible()
-  }
-})
-
 test.describe('without scripts', () => {
-  test.use({ javaScriptEnabled: false })
-  test('the whole story is readable', async ({ page }) => {
+  freshTest.use({ javaScriptEnabled: false })
+  freshTest('the whole story is readable', async ({ page }) => {
     await page.goto('learn/')
     await expect(page.getByText('Every message begins with its size.')).toBeVisible()
     await expect(page.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toHaveCount(2)
@@ -154,10 +125,3 @@ test('on a phone nothing is cut', async ({ page }) => {
   await page.getByRole('button', { name: 'Open all' }).click()
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
 })
-
-for (const hash of ['50%', 'nowhere', 'produce/request/body.Nowhere'])
-  test(`an address with the unknown place #${hash} shows the story`, async ({ page }) => {
-    await page.goto(`learn/#${hash}`)
-    await page.getByRole('button', { name: 'Open all' }).click()
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('The illustrated Kafka connection')
-  })

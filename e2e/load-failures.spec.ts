@@ -71,11 +71,20 @@ test('descriptions that could not be loaded come by themselves, without a word',
   await openApi(page, 'OffsetDelete')
   await row(page, 'request', 'body.GroupId').click()
   await expect(page.getByRole('complementary', { name: 'Selected field' })).toContainText('GroupId')
-  const description = row(page, 'request', 'body.Topics').locator('.row-words span')
-  await expect(description).toHaveCount(0)
+  await expect(row(page, 'request', 'body.Topics')).toContainText('Topics whose committed offsets are deleted.')
+  // The HTML has only the descriptions of its own API.
+  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: 'APIs' }).click()
+  await page
+    .getByRole('dialog')
+    .getByRole('link', { name: /\bHeartbeat$/ })
+    .first()
+    .click()
+  const description = row(page, 'request', 'body.MemberId').locator('.row-words')
+  await expect(description).toBeEmpty()
   await bringBack()
   await page.clock.runFor(60_000)
-  await expect(description).toBeAttached()
+  await expect(description).not.toBeEmpty()
   await expect(message(page)).toHaveCount(0)
 })
 
@@ -122,11 +131,12 @@ test('without a network after the first paint the page stays, says what it lacks
 test('a page that broke can be drawn again, with its edits and their undo', async ({ page }) => {
   await openEdited(page)
   await page.evaluate(() => {
-    const whole = Object.getOwnPropertyDescriptor(Number.prototype, 'toLocaleString')!
-    Number.prototype.toLocaleString = () => {
+    const whole = Object.getOwnPropertyDescriptor(String.prototype, 'repeat')!
+    // Each row of the tree indents with it.
+    String.prototype.repeat = () => {
       throw new Error('Broken for a test')
     }
-    addEventListener('fixed', () => Object.defineProperty(Number.prototype, 'toLocaleString', whole))
+    addEventListener('fixed', () => Object.defineProperty(String.prototype, 'repeat', whole))
   })
   await row(page, 'request', 'body.GroupId').getByRole('textbox').first().fill('shops')
   await expect(page.getByRole('heading', { name: 'This page stopped working' })).toBeVisible()

@@ -35,7 +35,7 @@ for (const [width, fonts] of [
     }
   })
 
-test('a narrow page shows one side at a time, eight bytes a row', async ({ page }) => {
+test('a narrow page shows one side at a time, eight bytes a row', { tag: '@main' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto('api/OffsetDelete/')
   await expect(page.getByRole('grid', { name: 'Bytes of the request' })).toBeVisible()
@@ -51,8 +51,10 @@ for (const width of [390, 1440])
   test(`the version of a message and the value of the selected field are whole at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: width < 500 ? 844 : 900 })
     await openApi(page, 'Metadata', '?values=example')
-    await row(page, 'request', 'body.Topics[0].Name').locator('.row-name').click()
-    for (const part of ['.pane-message b', '.node-value', '.node-place'])
+    await row(page, 'request', 'body.Topics[0].Name').click()
+    // On a phone the selected row is the inspector.
+    const place = width < 500 ? '.row-place' : '.node-place'
+    for (const part of ['.stepper-now', '.is-selected .editor-input', place])
       await expect(page.locator(part).first(), part).toBeInViewport({ ratio: 1 })
   })
 

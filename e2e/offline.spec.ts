@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, type Page } from '@playwright/test'
 import { createStaticServer } from '../cli/tap/page/static-server.mjs'
-import { expectHex, grid, openApi, type } from './support/workbench.ts'
+import { expectHex, grid, more, openApi, showSide, type } from './support/workbench.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
@@ -41,7 +41,8 @@ test('after the first visit every page works without a network', async ({ page, 
     await expect(page.getByRole('heading', { name: text })).toBeVisible()
   }
   await page.goto('api/Fetch/?v=4')
-  await expect(page.getByRole('radio', { name: /^Version 4\b/ })).toBeChecked()
+  await expect(page.getByRole('button', { name: 'Version: v4' })).toBeVisible()
+  await showSide(page, 'response')
   await expect(grid(page, 'response')).toBeVisible()
 })
 
@@ -93,7 +94,7 @@ test('a new release does not break an open page, and is there on the next one', 
     publishAgain(folder)
 
     // Code that the page had not loaded, and that the server no longer has.
-    await old.getByRole('button', { name: 'Schema', exact: true }).first().click()
+    await more(old, 'Schema')
     await expect(old.getByRole('region', { name: /^Message schema/ })).toBeVisible()
     await old.getByRole('button', { name: 'Share', exact: true }).click()
     await expect(old.getByRole('dialog')).toBeVisible()
@@ -103,7 +104,7 @@ test('a new release does not break an open page, and is there on the next one', 
     next.on('console', (message) => message.type() === 'error' && refused.push(message.text()))
     await next.goto(`${site}api/Fetch/`)
     expect(await isNew(next)).toBe(1)
-    await next.getByRole('button', { name: 'Schema', exact: true }).first().click()
+    await more(next, 'Schema')
     await expect(next.getByRole('region', { name: /^Message schema/ })).toBeVisible()
     await expect(old.getByRole('dialog')).toBeVisible()
     expect(refused).toEqual([])

@@ -1,6 +1,6 @@
 /** What the browser prints: how many sheets it takes, and that bytes, fields, colours and legend are on them. */
 import { expect, type Page } from '@playwright/test'
-import { encodeFrame } from '../codec/index.ts'
+import { encodeFrame, listApis } from '../codec/index.ts'
 import { someOf } from '../codec/testdata/runs.ts'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
@@ -35,20 +35,20 @@ const cut = (page: Page): Promise<string[]> =>
     return [
       ...all('body').filter((page) => page.scrollWidth > page.clientWidth),
       ...all('.byte-row').filter((bytes) => isCut(bytes, bytes.closest('.byte-grid'))),
-      ...all('.row-field, .row-value, .row-type').filter((part) => isCut(part, part.closest('.row-main'))),
+      ...all('.row-field, .row-value, .row-type, .row-words').filter((part) => isCut(part, part.closest('.row-main'))),
     ].map(({ tagName, className, textContent }) => `${tagName} ${className} ${textContent.slice(0, 40)}`)
   })
 
 for (const [name, query] of someOf(SMALL))
   test(`${name} is on one sheet, with both sides and the legend`, async ({ page }) => {
     await openApi(page, name, query)
-    await expect(tree(page, 'request').locator('.row-words').last()).toBeVisible()
+    await expect(row(page, 'request', 'header.clientId').locator('.row-words')).not.toBeEmpty()
     expect(await sheets(page, 'A4')).toBe(1)
     expect(await sheets(page, 'Letter')).toBe(1)
     await layOut(page)
     for (const side of SIDES) {
       await expect(grid(page, side).locator('.byte-row').last()).toBeVisible()
-      await expect(tree(page, side).locator('.tree-row:not(.is-adder)').last()).toBeVisible()
+      await expect(tree(page, side).locator('.tree-row').last()).toBeVisible()
     }
     await expect(page.getByRole('list', { name: 'Legend' })).toBeVisible()
     await expect(page.getByRole('button')).toHaveCount(0)
@@ -58,9 +58,9 @@ for (const [name, query] of someOf(SMALL))
 test('a long value has several lines, and an editor looks like its value', async ({ page }) => {
   const clientId = 'a name that is longer than a line '.repeat(4)
   const frame = encodeFrame({ side: 'request', apiKey: 0, version: 9, header: { clientId }, body: { acks: -1 } })
-  await openApi(page, 'Produce', `?v=9${linkedRequest(frame)}`)
+  await openApi(page, 'Produce', `?v=9&side=request&at=header.clientId${linkedRequest(frame)}`)
   const acks = row(page, 'request', 'body.Acks')
-  await acks.click()
+  await acks.locator('.row-name').click()
   await expect(acks.getByRole('textbox')).toBeVisible()
   await layOut(page)
   await expect(row(page, 'request', 'header.clientId')).toContainText(clientId)
@@ -72,7 +72,7 @@ test('a long value has several lines, and an editor looks like its value', async
 test('the colours are those of the light theme, also where the browser leaves out backgrounds', async ({ page }) => {
   await openApi(page, 'ApiVersions')
   const colours = () =>
-    page.locator('.run, .row-spine, .legend li, .region-strip rect, body').evaluateAll((elements) =>
+    page.locator('.run, .tree-row, .legend li, .region-strip rect, body').evaluateAll((elements) =>
       elements.map((element) => {
         const { backgroundColor, fill, printColorAdjust } = getComputedStyle(element)
         return `${backgroundColor} ${fill} ${printColorAdjust}`
@@ -81,9 +81,39 @@ test('the colours are those of the light theme, also where the browser leaves ou
   await layOut(page)
   const light = await colours()
   await page.emulateMedia({ media: 'screen' })
-  await page.getByRole('button', { name: 'Dark' }).click()
+  for (const now of ['system', 'light']) await page.getByRole('button', { name: `Theme, now ${now}` }).click()
   await page.emulateMedia({ media: 'print' })
   expect(await colours()).toEqual(light)
   expect(light.filter((colour) => !colour.endsWith(' exact'))).toEqual([])
   expect(new Set(light).size).toBeGreaterThan(8)
+})
+
+test('both frames have their whole descriptions, also behind a tab', { tag: '@main' }, async ({ page }) => {
+  await openApi(page, 'Produce', '?values=example')
+  await layOut(page)
+  for (const [side, path, text] of [
+    ['request', 'body.Acks', /Replicas that must acknowledge/],
+    ['response', 'body.ThrottleTimeMs', /quota/],
+  ] as const) {
+    const description = row(page, side, path).locator('.row-words')
+    await expect(description).toBeVisible()
+    await expect(description).toHaveText(text)
+  }
+  expect(await cut(page)).toEqual([])
+})
+
+test('the matrix of releases has all its APIs and columns', async ({ page }) => {
+  await page.goto('releases/')
+  const matrix = page.getByRole('group', { name: 'APIs against releases' })
+  await expect(matrix.getByRole('rowheader')).toHaveCount(listApis().length)
+  const columns = await matrix.getByRole('columnheader').count()
+  await layOut(page)
+  await expect(matrix.getByRole('rowheader')).toHaveCount(listApis().length)
+  await expect(matrix.getByRole('columnheader')).toHaveCount(columns)
+  const overflow = await matrix.evaluate((box) => [
+    box.scrollWidth - box.clientWidth,
+    box.scrollHeight - box.clientHeight,
+  ])
+  expect(overflow).toEqual([0, 0])
+  expect(await cut(page)).toEqual([])
 })

@@ -5,14 +5,10 @@ import { runWith } from '../cli/fake-io.ts'
 import { requestOf, type ScriptedBroker, startScriptedBroker, TOPIC_ID } from '../cli/send/scripted-broker.ts'
 import { graveFindings } from './support/axe.ts'
 import { startCli } from './support/start-cli.ts'
-import { expectValue, hex, openApi, row, type } from './support/workbench.ts'
+import { expectValue, hex, more, row, type } from './support/workbench.ts'
 
 const status = (page: Page) => page.getByRole('region', { name: 'Broker' }).getByRole('status')
 const sendButton = (page: Page) => page.getByRole('button', { name: 'Send', exact: true })
-async function chooseAction(page: Page, ...items: (string | RegExp)[]): Promise<void> {
-  await page.getByRole('button', { name: 'More actions' }).click()
-  for (const name of items) await page.getByRole('menuitem', { name }).press('Enter')
-}
 const origin = (page: Page) => page.locator('.response-origin')
 const go = (page: Page, path: string) => page.goto(new URL(path, page.url()).href)
 
@@ -29,17 +25,14 @@ const test = base.extend<{ broker: ScriptedBroker; flags: string[] }>({
   },
 })
 
-test('the static site shows the command', async ({ page }) => {
-  await openApi(page, 'Metadata')
-  await chooseAction(page, /^Send/)
-  await expect(page.getByRole('dialog')).toContainText('wirescope serve --broker localhost:9092 --open')
-})
-
 test('edits, sends, follows the leader and saves the conversation', async ({ page, broker }) => {
   expect(page.url()).not.toContain('secret')
   const lookups = broker.lookups.length
   await go(page, '/api/Fetch/?v=13&values=example')
   await expect(page.getByText(/^This broker: v/)).toBeVisible()
+  await page.getByRole('button', { name: 'Version: v13' }).click()
+  await expect(page.getByRole('menuitemradio', { name: /^v13 .*not supported by this broker/ })).toBeVisible()
+  await page.keyboard.press('Escape')
   await row(page, 'request', 'body.Topics[0].TopicId').click()
   await row(page, 'request', 'body.Topics[0].TopicId').getByRole('combobox').waitFor()
   await row(page, 'request', 'body.Topics[0].TopicId').getByRole('textbox').press('Alt+ArrowDown')
@@ -78,7 +71,7 @@ test('edits, sends, follows the leader and saves the conversation', async ({ pag
   await page.setViewportSize({ width: 1280, height: 720 })
   await page.getByText('NOT_LEADER_OR_FOLLOWER').first().click()
   await page.getByRole('tab', { name: /^Response/ }).click()
-  await chooseAction(page, 'Compare with', /example/)
+  await more(page, 'Compare with', 'The example')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Compare')
   await expect(page.getByRole('main')).toContainText('NOT_LEADER_OR_FOLLOWER')
 })
@@ -91,18 +84,19 @@ test('sends a pasted request on a phone, cancels, and is refused a write and a m
   const request = requestOf('DescribeGroups', 5, { groups: ['billing'] })
   await go(page, `/#hex=${request.toString('hex')}`)
   broker.respond = () => undefined
-  await chooseAction(page, /^Send/)
+  await more(page, 'Send')
   await page.keyboard.press('Control+Enter')
   await expect.poll(() => broker.received).toEqual([request])
   await page.getByRole('button', { name: 'Cancel' }).click()
   await expect(status(page)).toContainText('Cancelled')
   broker.respond = () => ({})
-  await chooseAction(page, /^Send/)
+  await more(page, 'Send')
   await expect(origin(page)).toContainText('Real')
-  await expect(status(page)).toBeVisible()
+  await expect(origin(page)).toBeInViewport({ ratio: 1 })
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
 
   await go(page, '/api/DeleteTopics/')
-  await chooseAction(page, /^Send/)
+  await more(page, 'Send')
   await expect(status(page)).toContainText('needs --allow-writes')
   await expect(status(page).getByText('--allow-writes', { exact: true })).toHaveCSS('white-space', 'nowrap')
   await page.getByRole('tab', { name: /^Response/ }).click()
@@ -112,15 +106,39 @@ test('sends a pasted request on a phone, cancels, and is refused a write and a m
   await go(page, '/#hex=00')
   await page.locator('textarea').fill((await runWith(['decode', '-f', 'hex'], login)).out)
   await expect(status(page)).toContainText('SaslAuthenticate')
-  await chooseAction(page, /^Send/)
+  await more(page, 'Send')
   await expect(status(page)).toContainText('leaves out or masks bytes')
   expect(broker.received).toEqual([request, request])
 })
 
+test(
+  'a double click sends once, and behind the Response tab a failure is in view',
+  { tag: '@main' },
+  async ({ page, broker }) => {
+    await page.setViewportSize({ width: 1100, height: 720 })
+    const request = requestOf('DescribeGroups', 5, { groups: ['billing'] })
+    await go(page, `/#hex=${request.toString('hex')}`)
+    broker.respond = () => ({})
+    // The second click comes after the response, as with a fast broker.
+    await sendButton(page).click()
+    await expect(origin(page)).toContainText('Real')
+    await sendButton(page).dispatchEvent('click', { detail: 2 })
+    await expect(page.getByRole('tab', { name: /^Response/ })).toHaveAttribute('aria-selected', 'true')
+
+    broker.respond = () => undefined
+    await expect(origin(page)).toContainText('Real')
+    await page.keyboard.press('Control+Enter')
+    await expect.poll(() => broker.received).toEqual([request, request])
+    await page.getByRole('button', { name: 'Cancel' }).click()
+    await expect(status(page)).toContainText('Cancelled')
+    await expect(status(page)).toBeInViewport()
+  },
+)
+
 test.describe('with --allow-writes', () => {
   test.use({ flags: ['--allow-writes'] })
 
-  test('asks before it deletes, and reports a mixed response', async ({ page, broker }) => {
+  test('asks before it deletes, and reports a mixed response', { tag: '@main' }, async ({ page, broker }) => {
     const dialog = page.getByRole('dialog', { name: 'Delete topics?' })
     await go(page, '/api/DeleteTopics/?values=example')
     await expect(status(page)).toContainText('DeleteTopics')

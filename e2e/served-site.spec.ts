@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { grid, openApi, row, type } from './support/workbench.ts'
+import { grid, openApi, row, type, valuesMenu } from './support/workbench.ts'
 
 declare global {
   interface Window {
@@ -7,7 +7,7 @@ declare global {
   }
 }
 
-test('a strict policy holds on every kind of page, and nothing breaks it', async ({ page }) => {
+test('a strict policy holds on every kind of page, and nothing breaks it', { tag: '@main' }, async ({ page }) => {
   await page.addInitScript(() => {
     window.violations = []
     document.addEventListener('securitypolicyviolation', (event) => {
@@ -32,12 +32,18 @@ test('a strict policy holds on every kind of page, and nothing breaks it', async
   await expectPolicy()
   await type(page, 'request', 'body.GroupId', 'shop')
   await row(page, 'request', 'header.clientId').hover()
-  await page.getByRole('button', { name: 'Fill the response with' }).click()
+  await valuesMenu(page).click()
   await expect(page.getByRole('menuitem').first()).toBeVisible()
   await page.keyboard.press('Escape')
   await page.getByRole('heading', { level: 1 }).click()
   await page.keyboard.press('?')
   await expect(page.getByRole('dialog')).toBeVisible()
+  expect(await violations()).toEqual([])
+
+  await openApi(page, 'Metadata', '?values=example&side=response')
+  await expect(page.locator('.is-current .table-cell').first()).toBeVisible()
+  await page.getByRole('button', { name: 'Fields', exact: true }).click()
+  await expect(page.getByRole('tree')).toHaveCount(0)
   expect(await violations()).toEqual([])
 
   await page.goto('api/NoSuchThing/')

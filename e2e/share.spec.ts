@@ -4,7 +4,7 @@ import { expect, test, type Page } from '@playwright/test'
 import { runWith } from '../cli/fake-io.ts'
 import { encodeFrame, encodeRecords, hexEncode, utf8Encode } from '../codec/index.ts'
 import { findings } from './support/axe.ts'
-import { grid, hex, openApi, row, type } from './support/workbench.ts'
+import { grid, hex, openApi, row } from './support/workbench.ts'
 import { freePort } from './support/free-port.ts'
 import { paste } from './support/paste.ts'
 
@@ -114,14 +114,7 @@ test('the code of an embed has the height of what it shows', async ({ page }) =>
   }
 })
 
-test('bytes that any program put into an address are embedded too, and a wrong address says so', async ({ page }) => {
-  await page.goto('./?embed#hex=00000010001200000000000100066d792d617070')
-  await expect(page.locator('main')).toContainText('"my-app"')
-  await page.goto('api/Produce/?v=99&embed')
-  await expect(page.locator('main')).toContainText('Produce has no version 99')
-})
-
-test('a picture has the chosen look, theme and caption, as SVG and as PNG', async ({ page }) => {
+test('a picture has the chosen look, theme and caption, as SVG and as PNG', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'ApiVersions', '?v=3&values=example')
   await share(page, 'Picture', 'Response', '32 bits per row', 'Dark')
   await dialog(page).getByRole('textbox', { name: 'Caption' }).fill('What a broker <can> do')
@@ -151,12 +144,6 @@ test('the page and the command make the same picture', async ({ page }) => {
   await share(page, 'Picture', 'Request')
   const { bytes } = await saved(page, 'Save SVG')
   expect(bytes.toString()).toBe((await runWith(['picture'], frame)).out)
-})
-
-test('a pasted frame is shared in the same ways', async ({ page }) => {
-  await paste(page, '00000010001200000000000100066d792d617070')
-  await share(page, 'Picture')
-  await expect(dialog(page).getByRole('region', { name: 'Preview' })).toContainText('"my-app"')
 })
 
 /** What the embed shows that the dialog has the code of. Closes the dialog. */
@@ -213,34 +200,6 @@ for (const query of ['api/Produce/?v=9&values=example&embed', '?embed#hex=000000
       await expect(page.frameLocator('iframe').locator('main.embed')).toContainText('correlation_id')
       expect(errors).toEqual([])
     })
-  })
-
-for (const [name, path, secret] of [
-  ['AlterUserScramCredentials', 'Upsertions[0].SaltedPassword', '9f 2c 41'],
-  ['SaslAuthenticate', 'AuthBytes', '00 61 6c 69 63 65'],
-] as const)
-  test(`pictures of ${name} hide what is secret, and links that have it say so`, async ({ page }) => {
-    await openApi(page, name, '?values=example')
-    await expect(page.getByRole('button', { name: 'Show secrets' })).toBeVisible()
-    await share(page, 'Picture', 'Request')
-    const preview = dialog(page).getByRole('region', { name: 'Preview' })
-    await expect(preview).toContainText(path.split('.').at(-1)!)
-    await expect(preview).toContainText('** **')
-    await expect(preview).not.toContainText(secret)
-    await dialog(page).getByRole('button', { name: 'Link', exact: true }).click()
-    // The example is not in the link.
-    await expect(dialog(page)).not.toContainText('password')
-    await page.keyboard.press('Escape')
-    await type(page, 'request', 'header.clientId', 'other')
-    await page.keyboard.press('Enter')
-    await share(page)
-    const masked = await dialog(page).getByRole('textbox').inputValue()
-    await expect(dialog(page)).not.toContainText('hold a password or a token')
-    await dialog(page).getByRole('button', { name: 'Include secrets' }).click()
-    await expect(dialog(page).getByRole('textbox')).not.toHaveValue(masked)
-    await expect(dialog(page)).toContainText('hold a password or a token')
-    await dialog(page).getByRole('button', { name: 'Embed', exact: true }).click()
-    await expect(dialog(page)).toContainText('hold a password or a token')
   })
 
 test('bytes that are too large for a link are offered as a file, and an embed says so', async ({ page }) => {

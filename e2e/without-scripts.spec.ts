@@ -1,7 +1,7 @@
 /** The HTML of the pages: what a reader without scripts gets, and how React takes it over. */
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { someOf } from '../codec/testdata/runs.ts'
-import { grid, tree } from './support/workbench.ts'
+import { grid, row, tree } from './support/workbench.ts'
 
 const isWide = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)
 
@@ -22,6 +22,15 @@ test.describe('without scripts', () => {
         const cut = await tree(page, side).evaluate((element) => element.scrollHeight - element.clientHeight)
         expect(cut).toBeLessThanOrEqual(1)
       }
+      for (const [side, path] of [
+        ['request', 'body.MaxWaitMs'],
+        ['response', 'body.ThrottleTimeMs'],
+      ] as const) {
+        const description = row(page, side, path).locator('.row-words')
+        await expect(description).toBeVisible()
+        await expect(description).toHaveText(/\w.*\.$/)
+      }
+      expect(await isWide(page)).toBe(true)
       const reference = page.getByRole('article', { name: 'About Fetch' })
       // Each part begins below the one before it.
       const top = async (part: Locator) => (await part.boundingBox())!.y
@@ -33,10 +42,10 @@ test.describe('without scripts', () => {
       await expect(page.locator('.no-script')).toBeVisible()
       // What does nothing is not offered.
       await expect(page.getByRole('button')).toHaveCount(0)
-      await expect(page.getByRole('radio')).toHaveCount(0)
+      await expect(page.getByRole('tab')).toHaveCount(0)
     })
 
-  test('links lead from the front page to an API and back', async ({ page }) => {
+  test('links lead from the front page to an API and back', { tag: '@main' }, async ({ page }) => {
     await page.goto('')
     await page.getByRole('link', { name: /DescribeQuorum/ }).click()
     await expect(page).toHaveURL(/\/wirescope\/api\/DescribeQuorum\/$/)
@@ -88,14 +97,14 @@ test('an address with another version shows no bytes until they are the right on
   await expect(grid(page, 'request')).toBeHidden()
   release()
   await expect(grid(page, 'request')).toBeVisible()
-  await expect(page.getByRole('radio', { name: /^Version 4\b/ })).toBeChecked()
+  await expect(page.getByRole('button', { name: 'Version: v4' })).toBeVisible()
 })
 
 test('what is clicked and typed before the scripts are there takes effect', async ({ page }) => {
   const release = await openWithoutScripts(page, 'api/OffsetDelete/')
-  await page.getByRole('button', { name: 'Schema', exact: true }).first().click()
+  await page.getByRole('button', { name: 'More actions' }).click()
   release()
-  await expect(page.getByRole('region', { name: /^Message schema/ })).toBeVisible()
+  await expect(page.getByRole('menuitem', { name: 'Schema' })).toBeVisible()
 
   const later = await openWithoutScripts(page, '')
   await page.getByRole('textbox', { name: 'Bytes in any form' }).fill('0000001a 002f 0000 00000000')

@@ -4,3 +4,11 @@ import '@vitest/web-worker'
 
 // No test may fail because a machine is slow.
 configure({ asyncUtilTimeout: Number(process.env['TEST_WAIT_MS'] ?? 60_000) })
+
+// happy-dom ignores the page's base element.
+Object.defineProperty(HTMLAnchorElement.prototype, 'href', {
+  get(this: HTMLAnchorElement) {
+    const href = this.getAttribute('href')
+    return href === null ? '' : new URL(href, document.querySelector('base')?.href ?? location.href).href
+  },
+})

@@ -1,6 +1,6 @@
 /** The menu behind a menu button: roving focus, type-ahead and placement are Radix's. */
 import * as Dropdown from '@radix-ui/react-dropdown-menu'
-import { useRef, useState, type ReactNode } from 'react'
+import { useRef, useState, type PointerEvent, type ReactNode } from 'react'
 import { Icon } from './icons.tsx'
 import { menuButtonProps, type MenuWords } from './menu-button.tsx'
 import { useOverlay } from './overlay.ts'
@@ -190,10 +190,15 @@ function Item({ item, select }: ItemProps) {
 function Submenu({ item: { label, disabled = false }, groups, select }: ItemProps & GroupsProps) {
   const isNarrow = useMedia(NARROW)
   const [isUnfolded, setUnfolded] = useState(false)
+  const submenu = useRef<HTMLDivElement>(null)
   const items = <Groups groups={groups} select={select} />
   const toggle = (event: Event): void => {
     event.preventDefault()
     setUnfolded(!isUnfolded)
+  }
+  // Radix goes by the direction of the last move, so it would close the submenu under a pointer that jumps into it.
+  const keepOpen = (event: PointerEvent): void => {
+    if (event.relatedTarget instanceof Node && submenu.current?.contains(event.relatedTarget)) event.preventDefault()
   }
   if (isNarrow)
     return (
@@ -207,12 +212,12 @@ function Submenu({ item: { label, disabled = false }, groups, select }: ItemProp
     )
   return (
     <Dropdown.Sub>
-      <Dropdown.SubTrigger className="menu-item" disabled={disabled}>
+      <Dropdown.SubTrigger className="menu-item" disabled={disabled} onPointerLeave={keepOpen}>
         <span>{label}</span>
         <Icon name="right" size={12} />
       </Dropdown.SubTrigger>
       <Dropdown.Portal container={document.getElementById('main')}>
-        <Dropdown.SubContent className="menu" sideOffset={6} alignOffset={-6} collisionPadding={8}>
+        <Dropdown.SubContent ref={submenu} className="menu" sideOffset={6} alignOffset={-6} collisionPadding={8}>
           {items}
         </Dropdown.SubContent>
       </Dropdown.Portal>

@@ -128,7 +128,7 @@ describe('the bar', () => {
     const user = await renderApp(PRODUCE)
     expect(screen.queryByRole('button', { name: 'Send' })).toBeNull()
     await choose(user, button('More actions'), 'Send…')
-    expect((await screen.findByRole('dialog')).textContent).toContain('wirescope')
+    expect((await screen.findByRole('dialog')).textContent).toContain('wirescope serve --broker localhost:9092 --open')
   })
 
   it('has the values and Fields under “…” on a phone', async () => {

@@ -1,0 +1,43 @@
+import { screen, waitFor, within } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { hex, renderApp } from '../../testing/render-app.tsx'
+
+const countOpen = (): number => document.querySelectorAll('.story > li[data-open]').length
+const heading = (): string | undefined => document.querySelector('h1')?.textContent
+
+test('all exchanges open and close together', async () => {
+  const user = await renderApp('learn/')
+  await user.click(await screen.findByText('Open all'))
+  expect(countOpen()).toBe(7)
+  await user.click(screen.getByText('Close all'))
+  expect(countOpen()).toBe(0)
+})
+
+test('an exchange opens in the editor', async () => {
+  const user = await renderApp('learn/')
+  await screen.findByText('Open all')
+  await user.click(within(document.getElementById('produce')!).getByText('Open in editor'))
+  await waitFor(() => expect(hex('request')).toContain('70696e67'))
+  expect(location.pathname).toMatch(/api\/Produce\/$/)
+  await screen.findByText('Well-formed')
+})
+
+test('each chapter has its frame, and links to the next', async () => {
+  const user = await renderApp('learn/')
+  const list = (await screen.findByText('What comes next')).closest('section')!
+  const titles = [...list.querySelectorAll('li a')].map(({ textContent }) => textContent)
+  expect(titles).toHaveLength(8)
+  for (const title of titles) {
+    await user.click(screen.getByText(title, { selector: 'a' }))
+    await waitFor(() => expect(heading()).toBe(title))
+    await screen.findByRole('region', { name: /^\w+ (request|response)$/ })
+  }
+})
+
+test.each(['50%', 'nowhere', 'produce/request/body.Nowhere'])('the unknown place #%s shows the story', async (hash) => {
+  const user = await renderApp(`learn/#${hash}`)
+  await user.click(await screen.findByText('Open all'))
+  expect([heading(), countOpen()]).toEqual(['The illustrated Kafka connection', 7])
+  // The lesson remembers them.
+  await user.click(screen.getByText('Close all'))
+})

@@ -1,0 +1,76 @@
+import { act, screen, waitFor } from '@testing-library/react'
+import { beforeAll, expect, test } from 'vitest'
+import { PAGES } from '../../page-table.tsx'
+import { renderApp, row } from '../../testing/render-app.tsx'
+
+const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
+const box = (): HTMLElement => document.getElementById('search')!
+const options = (): string[] => [...document.querySelectorAll('[role=option]')].map(({ textContent }) => textContent)
+const findOption = (text: RegExp): Promise<HTMLElement> =>
+  screen.findByText((_, option) => text.test(option!.textContent), { selector: '[role=option]' })
+const expectHeading = (text: string): Promise<void> =>
+  waitFor(() => expect(document.querySelector('h1')?.textContent).toBe(text))
+
+beforeAll(() => Promise.all([PAGES.reference.preload?.(), PAGES.lesson.preload?.()]).then(() => undefined))
+
+async function search(text: string) {
+  const user = await renderApp('api/OffsetDelete/')
+  await act(() => Promise.resolve(box().focus()))
+  await waitFor(() => expect(options()).not.toEqual([]))
+  await user.paste(text)
+  return user
+}
+
+test('a search without a result says what to do', async () => {
+  await search('zzzz')
+  await screen.findByText(/^No API, field, error code or concept matches “zzzz”. Try/)
+})
+
+test('the list has only what was found for the text as it is now', async () => {
+  // Both ideas lead to the same place.
+  const user = await search('co')
+  await findOption(/^Control record/)
+  await findOption(/^Compression/)
+  await user.clear(box())
+  await user.paste('heartbeat')
+  await waitFor(() => expect(options()[0]).toContain('Heartbeat'))
+  expect(options().filter((text) => /^(Control record|Compression)/.test(text))).toEqual([])
+})
+
+test.each([
+  ['a field', 'Metadata', 'TopicId', 'body.Topics[0].TopicId'],
+  ['an optional field', 'Produce', 'NodeEndpoints', 'body.NodeEndpoints'],
+])('%s opens selected, in bytes that have it', async (_, api, name, path) => {
+  const user = await search(`${api} ${name}`)
+  await user.click(await findOption(new RegExp(`${name}.*${api} response`)))
+  await expectHeading(api)
+  await waitFor(() => expect(row('response', path).getAttribute('aria-selected')).toBe('true'))
+  expect(row('response', path).matches('.is-current :not(.is-absent)')).toBe(true)
+})
+
+test('an error is found by its old name, which its entry has too', async () => {
+  const user = await search('NOT_LEADER_FOR_PARTITION')
+  await user.click(await findOption(/NOT_LEADER_OR_FOLLOWER/))
+  await waitFor(() =>
+    expect(document.getElementById('NOT_LEADER_OR_FOLLOWER')?.textContent).toContain(
+      'NotLeaderOrFollowerException. Its old name is NOT_LEADER_FOR_PARTITION.',
+    ),
+  )
+})
+
+test.each([
+  ['CRC', `${BATCH}.crc`, 'crc'],
+  ['Tombstone', `${BATCH}.records[3].value`, 'null'],
+])('the idea %s leads to a place where it can be seen', async (name, path, text) => {
+  const user = await search(name)
+  await waitFor(() => expect(options()[0]).toContain(name))
+  await user.keyboard('{Enter}')
+  await waitFor(() => expect(row('request', path).getAttribute('aria-selected')).toBe('true'))
+  expect(row('request', path).getAttribute('aria-label')).toContain(text)
+})
+
+test('a lesson is found by its topic', async () => {
+  const user = await search('rebalance')
+  await user.click(await findOption(/consumer group and its rebalance/))
+  await expectHeading('A consumer group and its rebalance')
+})

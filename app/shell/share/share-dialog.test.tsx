@@ -1,0 +1,62 @@
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { choose, renderApp, type } from '../../testing/render-app.tsx'
+
+const HEX = '00000010001200000000000100066d792d617070'
+const dialog = (): HTMLElement => document.querySelector('[role=dialog]')!
+const link = (): string => within(dialog()).getByRole<HTMLInputElement>('textbox').value
+
+/** A part that suspends needs an awaited `act`. */
+const click = (element: HTMLElement): Promise<boolean> => act(() => Promise.resolve(fireEvent.click(element)))
+
+async function press(...names: string[]): Promise<void> {
+  for (const name of names) await click(await waitFor(() => within(dialog()).getByRole('button', { name })))
+}
+
+const findPreview = (): Promise<HTMLElement> => within(dialog()).findByRole('region', { name: 'Preview' })
+
+test('a pasted frame is shared as a picture', async () => {
+  const user = await renderApp(`?paste#hex=${HEX}`)
+  await choose(user, await screen.findByLabelText('More actions'), 'Share…')
+  await press('Picture')
+  expect((await findPreview()).textContent).toContain('"my-app"')
+})
+
+test.each([
+  ['AlterUserScramCredentials', 'SaltedPassword', '9f 2c 41'],
+  ['SaslAuthenticate', 'AuthBytes', '00 61 6c 69 63 65'],
+])('pictures of %s hide what is secret, and links that have it say so', async (name, field, secret) => {
+  const user = await renderApp(`api/${name}/?values=example&side=request&at=header.clientId`)
+  await screen.findByText('Show secrets')
+  await user.click(screen.getByRole('tab', { name: 'Response' }))
+  await user.click(screen.getByRole('tab', { name: 'Request' }))
+  await click(screen.getByLabelText('Share'))
+  await press('Picture', 'Request')
+  const { textContent } = await findPreview()
+  expect(textContent).toContain(field)
+  expect(textContent).toContain('** **')
+  expect(textContent).not.toContain(secret)
+  await press('Link')
+  // The example is not in the link.
+  expect(dialog().textContent).not.toContain('password')
+  await press('Close')
+
+  await type(user, 'request', 'header.clientId', 'other')
+  await user.keyboard('{Enter}')
+  await click(screen.getByLabelText('Share'))
+  const masked = await waitFor(link)
+  expect(dialog().textContent).not.toContain('hold a password or a token')
+  await press('Include secrets')
+  expect(link()).not.toBe(masked)
+  expect(dialog().textContent).toContain('hold a password or a token')
+  await press('Embed')
+  expect(dialog().textContent).toContain('hold a password or a token')
+})
+
+test.each([
+  [`?embed#hex=${HEX}`, '"my-app"'],
+  ['api/Produce/?v=99&embed', 'Produce has no version 99'],
+])('the embed %s shows %s', async (url, text) => {
+  await renderApp(url)
+  await waitFor(() => expect(document.querySelector('main')?.textContent).toContain(text))
+})
