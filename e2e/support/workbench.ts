@@ -61,7 +61,7 @@ export async function choose(page: Page, button: Locator, ...labels: string[]): 
 export async function pick(page: Page, ...labels: string[]): Promise<void> {
   for (const [level, label] of labels.entries()) {
     const item = page.getByRole('menu').last().getByText(label, { exact: true })
-    // By key in a submenu: one that opens to the left closes when the pointer jumps to it.
+    // By key in a submenu, so that both ways are used.
     if (level === 0) await item.click()
     else await item.locator('..').press('Enter')
   }
