@@ -98,7 +98,7 @@ export function ContextMenu({ name, groups, anchorClass, onClose }: ContextMenuP
   return (
     <Dropdown.Root defaultOpen modal={false}>
       <Dropdown.Trigger className={anchorClass} aria-label={name} aria-hidden tabIndex={-1} />
-      <Popup groups={groups} align="end" returnFocus={onClose} onClosed={onClose} />
+      <Popup groups={groups} align="start" returnFocus={onClose} onClosed={onClose} />
     </Dropdown.Root>
   )
 }

@@ -145,12 +145,7 @@ export function FramePane(props: FramePaneProps) {
               />
             )}
           </div>
-          <VerdictSlot
-            frame={judged}
-            namesFrame={isBoth}
-            isOpen={showsDetails}
-            onToggle={toggleDetails}
-          />
+          <VerdictSlot frame={judged} namesFrame={isBoth} isOpen={showsDetails} onToggle={toggleDetails} />
           {!isBoth && frame.badge}
           <PaneTools
             {...props}

@@ -15,7 +15,7 @@ beforeAll(() => Promise.all([PAGES.reference.preload?.(), PAGES.lesson.preload?.
 
 async function search(text: string) {
   const user = await renderApp('api/OffsetDelete/')
-  await act(() => Promise.resolve(box().focus()))
+  await act(() => Promise.resolve().then(() => box().focus()))
   await waitFor(() => expect(options()).not.toEqual([]))
   await user.paste(text)
   return user

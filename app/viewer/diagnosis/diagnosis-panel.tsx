@@ -168,7 +168,7 @@ function Progress({
   if (breaksAt)
     return (
       <p className="diagnosis-verdict">
-        Stops at {offsetText(breaksAt.offset)}: the {formatNumber(breaksAt.offset)} of {total} bytes before it decode
+        Stops at {offsetText(breaksAt.offset)}: the first {formatNumber(breaksAt.offset)} of {total} bytes decode
       </p>
     )
   const words: Partial<Record<typeof severity, string>> = {

@@ -39,7 +39,7 @@ export function IdleReadout({ bytes: { document }, isMissing }: IdleReadoutProps
               <button type="button" onClick={() => select(suggestion.row)}>
                 {layout.name(suggestion.row)}
               </button>
-              {suggestion.after} {!isMissing && 'Boxed values are editable; values after = are computed.'}
+              {suggestion.after} {!isMissing && 'Boxed values are editable.'}
             </>
           ) : (
             'Select any byte or field to see how it is encoded.'

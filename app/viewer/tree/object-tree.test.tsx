@@ -60,6 +60,14 @@ describe('the compact tree', () => {
     expect(label('request', `${BATCH}.records[0].key`)).toContain('order-1001')
   })
 
+  test('says in the row of a batch that its CRC is wrong', async () => {
+    await renderApp(PRODUCE)
+    const broken = hex('request').replace('ff7db224', '007db224')
+    await renderApp(`./#hex=${broken}`)
+    await waitFor(() => expect(row('request', BATCH).textContent).toContain('wrong CRC'))
+    expect(row('request', `${BATCH}.crc`).className).toContain('is-error')
+  })
+
   test('replaces a null by what is typed, and restores it from the menu', async () => {
     const user = await renderApp(PRODUCE)
     const before = hex('request')

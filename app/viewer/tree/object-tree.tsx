@@ -122,7 +122,7 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   const popupAt = useMemo(() => {
     if (!popup) return undefined
     const entry = flat.find(popup.key)
-    return { kind: popup.kind, entry: entry < 0 ? flat.entryOfKey(popup.key) : entry }
+    return { ...popup, entry: entry < 0 ? flat.entryOfKey(popup.key) : entry }
   }, [flat, popup])
   const line = (entry: number): ReactElement => {
     const Line = flat.table(entry) ? TableLine : TreeRow

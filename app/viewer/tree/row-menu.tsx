@@ -1,5 +1,5 @@
 /** What can be done to a row: its menu, the button and the handle for the pointer, and the forms that the menu opens. */
-import { Suspense, useMemo, type ReactElement } from 'react'
+import { Suspense, useMemo, type CSSProperties, type ReactElement } from 'react'
 import { Icon } from '../../ui/icons.tsx'
 import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
 import { ContextMenu } from '../../ui/menu.tsx'
@@ -134,7 +134,7 @@ export function RowActions({ flat, entry }: EntryProps): ReactElement {
 }
 
 /** The open menu or form of a row. */
-export function Popup({ flat, entry, kind }: EntryProps & Pick<RowPopup, 'kind'>): ReactElement | null {
+export function Popup({ flat, entry, kind, left }: EntryProps & Omit<RowPopup, 'key'>): ReactElement | null {
   const commands = useTreeCommands()
   const close = (): void => {
     commands.closePopup()
@@ -147,9 +147,17 @@ export function Popup({ flat, entry, kind }: EntryProps & Pick<RowPopup, 'kind'>
       <TagForm layout={layout} path={layout.path(row)} row={row} onClose={() => commands.closePopup()} />
     )
   }
+  const anchor = { '--anchor-left': left === undefined ? 'auto' : `${Math.max(left, 0)}px` }
   // React passes the events of a portal to the components around it.
   return (
-    <span className="row-editor" onClick={stop} onDoubleClick={stop} onMouseMove={stop} onContextMenu={stop}>
+    <span
+      className="row-editor"
+      style={anchor as CSSProperties}
+      onClick={stop}
+      onDoubleClick={stop}
+      onMouseMove={stop}
+      onContextMenu={stop}
+    >
       <Suspense fallback={<Awaited onLeave={close} />}>
         <OpenMenu flat={flat} entry={entry} onClose={close} />
       </Suspense>

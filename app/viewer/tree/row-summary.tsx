@@ -78,12 +78,13 @@ function summarizeBatch(layout: Layout, batch: number): Part[] {
   const [first, delta, producer] = [number('baseOffset'), number('lastOffsetDelta'), number('producerId')]
   const flags = (meaningOf(layout, field('attributes')) ?? '').split(', ').filter((flag) => /trans|control/.test(flag))
   const time = meaningOf(layout, field('baseTimestamp'))?.replace(/^([\d-]+)T([\d:]+)\.\d+Z$/, '$1 $2')
+  const crc = meaningOf(layout, field('crc'))
   const texts = [
     delta <= 0n ? `offset ${first}` : `offsets ${first} to ${first + delta}`,
     ...flags,
     time,
     producer < 0n ? 'no producer ID' : `producer ID ${producer}`,
-    meaningOf(layout, field('crc'))?.replace('CRC-32C,', 'CRC'),
+    crc && (crc.endsWith('matches') ? 'CRC matches' : 'wrong CRC'),
   ]
   return texts.flatMap((name) => (name === undefined ? [] : [{ name }]))
 }

@@ -64,7 +64,7 @@ export const TableLine = memo(function TableLine(props: LineProps) {
           const problem = marks.problems.size > 0 ? marks.problems.get(flat.path(cell)) : undefined
           return problem && <RowProblem key={cell} problem={problem} path={path} />
         })}
-        {popup && <Popup flat={flat} entry={popup.entry} kind={popup.kind} />}
+        {popup && <Popup flat={flat} entry={popup.entry} kind={popup.kind} left={popup.left} />}
       </div>
       {(isHovered || selected >= 0) && <RowActions flat={flat} entry={selected >= 0 ? selected : entry} />}
     </div>

@@ -16,6 +16,8 @@ export interface RowPopup {
   readonly kind: 'menu' | 'tags' | 'several'
   /** The key of the row. */
   readonly key: string
+  /** Pixels from the line's left edge to the right click that opened the menu. */
+  readonly left?: number | undefined
 }
 
 /** Clicks in an editor or a form are not meant for the row around it. */
@@ -93,9 +95,9 @@ export class TreeCommands implements EditorHost {
     selectionStore.getState().hover(this.bytes.document.id, flat.absent(entry) ? null : flat.path(entry))
   }
 
-  open(kind: RowPopup['kind'], entry: number): void {
+  open(kind: RowPopup['kind'], entry: number, left?: number): void {
     const { flat, openPopup } = this.look()
-    openPopup({ kind, key: flat.key(entry) })
+    openPopup({ kind, key: flat.key(entry), left })
   }
 
   closePopup(): void {

@@ -28,7 +28,7 @@ export interface LineProps {
   readonly selected: number
   /** Whether the selection is the entry's own row, and not a byte that it stands for. */
   readonly isExact: boolean
-  readonly popup: (Pick<RowPopup, 'kind'> & { readonly entry: number }) | undefined
+  readonly popup: (Omit<RowPopup, 'key'> & { readonly entry: number }) | undefined
 }
 
 /** What the last version step did to an entry. */
@@ -71,7 +71,11 @@ export function itemAttributes(flat: FlatTree, entry: number, commands: TreeComm
       if (event.shiftKey || (event.target as Element).closest('input, textarea')) return
       event.preventDefault()
       commands.go(entry, false)
-      commands.open('menu', entry)
+      commands.open(
+        'menu',
+        entry,
+        event.clientX - event.currentTarget.closest('.tree-row')!.getBoundingClientRect().left,
+      )
     },
   }
 }

@@ -47,6 +47,8 @@ export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selec
   const step = stepOfEntry(flat, entry, marks)
   const about = (isSelected && content.kind === null && texts.fixed) || texts.about
   const isField = isAbsent || shape.role === 'field'
+  // As in the inspector, a key or value includes its length.
+  const start = layout.start(row > 0 && layout.shape(row - 1).role === 'prefix' ? row - 1 : row)
   const look = classNames({
     'tree-row': true,
     'is-group': expanded !== undefined,
@@ -119,13 +121,13 @@ export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selec
         )}
         {isSelected && !isAbsent && (
           <span className="row-place">
-            {plural(rowSize(flat, entry), 'byte')} at 0x{hexDigits(layout.start(row))}.{' '}
+            {plural(rowSize(flat, entry) + layout.start(row) - start, 'byte')} at 0x{hexDigits(start)}.{' '}
             <button type="button" tabIndex={-1} onClick={openInspector}>
               Encoding
             </button>
           </span>
         )}
-        {popup && <Popup flat={flat} entry={entry} kind={popup.kind} />}
+        {popup && <Popup flat={flat} entry={entry} kind={popup.kind} left={popup.left} />}
       </span>
       {(isHovered || isSelected) && <RowActions flat={flat} entry={entry} />}
     </div>
