@@ -7,7 +7,7 @@ import { grid, tree } from './support/workbench.ts'
 const THEMES = ['light', 'dark'] as const
 const PAGES = [
   ['the front page', ''],
-  ['OffsetDelete', 'api/OffsetDelete/?v=0&side=request&at=body.GroupId'],
+  ['OffsetDelete', 'api/OffsetDelete/?v=0&tab=both&side=request&at=body.GroupId'],
   ['Fetch v17', 'api/Fetch/?v=17&side=response'],
 ] as const
 

@@ -6,7 +6,7 @@ import { exchanges } from './support/conversation.ts'
 import { linkedRequest } from './support/link.ts'
 import { BROKEN, showFix } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
-import { openApi, row, type, unfold } from './support/workbench.ts'
+import { choose, openApi, row, type, unfold } from './support/workbench.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 /** Nearly half as wide again as the site's text font. */
@@ -115,3 +115,14 @@ for (const [kind, topics] of [
     expect(above.y + above.height).toBe(y)
     expect((await next.boundingBox())!.y).toBe(y)
   })
+
+test('a message covers no control', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-write'])
+  await openApi(page, 'Produce')
+  for (const width of [1440, 1240, 1100]) {
+    await page.setViewportSize({ width, height: 720 })
+    await choose(page, page.getByRole('button', { name: 'Copy the request as' }), 'Hex')
+    await expect(page.locator('.message')).toContainText('copied')
+    await expectUncovered(page, `${width} px`)
+  }
+})

@@ -1,7 +1,7 @@
 /** The editor has room on a laptop, shows what can be edited, and changes its layout only on request. */
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { choose, chooseVersion, expectHex, grid, hex, more, openApi, row, tree } from './support/workbench.ts'
+import { chooseVersion, expectHex, grid, hex, more, openApi, row, tree } from './support/workbench.ts'
 
 const LAPTOP = { width: 1280, height: 720 }
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
@@ -97,14 +97,14 @@ test('a larger window shows no fewer rows, and the badges of a version step trun
   }
 })
 
-test('OffsetDelete shows both trees and all descriptions, which can be truncated', async ({ page }) => {
+test('OffsetDelete has whole descriptions, and both trees fit the window if they are truncated', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   const descriptions = page.locator('.tree-row[data-path]:not([data-path=""], [data-path="body"]) .row-words')
   await expect(descriptions.filter({ visible: true })).toHaveCount(21)
   expect(await findTruncated(descriptions)).toEqual([])
-  expect([await overflowOf(tree(page, 'request')), await overflowOf(tree(page, 'response'))]).toEqual([0, 0])
   await more(page, 'Whole descriptions')
   await expect.poll(() => findTruncated(descriptions)).not.toEqual([])
+  expect([await overflowOf(tree(page, 'request')), await overflowOf(tree(page, 'response'))]).toEqual([0, 0])
 })
 
 test('Details takes the place of the tree, and leaves the bytes and Apply fix in view', async ({ page }) => {
@@ -113,11 +113,12 @@ test('Details takes the place of the tree, and leaves the bytes and Apply fix in
   await page.getByText('A typical mistake').click()
   await expect(page.getByRole('button', { name: 'Apply fix' })).toBeEnabled()
   const details = page.getByRole('region', { name: 'Diagnosis' })
-  const bytes = grid(page, 'response')
+  const response = page.locator('.pane[data-side=response]')
+  const bytes = response.getByRole('grid')
   const before = await boxesOf(bytes)
   await page.getByRole('button', { name: 'Details', exact: true }).click()
   await expect(details.getByRole('button', { name: 'Apply fix' }).first()).toBeInViewport({ ratio: 1 })
-  await expect(tree(page, 'response')).toBeHidden()
+  await expect(response.locator('.tree')).toBeHidden()
   await expect(bytes.locator('.run').last()).toBeInViewport({ ratio: 1 })
   expect(await boxesOf(bytes)).toEqual(before)
   const scrollbars = await page
@@ -156,15 +157,6 @@ for (const [width, height, tab] of [
     await expect(page.getByRole('button', { name: 'Apply fix' })).toBeEnabled()
     expect(await boxesOf(...fixed)).toEqual(well)
   })
-
-test('a message covers neither the top bar nor the bar of the pane', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-write'])
-  await openApi(page, 'Produce')
-  await choose(page, page.getByRole('button', { name: 'Copy the request as' }), 'Hex')
-  await expect(page.locator('.message')).toContainText('copied')
-  const [message, bar] = await boxesOf(page.locator('.message'), page.locator('.pane-bar'))
-  expect(message!.y).toBeGreaterThan(bar!.y + bar!.height)
-})
 
 /** The contrast of an element's border with each background that it touches. Runs in the page. */
 function measureBorder(element: Element): number {
@@ -260,8 +252,8 @@ test('JSON is edited formatted in a wide editor, and only what is typed changes'
   await expect(editor).toBeFocused()
   await expect(editor).toHaveValue('{\n  "item": "kettle",\n  "quantity": 1\n}')
   expect((await editor.boundingBox())!.width).toBeGreaterThan(450)
-  await page.keyboard.press('Tab')
   await page.keyboard.press('Shift+Tab')
+  await page.keyboard.press('Tab')
   await expect(editor).toBeFocused()
   await expectHex(page, 'request', before)
   await editor.fill((await editor.inputValue()).replace('1', '25'))

@@ -167,8 +167,10 @@ test('the first byte is high on the screen', async ({ page }) => {
     await page.setViewportSize({ width, height })
     for (const api of someOf(['AlterPartitionReassignments', 'OffsetDelete', 'Fetch'])) {
       await openApi(page, api)
+      // In Both, each side has a heading.
+      const heading = (await page.locator('[data-both] .pane-head').count()) > 0 ? 34 : 0
       const box = await page.locator('.run').first().boundingBox()
-      expect(box!.y + box!.height, `${api} at ${String(width)}`).toBeLessThan(most)
+      expect(box!.y + box!.height, `${api} at ${String(width)}`).toBeLessThan(most + heading)
     }
   }
 })

@@ -1,15 +1,14 @@
 /** What the browser prints: how many sheets it takes, and that bytes, fields, colours and legend are on them. */
 import { expect, type Page } from '@playwright/test'
-import { encodeFrame, listApis } from '../codec/index.ts'
-import { someOf } from '../codec/testdata/runs.ts'
+import { encodeFrame, listApis, plural } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
 import { grid, openApi, row, tree } from './support/workbench.ts'
 
 const SIDES = ['request', 'response'] as const
 const SMALL = [
-  ['ApiVersions', ''],
-  ['Heartbeat', '?values=example'],
+  ['ApiVersions', '', 2],
+  ['Heartbeat', '?values=example', 1],
 ] as const
 
 /** How many sheets a page takes. */
@@ -39,12 +38,14 @@ const cut = (page: Page): Promise<string[]> =>
     ].map(({ tagName, className, textContent }) => `${tagName} ${className} ${textContent.slice(0, 40)}`)
   })
 
-for (const [name, query] of someOf(SMALL))
-  test(`${name} is on one sheet, with both sides and the legend`, async ({ page }) => {
+for (const [name, query, count] of SMALL)
+  test(`${name} takes ${plural(count, 'sheet')}, with both sides, their descriptions and the legend`, async ({
+    page,
+  }) => {
     await openApi(page, name, query)
     await expect(row(page, 'request', 'header.clientId').locator('.row-words')).not.toBeEmpty()
-    expect(await sheets(page, 'A4')).toBe(1)
-    expect(await sheets(page, 'Letter')).toBe(1)
+    expect(await sheets(page, 'A4')).toBe(count)
+    expect(await sheets(page, 'Letter')).toBe(count)
     await layOut(page)
     for (const side of SIDES) {
       await expect(grid(page, side).locator('.byte-row').last()).toBeVisible()

@@ -40,6 +40,9 @@ test.describe('without scripts', () => {
       await expect(reference.getByText('FETCH_SESSION_ID_NOT_FOUND')).toBeVisible()
       await expect(reference.getByRole('rowheader', { name: 'IsolationLevel', exact: true })).toBeVisible()
       await expect(page.locator('.no-script')).toBeVisible()
+      const version = page.getByRole('group', { name: 'Version' })
+      await expect(version).toBeVisible()
+      await expect(version).toHaveAttribute('data-text', /^v\d+$/)
       // What does nothing is not offered.
       await expect(page.getByRole('button')).toHaveCount(0)
       await expect(page.getByRole('tab')).toHaveCount(0)

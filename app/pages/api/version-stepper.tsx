@@ -28,7 +28,7 @@ export function VersionStepper({ api }: { readonly api: ApiInfo }) {
     setVersion(wanted)
   }
   return (
-    <div className="stepper" role="group" aria-label="Version" onKeyDown={onKeyDown}>
+    <div className="stepper" role="group" aria-label="Version" data-text={`v${version}`} onKeyDown={onKeyDown}>
       <IconButton icon="left" label="Previous version" disabled={version === lo} onClick={() => stepVersion(-1)} />
       <Menu label={`v${version}`} name={`Version: v${version}`} className="stepper-now" Open={VersionMenu} />
       <IconButton icon="right" label="Next version" disabled={version === hi} onClick={() => stepVersion(1)} />
@@ -80,12 +80,13 @@ export function VersionNote({ api }: { readonly api: ApiInfo }) {
   const version = useVersion()
   const range = useBrokerRange(api)
   const release = describeRelease(api, version)
+  const change = version === api.versions.lo ? undefined : describeVersion(api, version).text
   return (
-    <p className="version-changes">
+    <p className="version-changes" data-text={change}>
       {range !== undefined && (
         <b className="version-support">This broker: {range ? `v${formatRange(range)}` : 'not supported'}</b>
       )}
-      {version === api.versions.lo ? (
+      {change === undefined ? (
         release.replace(/^(?=Kafka [\d.]+$)/, 'Since ')
       ) : (
         <>
@@ -95,7 +96,7 @@ export function VersionNote({ api }: { readonly api: ApiInfo }) {
             title={`${changeSummary(api, version)} Click to compare v${version - 1} and v${version}.`}
             onClick={() => compare(exchange)}
           >
-            {describeVersion(api, version).text}
+            {change}
           </button>
         </>
       )}

@@ -112,6 +112,8 @@ export function FramePane(props: FramePaneProps) {
     // Details needs the heading's room too.
     if (!showsDetails && matchMedia(NARROW).matches) element.current?.scrollIntoView()
   }
+  // The bar of a phone has no room for it.
+  const isBadgeBelow = useMedia(NARROW) && send !== undefined
   const isHydrated = useIsTakenOver()
 
   return (
@@ -146,7 +148,7 @@ export function FramePane(props: FramePaneProps) {
             )}
           </div>
           <VerdictSlot frame={judged} namesFrame={isBoth} isOpen={showsDetails} onToggle={toggleDetails} />
-          {!isBoth && frame.badge}
+          {!isBoth && !isBadgeBelow && frame.badge}
           <PaneTools
             {...props}
             frame={frame}
@@ -156,8 +158,8 @@ export function FramePane(props: FramePaneProps) {
           />
           {send && <SendButton {...send} />}
         </div>
+        {send && <BrokerBar {...send}>{isBadgeBelow && frame.badge}</BrokerBar>}
       </ShownBytesProvider>
-      {send && <BrokerBar {...send} />}
       <div id="side-panel" className="panes" role="tabpanel" aria-label={isBoth ? 'Both' : frame.name}>
         {frames.flatMap((one, index) => [
           index > 0 && split && <Splitter key={`after ${idOf(0)}`} {...split} orientation="vertical" />,

@@ -1,5 +1,5 @@
 /** Where a request goes, and what came of sending it. Nothing on the static site. */
-import { type ReactNode, useRef } from 'react'
+import { type PropsWithChildren, type ReactNode, useRef } from 'react'
 import { apiName, formatRange, sameBytes, visibleText, type Cluster, type FrameSpec } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
@@ -13,11 +13,12 @@ interface BrokerBarProps {
   readonly onSend: () => void
 }
 
-export function BrokerBar(props: BrokerBarProps): ReactNode {
+/** `children` follow the choice of the node. */
+export function BrokerBar({ children, ...props }: PropsWithChildren<BrokerBarProps>): ReactNode {
   return (
     useBroker((broker) => broker.isEnabled) && (
       <section className="broker-bar" aria-label="Broker">
-        <NodeChoice />
+        <NodeChoice>{children}</NodeChoice>
         <SendStatus {...props} />
         <a className="text-button" href="./?live&tab=exchanges" title="Everything that was sent, to compare or save">
           Conversation
@@ -27,9 +28,9 @@ export function BrokerBar(props: BrokerBarProps): ReactNode {
   )
 }
 
-function NodeChoice() {
+function NodeChoice({ children }: PropsWithChildren) {
   const { cluster, nodeId, isLoading } = useBroker((broker) => broker)
-  if (!cluster) return null
+  if (!cluster) return children
   const { address, nodes, allowsWrites } = cluster
   return (
     <span className="broker-choice">
@@ -58,6 +59,7 @@ function NodeChoice() {
       >
         Refresh
       </button>
+      {children}
     </span>
   )
 }
