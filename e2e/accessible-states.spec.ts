@@ -64,8 +64,9 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
     await page.goto('learn/')
     await press(page, 'Open all')
     await page
-      .getByRole('link', { name: /^client_id/ })
+      .getByRole('gridcell', { name: /^client_id/ })
       .first()
+      .getByText('client_id')
       .click()
     await expect(page.getByRole('region', { name: 'About this field' })).toContainText('header.clientId')
   },
