@@ -217,7 +217,14 @@ function Submenu({ item: { label, disabled = false }, groups, select }: ItemProp
         <Icon name="right" size={12} />
       </Dropdown.SubTrigger>
       <Dropdown.Portal container={document.getElementById('main')}>
-        <Dropdown.SubContent ref={submenu} className="menu" sideOffset={6} alignOffset={-6} collisionPadding={8}>
+        <Dropdown.SubContent
+          ref={submenu}
+          className="menu"
+          tabIndex={0}
+          sideOffset={6}
+          alignOffset={-6}
+          collisionPadding={8}
+        >
           {items}
         </Dropdown.SubContent>
       </Dropdown.Portal>

@@ -55,6 +55,8 @@ export const TableLine = memo(function TableLine(props: LineProps) {
             aria-selected={selected === entry}
           >
             {name}
+            {/* A tree allows a button only inside an item. It is shown at the end of the line. */}
+            {(isHovered || selected >= 0) && <RowActions flat={flat} entry={selected >= 0 ? selected : entry} />}
           </span>
           {cells.map((cell) => (
             <TableCell key={cell - entry} {...props} entry={cell} />
@@ -66,7 +68,6 @@ export const TableLine = memo(function TableLine(props: LineProps) {
         })}
         {popup && <Popup flat={flat} entry={popup.entry} kind={popup.kind} left={popup.left} />}
       </div>
-      {(isHovered || selected >= 0) && <RowActions flat={flat} entry={selected >= 0 ? selected : entry} />}
     </div>
   )
 })
