@@ -117,7 +117,10 @@ test('Details takes the place of the tree, and leaves the bytes and Apply fix in
   const bytes = response.getByRole('grid')
   const before = await boxesOf(bytes)
   await page.getByRole('button', { name: 'Details', exact: true }).click()
-  await expect(details.getByRole('button', { name: 'Apply fix' }).first()).toBeInViewport({ ratio: 1 })
+  await expect(details.getByText('Fails at')).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('group', { name: 'Verdict' }).getByRole('button', { name: 'Apply fix' })).toBeInViewport({
+    ratio: 1,
+  })
   await expect(response.locator('.tree')).toBeHidden()
   await expect(bytes.locator('.run').last()).toBeInViewport({ ratio: 1 })
   expect(await boxesOf(bytes)).toEqual(before)

@@ -43,7 +43,7 @@ for (const [name, query, count] of SMALL)
     page,
   }) => {
     await openApi(page, name, query)
-    await expect(row(page, 'request', 'header.clientId').locator('.row-words')).not.toBeEmpty()
+    await expect(tree(page, 'request').locator('[data-path^="body."] .row-words').first()).not.toBeEmpty()
     expect(await sheets(page, 'A4')).toBe(count)
     expect(await sheets(page, 'Letter')).toBe(count)
     await layOut(page)
