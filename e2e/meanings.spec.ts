@@ -6,7 +6,8 @@ import { chooseVersion, fill, openApi, row, type } from './support/workbench.ts'
 const readout = (page: Page) => page.getByRole('complementary', { name: 'Selected field' })
 
 test('the page of ApiVersions shows each key by name', async ({ page }) => {
-  await openApi(page, 'ApiVersions', '?v=3')
+  // Filling one side keeps the tree of the small frames, so the table is asked for.
+  await openApi(page, 'ApiVersions', '?v=3&tree=compact')
   await fill(page, 'response')
   const keys = page.locator('[data-path^="body.ApiKeys["][data-path$=".ApiKey"]')
   await expect(keys.first()).toHaveText('0 Produce')
