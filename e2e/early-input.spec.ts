@@ -38,6 +38,15 @@ test('what is typed right after Enter goes into the value', { tag: '@main' }, as
   await expect(tree(page, 'request')).toBeFocused()
 })
 
+test('what is typed in the tree before the first script has arrived goes into the value', async ({ page }) => {
+  const release = await holdScripts(page, ['before-paint.js'])
+  await page.goto(ADDRESS, { waitUntil: 'commit' })
+  await row(page, 'request', 'body.GroupId').locator('.row-name').click()
+  for (const key of ['Enter', 's', 'h', 'o', 'p', 'Enter']) await page.keyboard.press(key)
+  await release()
+  await expectHex(page, 'request', withGroup('0000001e', '000473686f70'))
+})
+
 test('Escape after Enter does not take back what was typed', async ({ page }) => {
   const release = await openEarly(page)
   await row(page, 'request', 'body.GroupId').locator('.row-name').click()

@@ -50,7 +50,7 @@
   document.pressed = []
   document.onclick = (event) => (document.clicked = event)
   document.onkeydown = (event) =>
-    (event.target === document.body || event.key === 'Escape') && document.pressed.push(event)
+    (event.target.matches('body, [role=tree]') || event.key === 'Escape') && document.pressed.push(event)
   // The address names something else than the HTML shows: another version, edited bytes, pasted ones, a frame without the site.
   var version = /[?&]v=([^&]*)/.exec(location.search)
   var embed = /[?&]embed\b/.test(location.search)
