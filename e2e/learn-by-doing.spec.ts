@@ -99,7 +99,7 @@ test('each of the ten exercises refuses a wrong solution and accepts a right one
   const repaired = '0012 0003 00000007 0003 6c6162 00 05 64656d6f 04 312e30 00'
   const solutions = [
     [click('00 00 00 19'), 'size', click('00 00 00 07')],
-    [click('00 09'), 'apiVersion', click('03')],
+    [click('00 09'), 'request_api_version', click('03')],
     [write('e8 03 00 00'), 'not 1000', write('00 00 03 e8')],
     [write('0004 63616665'), 'not "café"', write('0005 636166c3a9')],
     [write('04 66656564'), 'length', write('05 66656564')],
