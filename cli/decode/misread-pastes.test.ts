@@ -1,39 +1,64 @@
-/** Pastes in the shapes of bug reports, each with its right result. codec/testdata/README.md describes the file. */
+/** Pastes and files in the shapes of bug reports, each with its right result. codec/testdata/README.md describes them. */
 import { readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { runWith } from '../fake-io.ts'
+import { type Outcome, runWith } from '../fake-io.ts'
+import { processIo } from '../io.ts'
 
-interface Expected {
+interface ExpectedFrame {
   readonly values?: Record<string, unknown>
   readonly noError?: true
   readonly causeAt?: number
   readonly readOrFixed?: { readonly hex: string }
 }
 
-interface Paste {
-  readonly name: string
-  readonly input: string
-  readonly args: string[]
+type PathValue = readonly [pathEnd: string, value: unknown]
+
+interface Expected {
   readonly status?: number
-  readonly frames?: Expected[]
+  readonly frames?: ExpectedFrame[]
   readonly says?: string[]
+  readonly saysNot?: string[]
+  readonly shows?: PathValue[]
+  readonly showsNot?: PathValue[]
+  readonly notCertain?: string
   readonly onlyApi?: string
+  readonly records?: Partial<Record<'key' | 'value', unknown[]>>[]
+  readonly anyOf?: Expected[]
 }
 
 interface Frame {
   readonly hex: string
+  readonly confidence: string
   readonly nodes: { path: string; value: unknown }[]
   readonly problems: { severity: string; message: string }[]
   readonly rootCause: { start: number; message: string } | null
-  readonly readings: { fix: { start: number; end: number; hex: string } }[]
+  readonly readings: { why: string; fix: { start: number; end: number; hex: string } }[]
 }
 
-const pastes = readFileSync(new URL('../../codec/testdata/misread-pastes.jsonl', import.meta.url), 'utf8')
+const TESTDATA = fileURLToPath(new URL('../../codec/testdata/', import.meta.url))
+const FOLDER = `${TESTDATA}misread-records/`
+
+const pastes = readFileSync(`${TESTDATA}misread-pastes.jsonl`, 'utf8')
   .trim()
   .split('\n')
-  .map((line) => JSON.parse(line) as Paste)
+  .map((line) => JSON.parse(line) as Expected & { name: string; input: string; args: string[] })
 
-function expectFrame(frame: Frame, { values = {}, noError, causeAt, readOrFixed, ...identity }: Expected): void {
+/** Kinds that are not read correctly yet, by the number in front of their files. */
+const OPEN_KINDS = [
+  // Tool output
+  ...[1, 4, 5, 11],
+  // Ranked readings and damaged values
+  ...[2, 3, 6, 7, 8, 9, 10, 12, 13],
+  // Further formats
+  ...[14, 15, 16],
+]
+
+const files = (
+  JSON.parse(readFileSync(`${FOLDER}expected.json`, 'utf8')) as (Expected & { file: string; args: string[] })[]
+).filter(({ file }) => !OPEN_KINDS.includes(parseInt(file)))
+
+function expectFrame(frame: Frame, { values = {}, noError, causeAt, readOrFixed, ...identity }: ExpectedFrame): void {
   expect(frame).toMatchObject(identity)
   for (const [end, value] of Object.entries(values))
     expect(frame.nodes.find(({ path }) => path.endsWith(end))?.value).toBe(value)
@@ -44,13 +69,58 @@ function expectFrame(frame: Frame, { values = {}, noError, causeAt, readOrFixed,
   expect(frame.hex.slice(0, 2 * start) + hex + frame.hex.slice(2 * end)).toBe(readOrFixed.hex)
 }
 
-it.each(pastes)('$name', async ({ input, args, status, frames: expected = [], says = [], onlyApi = '' }) => {
-  const result = await runWith([...args, '--format', 'json'], input)
+function expectDecoded(result: Outcome, expected: Expected): void {
+  const { says = [], saysNot = [], shows = [], showsNot = [], onlyApi = '', notCertain, anyOf } = expected
   const { frames } = JSON.parse(result.out) as { frames: Frame[] }
-  expect(frames).toHaveLength(expected.length)
-  for (const [i, frame] of frames.entries()) expectFrame(frame, expected[i]!)
-  if (status !== undefined) expect(result.status).toBe(status)
+  if (expected.frames) expect(frames).toHaveLength(expected.frames.length)
+  for (const [i, frame] of (expected.frames ?? []).entries()) expectFrame(frames[i]!, frame)
+  const valuesAt = (end: string, among = frames): unknown[] =>
+    among.flatMap(({ nodes }) => nodes.filter(({ path }) => path.endsWith(end)).map(({ value }) => value))
+  for (const [end, value] of shows) expect(valuesAt(end)).toContain(value)
+  for (const [end, value] of showsNot) expect(valuesAt(end)).not.toContain(value)
+  const certain = frames.filter(({ confidence }) => confidence === 'certain')
+  if (notCertain !== undefined) expect(valuesAt(notCertain, certain)).toEqual([])
   const messages = frames.flatMap(({ problems, rootCause }) => [...problems, rootCause].map((one) => one?.message))
-  for (const pattern of [...says, onlyApi])
-    expect([...messages, result.notes].join('\n')).toMatch(new RegExp(pattern, 'i'))
+  const said = [...messages, ...frames.map(({ readings }) => readings[0]?.why), result.notes].join('\n')
+  for (const pattern of [...says, onlyApi]) expect(said).toMatch(new RegExp(pattern, 'i'))
+  for (const pattern of saysNot) expect(said).not.toMatch(new RegExp(pattern, 'i'))
+  if (!anyOf) return
+  const failures = anyOf.flatMap((one) => {
+    try {
+      expectDecoded(result, one)
+      return []
+    } catch (error) {
+      return [String(error)]
+    }
+  })
+  expect(failures.length, failures.join('\n')).toBeLessThan(anyOf.length)
+}
+
+const listLeaves = (value: unknown): unknown[] =>
+  typeof value === 'object' && value !== null ? Object.values(value).flatMap(listLeaves) : [value]
+
+function expectRecords({ out }: Outcome, expected: NonNullable<Expected['records']>): void {
+  const lines = out.trim().split('\n')
+  expect(lines).toHaveLength(expected.length)
+  for (const [i, parts] of expected.entries())
+    for (const [part, values] of Object.entries(parts))
+      expect(listLeaves((JSON.parse(lines[i]!) as Record<string, unknown>)[part])).toEqual(
+        expect.arrayContaining(values),
+      )
+}
+
+it.each(pastes)('$name', async ({ input, args, ...expected }) => {
+  const result = await runWith([...args, '--format', 'json'], input)
+  expectDecoded(result, { frames: [], ...expected })
+  if (expected.status !== undefined) expect(result.status).toBe(expected.status)
+})
+
+it.each(files)('$file', async ({ file, args, ...expected }) => {
+  const { read, chunks, filesIn } = processIo()
+  const options = args.map((arg, i) => (args[i - 1] === '--schemas' ? FOLDER + arg : arg))
+  const format = expected.records ? 'jsonl' : 'json'
+  const result = await runWith([...options, FOLDER + file, '--format', format], '', { read, chunks, filesIn })
+  if (expected.records) expectRecords(result, expected.records)
+  else expectDecoded(result, expected)
+  if (expected.status !== undefined) expect(result.status).toBe(expected.status)
 })
