@@ -58,7 +58,11 @@ export async function readText(
     skippedLines: typeof input === 'string' ? countSkippedLines(new TextLines(input), answer) : 0,
     refused: refused
       .map(({ line, reason }) => `Line ${String(line)}: ${reason}`)
-      .concat(typeof input === 'string' ? findDamagedLines(input, answer).map(formatDamagedLine) : []),
+      .concat(
+        typeof input === 'string'
+          ? findDamagedLines(input, answer).map((line) => formatDamagedLine(line, answer.form))
+          : [],
+      ),
     hasSecrets,
   }
 }

@@ -52,12 +52,13 @@ export async function* decodeFrames(
   for await (const found of frames) {
     const diagnosed = diagnoseFound(found, chosen)
     const read = topic === undefined ? diagnosed.layout : readAs(diagnosed.layout, '', `topic:${topic}`)
-    const frame = { index, bytes: found.bytes, spec: { ...found.spec, ...chosen } }
+    const frame = { index, bytes: found.bytes, spec: { ...found.spec, ...chosen }, printed: found.printed?.record }
     if (supply?.isGiven === true) reader.learn(frame)
     const whole = withRecords(read)
     const layout = openValues(whole, {
       schemas: await supply?.fetchFor([frame]),
       topicNames: reader.topicNames,
+      printed: found.printed,
     })
     const diagnosis = { ...diagnosed, layout, ...(layout.tape !== whole.tape && { problems: layout.problems }) }
     const spaces = await openAllCompressed(diagnosis.layout, { limit, onLimit })

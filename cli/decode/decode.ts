@@ -93,6 +93,7 @@ function* frameParts(
   words?: Words,
 ): Iterable<Iterable<string>> {
   yield [...(frame.index === 0 ? [] : ['']), heading(frame, paint)]
+  if (frame.found.printed && frame.bytes.length === 0) return
   if (!frame.diagnosis.foreign || format !== 'tree')
     for (const [i, layout] of frame.spaces.entries()) {
       if (i > 0) yield ['', paint('bold', `Decompressed: ${layout.name(0)}, from ${layout.path(0)}`)]

@@ -1,6 +1,7 @@
 /** The problems of a frame in sentences, shown below the tree and below the bytes. */
 import type { Fix, Explanation, Severity } from '../../codec/index.ts'
 import {
+  describePrinted,
   explanationTitle,
   findSecrets,
   formatExplanation,
@@ -28,6 +29,7 @@ export function heading(frame: DecodedFrame, paint: Paint): string {
   const { index, count, bytes, found, diagnosis } = frame
   const number = count === 1 ? '' : `Frame ${index + 1}${count === undefined ? '' : ` of ${count}`}: `
   const size = `${bytes.length} ${bytes.length === 1 ? 'byte' : 'bytes'}`
+  if (found.printed) return paint('bold', describePrinted(found.printed))
   if (diagnosis.foreign) return paint('bold', `${number}not Kafka, ${size}`)
   const { side, apiKey, version } = diagnosis.spec
   const name = nameOf({ ...diagnosis.spec, side, apiKey, version })

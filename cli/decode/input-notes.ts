@@ -1,6 +1,7 @@
 /** Notes about the input besides its frames, in sentences. */
 import type { FoundInput, InputChunk, ParsedInput } from '../../codec/index.ts'
 import {
+  describeCaveats,
   formatInputProblem,
   formatSkipReason,
   formatUnderstood,
@@ -25,6 +26,7 @@ export function inputNotes({ input, refused, leftOut }: FoundInput): string[] {
       ({ line, reason }) => `Line ${line}: this entry of a request log cannot be encoded and is left out: ${reason}.`,
     ),
     ...(input.understood ? formatUnderstood(input.understood) : []),
+    ...describeCaveats(input.form, input.chunks),
     ...holesIn(input.chunks),
     ...(input.form === 'strace' && input.chunks.some(({ holes }) => holes.length > 0)
       ? ['Run strace with -s 65536 to get whole buffers.']

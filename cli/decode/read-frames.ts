@@ -1,5 +1,13 @@
 /** The input of `wirescope decode` and `wirescope picture`: the options that say how to read it, and its frames. */
-import type { FindProgress, Format, FoundFrame, FoundSection, FrameSpec, ParsedInput } from '../../codec/index.ts'
+import type {
+  FindProgress,
+  Format,
+  FoundFrame,
+  FoundSection,
+  FrameSpec,
+  InputChunk,
+  ParsedInput,
+} from '../../codec/index.ts'
 import {
   decodeAs,
   findFramesInFile,
@@ -103,8 +111,9 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
       for (const part of isInputProblem(input) ? [] : input.skipped)
         if (found.skipped.length < MAX_LISTED_SKIPS) found.skipped.push(part)
         else found.moreSkipped++
-      for (const line of section.damagedLines) io.note(formatDamagedLine(line))
+      for (const line of section.damagedLines) io.note(formatDamagedLine(line, input.form))
       found.isIncomplete ||= section.damagedLines.length > 0
+      found.isIncomplete ||= !isInputProblem(input) && input.chunks.some(lacksBytes)
       found.skippedLines += section.skippedLines
       yield* section.frames
     }
@@ -122,6 +131,9 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
   })
   return { found, frames, progress }
 }
+
+const lacksBytes = ({ printed }: InputChunk): boolean =>
+  Object.values(printed?.record.caveats ?? {}).includes('reference')
 
 const progressWords = ({ stage, done, total }: FindProgress): string =>
   stage === 'text'

@@ -33,7 +33,8 @@ const HELP = `Usage: wirescope records [OPTIONS] [FILE | FOLDER | -]...
 
 Prints one line for each record: topic, partition, offset, timestamp, key, value and headers. A record that is produced
 and fetched appears twice. Text and JSON are recognised; Avro and Protobuf need their schemas.
-It reads everything that "wirescope frames" reads.
+It reads everything that "wirescope frames" reads, and the records that tools print: kcat -J, the console consumer,
+the REST proxy, AWS Lambda events, and ConsumerRecord of Python and Java.
 
 Options:
 ${columns([
@@ -47,13 +48,14 @@ ${columns([
 ${FILTER_HELP}
 
 Examples:
+  kcat -C -b localhost -t orders -e -J | wirescope records --schemas schemas/
   wirescope records trace.pcap --schemas schemas/ --filter 'Produce topic:orders key:1042'
   wirescope records orders-0/ --registry http://localhost:8081 --format jsonl
 `
 
 export const RECORDS: Command = {
   name: 'records',
-  summary: 'the records in captures and log segments, with Avro and Protobuf decoded',
+  summary: 'the records in captures, log segments and tool output, with Avro and Protobuf decoded',
   help: HELP,
   options: {
     ...SCHEMA_OPTIONS,

@@ -3,12 +3,13 @@
  * traffic. A frame takes 40 bytes, so that millions of them fit; bytes and fields are read when somebody asks for them. Where
  * frames come without an end, old ones can be dropped; the others keep their indices.
  */
+import type { PrintedPart } from '../input/parsed-input.ts'
 import type { Connection } from '../net/byte-stream.ts'
 import type { SkippedCounts, SkippedReason } from '../net/skipped.ts'
 
 export type { Connection, Peer } from '../net/byte-stream.ts'
 
-/** What a frame is: a request or response, a token without a header, or a part of a file of a broker. */
+/** What a frame is: a request or response, a token without a header, a part of a broker's file, or a record in a tool's output. */
 export const FRAME_KINDS = [
   'message',
   'sasl-token',
@@ -18,6 +19,7 @@ export const FRAME_KINDS = [
   'transaction-index',
   'producer-snapshot',
   'text-file',
+  'printed-record',
 ] as const
 export type FrameKind = (typeof FRAME_KINDS)[number]
 
@@ -55,8 +57,8 @@ const MARK = 9
 const RESPONSE = 1
 const COMPLETE = 2
 const KIND_SHIFT = 2
-const KIND_MASK = 7
-const CONNECTION_SHIFT = 5
+const KIND_MASK = 15
+const CONNECTION_SHIFT = 6
 
 interface Block {
   readonly words: Int32Array
@@ -84,6 +86,8 @@ export class FrameList {
   start = 0
   /** What the input holds besides frames. `formatSkipped` words it. */
   readonly skipped: SkippedCounts = {}
+  /** The records of the frames of kind `printed-record`, and the part whose bytes the frame has. */
+  readonly printed = new Map<number, PrintedPart>()
   /** When the input ends so far: the time of its latest frame or packet. */
   endTime = 0
   #hasTimes = false

@@ -53,7 +53,7 @@ export const maskFrame = (list: FrameList, index: number, bytes: Uint8Array, gap
 function decodeIfSuspect(list: FrameList, index: number, bytes: Uint8Array): Layout | undefined {
   const kind = list.kind(index)
   const spec = specOf(list, index, bytes)
-  if (kind === 'sasl-token' || kind === 'record-batch') {
+  if (kind === 'sasl-token' || kind === 'record-batch' || kind === 'printed-record') {
     const layout = decodeAs(bytes, spec)
     return isSecretTopic(spec.topic) ? readAs(layout, '', `topic:${spec.topic!}`) : layout
   }

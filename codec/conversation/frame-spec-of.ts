@@ -1,6 +1,7 @@
 /** How the bytes of a frame in the list are read. */
 import type { Format, FrameSpec } from '../inside/frame-spec.ts'
 import { uint16At } from '../bytes/numbers.ts'
+import { specOfPrinted } from '../find-frames/printed-frames.ts'
 import type { FrameKind, FrameList } from './frame-list.ts'
 import { RESPONSE_HEAD } from './frame-start.ts'
 
@@ -18,6 +19,7 @@ const FORMATS: Readonly<Record<Exclude<FrameKind, 'message'>, Format>> = {
   'transaction-index': 'reading:transaction-index',
   'producer-snapshot': 'value:ProducerSnapshot',
   'text-file': 'reading:text',
+  'printed-record': 'reading:record-value',
 }
 
 /** The kind of the frames that have this format; undefined for messages and for formats that no list holds. */
@@ -30,6 +32,8 @@ const UNSUPPORTED_VERSION = 35
 /** With the bytes, also a response is known that has another version than its request. */
 export function specOf(list: FrameList, index: number, bytes?: Uint8Array): ListedSpec {
   const kind = list.kind(index)
+  const printed = kind === 'printed-record' ? list.printed.get(index) : undefined
+  if (printed) return specOfPrinted(printed)
   if (kind !== 'message') {
     const topic = kind === 'record-batch' ? topicOfFile(list.connections[list.connection(index)]!.names[0]) : undefined
     return { format: FORMATS[kind], ...(topic !== undefined && { topic }) }

@@ -30,6 +30,7 @@ import type { FindOptions, FoundFrame, FoundInput, RefusedEntry } from './found-
 import type { LoggedFrame } from './log-entry.ts'
 import { encodeLogEntry } from './log-entry.ts'
 import { isJsonValue, isLoneValue } from './lone-value.ts'
+import { toPrintedFrame } from './printed-frames.ts'
 import { Turns } from './turns.ts'
 
 /**
@@ -68,6 +69,7 @@ export class FrameFinder {
     if (isInputProblem(input)) return { input, refused: [], leftOut: [], count: 0, frames: none() }
     const firstChunk = this.#chunks
     this.#chunks += (input.documents ?? input.chunks).length
+    if (input.chunks[0]?.printed) return framesOfRecords(input, firstChunk, this)
     const printed = input.chunks.flatMap(({ frame, ...chunk }, entry) =>
       frame ? [{ ...chunk, ...frame, entry, leftOut: [] }] : [],
     )
@@ -85,6 +87,7 @@ type ApiVersion = Pick<LoggedFrame, 'apiKey' | 'version'>
 /** What is wrong with a found frame. `chosen` has priority over how it was recognised. A known layout is not decoded again. */
 export function diagnoseFound(frame: FoundFrame, chosen: Partial<FrameSpec> = {}): Diagnosis {
   if (frame.foreign) return diagnose(frame.bytes, chosen)
+  if (frame.printed?.part === 'key') return diagnose(frame.bytes, frame.spec, frame)
   // A request names its API and version itself; if others were asked for, the diagnosis says so.
   const diagnosis = diagnose(
     frame.bytes,
@@ -146,6 +149,19 @@ function framesIn(input: ParsedInput, firstChunk: number, { options, turns, stat
     }
   }
   return { input, refused: [], leftOut: [], count: parts.length, frames: frames() }
+}
+
+function framesOfRecords(input: ParsedInput, firstChunk: number, { options, turns, state }: FrameFinder): FoundInput {
+  const count = input.chunks.length
+  state.count += count
+  async function* frames(): AsyncGenerator<FoundFrame> {
+    for (const [index, chunk] of input.chunks.entries()) {
+      const frame = toPrintedFrame(chunk, firstChunk + index, options.spec)
+      yield frame
+      await turns.after(frame.layout.steps + chunk.bytes.length)
+    }
+  }
+  return { input, refused: [], leftOut: [], count, frames: frames() }
 }
 
 /** Protocols that are not text; their bytes are shown as Kafka would read them. */

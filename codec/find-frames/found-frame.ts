@@ -8,6 +8,7 @@ import type {
   InputHole,
   InputProblem,
   ParsedInput,
+  PrintedPart,
 } from '../input/parsed-input.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
@@ -24,6 +25,8 @@ export interface FoundFrame extends InputContext {
   readonly chunk: number
   readonly direction?: InputDirection
   readonly spec: FrameSpec
+  /** For a key or value in a tool's output: its record. */
+  readonly printed?: PrintedPart | undefined
   /** Whether the bytes or their request show the format and API; otherwise `spec` is the best guess. */
   readonly sure: boolean
   /** Possible ways to read it, best first. */

@@ -59,6 +59,6 @@ it('gives every form one name of its own, in a group', () => {
   expect(new Set(forms.map(({ label }) => label)).size).toBe(forms.length)
   for (const { form, label, group } of forms) {
     expect(label, form).toMatch(/^\S.+/)
-    expect(['Plain', 'Dumps', 'Captures', 'Literals', 'Logs'], form).toContain(group)
+    expect(['Plain', 'Dumps', 'Captures', 'Literals', 'Logs', 'Records'], form).toContain(group)
   }
 })

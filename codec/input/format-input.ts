@@ -1,7 +1,16 @@
 /** The sentences about pasted text: what could not be read and what to do, what was skipped, what a text without bytes says. */
 import { quotedText, visibleText } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
-import type { InputFact, InputProblem, InputProblemCode, SizeMeaning, SkipReason, Understood } from './parsed-input.ts'
+import type {
+  InputChunk,
+  InputFact,
+  InputForm,
+  InputProblem,
+  InputProblemCode,
+  SizeMeaning,
+  SkipReason,
+  Understood,
+} from './parsed-input.ts'
 
 const quoted = (token: string): string => quotedText(token, 40)
 
@@ -65,10 +74,24 @@ const REASONS: Record<SkipReason, string> = {
   'other-descriptor': 'a descriptor without Kafka traffic',
   'comma-between-names': 'a comma between unquoted names; it may also be part of a name',
   'beyond-limit': 'text beyond the limit',
+  'damaged-record': 'a truncated or malformed record',
 }
 
 /** Why a part of the text was skipped, in a few words. */
 export const formatSkipReason = (why: SkipReason): string => REASONS[why]
+
+/** Sentences on the keys and values of a tool's output that are not, or may not be, the records' bytes. */
+export function describeCaveats(form: InputForm, chunks: readonly Pick<InputChunk, 'printed'>[]): string[] {
+  const caveats = new Set(chunks.flatMap(({ printed }) => Object.values(printed?.record.caveats ?? {})))
+  return [
+    caveats.has('reference') &&
+      'Java printed a reference such as [B@1a2b3c instead of the bytes. Log HexFormat.of().formatHex(record.value()), or consume with BytesDeserializer or "kcat -J".',
+    caveats.has('deserialized') &&
+      'The tool printed deserialized keys or values, so their text is shown, not their bytes in Kafka. "kcat -J" without -s prints the bytes.',
+    form === 'kcat-json-latin1' &&
+      'The text seems to have been copied as Latin-1, so each character was read as one byte. To be sure of the bytes, open the file that kcat wrote.',
+  ].filter((sentence) => sentence !== false)
+}
 
 /** What a text without bytes says: the most important first. */
 export function formatUnderstood({ kind, facts }: Understood): string[] {

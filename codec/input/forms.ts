@@ -19,6 +19,8 @@ import { readFollowStream } from './streams/follow-stream.ts'
 import { readFollowYaml } from './streams/follow-yaml.ts'
 import { readStrace } from './streams/strace.ts'
 import { readBareEscapes, readOneString, readStringLiterals } from './strings/string-literals.ts'
+import { TOOL_FORMS } from './tools/shapes.ts'
+import { readToolOutput } from './tools/tool-output.ts'
 import { readUnsupportedVersion } from './words/api-mentions.ts'
 import { readDumpLog, readLoneSize, readSizeInMessage } from './words/understand.ts'
 
@@ -26,7 +28,7 @@ import { readDumpLog, readLoneSize, readSizeInMessage } from './words/understand
 export interface InputFormInfo {
   readonly form: InputForm
   readonly label: string
-  readonly group: 'Plain' | 'Dumps' | 'Captures' | 'Literals' | 'Logs'
+  readonly group: 'Plain' | 'Dumps' | 'Captures' | 'Literals' | 'Logs' | 'Records'
 }
 
 const LABELS: Record<InputForm, readonly [InputFormInfo['group'], string]> = {
@@ -74,6 +76,14 @@ const LABELS: Record<InputForm, readonly [InputFormInfo['group'], string]> = {
   'request-log': ['Logs', 'Request log of a broker or Kroxylicious'],
   'message-log': ['Logs', 'Client log with whole messages'],
   'frame-lines': ['Logs', 'Frames as JSON Lines'],
+  'kcat-json': ['Records', 'kcat -J'],
+  'kcat-json-latin1': ['Records', 'kcat -J, copied as Latin-1'],
+  'rest-proxy': ['Records', 'REST proxy'],
+  'lambda-event': ['Records', 'AWS Lambda event'],
+  'json-records': ['Records', 'Records in JSON, as text'],
+  'python-record': ['Records', 'Python ConsumerRecord'],
+  'java-record': ['Records', 'Java ConsumerRecord'],
+  'console-consumer': ['Records', 'Console consumer'],
   capture: ['Captures', 'Network capture'],
   text: ['Logs', 'Text without bytes'],
 }
@@ -114,6 +124,7 @@ export const VALUE_READERS: readonly FormReader[] = [
 
 /** Readers in the order in which they try a text of unknown form; the first that accepts it is right. */
 export const DETECTION_ORDER: readonly FormReader[] = [
+  readToolOutput,
   readDumpLog,
   readLoneSize,
   readOneString,
@@ -153,6 +164,7 @@ const readDump: FormReader = (source, forced) => {
 /** The reader of a form that was chosen. */
 export function readerOf(form: InputForm): FormReader {
   if (DUMP_FORMS.includes(form)) return readDump
+  if (TOOL_FORMS.includes(form)) return readToolOutput
   if (LIST_FORMS.includes(form)) return readNumberLists
   return OWN_READERS[form] ?? readSizeInMessage
 }
@@ -213,5 +225,8 @@ export const RELATED: Partial<Record<InputForm, readonly InputForm[]>> = {
   'node-buffer': ['hex-in-text'],
   'node-buffer-json': ['decimal-list'],
   'request-log': ['base64'],
+  'kcat-json': ['kcat-json-latin1'],
+  'kcat-json-latin1': ['kcat-json'],
+  'json-records': ['rest-proxy'],
   text: ['hex', 'hex-in-text'],
 }

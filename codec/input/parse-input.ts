@@ -10,15 +10,23 @@ import { withoutLogPrefixes } from './log-prefixes.ts'
 import { unreadMessages } from './logs/unread-messages.ts'
 import { withoutNesting } from './nested-strings.ts'
 import { withRowsOnOwnLines, withWholeWords } from './own-lines.ts'
-import type { InputForm, InputProblem, InputProblemCode, ParsedInput } from './parsed-input.ts'
+import {
+  type InputForm,
+  type InputProblem,
+  type InputProblemCode,
+  isInputProblem,
+  type ParsedInput,
+} from './parsed-input.ts'
 import { withLineBreaks, withoutLineMarks, withoutOuterMarks, withStraightMarks } from './quotation-marks.ts'
 import { problemAt, type Recovered } from './recovery.ts'
 import { withSize } from './size-apart.ts'
 import { Source } from './source.ts'
+import { TOOL_FORMS } from './tools/shapes.ts'
+import { readToolOutput } from './tools/tool-output.ts'
 import { readAround } from './unread.ts'
 import { findApiMentions } from './words/api-mentions.ts'
 
-export { formatInputProblem, formatSkipReason, formatUnderstood } from './format-input.ts'
+export { describeCaveats, formatInputProblem, formatSkipReason, formatUnderstood } from './format-input.ts'
 export { type InputFormInfo, listInputForms } from './forms.ts'
 export type {
   InputChunk,
@@ -30,12 +38,16 @@ export type {
   InputProblemCode,
   InputSkip,
   ParsedInput,
+  PartCaveat,
+  PrintedPart,
+  PrintedRecord,
   RequestLogEntry,
   SizeMeaning,
   SkipReason,
   Understood,
 } from './parsed-input.ts'
 export { isInputProblem } from './parsed-input.ts'
+export { TOOL_FORMS } from './tools/shapes.ts'
 export { sizeMeaning } from './words/size-meaning.ts'
 
 /** Longer texts are not read again to find other forms that fit. */
@@ -61,6 +73,10 @@ export function parseInput(
   { form, spans }: { form?: InputForm; spans?: boolean } = {},
 ): ParsedInput | InputProblem {
   const pasted = new Source(text, spans)
+  // What looks like a mark, a comment or a quotation elsewhere is data in a record.
+  const records = form === undefined || TOOL_FORMS.includes(form) ? readToolOutput(pasted, form) : undefined
+  if (records && !isInputProblem(records) && !text.includes('\x1b['))
+    return { ...records, alternatives: alternativesTo(pasted, records) }
   return readChanged(pasted, withoutMarks(pasted), (source) => {
     // Only the rest shows whether `#` and `//` begin comments: in dumps, base64 and logs they are data.
     const code = text.length <= MAX_COMMENTED ? withoutComments(source) : undefined

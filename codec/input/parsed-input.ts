@@ -3,6 +3,7 @@ import type { Range } from '../bytes/range.ts'
 import type { Side } from '../frame/header.ts'
 import type { Format } from '../inside/frame-spec.ts'
 import type { ConnectionClose } from '../net/byte-stream.ts'
+import type { RecordHeader } from '../records/value.ts'
 
 /** The forms of text; `forms.ts` has their names. */
 export type InputForm =
@@ -50,6 +51,14 @@ export type InputForm =
   | 'request-log'
   | 'message-log'
   | 'frame-lines'
+  | 'kcat-json'
+  | 'kcat-json-latin1'
+  | 'rest-proxy'
+  | 'lambda-event'
+  | 'json-records'
+  | 'python-record'
+  | 'java-record'
+  | 'console-consumer'
   | 'capture'
   | 'text'
 
@@ -81,6 +90,31 @@ export interface InputContext {
   readonly closed?: ConnectionClose
 }
 
+/**
+ * Why a key or value is not the record's bytes: the tool left it out, printed an object's identity such as `[B@1a2b3c`, or
+ * printed what a deserializer made of it.
+ */
+export type PartCaveat = 'not-printed' | 'reference' | 'deserialized'
+
+/** A record as a tool printed it. What the tool left out is null. Numbers beyond 2^53 are bigint. */
+export interface PrintedRecord {
+  readonly topic: string | null
+  readonly partition: number | null
+  readonly offset: number | bigint | null
+  /** Milliseconds since 1970. */
+  readonly timestamp: number | bigint | null
+  readonly key: Uint8Array | null
+  readonly value: Uint8Array | null
+  readonly headers: readonly RecordHeader[]
+  readonly caveats: { readonly key?: PartCaveat | undefined; readonly value?: PartCaveat | undefined }
+}
+
+/** The key or the value of a printed record. A key that is plain text appears only in its record. */
+export interface PrintedPart {
+  readonly record: PrintedRecord
+  readonly part: 'key' | 'value'
+}
+
 /** Bytes that belong together: in a stream with two directions, what one side sent before the other sent something. */
 export interface InputChunk extends InputContext {
   readonly bytes: Uint8Array
@@ -90,6 +124,8 @@ export interface InputChunk extends InputContext {
   readonly spans?: readonly number[]
   /** On request, for a frame that the text describes by its fields: where that description is. */
   readonly range?: Range
+  /** In a tool's output: the record that the bytes belong to. */
+  readonly printed?: PrintedPart
   /** For a chunk of several packets: where each ends, and its time. */
   readonly times?: readonly { readonly end: number; readonly time: number }[]
   /** What the bytes are, where the text says it: one frame of this API and version, without its size if that is not known. */
@@ -133,6 +169,7 @@ export type SkipReason =
   | 'other-descriptor'
   | 'comma-between-names'
   | 'beyond-limit'
+  | 'damaged-record'
 
 /** A part of the text that holds no bytes. Lines and columns begin at 1, offsets at 0; `text` is cut where it is long. */
 export interface InputSkip {

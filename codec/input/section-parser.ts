@@ -9,12 +9,14 @@ import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } f
 import { Skips } from './recovery.ts'
 import { Source } from './source.ts'
 import { StraceReader } from './streams/strace.ts'
+import { JAVA_START } from './tools/java-record.ts'
+import { TOOL_FORMS } from './tools/shapes.ts'
 import { endOfFrames } from './whole-frames.ts'
 
 type Parsed = ParsedInput | InputProblem
 
 /** In these forms, all other lines are skipped, even if they look like bytes. */
-export const ENTRY_FORMS: readonly InputForm[] = ['request-log', 'frame-lines', 'message-log']
+export const ENTRY_FORMS: readonly InputForm[] = ['request-log', 'frame-lines', 'message-log', ...TOOL_FORMS]
 /** Forms that can have a frame on each line. */
 const LINE_FORMS = /^(?:hex|hex-in-text|base64|base64url|escapes|node-buffer.*|.*-(?:list|literal|string))$/
 /** The characters at the end of a section in which a dump is looked for first. */
@@ -36,6 +38,9 @@ export class SectionParser {
   /** How much of some whole lines can be a section: it ends between two dumps, or well inside a long one. */
   trim(text: string): number {
     this.#endsInDump = false
+    // The value of Java's last record can continue on the next line.
+    const java = /\)\s*$/.test(text.slice(-80)) ? -1 : text.lastIndexOf(JAVA_START)
+    if (java >= 0 && text.length - java < TAIL) return text.lastIndexOf('\n', java) + 1
     if (this.#form && !DUMP_FORMS.includes(this.#form)) return text.length
     for (let length = TAIL; ; length *= 8) {
       const from = length < text.length ? text.lastIndexOf('\n', text.length - length) + 1 : 0

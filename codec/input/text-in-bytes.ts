@@ -1,8 +1,10 @@
 /** Distinguishes text from binary data, detects its encoding and decodes it. */
 import { concat } from '../bytes/byte-arrays.ts'
+import { utf8Decode } from '../bytes/utf8.ts'
+import { ConsoleEscaper, escapeKcatLine, hasKcatLine, startsWithConsoleLabel } from './tools/raw-output.ts'
 
-/** `utf-8` includes Windows-1252, which is detected line by line: a log can have lines of several programs. */
-export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be'
+/** `utf-8` includes Windows-1252, which is detected line by line: a log can have lines of several programs. `console` is the console consumer's output with raw bytes in it. */
+export type TextEncoding = 'utf-8' | 'console' | 'utf-16le' | 'utf-16be'
 
 /** The encoding is detected from this many bytes. */
 export const SAMPLE_BYTES = 1 << 16
@@ -20,9 +22,14 @@ export function detectEncoding(head: Uint8Array): TextEncoding | undefined {
   const sample = head.subarray(0, SAMPLE_BYTES)
   if (sample[0] === 0xff && sample[1] === 0xfe) return 'utf-16le'
   if (sample[0] === 0xfe && sample[1] === 0xff) return 'utf-16be'
+  if (startsWithConsoleLabel(sample))
+    return sample.some(isControl) || decodeUtf8(sample, true) === undefined ? 'console' : 'utf-8'
+  if (!sample.includes(0) && hasKcatLine(utf8Decode(sample))) return 'utf-8'
   // Ctrl+Z ends a DOS text file.
   const content = sample.length > MIN_GUESS_BYTES && sample.at(-1) === 0x1a ? sample.subarray(0, -1) : sample
   if (content.subarray(0, HEADER_BYTES).some(isControl)) return detectUnmarkedUtf16(sample)
+  // A log has the control characters of binary values that were deserialized as strings.
+  if (decodeUtf8(sample, true)?.includes('ConsumerRecord(topic = ') === true) return 'utf-8'
   const controls = content.filter(isControl).length
   if (controls > 0 && (controls * 100 > sample.length || !sample.includes(LF))) return undefined
   if (decodeUtf8(sample, sample.length === SAMPLE_BYTES) !== undefined) return 'utf-8'
@@ -48,7 +55,7 @@ function decodeUtf8(bytes: Uint8Array, isTruncated = false): string | undefined 
 }
 
 /** 0x80 to 0x9f. Some releases of Node decode Windows-1252 as Latin-1, which has control characters there. */
-const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
+export const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
 
 const decodeWindows1252 = (bytes: Uint8Array): string =>
   new TextDecoder('windows-1252')
@@ -61,13 +68,17 @@ const MAX_BUFFERED = 1 << 20
 /** Decodes a text chunk by chunk. Drops byte order marks, also those between concatenated files. */
 export class ChunkDecoder {
   readonly #utf16: InstanceType<typeof TextDecoder> | undefined
+  readonly #console: ConsoleEscaper | undefined
+  /** Once true, it stays so: a long line arrives in parts. */
+  #isKcat = false
   #onGuess: ((note: string) => void) | undefined
   /** The start of a line. */
   #rest: Uint8Array = new Uint8Array(0)
 
   /** `onGuess` is called once, at the first line that is not UTF-8. */
   constructor(encoding: TextEncoding, onGuess?: (note: string) => void) {
-    this.#utf16 = encoding === 'utf-8' ? undefined : new TextDecoder(encoding)
+    this.#utf16 = encoding.startsWith('utf-16') ? new TextDecoder(encoding) : undefined
+    this.#console = encoding === 'console' ? new ConsoleEscaper() : undefined
     this.#onGuess = onGuess
   }
 
@@ -84,20 +95,31 @@ export class ChunkDecoder {
       while (end > bytes.length - 4 && bytes[end]! >> 6 === 2) end--
     }
     this.#rest = new Uint8Array(bytes.subarray(end))
-    return decodeUtf8(bytes.subarray(0, end)) ?? this.#decodeMixed(bytes.subarray(0, end))
+    const lines = bytes.subarray(0, end)
+    const escaper = this.#console
+    if (escaper) return mapLines(lines, (line) => escaper.escape(line))
+    const text = decodeUtf8(lines)
+    this.#isKcat ||= hasKcatLine(text ?? utf8Decode(lines))
+    if (this.#isKcat) return mapLines(lines, escapeKcatLine)
+    return text ?? mapLines(lines, (line) => decodeUtf8(line) ?? this.#guess(line))
   }
 
-  #decodeMixed(bytes: Uint8Array): string {
+  #guess(line: Uint8Array): string {
+    if (startsWithConsoleLabel(line)) return `${new ConsoleEscaper().escape(line)}\n`
     this.#onGuess?.('The text is not valid UTF-8 and was read as Windows-1252. If that is wrong, save it as UTF-8.')
     this.#onGuess = undefined
-    const lines: string[] = []
-    for (let start = 0; start < bytes.length;) {
-      const line = bytes.subarray(start, bytes.indexOf(LF, start) + 1 || bytes.length)
-      lines.push(decodeUtf8(line) ?? decodeWindows1252(line))
-      start += line.length
-    }
-    return lines.join('')
+    return decodeWindows1252(line)
   }
+}
+
+function mapLines(bytes: Uint8Array, decode: (line: Uint8Array) => string): string {
+  const lines: string[] = []
+  for (let start = 0; start < bytes.length;) {
+    const line = bytes.subarray(start, bytes.indexOf(LF, start) + 1 || bytes.length)
+    lines.push(decode(line))
+    start += line.length
+  }
+  return lines.join('')
 }
 
 /** The bytes as text; undefined for binary data. `isText` returns text in any case. */

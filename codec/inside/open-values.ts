@@ -20,6 +20,7 @@ import {
   createValueFormat,
   describeValue,
   noteValueProblem,
+  type PrintedContext,
   RECORD_VALUE,
 } from '../values/value-rows.ts'
 import { opened } from './nested-formats.ts'
@@ -28,6 +29,8 @@ export interface ValueOptions {
   readonly schemas?: Schemas
   /** Topic names by id, for versions that send only the id. */
   readonly topicNames?: ReadonlyMap<string, string> | undefined
+  /** The record around a key or value that is laid out alone. */
+  readonly printed?: PrintedContext | undefined
   /** Values stay closed after this many rows were added. */
   readonly maxRows?: number
 }
@@ -39,7 +42,7 @@ export function openValues(layout: Layout, options: ValueOptions = {}, origin = 
   const { subject } = layout
   const isAlone = subject.format === RECORD_VALUE
   let tape = isAlone
-    ? decodeNested(layout.bytes, createValueFormat(options.schemas ?? NO_SCHEMAS)).tape
+    ? decodeNested(layout.bytes, createValueFormat(options.schemas ?? NO_SCHEMAS, options.printed)).tape
     : new ValuePass(layout, options, origin).run()
   // Formats can be chosen for the new rows too.
   if (tape !== layout.tape && [...(subject.formats?.keys() ?? [])].some((path) => path.includes('payload')))

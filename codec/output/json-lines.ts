@@ -24,6 +24,7 @@ const NAMES: Readonly<Record<Exclude<FrameKind, 'message'>, string>> = {
   'transaction-index': 'TransactionIndex',
   'producer-snapshot': 'ProducerSnapshot',
   'text-file': 'TextFile',
+  'printed-record': 'PrintedRecord',
 }
 
 /** What a line says that depends on earlier frames. */

@@ -25,10 +25,11 @@ export function formatRecord(record: ListedRecord, format: RecordFormat, origin:
   return `${recordToText(record, origin.apiName)}\n`
 }
 
-export function listMarks({ batch, raw }: ListedRecord): string[] {
+export function listMarks(record: ListedRecord): string[] {
+  const { batch, raw } = record
   const marks: string[] = []
   if (batch.isControl) marks.push(`control: ${controlTypeOf(raw.key)}`)
-  else if (raw.value === null) marks.push('tombstone')
+  else if (raw.value === null && !record.isUnknown('value')) marks.push('tombstone')
   if (batch.isAborted) marks.push('aborted')
   if (batch.error !== undefined) marks.push(`rejected: ${batch.error}`)
   return marks
@@ -52,10 +53,10 @@ const isString = ({ format }: DecodedPart): boolean => format === 'text' || form
 const quote = (text: string): string => (/[^ !#-[\]-~]/.test(text) ? JSON.stringify(text) : `"${text}"`)
 
 const partToJson = (part: DecodedPart | null): string =>
-  !part ? 'null' : isString(part) ? quote(part.text) : part.text
+  !part || part.format === 'unknown' ? 'null' : isString(part) ? quote(part.text) : part.text
 
 const partToText = (part: DecodedPart | null): string =>
-  part?.format === 'bytes' ? `0x${part.text}` : partToJson(part)
+  part?.format === 'bytes' ? `0x${part.text}` : part?.format === 'unknown' ? '?' : partToJson(part)
 
 /** `avro, schema id 12`; empty without a schema. */
 export function describeSchema(part: DecodedPart | null): string {
@@ -79,9 +80,9 @@ function withSchema(part: DecodedPart | null): string {
 }
 
 /** Up to the number of the offset. */
-export function formatLineStart({ topic, topicId, partition }: BatchContext, apiName?: string): string {
-  const api = apiName === undefined || apiName === 'RecordBatch' ? '' : `${apiName.padEnd(7)} `
-  return `${api}${partition === null ? '' : `${visibleText(topic ?? topicId ?? '?')}[${partition}] `}offset=`
+export function formatLineStart({ topic, topicId, partition, caveats }: BatchContext, apiName?: string): string {
+  const api = apiName === undefined || apiName === 'RecordBatch' || caveats ? '' : `${apiName.padEnd(7)} `
+  return `${api}${partition === null && (!caveats || topic === null) ? '' : `${visibleText(topic ?? topicId ?? '?')}[${partition ?? '?'}] `}offset=`
 }
 
 /** What follows the value. */
@@ -144,7 +145,8 @@ function toCell(value: string | Long | null | undefined): string {
 
 function toCsv(record: ListedRecord, { apiName, stream, n }: RecordOrigin): string {
   const { key, value, batch } = record
-  const textOf = (part: DecodedPart | null) => part && (isString(part) ? part.text : visibleJsonText(part.text))
+  const textOf = (part: DecodedPart | null) =>
+    !part || part.format === 'unknown' ? null : isString(part) ? part.text : visibleJsonText(part.text)
   return [
     ...[batch.topic ?? batch.topicId, batch.partition, record.offset, formatTimestamp(record.timestamp) || null],
     ...[textOf(key), textOf(value), visibleJsonText(headersToJson(record)), apiName, stream, n],

@@ -106,6 +106,10 @@ function findConnectorConfigs(bytes: Uint8Array): Range[] {
   return ranges
 }
 
+/** Whether a value without its record is a configuration of Connect with a secret. */
+export const isSecretValue = (bytes: Uint8Array): boolean =>
+  findProperties(bytes, 0, Math.min(bytes.length, 16)) === 0 && hasSecretProperty(bytes, 0, bytes.length)
+
 export function hasSecretProperty(bytes: Uint8Array, start: number, end: number): boolean {
   const json = utf8Decode(bytes.subarray(start, end))
   for (const [, name = ''] of json.matchAll(/"([\w.-]+)"\s*:\s*"[^"]/g)) if (SECRET_CONFIG.test(name)) return true

@@ -20,6 +20,8 @@ export type {
   InputProblem,
   InputSkip,
   ParsedInput,
+  PrintedPart,
+  PrintedRecord,
   RequestLogEntry,
 } from '../input/parsed-input.ts'
 export { isInputProblem } from '../input/parsed-input.ts'

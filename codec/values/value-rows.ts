@@ -5,10 +5,11 @@ import { varintEnd } from '../bytes/varint.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
 import type { NestedFormat } from '../payloads/nested-format.ts'
-import { note, shapeOn } from '../payloads/payload-rows.ts'
+import { isPlainText, note, shapeOn } from '../payloads/payload-rows.ts'
 import { TEXT } from '../payloads/plain-formats.ts'
 import { isProtobuf, readProtobuf } from '../payloads/protobuf.ts'
 import { addIndexRows } from '../payloads/schema-registry.ts'
+import { isSecretValue } from '../payloads/secret-records.ts'
 import {
   detectPrefix,
   formatGuid,
@@ -72,6 +73,7 @@ const PREFIXES: Partial<Record<Framing['name'], readonly Sized[]>> = {
   ],
 }
 const PAYLOAD = field('payload', 'rawBytes', 'registry.payload')
+const SECRET_VALUE = field('text', 'rawText', 'registry.payload', { type: 'text', secret: true })
 const SORTED_INDEX = field('messageIndex', 'uvarint', 'framing.sortedIndex')
 const TYPE_NAME = field('messageType', 'none', 'framing.typeName', { type: 'Ref' })
 const TYPE_NAME_LENGTH = field('length', 'uvarint', 'protobuf.length', { role: 'measure' })
@@ -186,21 +188,41 @@ function addPayloadRows(
 
 export const RECORD_VALUE = 'record-value'
 
+/** What a tool printed around a key or value. */
+export interface PrintedContext {
+  readonly part: ValueContext['part']
+  readonly record: Pick<ValueContext, 'headers'> & { readonly topic: string | null }
+}
+
 /** A key or value without its record. */
-export const createValueFormat = (schemas: Schemas): NestedFormat => ({
+export const createValueFormat = (schemas: Schemas, printed?: PrintedContext): NestedFormat => ({
   name: RECORD_VALUE,
   label: 'Record key or value',
   group: 'registry',
   fits: (bytes) => detectPrefix(bytes, schemas) !== undefined,
   read: (tape, start, end) => {
-    const context = { schemas, part: 'value', isAlone: true } as const
-    const value = resolveValue(tape.bytes.subarray(start, end), context)
+    const { part = 'value', record } = printed ?? {}
+    const bytes = tape.bytes.subarray(start, end)
+    if (isSecretValue(bytes)) {
+      addLeaf(tape, SECRET_VALUE, start, end)
+      return { label: 'JSON' }
+    }
+    // A tool's output also has keys and texts that nobody has trouble with.
+    const isAlone = !printed || (part === 'value' && !isPlainText(bytes))
+    const context: ValueContext = {
+      schemas,
+      part,
+      topic: record?.topic ?? undefined,
+      headers: record?.headers,
+      isAlone,
+    }
+    const value = resolveValue(bytes, context)
     const { framing, problem } = value
     // Decompressed content reports its own problems.
     if (framing?.isCompressed !== true || problem?.code === 'wrong-form') noteValueProblem(tape, start, end, problem)
     // The bytes are sound, so if a consumer rejects them, it expects another prefix or none.
     if (framing?.name === 'apicurio-2') noteValueProblem(tape, start, start + 9, remark('id-width', 4, 8, 1))
-    if (framing && !problem) {
+    if (framing && framing.length > 0 && !problem && !printed) {
       const length = framing.isCompressed === true ? framing.length : (value.prefix?.end ?? framing.length)
       noteValueProblem(tape, start, start + length, remark('prefix-not-skipped', length, framing.id))
     }

@@ -26,6 +26,7 @@ const KINDS: Readonly<Partial<Record<ReturnType<FrameList['kind']>, string>>> = 
   'transaction-index': 'Transaction index',
   'producer-snapshot': 'Producers',
   'text-file': 'Text',
+  'printed-record': 'Record',
 }
 
 /** Rebalances have a row of their own, and fetch sessions are nothing unusual. */

@@ -4,6 +4,7 @@ import { hexEncode } from '../../bytes/hex.ts'
 import { uint16At } from '../../bytes/numbers.ts'
 import { utf8Decode, utf8Encode } from '../../bytes/utf8.ts'
 import { valueOf } from '../../frame/value-of.ts'
+import type { PrintedRecord } from '../../input/parsed-input.ts'
 import { opened } from '../../inside/nested-formats.ts'
 import { isBroken } from '../../layout/problem.ts'
 import { findSecrets, MASK, maskBytes } from '../../layout/secrets.ts'
@@ -39,17 +40,21 @@ export interface BatchContext {
   readonly schemas: Schemas
   /** The parts that had a schema id in earlier records of the topic. */
   readonly framedParts: Set<RecordPart>
+  /** Only for a record that a tool printed. */
+  readonly caveats?: PrintedRecord['caveats']
 }
 
 export interface DecodedPart extends Omit<ResolvedValue, 'format' | 'text'> {
-  /** `kafka` is a structure of Kafka's own. */
-  readonly format: ResolvedValue['format'] | 'kafka' | 'masked'
+  /** `kafka` is a structure of Kafka's own. `unknown` is what a tool did not print. */
+  readonly format: ResolvedValue['format'] | 'kafka' | 'masked' | 'unknown'
   /** The text itself, hex for bytes, and otherwise JSON. */
   readonly text: string
   readonly hasSecrets?: boolean
 }
 
 const MASKED: DecodedPart = { format: 'masked', text: MASK, hasSecrets: true }
+
+const UNKNOWN: DecodedPart = { format: 'unknown', text: '' }
 
 /** How Connect's configurations start. */
 const PROPERTIES = utf8Encode('{"properties":')
@@ -64,7 +69,7 @@ export class ListedRecord {
     readonly batch: BatchContext,
     /** Its position in the batch. */
     readonly index: number,
-    readonly raw: PlainRecord,
+    readonly raw: Pick<PlainRecord, 'key' | 'value' | 'headers'>,
     /** Null for a produced record without a successful response. */
     readonly offset: Long | null,
     readonly timestamp: Long | null,
@@ -74,9 +79,15 @@ export class ListedRecord {
   get isPlain(): boolean {
     const { schemas, formats, framedParts, isSecretTopic } = this.batch
     const { value, headers } = this.raw
+    if (this.isUnknown('key') || this.isUnknown('value')) return false
     if (formats || isSecretTopic || schemas.all.length > 0 || framedParts.size > 0 || (value && hasProperties(value)))
       return false
     return !detectHeader(headers, 'key') && !detectHeader(headers, 'value')
+  }
+
+  /** Whether a tool printed the record without this part. */
+  isUnknown(part: RecordPart): boolean {
+    return this.raw[part] === null && this.batch.caveats?.[part] !== undefined
   }
 
   get isDecoded(): boolean {
@@ -84,11 +95,13 @@ export class ListedRecord {
   }
 
   get key(): DecodedPart | null {
+    if (this.isUnknown('key')) return UNKNOWN
     const { key } = this.raw
     return (this.#key ??= key && (this.#decodeOwn(key, this.batch.formats?.key) ?? this.#resolve(key, 'key')))
   }
 
   get value(): DecodedPart | null {
+    if (this.isUnknown('value')) return UNKNOWN
     return (this.#value ??= this.raw.value && this.#decodeValue(this.raw.value))
   }
 

@@ -1,6 +1,7 @@
 /** Lists the records of frames, with what other frames say about them: topic names, offsets, aborted transactions. */
 import { int32At } from '../../bytes/numbers.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
+import type { PrintedRecord } from '../../input/parsed-input.ts'
 import type { FrameSpec } from '../../inside/frame-spec.ts'
 import { METADATA_TOPIC_ID, recordFormats } from '../../payloads/carriers.ts'
 import { isSecretTopic, RECORD_MESSAGES } from '../../payloads/secret-records.ts'
@@ -27,6 +28,8 @@ export interface RecordFrame {
   /** Up to the first byte that is missing. */
   readonly bytes: Uint8Array
   readonly spec: FrameSpec & { readonly topic?: string | undefined; readonly partition?: number | undefined }
+  /** The record, if a tool printed it. */
+  readonly printed?: PrintedRecord | undefined
 }
 
 export function toRecordFrame(
@@ -36,6 +39,7 @@ export function toRecordFrame(
   gaps: readonly Gap[] = [],
 ): RecordFrame {
   const spec = specOf(list, index)
+  if (list.kind(index) === 'printed-record') return { index, bytes, spec, printed: list.printed.get(index)?.record }
   const captured = gaps[0] ? bytes.subarray(0, gaps[0].at) : bytes
   if (lacksSize(list, index, bytes)) return { index, bytes: captured, spec: { ...spec, format: 'header+body' } }
   if (spec.topic === undefined) return { index, bytes: captured, spec }
@@ -113,6 +117,10 @@ export class RecordReader {
 
   /** The records in the frames of one exchange. Needs `loadCodecs`. */
   *read(frames: readonly RecordFrame[], onFault?: (fault: RecordFault) => void): Generator<ListedRecord, void> {
+    if (frames[0]?.printed) {
+      yield this.#readPrinted(frames[0].index, frames[0].printed)
+      return
+    }
     const frame = frames.find(({ spec }) => canHoldRecords(spec))
     const scanned = frame && this.#scan(frame)
     if (!frame || !scanned) return frames.some(mayBeFetchResponse) ? onFault?.('unpaired') : undefined
@@ -128,6 +136,36 @@ export class RecordReader {
     for (const data of scanned.partitions)
       if (data.records) yield* this.#readPartition(frame, data, resultOf.get(partitionKeyOf(data)), report)
     if (!scanned.isComplete && faults.size === 0) report('unread-frame')
+  }
+
+  #readPrinted(frame: number, record: PrintedRecord): ListedRecord {
+    const { topic, partition, offset, timestamp, caveats } = record
+    this.hasLostRecords ||= caveats.key === 'reference' || caveats.value === 'reference'
+    const context: BatchContext = {
+      ...this.#describeTopic(topic ?? undefined, undefined),
+      frame,
+      start: 0,
+      partition,
+      isControl: false,
+      isAborted: false,
+      error: undefined,
+      caveats,
+    }
+    return new ListedRecord(context, 0, record, offset, timestamp)
+  }
+
+  #describeTopic(name: string | undefined, id: string | undefined) {
+    const framedParts = this.#framedParts.get(name ?? id) ?? new Set()
+    remember(this.#framedParts, name ?? id, framedParts)
+    return {
+      topic: name ?? null,
+      topicId: id,
+      formats: name?.startsWith('__') === true ? recordFormats(name) : undefined,
+      isSecretTopic: isSecretTopic(name),
+      showSecrets: this.options.showSecrets === true,
+      schemas: this.schemas,
+      framedParts,
+    }
   }
 
   *#readPartition(
@@ -159,13 +197,11 @@ export class RecordReader {
     errorCode: number,
   ): BatchContext {
     const { id, name = this.topicNames.get(id ?? '') } = data.topic
-    const framedParts = this.#framedParts.get(name ?? id) ?? new Set()
-    remember(this.#framedParts, name ?? id, framedParts)
     return {
+      ...this.#describeTopic(name, id),
+      ...(batch.isControl && { formats: recordFormats('control') }),
       frame: frame.index,
       start: batch.bytes.byteOffset - frame.bytes.byteOffset,
-      topic: name ?? null,
-      topicId: id,
       partition: data.partition,
       isControl: batch.isControl,
       isAborted: this.#isAborted(frame, data, batch, offset) === true,
@@ -173,15 +209,6 @@ export class RecordReader {
         errorCode === 0
           ? undefined
           : (MEANINGS.table('errors')?.values[String(errorCode)]?.name ?? `error ${errorCode}`),
-      formats: batch.isControl
-        ? recordFormats('control')
-        : name?.startsWith('__') === true
-          ? recordFormats(name)
-          : undefined,
-      isSecretTopic: isSecretTopic(name),
-      showSecrets: this.options.showSecrets === true,
-      schemas: this.schemas,
-      framedParts,
     }
   }
 

@@ -38,7 +38,8 @@ export class RecordOrigins {
       if (list.isComplete(next)) this.#counts[list.connection(next)] = count + 1
     }
     const n = list.isComplete(frame) ? this.#numbers[frame - this.#first]! : null
-    return { apiName: getApi(list.apiKey(frame))?.name ?? 'RecordBatch', stream: list.connection(frame), n }
+    const kind = list.kind(frame) === 'printed-record' ? 'PrintedRecord' : 'RecordBatch'
+    return { apiName: getApi(list.apiKey(frame))?.name ?? kind, stream: list.connection(frame), n }
   }
 }
 
@@ -71,6 +72,8 @@ export class RecordScan {
     this.reader.learn(frame)
     if (isWanted) this.#pending.set(index, frame)
     this.#tracker.take(index, bytes, gaps)
+    // A pipe can bring records without an end.
+    if (frame.printed) this.list.printed.delete(index)
   }
 
   /** Ends one connection, or the input. Pending requests have no response. */

@@ -119,7 +119,7 @@ function numberTerm(name: keyof typeof NUMBERS, text: string): FilterTerm | stri
 
 /** With `=` the whole decoded text is compared, and `null` means a missing key or value. */
 function partTerm(part: RecordPart, text: string, isQuoted: boolean): FilterTerm {
-  if (!isQuoted && text === 'null') return ofRecords(({ raw }) => raw[part] === null)
+  if (!isQuoted && text === 'null') return ofRecords((record) => record.raw[part] === null && !record.isUnknown(part))
   const whole = !isQuoted && text.startsWith('=') ? text.slice(1) : undefined
   return ofRecords(whole === undefined ? partContains(part, text) : (record) => record[part]?.text === whole, true)
 }

@@ -83,12 +83,13 @@ function readWords(source: Source, names: boolean): Recovered {
     }
     at = endOfLines(source, start)
     if (at - start < SHORTEST_WORD) continue
-    if (!names && !looksEncoded(text, start, at, SHORTEST_WORD)) continue
-    if (!names && at - start < SURELY_NO_NAME && NAME.test(text.slice(start, at + 1))) continue
+    const isNamed = names || isValueMember(text, start, at)
+    if (!isNamed && !looksEncoded(text, start, at, SHORTEST_WORD)) continue
+    if (!isNamed && at - start < SURELY_NO_NAME && NAME.test(text.slice(start, at + 1))) continue
     const outcome = decodeBase64(text, start, at, new ByteSink(source))
     if ('problem' in outcome) continue
     if (
-      !names &&
+      !isNamed &&
       text[at - 1] !== '=' &&
       isNoise(outcome.sink.view()) &&
       !/base64/i.test(text.slice(Math.max(0, start - 40), start))
@@ -102,6 +103,16 @@ function readWords(source: Source, names: boolean): Recovered {
   if (chunks.length === 0) return undefined
   skips.add(end, text.length, 'prose')
   return { form: urlSafe ? 'base64url' : 'base64', chunks, skipped: skips.list() }
+}
+
+/** A member such as `"value": "DGxvY2stMkXAydzt7mYA"`, whose length needs no padding. Words and hex ids are not. */
+function isValueMember(text: string, start: number, end: number): boolean {
+  if ((end - start) % 4 !== 0 || !`"'`.includes(text[end] ?? ' ')) return false
+  if (!/(?:value|payload|data|body|bytes)["']?\s?[:=]\s?["']$/i.test(text.slice(Math.max(0, start - 16), start)))
+    return false
+  const word = text.slice(start, Math.min(end, start + SURELY_NO_NAME))
+  const count = (pattern: RegExp): number => word.match(pattern)?.length ?? 0
+  return !/[-_]/.test(word) && count(/[A-Z](?![a-z]{2})/g) * 6 >= word.length && count(/[g-z]/g) > 0
 }
 
 /** Kafka's names have at most 249 characters. */

@@ -1,4 +1,5 @@
 /** Reads bytes written as strings with escapes, with the quotes of any language or without quotes. */
+import { isEscapedBytes } from '../tools/printed-bytes.ts'
 import type { InputForm, SkipReason } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
 import { isWordPart, type Source } from '../source.ts'
@@ -173,6 +174,9 @@ export const readBareEscapes: FormReader = (source, forced) => {
   return problemAt(source, 'not-this-form', { start: 0, end: 0 }, { expected: '\\x', actual: '', form: 'escapes' })
 }
 
+const isBytesText = (text: string): boolean =>
+  isEscapedBytes(text) && /\\x(?:[A-F].|.[A-F])/.test(text) && !/\\x(?:[a-f].|.[a-f])/.test(text)
+
 /**
  * From the first backslash of the line to the last escape if letters are escaped too; else also the words after it, if the
  * line begins with an escape, or the rest of its word.
@@ -183,6 +187,13 @@ function escapesIn(source: Source, line: number): { start: number; end: number }
   if (first < 0) return undefined
   const start = source.lineStart(line)
   const last = endOfEscapes(text)
+  // Kafka's Bytes prints upper-case escapes, and text as it is. After a label, such a value lasts to the end of the line.
+  if (
+    /^\\x00\\x00/.test(text.slice(first)) &&
+    /[:=>|]\s*$|\s\s$|\t$/.test(text.slice(0, first)) &&
+    isBytesText(text.slice(first))
+  )
+    return { start: start + first, end: start + text.trimEnd().length }
   if (last !== undefined) return { start: start + first, end: start + last }
   if (text.slice(0, first).trim() === '') return { start: start + first, end: start + text.trimEnd().length }
   let end = text.lastIndexOf('\\') + 1

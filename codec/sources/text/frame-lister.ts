@@ -1,13 +1,29 @@
 /** Adds the frames that were found in a text to a list, with their connections, times and partners. */
-import type { Connection, FrameList } from '../../conversation/frame-list.ts'
+import type { Connection, FrameKind, FrameList } from '../../conversation/frame-list.ts'
 import { kindOfFormat } from '../../conversation/frame-spec-of.ts'
 import { clientIdAt } from '../../conversation/frame-start.ts'
 import type { FoundFrame } from '../../find-frames/found-frame.ts'
-import type { InputConnection } from '../../input/parsed-input.ts'
+import type { InputConnection, PrintedPart } from '../../input/parsed-input.ts'
 import type { ReadOptions } from '../source.ts'
 
 /** Connections keep their numbers up to here. Each unused number below costs an empty connection. */
 const MAX_PRESERVED_ID = 1 << 18
+
+const ALWAYS_LISTED: readonly FrameKind[] = ['message', 'sasl-token', 'record-batch', 'printed-record']
+
+const toLoneValue = (value: Uint8Array): PrintedPart => ({
+  part: 'value',
+  record: {
+    topic: null,
+    partition: null,
+    offset: null,
+    timestamp: null,
+    key: null,
+    value,
+    headers: [],
+    caveats: { key: 'not-printed' },
+  },
+})
 
 export class FrameLister {
   readonly #list: FrameList
@@ -31,9 +47,12 @@ export class FrameLister {
     const { sink, onRemark, onClose } = this.#options
     const { spec, bytes, correlationId = 0, time, partner, closed } = frame
     const connection = this.connect(frame.connection)
-    const kind = spec.format.endsWith('body') && spec.side ? 'message' : kindOfFormat(spec.format)
-    const isListed =
-      kind === 'message' || kind === 'sasl-token' || kind === 'record-batch' || frame.connection !== undefined
+    const printed = frame.printed ?? (kindOfFormat(spec.format) === 'printed-record' ? toLoneValue(bytes) : undefined)
+    // A record is listed once, with its value.
+    if (printed?.part === 'key' && printed.record.value) return void this.#indexes.push(-1)
+    const isMessage = spec.format.endsWith('body') && spec.side
+    const kind = printed ? 'printed-record' : isMessage ? 'message' : kindOfFormat(spec.format)
+    const isListed = (kind !== undefined && ALWAYS_LISTED.includes(kind)) || frame.connection !== undefined
     if (frame.foreign || kind === undefined || !isListed) {
       this.#indexes.push(-1)
       list.skip('unframed-bytes', bytes.length)
@@ -59,6 +78,7 @@ export class FrameLister {
       mark: frame.start,
     })
     this.#indexes.push(index)
+    if (printed) list.printed.set(index, printed)
     const request = this.#indexes[partner ?? -1] ?? -1
     if (request >= 0) list.pair(request, index)
     if (frame.connection && kind === 'message' && !list.isResponse(index))

@@ -1,9 +1,10 @@
 /** Streams a long text in sections of whole lines, each of which is parsed like a paste. */
 import { FrameFinder, recogniseInput } from '../../find-frames/find-frames.ts'
 import type { FindOptions, FoundInput } from '../../find-frames/found-frame.ts'
-import { type InputProblem, isInputProblem, type ParsedInput } from '../../input/parsed-input.ts'
+import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from '../../input/parsed-input.ts'
 import { ENTRY_FORMS, SectionParser } from '../../input/section-parser.ts'
 import { skipSpace, Source } from '../../input/source.ts'
+import { TOOL_FORMS } from '../../input/tools/shapes.ts'
 import { type FileContent, InputError, readBytes } from '../read-file.ts'
 
 /** Lengths are in characters. */
@@ -148,6 +149,8 @@ const ENTRY_PART =
 /** The skipped lines of JSON Lines or of a request log that are not noise but what is left of an entry. They count from 1. */
 export function findDamagedLines(text: string, input: ParsedInput | InputProblem): number[] {
   if (isInputProblem(input) || !ENTRY_FORMS.includes(input.form)) return []
+  if (TOOL_FORMS.includes(input.form))
+    return input.skipped.flatMap(({ why, line }) => (why === 'damaged-record' ? line : []))
   const isUnclosed = (part: string): boolean =>
     input.form === 'frame-lines' && part.startsWith('{') && !/\},?$/.test(part)
   return input.skipped.flatMap(({ start, end, line }) =>
@@ -158,5 +161,7 @@ export function findDamagedLines(text: string, input: ParsedInput | InputProblem
   )
 }
 
-export const formatDamagedLine = (line: number): string =>
-  `Line ${String(line)} is truncated or malformed JSON, so its frames are missing.`
+export const formatDamagedLine = (line: number, form?: InputForm): string =>
+  form && TOOL_FORMS.includes(form)
+    ? `The record at line ${String(line)} is truncated or malformed, and is left out.`
+    : `Line ${String(line)} is truncated or malformed JSON, so its frames are missing.`

@@ -1,6 +1,6 @@
 /** Everything that a person can paste: dumps, logs of clients and brokers, frames as JSON Lines. */
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { formatInputProblem, formatUnderstood } from '../../input/format-input.ts'
+import { describeCaveats, formatInputProblem, formatUnderstood } from '../../input/format-input.ts'
 import { isInputProblem } from '../../input/parsed-input.ts'
 import { DumpedCapture } from '../capture/capture.ts'
 import { InputError, openContent } from '../read-file.ts'
@@ -48,6 +48,7 @@ export async function readText(
   const content = await openContent(counted(), onRemark)
   const lister = new FrameLister(list, options)
   const dumped = new DumpedCapture(list, options)
+  const caveats = new Set<string>()
   for await (const section of findFramesInFile(content, signal ? { signal } : {}, sectionLength)) {
     const { input: found, frames, refused, count, skippedLines, damagedLines } = section
     if (isInputProblem(found)) {
@@ -61,8 +62,13 @@ export async function readText(
     list.skip('text-line', skippedLines)
     if (found.capture && dumped.read(found.capture, section.isLast)) continue
     if (found.understood) onRemark?.(formatUnderstood(found.understood).join(' '))
+    for (const note of describeCaveats(found.form, found.chunks))
+      if (!caveats.has(note)) {
+        caveats.add(note)
+        onRemark?.(note)
+      }
     for (const { line, reason } of refused) onRemark?.(`Line ${String(line)} cannot be encoded: ${reason}`)
-    for (const line of damagedLines) onRemark?.(formatDamagedLine(line))
+    for (const line of damagedLines) onRemark?.(formatDamagedLine(line, found.form))
     list.skip('damaged-line', damagedLines.length)
     list.skip('refused-entry', refused.length)
     if (count === 0 && refused.length > 0) lister.connect()

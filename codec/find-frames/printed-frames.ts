@@ -1,0 +1,41 @@
+/** The keys and values in a tool's output. Their place says what they are, so nothing is guessed. */
+import { uint16At } from '../bytes/numbers.ts'
+import type { InputChunk, PrintedPart } from '../input/parsed-input.ts'
+import { decodePlain } from '../inside/decode.ts'
+import type { FrameSpec } from '../inside/frame-spec.ts'
+import { formatNamed, opened } from '../inside/nested-formats.ts'
+import { worstOf } from '../layout/problem.ts'
+import { hasSecrets } from '../layout/secrets.ts'
+import { recordFormats } from '../payloads/carriers.ts'
+import { RECORD_VALUE } from '../values/value-rows.ts'
+import type { FoundFrame } from './found-frame.ts'
+
+/** Kafka's own topics have their own formats. */
+export function specOfPrinted({ record: { topic, key, value }, part }: PrintedPart): FrameSpec {
+  const formats = topic?.startsWith('__') === true ? recordFormats(topic) : undefined
+  const format = part === 'key' ? formats?.key : formats?.value(key ? uint16At(key, 0) : -1)
+  const bytes = part === 'key' ? key : value
+  const isOwn = format && bytes && format.fits(bytes) && formatNamed(format.name)
+  return { format: `reading:${isOwn ? format.name : RECORD_VALUE}` }
+}
+
+/** `stated` applies to values only. */
+export function toPrintedFrame({ bytes, printed }: InputChunk, chunk: number, stated?: Partial<FrameSpec>): FoundFrame {
+  const spec = { ...specOfPrinted(printed!), ...(printed!.part === 'value' && stated) }
+  const layout = decodePlain(bytes, spec)
+  const whole = opened(layout)
+  return {
+    bytes,
+    start: 0,
+    chunk,
+    spec,
+    printed,
+    sure: true,
+    candidates: [],
+    holes: [],
+    leftOut: [],
+    layout,
+    worst: worstOf(whole.problems),
+    hasSecrets: hasSecrets(whole),
+  }
+}

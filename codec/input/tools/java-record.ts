@@ -1,0 +1,99 @@
+/** Parses the toString() of Java's ConsumerRecord. Nothing in it is quoted, so the printed sizes say where key and value end. */
+import { utf8Encode } from '../../bytes/utf8.ts'
+import { createLeaf, type Literal, matchAt, type Member, parseLiteral } from './literal.ts'
+import { isEscapedBytes } from './printed-bytes.ts'
+
+export const JAVA_START = 'ConsumerRecord(topic = '
+
+const NAMES: Readonly<Record<string, string>> = {
+  CreateTime: 'timestamp',
+  LogAppendTime: 'timestamp',
+  'serialized key size': 'serialized_key_size',
+  'serialized value size': 'serialized_value_size',
+}
+const FIELD = /(?!key |headers )([A-Za-z ]{1,30}) = ([\w.-]{1,249}), /y
+const HEADERS_START = /headers = RecordHeaders\(headers = \[/y
+const HEADER_START = /(?:, )?RecordHeader\(key = (.{0,1000}?), value = (?=\[|null\))/y
+const HEADERS_END = /\], isReadOnly = \w+\), /y
+const VALUE_LABEL = ', value = '
+
+export function parseJavaRecord(text: string, start: number): Literal {
+  const members: Member[] = []
+  const finish = (end: number, isBroken = false): Literal => ({
+    kind: 'object',
+    name: 'java',
+    start,
+    end,
+    members,
+    isBroken,
+  })
+  const sizeOf = (name: string): number => {
+    const size = members.find((member) => member.name === `serialized_${name}_size`)?.value
+    return size ? Number(text.slice(size.start, size.end)) : NaN
+  }
+  let at = text.indexOf('(', start) + 1
+  for (let field; (field = matchAt(FIELD, text, at));) {
+    at += field[0].length
+    const value = createLeaf('word', at - 2 - field[2]!.length, at - 2)
+    members.push({ name: NAMES[field[1]!] ?? field[1]!, value })
+  }
+  if (matchAt(HEADERS_START, text, at)) {
+    const headers = parseHeaders(text, HEADERS_START.lastIndex)
+    if (headers.isBroken === true) return finish(headers.end, true)
+    members.push({ name: 'headers', value: headers })
+    at = headers.end
+  }
+  if (!text.startsWith('key = ', at)) return finish(at, true)
+  at += 'key = '.length
+  const next = text.indexOf(JAVA_START, at)
+  const rest = text.slice(at, next < 0 ? text.length : next)
+  const keyEnd = findSizedEnd(rest, sizeOf('key'), VALUE_LABEL) ?? rest.indexOf(VALUE_LABEL)
+  if (keyEnd < 0) return finish(at, true)
+  members.push({ name: 'key', value: toPart(text, at, at + keyEnd, sizeOf('key')) })
+  const value = rest.slice(keyEnd + VALUE_LABEL.length)
+  at += keyEnd + VALUE_LABEL.length
+  const valueEnd = findSizedEnd(value, sizeOf('value'), ')') ?? findClosing(value)
+  if (valueEnd < 0) return finish(at, true)
+  members.push({ name: 'value', value: toPart(text, at, at + valueEnd, sizeOf('value')) })
+  return finish(at + valueEnd + 1)
+}
+
+const toPart = (text: string, start: number, end: number, size: number): Literal =>
+  createLeaf(size !== 4 && end - start === 4 && text.startsWith('null', start) ? 'word' : 'printed', start, end)
+
+function parseHeaders(text: string, start: number): Literal {
+  const members: Member[] = []
+  let at = start
+  for (let header; (header = matchAt(HEADER_START, text, at));) {
+    const value = parseLiteral(text, at + header[0].length)
+    members.push({ name: header[1]!, value })
+    at = value.end + 1
+  }
+  const end = matchAt(HEADERS_END, text, at)?.[0]
+  return { kind: 'object', start, end: at + (end?.length ?? 0), members, isBroken: end === undefined }
+}
+
+/** The length of the text that stands for `size` bytes, as Bytes or as a String, if `after` follows it. */
+function findSizedEnd(text: string, size: number, after: string): number | undefined {
+  if (size === -1 && text.startsWith(`null${after}`)) return 'null'.length
+  if (!(size >= 0 && size < text.length * 3)) return undefined
+  let end = 0
+  for (let count = 0; count < size; count++) end += text[end] === '\\' ? 4 : 1
+  if (text.startsWith(after, end) && isEscapedBytes(text.slice(0, end))) return end
+  let length = 0
+  for (end = 0; length < size && end < text.length;) {
+    const char = String.fromCodePoint(text.codePointAt(end)!)
+    length += char < '\x80' ? 1 : utf8Encode(char).length
+    end += char.length
+  }
+  return length === size && text.startsWith(after, end) ? end : undefined
+}
+
+/** The parenthesis that closes the record: the last one of the first line that ends like a record, or else of the first line. */
+function findClosing(text: string): number {
+  const firstLine = text.split('\n', 1)[0]!
+  // Binary data that went through a String has line breaks anywhere.
+  const isBinary = /[^\P{Cc}\t\r]|\ufffd/u.test(firstLine)
+  const atLineEnd = isBinary || !firstLine.includes(')') ? text.search(/\)[\], ]{0,3}\r?(?:\n|$)/) : -1
+  return atLineEnd >= 0 ? atLineEnd : firstLine.lastIndexOf(')')
+}

@@ -1,0 +1,91 @@
+/** Parses JSON and Python's repr into a tree of text ranges. JSON.parse would lose those ranges, long integers and raw bytes. */
+import type { Range } from '../../bytes/range.ts'
+import { skipSpace, trimEnd } from '../source.ts'
+
+export interface Member {
+  /** Empty in an array. */
+  readonly name: string
+  readonly value: Literal
+}
+
+export interface Literal extends Range {
+  /**
+   * A `string` includes its quotes, and Python's `b`. A `word` is a number, a keyword or anything else without quotes.
+   * `printed` is the result of Java's toString(). An `object` can be a call with named arguments.
+   */
+  readonly kind: 'object' | 'array' | 'string' | 'word' | 'printed'
+  /** The class or function in front of a parenthesis. */
+  readonly name?: string
+  readonly members: readonly Member[]
+  /** Truncated or malformed. Parsing stopped at `end`, and the last member can be broken too. */
+  readonly isBroken?: boolean
+}
+
+const MAX_DEPTH = 200
+const CLOSERS: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')' }
+const STRING_START = /b?["']/y
+const CALL_START = /[A-Za-z_][\w.]{0,200}\(/y
+const MEMBER_NAME = /(?:"((?:[^"\\\n]|\\.){0,1000})"|'((?:[^'\\\n]|\\.){0,1000})'|(\w{1,200}))\s{0,20}[:=]/y
+const WORD = /<[^<>\n]{0,1000}>|[^,{}[\]()\n]*/y
+const NO_MEMBERS: readonly Member[] = []
+
+export const createLeaf = (kind: Literal['kind'], start: number, end: number): Literal => ({
+  kind,
+  start,
+  end,
+  members: NO_MEMBERS,
+})
+
+export const findMember = (literal: Literal | undefined, name: string | undefined): Literal | undefined =>
+  literal?.members.find((member) => member.name === name)?.value
+
+export const isNull = (text: string, { kind, start, end }: Literal): boolean =>
+  kind === 'word' && end - start === 4 && /^(?:null|None)$/.test(text.slice(start, end))
+
+/** The match of a sticky pattern at an offset. */
+export function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
+  pattern.lastIndex = at
+  return pattern.exec(text)
+}
+
+export function parseLiteral(text: string, start: number, depth = 0): Literal {
+  if (depth > MAX_DEPTH) return { ...createLeaf('word', start, start), isBroken: true }
+  const quote = matchAt(STRING_START, text, start)?.[0]
+  if (quote !== undefined) return parseString(text, start, quote)
+  const name = matchAt(CALL_START, text, start)?.[0].slice(0, -1) ?? ''
+  if (CLOSERS[text[start + name.length] ?? ''] !== undefined) return parseMembers(text, start, name, depth)
+  const end = trimEnd(text, start, start + matchAt(WORD, text, start)![0].length)
+  return { ...createLeaf('word', start, end), isBroken: end === start }
+}
+
+function parseString(text: string, start: number, opening: string): Literal {
+  const quote = opening.charCodeAt(opening.length - 1)
+  let at = start + opening.length
+  for (; at < text.length; at++) {
+    const code = text.charCodeAt(at)
+    if (code === quote) return createLeaf('string', start, at + 1)
+    if (code === 0x0a) break
+    if (code === 0x5c && text[at + 1] !== '\n') at++
+  }
+  return { ...createLeaf('string', start, Math.min(at, text.length)), isBroken: true }
+}
+
+function parseMembers(text: string, start: number, name: string, depth: number): Literal {
+  const opener = text[start + name.length]!
+  const members: Member[] = []
+  const kind = opener === '{' || name !== '' ? 'object' : 'array'
+  const finish = (end: number, isBroken: boolean): Literal => ({ kind, name, start, end, members, isBroken })
+  for (let at = start + name.length + 1; ;) {
+    at = skipSpace(text, at, text.length)
+    if (text[at] === CLOSERS[opener]) return finish(at + 1, false)
+    const label = kind === 'object' ? matchAt(MEMBER_NAME, text, at) : null
+    // The next line of a log is no member of a truncated one.
+    if (!label && opener === '{') return finish(at, true)
+    const value = parseLiteral(text, skipSpace(text, at + (label?.[0].length ?? 0), text.length), depth + 1)
+    members.push({ name: label?.[1] ?? label?.[2] ?? label?.[3] ?? '', value })
+    if (value.isBroken === true) return finish(value.end, true)
+    at = skipSpace(text, value.end, text.length)
+    if (text[at] === ',') at++
+    else if (text[at] !== CLOSERS[opener]) return finish(value.end, true)
+  }
+}

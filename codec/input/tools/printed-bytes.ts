@@ -1,0 +1,161 @@
+/** The bytes of a key, a value or a header, from the way a tool printed them. */
+import { utf8Encode } from '../../bytes/utf8.ts'
+import type { PartCaveat } from '../parsed-input.ts'
+import { decodeBase64 } from '../plain/base64-decoder.ts'
+import { ByteSink } from '../recovery.ts'
+import type { Source } from '../source.ts'
+import { pushEscape } from '../strings/escapes.ts'
+import { WINDOWS_1252 } from '../text-in-bytes.ts'
+import { findMember, isNull, type Literal, matchAt } from './literal.ts'
+import type { Encoding } from './shapes.ts'
+
+export interface PrintedBytes {
+  /** Null for a null, and if the tool printed no bytes. */
+  readonly sink: ByteSink | null
+  readonly caveat?: PartCaveat | undefined
+}
+
+/** One escape, or the two of a surrogate pair. */
+const UNICODE_ESCAPE = /\\u[dD][89abAB][\da-fA-F]{2}\\u[dD][c-fC-F][\da-fA-F]{2}|\\u[\da-fA-F]{4}/y
+const JAVA_REFERENCE = /^(?:\[B@[\da-f]{1,8}|java\.nio\.\w+\[pos=\d+ lim=\d+ cap=\d+\]|byte\[\d+\])$/
+const BYTE = /^-?\d{1,3}$/
+
+const inner = (text: string, { start, end }: Literal): string => text.slice(start + 1, end - 1)
+
+export const isBase64 = (text: string, literal: Literal): boolean =>
+  literal.kind === 'string' && isWholeBase64(inner(text, literal))
+
+/** Some JSON writers escape `/` and `=`. */
+const unescapeBase64 = (content: string): string =>
+  content.replace(/\\(?:\/|u00(?:3d|2b|2f))/gi, (escape) => JSON.parse(`"${escape}"`) as string)
+
+function isWholeBase64(content: string): boolean {
+  const plain = unescapeBase64(content)
+  return plain.length % 4 === 0 && !/[^A-Za-z\d+/]/.test(plain.replace(/={1,2}$/, ''))
+}
+
+/** Undefined if it is malformed. `size` is the serialized size, where the tool prints it. */
+export function readBytes(
+  source: Source,
+  literal: Literal,
+  encoding: Encoding,
+  size?: number,
+): PrintedBytes | undefined {
+  const { text } = source
+  if (isNull(text, literal)) return { sink: null }
+  if (encoding === 'typed') return readTyped(source, literal)
+  const sink = new ByteSink(source)
+  const { kind, name, start, end, members } = literal
+  if (name === 'bytearray' && members[0]) return readBytes(source, members[0].value, encoding, size)
+  if (kind === 'printed') return readPrinted(source, literal, size)
+  if (kind !== 'string') {
+    pushCharacters(text, start, end, sink)
+    return { sink, caveat: 'deserialized' }
+  }
+  if (encoding === 'base64') {
+    if (!isBase64(text, literal)) return undefined
+    const content = inner(text, literal)
+    if (!content.includes('\\')) return 'sink' in decodeBase64(text, start + 1, end - 1, sink) ? { sink } : undefined
+    const plain = unescapeBase64(content)
+    const outcome = decodeBase64(plain, 0, plain.length)
+    if ('sink' in outcome) sink.append(outcome.sink.view())
+    sink.locate(start + 1, end - 1)
+    return { sink }
+  }
+  if (!pushString(text, literal, encoding, size !== undefined && text[start] !== 'b', sink)) return undefined
+  return { sink, caveat: size !== undefined && size !== sink.length ? 'deserialized' : undefined }
+}
+
+function readTyped(source: Source, literal: Literal): PrintedBytes | undefined {
+  const [type, data] = [findMember(literal, 'type'), findMember(literal, 'data')]
+  if (!data) return { sink: null, caveat: 'not-printed' }
+  const name = type && inner(source.text, type)
+  if (name === 'BINARY' || name === 'STRING') return readBytes(source, data, name === 'BINARY' ? 'base64' : 'text')
+  if (isNull(source.text, data)) return { sink: null }
+  const sink = new ByteSink(source)
+  pushCharacters(source.text, data.start, data.end, sink)
+  return { sink, caveat: name === 'JSON' ? undefined : 'deserialized' }
+}
+
+/** An array of numbers, signed or not. Undefined if it holds anything else. */
+export function readByteArray(source: Source, { members }: Literal): ByteSink | undefined {
+  const sink = new ByteSink(source)
+  for (const { value } of members) {
+    const digits = source.text.slice(value.start, value.end)
+    if (!BYTE.test(digits) || Number(digits) < -128 || Number(digits) > 255) return undefined
+    sink.pushAt(Number(digits) & 0xff, value.start, value.end)
+  }
+  return sink
+}
+
+/** Whether Kafka's Bytes.toString() can have written it. That escapes the backslash and all but printable ASCII. */
+export const isEscapedBytes = (printed: string): boolean => !/[^ -~]|\\(?!x(?:[0189A-F][\dA-F]|5C|7F))/i.test(printed)
+
+function readPrinted(source: Source, { start, end }: Literal, size: number | undefined): PrintedBytes {
+  const { text } = source
+  const printed = text.slice(start, end)
+  if (JAVA_REFERENCE.test(printed)) return { sink: null, caveat: 'reference' }
+  const sink = new ByteSink(source)
+  if (printed.length === size || !isEscapedBytes(printed)) pushCharacters(text, start, end, sink)
+  else
+    for (let at = start, next; at < end; at = next) {
+      next = at + (text[at] === '\\' ? 4 : 1)
+      sink.pushAt(next > at + 1 ? parseInt(text.slice(at + 2, next), 16) : text.charCodeAt(at), at, next)
+    }
+  // Replacement characters explain another size, and are reported with the value.
+  const isOtherSize = size !== undefined && size !== sink.length && !printed.includes('\ufffd')
+  return { sink, caveat: isOtherSize ? 'deserialized' : undefined }
+}
+
+function pushCharacters(text: string, start: number, end: number, sink: ByteSink, encoding: Encoding = 'text'): void {
+  for (let at = start, next; at < end; at = next) {
+    const code = text.codePointAt(at)!
+    next = at + (code > 0xffff ? 2 : 1)
+    const byte = code < 0x80 ? code : encoding === 'latin1' ? toWindows1252(code) : -1
+    if (byte >= 0) sink.push(byte)
+    else sink.append(utf8Encode(text.slice(at, next)))
+    sink.locate(at, next)
+  }
+}
+
+/** -1 for a character that is in neither Latin-1 nor Windows-1252. */
+export function toWindows1252(code: number): number {
+  const index = code <= 0xff ? code - 0x80 : WINDOWS_1252.indexOf(String.fromCodePoint(code))
+  return code > 0xff && index < 0 ? -1 : 0x80 + index
+}
+
+/** In a Python `str`, `\xe9` is a character. Everywhere else it is a byte. False for an invalid escape. */
+function pushString(
+  text: string,
+  literal: Literal,
+  encoding: Encoding,
+  isPythonText: boolean,
+  sink: ByteSink,
+): boolean {
+  const end = literal.end - 1
+  for (let at = literal.start + (text[literal.start] === 'b' ? 2 : 1), next; at < end; at = next) {
+    if (text[at] !== '\\') {
+      for (next = at; next < end && text[next] !== '\\';) next++
+      pushCharacters(text, at, next, sink, encoding)
+      continue
+    }
+    const unicode = matchAt(UNICODE_ESCAPE, text, at)?.[0]
+    if (unicode !== undefined) {
+      // pushEscape would drop U+FFFD, which the value's diagnosis looks for.
+      const char = JSON.parse(`"${unicode}"`) as string
+      if (char < (encoding === 'latin1' ? '\u0100' : '\x80')) sink.push(char.charCodeAt(0))
+      else sink.append(utf8Encode(char))
+      sink.locate(at, (next = at + unicode.length))
+      continue
+    }
+    next = pushEscape(text, at, end, 'utf8', sink)
+    if (next < 0) return false
+    if (isPythonText && text[at + 1] === 'x') {
+      const [code] = sink.view(sink.length - 1)
+      sink.cutTo(sink.length - 1)
+      sink.append(utf8Encode(String.fromCharCode(code!)))
+    }
+    sink.locate(at, next)
+  }
+  return true
+}

@@ -1,0 +1,96 @@
+/** Makes a record, and the chunks of its key and value, from an object that has a shape. */
+import { utf8Decode } from '../../bytes/utf8.ts'
+import type { RecordHeader } from '../../records/value.ts'
+import type { InputChunk, PrintedRecord } from '../parsed-input.ts'
+import { ByteSink } from '../recovery.ts'
+import type { Source } from '../source.ts'
+import { findMember, isNull, type Literal } from './literal.ts'
+import { type PrintedBytes, readByteArray, readBytes } from './printed-bytes.ts'
+import { type Encoding, type Shape, USUAL_MEMBERS } from './shapes.ts'
+
+/** A longer key is worth a look at its bytes. */
+const MAX_PLAIN_KEY = 256
+
+const isPlainKey = (key: Uint8Array): boolean =>
+  key.length <= MAX_PLAIN_KEY && key.every((byte) => byte >= 0x20 && byte < 0x7f)
+
+/**
+ * One chunk for the value, after one for the key unless that is plain text. A record without a value has only the chunk of its
+ * key, or an empty one. Undefined if a part is malformed.
+ */
+export function toRecordChunks(source: Source, literal: Literal, shape: Shape): InputChunk[] | undefined {
+  const { text } = source
+  const member = (name: keyof typeof USUAL_MEMBERS) => findMember(literal, shape.members?.[name] ?? USUAL_MEMBERS[name])
+  const readPart = (part: 'key' | 'value'): PrintedBytes | undefined => {
+    const printed = member(part)
+    if (!printed) return { sink: null, caveat: shape.omitsNull === true ? undefined : 'not-printed' }
+    const size = readCount(text, member(`${part}Size`))
+    return readBytes(source, printed, shape.encoding, typeof size === 'number' ? size : undefined)
+  }
+  const [key, value] = [readPart('key'), readPart('value')]
+  const headers = readHeaders(source, member('headers'), shape.encoding === 'typed' ? 'base64' : shape.encoding)
+  if (!key || !value || !headers) return undefined
+  const [keyChunk, valueChunk] = [key.sink?.chunk(), value.sink?.chunk()]
+  const partition = readCount(text, member('partition'))
+  const record: PrintedRecord = {
+    topic: readScalar(text, member('topic')),
+    partition: typeof partition === 'number' ? partition : null,
+    offset: readCount(text, member('offset')),
+    timestamp: readTimestamp(text, member('timestamp')),
+    key: keyChunk?.bytes ?? null,
+    value: valueChunk?.bytes ?? null,
+    headers,
+    caveats: { key: key.caveat, value: value.caveat },
+  }
+  const showsKey = keyChunk && (!valueChunk || !isPlainKey(keyChunk.bytes))
+  const chunks: InputChunk[] = showsKey ? [{ ...keyChunk, printed: { record, part: 'key' } }] : []
+  if (valueChunk || !showsKey)
+    chunks.push({ ...(valueChunk ?? new ByteSink(source).chunk()), printed: { record, part: 'value' } })
+  return chunks
+}
+
+function readScalar(text: string, literal: Literal | undefined): string | null {
+  if (!literal || literal.members.length > 0 || isNull(text, literal)) return null
+  const quote = literal.kind === 'string' ? 1 : 0
+  return text.slice(literal.start + quote, literal.end - quote)
+}
+
+/** Tools print -1 for an unknown number. */
+function readCount(text: string, literal: Literal | undefined): number | bigint | null {
+  const digits = readScalar(text, literal) ?? ''
+  if (!/^\d{1,19}$/.test(digits)) return null
+  return Number.isSafeInteger(Number(digits)) ? Number(digits) : BigInt(digits)
+}
+
+function readTimestamp(text: string, literal: Literal | undefined): number | bigint | null {
+  const printed = readScalar(text, literal) ?? ''
+  const time = /^\d{4}-.{14,30}(?:Z|[+-]\d\d:\d\d)$/.test(printed) ? Date.parse(printed) : NaN
+  return Number.isNaN(time) ? readCount(text, literal) : time
+}
+
+function readHeaders(source: Source, literal: Literal | undefined, encoding: Encoding): RecordHeader[] | undefined {
+  const headers: RecordHeader[] = []
+  for (const [name, printed] of literal ? listHeaders(literal) : []) {
+    const key =
+      typeof name === 'string' ? name : name && readBytes(source, name, encoding === 'latin1' ? encoding : 'text')?.sink
+    const value =
+      printed?.kind === 'array' ? readByteArray(source, printed) : printed && readBytes(source, printed, encoding)?.sink
+    if (key === undefined || key === null || (printed && value === undefined)) return undefined
+    headers.push({ key: typeof key === 'string' ? key : utf8Decode(key.view()), value: value?.chunk().bytes ?? null })
+  }
+  return headers
+}
+
+type NameAndValue = readonly [name: string | Literal | undefined, value: Literal | undefined]
+
+/** From a map, from kcat's flat array, or from an array of pairs, of `{name, value}` or of Lambda's `{NAME: VALUE}`. */
+function listHeaders({ kind, members }: Literal): NameAndValue[] {
+  if (kind === 'object') return members.map(({ name, value }) => [name, value])
+  if (members[0]?.value.kind === 'string')
+    return members.flatMap(({ value }, i): NameAndValue[] => (i % 2 === 0 ? [[value, members[i + 1]?.value]] : []))
+  return members.flatMap(({ value: header }): NameAndValue[] => {
+    if (header.kind === 'array') return [[header.members[0]?.value, header.members[1]?.value]]
+    const name = findMember(header, 'name') ?? findMember(header, 'key')
+    return name?.kind === 'string' ? [[name, findMember(header, 'value')]] : listHeaders(header)
+  })
+}
