@@ -1,6 +1,6 @@
 /** The menu behind a menu button: roving focus, type-ahead and placement are Radix's. */
 import * as Dropdown from '@radix-ui/react-dropdown-menu'
-import { useRef, useState, type PointerEvent, type ReactNode } from 'react'
+import { useEffectEvent, useLayoutEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react'
 import { Icon } from './icons.tsx'
 import { menuButtonProps, type MenuWords } from './menu-button.tsx'
 import { useOverlay } from './overlay.ts'
@@ -137,7 +137,7 @@ function Popup({ groups, align, returnFocus, onClosed, children }: PopupProps) {
         collisionPadding={8}
         onCloseAutoFocus={onCloseAutoFocus}
       >
-        <WhileOpen />
+        <WhileOpen returnFocus={onClosed ? undefined : returnFocus} />
         {children}
         <Groups groups={groups} select={select} />
       </Dropdown.Content>
@@ -233,7 +233,12 @@ function Submenu({ item: { label, disabled = false }, groups, select }: ItemProp
 }
 
 /** In the page only while the menu is open. */
-function WhileOpen() {
+function WhileOpen({ returnFocus }: { readonly returnFocus: (() => void) | undefined }) {
   useOverlay()
+  // Radix returns the focus only after a timeout, and a key pressed until then would be lost.
+  const onClose = useEffectEvent(() => {
+    if (document.activeElement?.closest('.menu')) returnFocus?.()
+  })
+  useLayoutEffect(() => () => onClose(), [])
   return null
 }
