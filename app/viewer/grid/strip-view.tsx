@@ -29,8 +29,9 @@ export function StripView({ grid, stretches, width }: StripViewProps) {
     const { scrollTop, clientHeight } = grid.current
     const left = placeAtTop(scrollTop)
     const { style } = frame.current
-    style.setProperty('--left', String(left / width))
-    style.setProperty('--width', String((placeAtTop(scrollTop + clientHeight) - left) / width))
+    // Rounded, so that an edit which moves nothing visible causes no layout.
+    style.setProperty('--left', (left / width).toFixed(4))
+    style.setProperty('--width', ((placeAtTop(scrollTop + clientHeight) - left) / width).toFixed(4))
   })
   // Not a layout effect: the grid is mounted after the strip.
   useEffect(() => {
