@@ -13,6 +13,7 @@ import {
   hexDigits,
   hexPairs,
   isBroken,
+  UNRECOGNISED_FORMAT,
 } from '../../codec/index.ts'
 import type { Ink, Paint } from '../colours.ts'
 import type { DecodedFrame } from './decode-frames.ts'
@@ -22,7 +23,9 @@ const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', incomplete: 'err
 
 /** Whether the frame could be one of Kafka's: it is not of another protocol, and its API is known. */
 export const isRecognised = ({ found, diagnosis: { foreign, spec } }: DecodedFrame): boolean =>
-  !foreign && (found.sure || getApi(spec.apiKey ?? -1) !== undefined || !spec.format.endsWith('body'))
+  !foreign &&
+  spec.format !== UNRECOGNISED_FORMAT &&
+  (found.sure || getApi(spec.apiKey ?? -1) !== undefined || !spec.format.endsWith('body'))
 
 /** The line above a frame: what it is and how large. */
 export function heading(frame: DecodedFrame, paint: Paint): string {

@@ -42,12 +42,17 @@ export function captureNotes({ input }: FoundInput): string[] {
 }
 
 const holesIn = (chunks: readonly InputChunk[]): string[] =>
-  chunks.flatMap(({ holes }, chunk) =>
-    holes.map(({ at, length }) => {
-      const where = chunks.length === 1 ? '' : ` of chunk ${chunk + 1}`
-      return `The text omits ${length === undefined ? 'bytes' : `${length} bytes`} before 0x${hexDigits(at)}${where}.`
-    }),
-  )
+  chunks.flatMap(({ holes }, chunk) => {
+    const firstReplaced = holes.find(({ isReplaced }) => isReplaced)
+    return holes.flatMap((hole) => {
+      const where = `0x${hexDigits(hole.at)}${chunks.length === 1 ? '' : ` of chunk ${chunk + 1}`}`
+      if (!hole.isReplaced)
+        return `The text omits ${hole.length === undefined ? '' : `${hole.length} `}bytes before ${where}.`
+      return hole === firstReplaced
+        ? `The text has replacement characters (U+FFFD) in place of bytes, from ${where} on.`
+        : []
+    })
+  })
 
 function recordsLeftOut([first, ...others]: readonly string[]): string[] {
   if (first === undefined) return []

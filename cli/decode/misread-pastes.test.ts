@@ -46,8 +46,6 @@ const pastes = readFileSync(`${TESTDATA}misread-pastes.jsonl`, 'utf8')
 
 /** Kinds that are not read correctly yet, by the number in front of their files. */
 const OPEN_KINDS = [
-  // Ranked readings and damaged values
-  ...[2, 3, 6, 7, 8, 9, 10, 12, 13],
   // Further formats
   ...[14, 15, 16],
 ]

@@ -54,7 +54,8 @@ export function nameOf(
   const api = apiKey === undefined ? undefined : getApi(apiKey)
   if (format.startsWith('reading:'))
     return listFormats().find(({ name }) => format === `reading:${name}`)?.label ?? format
-  if (!api || !format.endsWith('body')) return format
+  if (!format.endsWith('body')) return format
+  if (!api) return apiKey === undefined ? format : `${side ?? 'frame'} with the unknown API key ${apiKey}`
   const named = `${api.name} ${side ?? 'frame'} ${versions}`.trimEnd()
   return format === 'body' ? `body of ${named}` : named
 }

@@ -12,6 +12,8 @@ import {
   decodeAs,
   findFramesInFile,
   formatDamagedLine,
+  formatNewline,
+  formatOfStoredFile,
   isInputProblem,
   KNOWN_TOPICS,
   listFormats,
@@ -78,8 +80,11 @@ export interface ReadFrames {
 
 /** Reads the file or standard input, and prints notes on it. Throws UsageError before it reads if an option is wrong. */
 export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
-  const form = choiceOption(args, 'form', FORM_NAMES)
-  const chosen = chosenSpec(args)
+  const stated = chosenSpec(args)
+  // A short or preallocated index shows nothing but numbers.
+  const stored = Object.keys(stated).length === 0 ? formatOfStoredFile(args.positionals[0] ?? '') : undefined
+  const form = choiceOption(args, 'form', FORM_NAMES) ?? (stored && 'binary')
+  const chosen = stored ? { format: stored } : stated
   const limit = sizeOption(args, 'limit')
   const supply = await openSchemas(args, io)
   // Other topics matter only for choosing a schema.
@@ -115,7 +120,10 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
       found.isIncomplete ||= section.damagedLines.length > 0
       found.isIncomplete ||= !isInputProblem(input) && input.chunks.some(lacksBytes)
       found.skippedLines += section.skippedLines
-      yield* section.frames
+      for await (const frame of section.frames) {
+        yield frame
+        if (frame.newline !== undefined) io.note(formatNewline(frame.newline))
+      }
     }
     if (found.moreSkipped > 0)
       io.note(`Skipped ${MAX_LISTED_SKIPS + found.moreSkipped} parts of the text; only the first are listed.`)

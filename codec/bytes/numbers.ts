@@ -9,5 +9,8 @@ export const int32At = (bytes: Uint8Array, at: number): number =>
 export const int64At = (bytes: Uint8Array, at: number): number =>
   int32At(bytes, at) * 2 ** 32 + (int32At(bytes, at + 4) >>> 0)
 
+/** Whether a number can be Unix ms in the years 2001 to 2099. */
+export const isRecentTime = (ms: number): boolean => ms >= 1e12 && ms < 4.1e12
+
 /** A whole number as `1,204,551`. `toLocaleString` takes tens of milliseconds when it is first used. */
 export const formatNumber = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')

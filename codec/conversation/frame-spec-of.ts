@@ -11,7 +11,7 @@ export interface ListedSpec extends FrameSpec {
   readonly topic?: string
 }
 
-const FORMATS: Readonly<Record<Exclude<FrameKind, 'message'>, Format>> = {
+export const KIND_FORMATS: Readonly<Record<Exclude<FrameKind, 'message'>, Format>> = {
   'sasl-token': 'reading:sasl-frame',
   'record-batch': 'recordset',
   'offset-index': 'reading:offset-index',
@@ -24,7 +24,7 @@ const FORMATS: Readonly<Record<Exclude<FrameKind, 'message'>, Format>> = {
 
 /** The kind of the frames that have this format; undefined for messages and for formats that no list holds. */
 export const kindOfFormat = (format: Format): FrameKind | undefined =>
-  (Object.keys(FORMATS) as (keyof typeof FORMATS)[]).find((kind) => FORMATS[kind] === format)
+  (Object.keys(KIND_FORMATS) as (keyof typeof KIND_FORMATS)[]).find((kind) => KIND_FORMATS[kind] === format)
 
 const API_VERSIONS = 18
 const UNSUPPORTED_VERSION = 35
@@ -36,7 +36,7 @@ export function specOf(list: FrameList, index: number, bytes?: Uint8Array): List
   if (printed) return specOfPrinted(printed)
   if (kind !== 'message') {
     const topic = kind === 'record-batch' ? topicOfFile(list.connections[list.connection(index)]!.names[0]) : undefined
-    return { format: FORMATS[kind], ...(topic !== undefined && { topic }) }
+    return { format: KIND_FORMATS[kind], ...(topic !== undefined && { topic }) }
   }
   const side = list.isResponse(index) ? 'response' : 'request'
   const apiKey = list.apiKey(index)

@@ -20,6 +20,7 @@ import {
   requestAt,
   requestSpecs,
   SIZED,
+  startsPartialBatch,
 } from './possible-specs.ts'
 import { findRepairable, scoreRepaired } from './repaired-specs.ts'
 import { LARGEST_FRAME } from '../layout/problem.ts'
@@ -62,7 +63,7 @@ const OFTEN: Readonly<Record<number, number>> = {
 }
 
 /** What the first four bytes are, read as a size. */
-type Extent =
+export type Extent =
   | 'whole' // as many bytes follow
   | 'cut' // fewer bytes follow, but enough to recognise the frame
   | 'near' // nearly as many follow: it counts itself, or a few bytes were lost or added on the way
@@ -73,7 +74,7 @@ export const OFF = 8
 /** The smallest part of a frame that must be there to recognise it by its size, unless a header shows what it is. */
 const LEAST_PART = 1 / 16
 
-function extentOf(bytes: Uint8Array): Extent {
+export function extentOf(bytes: Uint8Array): Extent {
   const rest = bytes.length - 4
   const size = rest < 0 ? -1 : int32At(bytes, 0)
   if (size === rest) return 'whole'
@@ -98,6 +99,8 @@ function formatPrior({ format }: FrameSpec, { extent }: Context): number {
   const beside = sized ? -20 : 0
   if (format === 'header+body') return beside
   if (format === 'body') return beside - 8
+  // They fit only if all entries ascend.
+  if (format.endsWith('-index')) return beside + 30
   if (OFTEN_PASTED.test(format)) return beside + 10
   const group = formatNamed(format.slice(format.indexOf(':') + 1))?.group
   return beside - (group === undefined || OF_KAFKA.has(group) ? 2 : 16)
@@ -195,7 +198,7 @@ const FRAMED = 24
 /** Points for reading to the last byte. They are limited, because some formats accept nearly any bytes. */
 const CLEAN = 14
 export const worth = ({ clean, score }: Candidate): number => score + (clean ? CLEAN : 0)
-const byWorth = (a: Candidate, b: Candidate): number => worth(b) - worth(a)
+export const byWorth = (a: Candidate, b: Candidate): number => worth(b) - worth(a)
 
 /** Score that a record or value needs where the first bytes are also a correct frame size. */
 const BESIDE_SIZE = -10
@@ -278,8 +281,13 @@ const TAGS = 4
 const isCut = (layout: Layout, size: number): boolean =>
   graveOf(layout).every(({ code, actual }) => CUT.has(code) && Number(actual) <= size)
 
+/** Points for the header of a truncated batch, in place of those for its checksum. */
+const BATCH_START = 80
+
 function candidate(context: Context, spec: FrameSpec): Candidate {
-  return judged(context, spec, context.meter.count(decodePlain(context.bytes, spec)))
+  const one = judged(context, spec, context.meter.count(decodePlain(context.bytes, spec)))
+  const isPartial = spec.format === 'recordset' && startsPartialBatch(context.bytes)
+  return isPartial ? { ...one, score: one.score + BATCH_START } : one
 }
 
 function judged(context: Context, spec: FrameSpec, layout: Layout, cut = false): Candidate {

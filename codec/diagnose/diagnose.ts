@@ -13,6 +13,7 @@ import { withDoubts } from './doubts.ts'
 import { decodesCleanly, graveOf, isStructural } from './grave.ts'
 import { wrongFrameVersion } from './hypotheses/frame-version.ts'
 import { otherHeaderVersion, wrongCorrelationId } from './hypotheses/header.ts'
+import { nullFields } from './hypotheses/nulls.ts'
 import { wrongEncoding } from './hypotheses/encoding.ts'
 import { batchCountsItself, littleEndianBatches, wrongChecksum } from './hypotheses/records.ts'
 import { noSize, oddSize, oddSizeOf, surplusBytes, wrongSize } from './hypotheses/size.ts'
@@ -25,7 +26,15 @@ import type { Hypothesis } from './probe.ts'
 import { Probe } from './probe.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import { decodePlain } from '../inside/decode.ts'
-import { bareSpec, hasHeader, hasSize, isFrame, sameSpec, usualHeaderVersion } from '../inside/frame-spec.ts'
+import {
+  bareSpec,
+  hasHeader,
+  hasSize,
+  isFrame,
+  sameSpec,
+  UNRECOGNISED_FORMAT,
+  usualHeaderVersion,
+} from '../inside/frame-spec.ts'
 import type { Remark } from './remarks.ts'
 import { remarksOn } from './remarks.ts'
 import type { Recognised } from './recognise.ts'
@@ -38,6 +47,8 @@ import { IN_BATCHES, ranked, tryHypotheses } from './try-attempts.ts'
 /** How often the bytes of one frame may be read to explain a mistake. */
 export const MOST_TRIED = 1200
 
+const SIZE_MISSING: Remark = { code: 'size-missing', severity: 'warning', offset: 0, end: 0, path: '' }
+
 /** Cheap and likely ones first, because not all can be tried on large inputs. */
 const WRONG_BYTES: readonly Hypothesis[] = [
   oddSize,
@@ -47,6 +58,7 @@ const WRONG_BYTES: readonly Hypothesis[] = [
   wrongFrameVersion,
   valueVersion,
   ...IN_BATCHES,
+  nullFields,
   wrongEncoding,
   otherVersion,
   otherSide,
@@ -70,11 +82,15 @@ export function diagnose(
   const first = meter.count(known && sameSpec(found.spec, known.spec) ? known.layout : decodePlain(bytes, found.spec))
   const { spec, layout: plain } = behindOddSize(found.spec, first, meter)
   const probe = new Probe(bytes, spec, plain, meter)
-  const explanations = foreign ? [] : withDoubts(probe, explanationsOf(probe, candidates.slice(1), chosen, expectedId))
+  const hasNoFrame = foreign !== undefined || spec.format === UNRECOGNISED_FORMAT
+  const lacksSize = spec.format === 'header+body' && (chosen.lacksSize ?? (!chosen.format && spec.side === 'request'))
+  const explanations = hasNoFrame
+    ? []
+    : withDoubts(probe, explanationsOf(probe, candidates.slice(1), chosen, expectedId))
   const causes = explanations.filter(({ doubt }) => doubt !== 'cut')
-  const rootCause = rootCauseOf(plain, causes, foreign)
+  const rootCause = rootCauseOf(plain, causes, foreign, lacksSize)
   const { opened: layout } = probe
-  const remarks = foreign ? [] : remarksOn(layout, expectedId)
+  const remarks = foreign ? [] : [...(lacksSize ? [SIZE_MISSING] : []), ...remarksOn(layout, expectedId)]
   return {
     layout,
     spec: { ...spec, ...namedBy(plain, spec) },

@@ -32,6 +32,7 @@ export type ExplanationCode =
   | 'classic-body' // all lengths classic and no tag buffers in a flexible version
   | 'flexible-body' // all lengths compact, with tag buffers, in a version that is not flexible
   | 'length-form' // a length of another width than its field has
+  | 'null-fields' // nulls in fields that are not nullable, and nothing else
   | 'null-marker' // a null struct that is not marked as null
   | 'zigzag-length' // a compact length written as a signed varint
   | 'zigzag-forgotten' // signed varints of records written as unsigned ones

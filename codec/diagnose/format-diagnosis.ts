@@ -30,6 +30,7 @@ const TITLES: Record<ExplanationCode, string> = {
   'classic-body': 'Classic encoding in a flexible version',
   'flexible-body': 'Flexible encoding in a non-flexible version',
   'length-form': 'Length of the wrong width',
+  'null-fields': 'Null where it is not allowed',
   'null-marker': 'Null struct not marked as null',
   'zigzag-length': 'Zigzag in a compact length',
   'zigzag-forgotten': 'Record varints without zigzag',
@@ -121,6 +122,8 @@ const SENTENCES: Record<ExplanationCode, (told: Told) => string> = {
     `Starting with ${where}, the frame has compact lengths${facts.tags === 'with' ? ' and tag buffers' : ''}, but v${facts.version} is not flexible. Write int16 and int32 lengths and no tag buffers`,
   'length-form': ({ facts, where, at }) =>
     `The length of ${where} (${facts.length === -1 ? 'null' : facts.length}) was written as ${facts.written}, ${facts.was}, but it must be ${facts.own}. Write ${facts.hex} at ${at}${elsewhere(facts)}`,
+  'null-fields': ({ facts, where }) =>
+    `${where}${facts.others === '' ? ' is' : ` and ${facts.others} are`} null, which this version does not allow. Write a value, or ${facts.hex} for an empty one`,
   'null-marker': ({ facts, where, at }) =>
     `${where} has the marker ${facts.found}, which means present, but no struct follows. A null struct is ff: change ${at} to ff`,
   'zigzag-length': ({ facts, where, at }) =>
@@ -181,7 +184,7 @@ const NAMES: Record<ForeignProtocol, (facts: Facts) => string> = {
   postgres: (f) => `a PostgreSQL ${f.message}`,
   amqp: (f) => `the header of AMQP ${f.version}`,
   'line-breaks': (f) =>
-    `only line breaks, ${f.count} bytes of CR and LF, as at the end of an HTTP header or from a telnet session`,
+    `only line breaks, ${plural(f.count, 'byte')} of CR and LF, as at the end of an HTTP header or from a telnet session`,
   text: (f) => `plain text (${f.line})`,
 }
 
@@ -208,6 +211,10 @@ function sizeWords({ size, hex, spells, follow }: Facts, protocol: ForeignProtoc
 /** Sentences about bytes of another protocol. */
 export const formatForeign = ({ protocol, facts }: Foreign): string =>
   visibleText(`This is not Kafka: it is ${NAMES[protocol](facts)}.${sizeWords(facts, protocol)} ${ADVICE[protocol]}.`)
+
+/** The note on a line break after a frame. */
+export const formatNewline = (count: number): string =>
+  `A newline (${plural(count, 'byte')}) follows the frame, as echo and editors add one. It was skipped; a broker would read it as the start of the next size.`
 
 /** A few words that name an explanation. */
 export const explanationTitle = ({

@@ -2,21 +2,24 @@
 import { int32At } from '../bytes/numbers.ts'
 import { plainBytes } from '../bytes/plain-bytes.ts'
 import { PendingByConnection, type PendingRequests } from '../frame/pairing.ts'
-import { type Candidate, candidatesFor, worth } from './candidates.ts'
+import { type Candidate, candidatesFor, mayBeOtherResponse, worth } from './candidates.ts'
 import type { Chosen } from './possible-specs.ts'
 import { allowed, requestAt } from './possible-specs.ts'
 import type { Foreign } from './diagnosis.ts'
 import { decodesCleanly } from './grave.ts'
 import { Meter } from './meter.ts'
 import { plausibility } from './plausibility.ts'
+import { isPlainText } from '../payloads/payload-rows.ts'
 import { SASL_FRAME } from '../payloads/sasl-frame.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import { decodePlain } from '../inside/decode.ts'
-import { hasHeader, hasSize, headerStart, sameSpec } from '../inside/frame-spec.ts'
+import { hasHeader, hasSize, headerStart, isFrame, sameSpec } from '../inside/frame-spec.ts'
 import type { Recognised } from './recognise.ts'
 import { recognise, startsSoundRecords } from './recognise.ts'
 import type { Piece } from './split-frames.ts'
+import { PROVEN_VALUE, readAsValue } from './value-reading.ts'
+import { NO_SCHEMAS } from '../values/types.ts'
 import { answersHandshake, HANDSHAKE, splitFrames } from './split-frames.ts'
 
 /** Bytes that belong together, and who sent them if that is known. */
@@ -43,6 +46,8 @@ export interface IdentifiedFrame extends FrameSpec {
   /** All candidates, best first, to choose from. */
   readonly candidates: readonly Candidate[]
   readonly foreign?: Foreign
+  /** The bytes of a line break after its end. They belong to no frame. */
+  readonly newline?: number
 }
 
 /** An identified frame with its rows. */
@@ -60,6 +65,8 @@ export interface Part extends Piece {
   readonly connection: number | undefined
   /** Whether it is the only piece of its chunk. */
   readonly alone: boolean
+  /** Its reading as a key or value, if it is a whole chunk that can be one. */
+  readonly value: Candidate | undefined
 }
 
 /** All frames in order. What the user chose applies to each of them. */
@@ -70,13 +77,19 @@ export function identifyFrames(given: readonly Chunk[], chosen: Chosen = {}): Id
 }
 
 /** Splits chunks by the sizes in them, without reading the bytes between. */
-export function partsOf(chunks: readonly Chunk[], chosen: Chosen): Part[] {
+export function partsOf(chunks: readonly Chunk[], chosen: Chosen, schemas = NO_SCHEMAS): Part[] {
   const { format = 'size+header+body' } = chosen
+  const isOpen = [chosen.format, chosen.side, chosen.apiKey, chosen.version].every((one) => one === undefined)
   let previous: Uint8Array | undefined
   return chunks.flatMap(({ bytes: given, direction, connection }, chunk) => {
     const bytes = plainBytes(given)
     const whole = bytes.length > 0 && (format !== 'size+header+body' || startsSoundRecords(bytes))
-    const pieces = whole ? [{ start: 0, end: bytes.length, sized: false }] : splitFrames(bytes, chosen, previous)
+    // What was sent over a connection is no key or value, and neither is a request with a client id.
+    const mayBeValue = isOpen && !whole && direction === undefined && !connection && !startsRequest(bytes)
+    const value = mayBeValue ? readAsValue(bytes, schemas) : undefined
+    const pieces: Piece[] = whole
+      ? [{ start: 0, end: bytes.length, sized: false }]
+      : splitFrames(bytes, chosen, previous, value)
     previous = bytes.subarray(pieces.at(-1)?.start)
     const alone = pieces.length === 1
     return pieces.map((piece) => ({
@@ -85,10 +98,14 @@ export function partsOf(chunks: readonly Chunk[], chosen: Chosen): Part[] {
       direction,
       connection: connection?.id,
       alone,
+      value: alone && !piece.newline ? value : undefined,
       bytes: bytes.subarray(piece.start, piece.end),
     }))
   })
 }
+
+const startsRequest = (bytes: Uint8Array): boolean =>
+  int32At(bytes, 0) === bytes.length - 4 && requestAt(bytes, 4)?.signed === true
 
 /** One step of the work: its cost, and the frame if it found one. */
 export interface Step {
@@ -121,7 +138,7 @@ export function* identify(parts: readonly Part[], chosen: Chosen = {}, state = n
       yield { steps: request?.layout.steps ?? 0, tried: request ? 1 : 0 }
     }
   const { connections, logins } = state
-  const alike = new Alike()
+  const alike = new Alike(parts.some(({ value }) => value && value.score >= PROVEN_VALUE))
   const lastWithId = new Map(parts.map(({ bytes }, i) => [int32At(bytes, 4), i]))
   let previous: Asked | undefined
   for (const [position, part] of parts.entries()) {
@@ -174,6 +191,7 @@ export function* identify(parts: readonly Part[], chosen: Chosen = {}, state = n
       sure,
       candidates,
       ...(foreign && { foreign }),
+      ...(part.newline !== undefined && { newline: part.newline }),
     }
     yield { steps: meter.steps, tried: meter.tried, found: { frame, ...(read && { layout: read.layout }) } }
   }
@@ -210,14 +228,22 @@ function asResponseTo(
   const [own] = candidatesFor(bytes, spec, meter)
   if (!own) return undefined
   const isStated = chosen.side === 'response'
+  const isWhole = int32At(bytes, 0) === bytes.length - 4
   // Too few bytes for a header show nothing against it.
   const isLikely =
     lacksSize ||
     bytes.length <= 8 ||
+    (isWhole && (!rival || mayBeChance(rival, spec))) ||
     (rival ? worth(own) + (isStated ? FOLLOWS_AS_RESPONSE : FOLLOWS) >= worth(rival) : isStated || own.score > 0)
   const others = alone.candidates.filter((other) => !sameSpec(other.spec, spec))
   return isLikely ? { spec, sure: lacksSize || isStated, candidates: [own, ...(isStated ? [] : others)] } : undefined
 }
+
+/** Whether another reading shows too little against the request: it has the same API, or fits as a few numbers always do. */
+const mayBeChance = (rival: Candidate, { apiKey }: FrameSpec): boolean =>
+  !rival.clean ||
+  rival.spec.apiKey === apiKey ||
+  (isFrame(rival.spec) ? mayBeOtherResponse(rival) : rival.score < LITTLE)
 
 /** Names one direction of one connection. */
 const senderOf = ({ connection, direction }: Pick<Part, 'connection' | 'direction'>): string =>
@@ -242,6 +268,9 @@ class Alike {
   #seen: readonly FrameSpec[] = []
   readonly meter = new Meter(MOST_FOR_ALL)
 
+  /** `hasValues`: whether another part is a key or value, so that plain text is one too. */
+  constructor(readonly hasValues: boolean) {}
+
   recognise(part: Part, chosen: Chosen, meter: Meter): Recognised {
     const { bytes, alone, sized } = part
     // All but the correlation id of a response.
@@ -251,7 +280,10 @@ class Alike {
         : [chosen.side, ...bytes.subarray(0, 4), ...bytes.subarray(requestAt(bytes, 4) ? 4 : 8)].join()
     const same = key === undefined ? undefined : this.#known.get(key)
     if (same) return same
-    const found = recognise(bytes, chosen, meter, { framed: sized && !alone, seen: this.#seen })
+    const isKey = this.hasValues && part.value && isPlainText(bytes)
+    const value = isKey ? { ...part.value, score: PROVEN_VALUE } : part.value
+    const framed = sized && (!alone || part.newline !== undefined)
+    const found = recognise(bytes, chosen, meter, { framed, seen: this.#seen, value })
     this.meter.use(meter)
     if (key !== undefined) this.#known.set(key, found)
     if (found.candidates[0]?.clean === true)

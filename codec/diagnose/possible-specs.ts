@@ -1,14 +1,15 @@
 /** All specs by which bytes could be read, from how they begin or from what was chosen, before any of them is tried. */
-import { int32At } from '../bytes/numbers.ts'
+import { int32At, int64At, isRecentTime } from '../bytes/numbers.ts'
 import type { ApiInfo } from '../catalog/apis.ts'
 import { getApi, listApis } from '../catalog/apis.ts'
 import type { Side } from '../frame/header.ts'
-import { MAGIC_OFFSET } from '../records/value.ts'
+import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET } from '../records/value.ts'
 import { inRange } from '../schema/versions.ts'
 import { type Form, FORMS, writtenAt } from '../bytes/written-length.ts'
 import type { Format, FrameSpec } from '../inside/frame-spec.ts'
 import { hasHeader, headerStart } from '../inside/frame-spec.ts'
 import { allFormats } from '../inside/nested-formats.ts'
+import { LARGEST_FRAME } from '../layout/problem.ts'
 
 /** What the user knows or chose; every field is optional. */
 export type Chosen = Partial<FrameSpec>
@@ -96,22 +97,25 @@ export function mayBeBrokenRequest(bytes: Uint8Array, spec: FrameSpec): boolean 
   return (apiAt(bytes, at)?.apiKey ?? 0) > 0
 }
 
-/** Keys and versions of APIs that are not known are believed up to these. */
-const HIGHEST_KEY = 255
-const HIGHEST_VERSION = 30
+/** Versions of APIs that are not known are believed up to this. */
+const MAX_VERSION = 30
 
-/** Whether a frame is a request of an API that is newer than the catalog: its key is above all others, and its client id is readable. */
-export function isOfNewerApi(bytes: Uint8Array): boolean {
+/** Whether a frame is a request of a newer API or a vendor's: its key is above all known ones, and its client id is readable. */
+export function isOfUnknownApi(bytes: Uint8Array): boolean {
   if (bytes.length < 14 + LEAST_ID || int32At(bytes, 0) !== bytes.length - 4) return false
-  const [apiKey, version, length] = [
-    int32At(bytes, 4) >> 16,
-    (int32At(bytes, 4) << 16) >> 16,
-    int32At(bytes, 10) & 0xffff,
-  ]
-  const isNewer = apiKey > listApis().at(-1)!.apiKey && apiKey <= HIGHEST_KEY
+  const length = int32At(bytes, 10) & 0xffff
   const fits = length >= LEAST_ID && 14 + length <= bytes.length
-  return isNewer && version >= 0 && version <= HIGHEST_VERSION && fits && isId(bytes, 14, length)
+  return (
+    int32At(bytes, 4) >> 16 > listApis().at(-1)!.apiKey &&
+    mayBeKeyAndVersion(bytes, 4) &&
+    fits &&
+    isId(bytes, 14, length)
+  )
 }
+
+/** Whether the four bytes at `at` could be some API's key and version. */
+export const mayBeKeyAndVersion = (bytes: Uint8Array, at: number): boolean =>
+  int32At(bytes, at) >= 0 && (int32At(bytes, at) & 0xffff) <= MAX_VERSION
 
 /** Whether a client id of this length is readable text, as far as it is there. */
 function isId(bytes: Uint8Array, start: number, length: number): boolean {
@@ -141,11 +145,30 @@ const LONGEST_VALUE = 65_536
 
 /** Record sets, metadata records and other contents of records, by how they begin. */
 export function* recordSpecs(bytes: Uint8Array): Iterable<FrameSpec> {
-  if (startsRecords(bytes)) yield { format: 'recordset' }
+  if (startsRecords(bytes) || startsPartialBatch(bytes)) yield { format: 'recordset' }
   if (startsMetadata(bytes)) yield { format: 'metadata-record-value' }
   if (bytes.length > LONGEST_VALUE) return
+  // Keys and values with a registry's prefix are ranked in value-reading.ts.
   for (const { name, fits } of allFormats())
-    if (name !== 'request' && name !== 'metadata-record' && fits(bytes)) yield { format: `reading:${name}` }
+    if (name !== 'request' && name !== 'metadata-record' && !HAS_PREFIX.test(name) && fits(bytes))
+      yield { format: `reading:${name}` }
+}
+
+const HAS_PREFIX = /^(?:record-value|schema-registry)/
+
+/** Offsets of the first timestamp in a batch and in a message of magic 1. */
+const TIMESTAMP_OFFSETS: Readonly<Record<number, number>> = { 1: 18, 2: 27 }
+
+/** Whether the bytes begin like a batch or message, as far as they go. Its checksum cannot be verified if it is truncated. */
+export function startsPartialBatch(bytes: Uint8Array): boolean {
+  const at = TIMESTAMP_OFFSETS[bytes[MAGIC_OFFSET] ?? 0]
+  if (at === undefined || int32At(bytes, 0) >>> 12 !== 0) return false
+  const length = int32At(bytes, 8)
+  if (length <= bytes.length - LOG_OVERHEAD || length > LARGEST_FRAME) return false
+  if (bytes.length >= at + 8 && isRecentTime(int64At(bytes, at))) return true
+  const epoch = int32At(bytes, LOG_OVERHEAD)
+  const hasHeader = bytes[MAGIC_OFFSET] === 2 && length >= BATCH_HEADER - LOG_OVERHEAD && epoch >= -1 && epoch < 2 ** 16
+  return hasHeader && bytes.length < at + 8 && int32At(bytes, 0) === 0
 }
 
 function startsRecords(bytes: Uint8Array): boolean {

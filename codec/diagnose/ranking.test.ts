@@ -110,11 +110,11 @@ describe('a batch', () => {
   const records = Array.from({ length: 20 }, (_, i) => ({ key: null, value: Buffer.from(`order ${i ** 5}`) }))
   const problemsInside = async (bytes: Uint8Array) => (await openCompressed(decodeRecords(bytes), 1)).problems
 
-  it('says how many bytes a truncated varint needs', async () => {
+  it('says that the input ends inside a varint', async () => {
     const batch = await encodeRecords([{ records: [{ key: null, value: null }] }])
     batch.fill(0x80, -2)
     expect(decodeRecords(batch).problems.map(formatProblem).join()).toContain(
-      'valueLength needs 3 bytes but only 2 are left',
+      'valueLength ends inside a varint: after 2 bytes',
     )
   })
 

@@ -6,14 +6,15 @@ import { CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from '../records/value.ts'
 import { SASL_FRAME } from '../payloads/sasl-frame.ts'
 import type { Candidate } from './candidates.ts'
 import type { Chosen } from './possible-specs.ts'
-import { candidatesFor, isSure, mayBeCut, mayBeOtherResponse } from './candidates.ts'
+import { byWorth, candidatesFor, extentOf, isSure, mayBeCut, mayBeOtherResponse } from './candidates.ts'
 import type { Foreign } from './diagnosis.ts'
 import { foreignProtocol } from './foreign.ts'
-import { isOfNewerApi, mayBeBrokenRequest, requestAt } from './possible-specs.ts'
+import { isOfUnknownApi, mayBeBrokenRequest, mayBeKeyAndVersion, requestAt } from './possible-specs.ts'
 import { oddSizeOf, withRightSize } from './hypotheses/size.ts'
 import type { Meter } from './meter.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
-import { hasSize, isFrame } from '../inside/frame-spec.ts'
+import { hasSize, isFrame, UNRECOGNISED_FORMAT } from '../inside/frame-spec.ts'
+import { isValueSpec, PROVEN_VALUE } from './value-reading.ts'
 
 /** Below this score a candidate is not used. Records and values are recognised by how they begin, so they may contain an error. */
 const leastScore = ({ format }: FrameSpec, sized: boolean): number =>
@@ -34,18 +35,24 @@ export interface Around {
   readonly framed: boolean
   /** Specs of earlier frames, which are tried first. */
   readonly seen: readonly FrameSpec[]
+  /** The bytes as a key or value, if they can be one. */
+  readonly value?: Candidate | undefined
 }
 
 /** What the bytes are, without the request that they may belong to. */
-export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, { framed, seen }: Around): Recognised {
+export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, around: Around): Recognised {
+  const { framed, seen, value } = around
   const foreign = mayBeForeign(chosen, bytes) ? foreignProtocol(bytes) : undefined
+  if (foreign?.protocol === 'text' && value && value.score > 0)
+    return { spec: value.spec, sure: value.score >= PROVEN_VALUE, candidates: [value] }
   if (foreign) return { spec: nearest(bytes, chosen), sure: true, candidates: [], foreign }
   if (isComplete(chosen)) return { spec: chosen, sure: true, candidates: [] }
   const own = ownFormat(bytes, chosen)
   if (own) return { spec: { format: own }, sure: true, candidates: [] }
-  if (chosen.side !== 'response' && chosen.apiKey === undefined && chosen.format === undefined && isOfNewerApi(bytes))
+  if (chosen.side !== 'response' && chosen.apiKey === undefined && chosen.format === undefined && isOfUnknownApi(bytes))
     return { spec: { format: 'size+header+body', side: 'request' }, sure: true, candidates: [] }
-  const candidates = candidatesFor(bytes, framed ? { format: 'size+header+body', ...chosen } : chosen, meter, seen)
+  const others = candidatesFor(bytes, framed ? { format: 'size+header+body', ...chosen } : chosen, meter, seen)
+  const candidates = value ? withValue(bytes, others, value) : others
   const [best] = candidates
   const odd = chosen.apiKey === undefined ? oddSizeOf(bytes) : undefined
   // A frame that reads to its end is right, but then its correlation id may also be a second size. A client id shows that it is.
@@ -61,6 +68,10 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, { fra
   // A candidate that may fit by chance is offered, but not used.
   const isLikely = best && (known || best.score > leastScore(best.spec, sizeIsRight(bytes)))
   const believed = (isLikely ? best : candidates.find(({ named }) => named))?.spec
+  if (believed && isValueSpec(believed))
+    return { spec: believed, sure: best!.score >= PROVEN_VALUE && isSure(candidates), candidates }
+  if (value && !believed && !startsLikeFrame(bytes))
+    return { spec: { format: UNRECOGNISED_FORMAT }, sure: false, candidates }
   const spec = { ...chosen, ...(believed ?? nearest(bytes, chosen)) }
   const doubtful =
     odd !== undefined ||
@@ -73,6 +84,27 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, { fra
   const mayHaveSize =
     known && best?.clean === false && !hasSize(spec) && candidates.some(({ nearly }) => nearly === true)
   return { spec, sure: sure && !mayHaveSize, candidates }
+}
+
+/** Points against a value whose first bytes are also the right size of a frame. */
+const BESIDE_SIZE = 30
+
+function withValue(bytes: Uint8Array, others: readonly Candidate[], value: Candidate): readonly Candidate[] {
+  if ((others[0]?.named && value.score <= PROVEN_VALUE) || (sizeIsRight(bytes) && value.score < 0)) return others
+  const ranked = sizeIsRight(bytes) ? { ...value, score: value.score - BESIDE_SIZE } : value
+  // Plain JSON, text and Protobuf say less about the same bytes.
+  const isLesser = ({ spec }: Candidate): boolean => value.score > 0 && PLAIN_FORMATS.test(spec.format)
+  return [ranked, ...others.filter((other) => !isLesser(other))].sort(byWorth)
+}
+
+const PLAIN_FORMATS = /^reading:(?:text|json|json-members|protobuf)$/
+
+/** Whether bytes that fit nothing still have a size or a header, so that it helps to show where they break as a frame. */
+function startsLikeFrame(bytes: Uint8Array): boolean {
+  if (bytes.length < 8) return bytes[0] === 0 && (bytes[1] ?? 0) === 0
+  if (sizeIsRight(bytes) || requestAt(bytes, 0) || requestAt(bytes, 4)) return true
+  const extent = extentOf(bytes)
+  return extent === 'near' || (mayBeKeyAndVersion(bytes, 4) && int32At(bytes, 0) >>> 24 === 0)
 }
 
 /** Bytes that the user chose to read as something other than a frame are not checked for other protocols. */

@@ -10,6 +10,7 @@ import { UNSUPPORTED } from './hypotheses/versions.ts'
 export type RemarkCode =
   | 'secret' // a password or token in clear text
   | 'correlation-id' // a response with another correlation id than the request before it
+  | 'size-missing' // a frame that begins with its header
   | 'null-records' // a Fetch response whose records are null
   | 'refused' // an ApiVersions response that refuses the version asked for
   | 'refused-as-asked' // the same with a body of the version that was refused
@@ -104,6 +105,8 @@ export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
 const SENTENCES: Record<RemarkCode, string> = {
   secret: 'this is a password or token in clear text. Remove it before you share these bytes',
   'correlation-id': 'a response must repeat the correlation id of its request',
+  'size-missing':
+    'the size prefix is missing, so the other side would read the first 4 bytes as the size. Prefix the frame with its length as an int32',
   'null-records':
     'the records are null. The schema allows that, but librdkafka rejects it as MessageSetSize -1. Send an empty record set (length 0) instead',
   refused:

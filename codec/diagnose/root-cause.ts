@@ -15,6 +15,7 @@ export function rootCauseOf(
   layout: Layout,
   explanations: readonly Explanation[],
   foreign: Foreign | undefined,
+  lacksSize = false,
 ): RootCause | undefined {
   if (foreign) {
     const { size = layout.bytes.length, follow = 0 } = foreign.facts
@@ -23,7 +24,8 @@ export function rootCauseOf(
   }
   const grave = graveOf(layout)
   const [best] = explanations
-  if (best && (grave.length > 0 || READABLE.has(best.code)) && convincing(best)) return fromExplanation(best, grave)
+  const isReadable = best && (READABLE.has(best.code) || (lacksSize && best.code === 'size-missing'))
+  if (best && (grave.length > 0 || isReadable) && convincing(best)) return fromExplanation(best, grave)
   if (isSizeTooSmall(layout, grave)) {
     const { code, at, facts } = sizeCause(layout.bytes)
     return { code, ...at, expected: facts.rest!, actual: facts.size!, facts }

@@ -1,14 +1,16 @@
 /** Splits bytes into frames by the sizes before them, where each size leads to the next. */
 import { int32At } from '../bytes/numbers.ts'
-import { LARGEST_FRAME } from '../layout/problem.ts'
+import { isBroken, LARGEST_FRAME } from '../layout/problem.ts'
 import { decodePlain } from '../inside/decode.ts'
 import { type FrameSpec, hasSize } from '../inside/frame-spec.ts'
 import { SASL_FRAME } from '../payloads/sasl-frame.ts'
-import { candidatesFor, OFF } from './candidates.ts'
+import { countNewlineBytes } from '../values/damage.ts'
+import { type Candidate, candidatesFor, OFF, worth } from './candidates.ts'
 import { decodesCleanly } from './grave.ts'
 import { hasSizeTwice } from './hypotheses/size.ts'
 import { Meter } from './meter.ts'
-import { type Chosen, requestAt } from './possible-specs.ts'
+import { PROVEN_VALUE } from './value-reading.ts'
+import { type Chosen, isOfUnknownApi, requestAt, startsPartialBatch } from './possible-specs.ts'
 
 /** A range of bytes that is one frame, or that no size divides. */
 export interface Piece {
@@ -16,32 +18,45 @@ export interface Piece {
   readonly end: number
   /** Whether it begins with a correct size, or with one that would be correct if the frame were not cut off. */
   readonly sized: boolean
+  /** The bytes of a line break after its end, as `echo` adds one. They are in no piece. */
+  readonly newline?: number
 }
 
 /** The shortest header is that of a response. */
 const LEAST = 4
 
-/** Covers all bytes; one piece if there are no frames in them. `asked` is a request that came before these bytes. */
-export function splitFrames(bytes: Uint8Array, chosen: Chosen = {}, asked?: Uint8Array): Piece[] {
+/**
+ * Covers all bytes; one piece if there are no frames in them. `asked` is a request that came before these bytes, and `value`
+ * their reading as a key or value.
+ */
+export function splitFrames(bytes: Uint8Array, chosen: Chosen = {}, asked?: Uint8Array, value?: Candidate): Piece[] {
   if (bytes.length === 0) return []
   const whole = (sized: boolean): Piece[] => [{ start: 0, end: bytes.length, sized }]
   if (hasSizeTwice(bytes)) return whole(true)
+  if (chosen.apiKey === undefined && startsPartialBatch(bytes)) return whole(false)
   const pieces = followSizes(bytes)
   const last = pieces.at(-1)
+  const unsized = last ? undefined : findUnsizedBeforeNewline(bytes)
+  if (unsized) return [unsized]
   // The first bytes of a request without a size are not a size, although zeros after them may look like API 0.
   if (!last) return whole(!requestAt(bytes, 0)?.apiKey && startsFrame(bytes, 0) && requestAt(bytes, 4) !== undefined)
-  if (pieces[0]!.end < bytes.length && lacksSize(bytes, pieces, chosen, asked)) return whole(false)
-  const at = last.end
-  if (at === bytes.length) return pieces
-  // Bytes behind a frame that needs more than its size belong to it, unless they begin a request or its response.
+  const at = last.end + (last.newline ?? 0)
+  const isDivided = pieces[0]!.end < bytes.length
+  if (isDivided && (isValue(bytes, pieces, asked, value) || lacksSize(bytes, pieces, chosen, asked)))
+    return whole(false)
   const before = pieces.length > 1 ? bytes.subarray(pieces.at(-2)!.start) : asked
+  const { newline, ...frame } = last
+  const withRest = [...pieces.slice(0, -1), { ...frame, end: bytes.length }]
+  // The size may be too small for a frame whose last byte happens to be 0a.
+  if (at === bytes.length)
+    return newline && endsAfterSize(bytes.subarray(last.start), chosen, before) ? withRest : pieces
+  // Bytes behind a frame that needs more than its size belong to it, unless they begin a request or its response.
   const startsNext =
     requestAt(bytes, at + 4)?.signed === true ||
     (bytes.length - at > OFF &&
       int32At(bytes, at + 4) === int32At(bytes, last.start + 8) &&
       requestAt(bytes, last.start + 4)?.signed === true)
-  if (!startsNext && needsMore(bytes.subarray(last.start, at), chosen, before))
-    return [...pieces.slice(0, -1), { ...last, end: bytes.length }]
+  if (!startsNext && needsMore(bytes.subarray(last.start, last.end), chosen, before)) return withRest
   // The bytes after the last complete frame must be the start of another one; otherwise the sizes were not sizes.
   const sized = bytes.length - at < 4 || startsFrame(bytes, at)
   return sized || pieces.length > 1 || requestAt(bytes, 4)
@@ -59,10 +74,46 @@ function followSizes(bytes: Uint8Array): Piece[] {
     const size = sizeAt(bytes, at)
     if (size < 0 || size > bytes.length - at - 4) break
     if (size < LEAST && !(mayBeShort ??= isLogin(bytes, pieces, at))) break
-    pieces.push({ start: at, end: at + 4 + size, sized: true })
-    at += 4 + size
+    const end = at + 4 + size
+    const newline = countNewlineAfter(bytes, end)
+    pieces.push({ start: at, end, sized: true, ...(newline > 0 && { newline }) })
+    at = end + newline
   }
   return pieces
+}
+
+/** No size begins with a line break: it would exceed the largest frame. */
+function countNewlineAfter(bytes: Uint8Array, end: number): number {
+  const count = countNewlineBytes(bytes, end)
+  return end + count === bytes.length || startsFrame(bytes, end + count) ? count : 0
+}
+
+/** A request without a size that is complete but for a line break after it. */
+function findUnsizedBeforeNewline(bytes: Uint8Array): Piece | undefined {
+  if (bytes.at(-1) !== 0x0a || !requestAt(bytes, 0)?.signed) return undefined
+  const { problems } = decodePlain(bytes, { format: 'header+body', side: 'request' })
+  const [{ code, start: end } = { code: '', start: 0 }] = problems.filter(({ severity }) => isBroken(severity))
+  const newline = countNewlineBytes(bytes, end)
+  return code === 'trailing-bytes' && end + newline === bytes.length
+    ? { start: 0, end, sized: false, newline }
+    : undefined
+}
+
+/** Whether the fields of a known frame end exactly with the bytes, although its size is smaller. */
+function endsAfterSize(frame: Uint8Array, chosen: Chosen, asked?: Uint8Array): boolean {
+  const spec = knownSpec(frame, chosen, asked)
+  return spec !== undefined && decodesCleanly(decodePlain(frame.subarray(4), { ...spec, format: 'header+body' }))
+}
+
+/** Whether what seems to be a size is the start of a schema id: the value reads better than the first frame would. */
+function isValue(bytes: Uint8Array, pieces: readonly Piece[], asked?: Uint8Array, value?: Candidate): boolean {
+  if (!value || value.score < 0) return false
+  const first = bytes.subarray(0, pieces[0]!.end)
+  if (knownSpec(first, {}, asked) || isOfUnknownApi(first)) return false
+  // Sizes hardly lead to each other by chance.
+  if (pieces.length > 1 && pieces.at(-1)!.end === bytes.length && value.score < PROVEN_VALUE) return false
+  const [best] = candidatesFor(first, { format: 'size+header+body' }, new Meter())
+  return !best || worth(value) > worth(best)
 }
 
 /** The size at an offset. A request with a wrong size ends where its response begins, if that is the last frame. */

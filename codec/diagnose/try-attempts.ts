@@ -24,6 +24,7 @@ import { hasHeader, hasSize, usualHeaderVersion } from '../inside/frame-spec.ts'
 /** How unlikely each mistake is, in the points of `plausibility`. Those of `repair/` bring their own cost. */
 const COSTS: Partial<Record<ExplanationCode, number>> = {
   crc: 2,
+  'null-fields': 7,
   'error-35-v0': 0,
   'error-35-cut': 2,
   'header-tags-surplus': 4,

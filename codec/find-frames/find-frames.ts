@@ -1,11 +1,15 @@
 /** Finds the frames in input of any form: the page, the command and the library all use it. */
+import { spliced } from '../bytes/byte-arrays.ts'
 import { EncodeError } from '../bytes/encode-error.ts'
+import { int32At } from '../bytes/numbers.ts'
 import { utf8Encode } from '../bytes/utf8.ts'
 import { diagnose, MOST_TRIED } from '../diagnose/diagnose.ts'
 import type { Diagnosis, Foreign } from '../diagnose/diagnosis.ts'
 import { foreignProtocol } from '../diagnose/foreign.ts'
 import type { Identified } from '../diagnose/identify.ts'
 import { identify, IdentifyState, partsOf } from '../diagnose/identify.ts'
+import { requestAt } from '../diagnose/possible-specs.ts'
+import { isValueSpec, readAsValue } from '../diagnose/value-reading.ts'
 import { PendingByConnection } from '../frame/pairing.ts'
 import { parseInput } from '../input/parse-input.ts'
 import type {
@@ -26,10 +30,11 @@ import { opened } from '../inside/nested-formats.ts'
 import type { Layout } from '../layout/layout.ts'
 import { worstOf } from '../layout/problem.ts'
 import { hasSecrets } from '../layout/secrets.ts'
+import { isJsonDocument } from '../values/is-json.ts'
+import { NO_SCHEMAS } from '../values/types.ts'
 import type { FindOptions, FoundFrame, FoundInput, RefusedEntry } from './found-frame.ts'
 import type { LoggedFrame } from './log-entry.ts'
 import { encodeLogEntry } from './log-entry.ts'
-import { isJsonValue, isLoneValue } from './lone-value.ts'
 import { toPrintedFrame } from './printed-frames.ts'
 import { Turns } from './turns.ts'
 
@@ -119,6 +124,14 @@ export function recogniseInput(
   return (foreign && foreign.protocol !== 'text') || isJsonValue(text) ? itself(bytes()) : found
 }
 
+const MAX_JSON_VALUE = 8 << 20
+
+/** Whether text without any bytes in it is a JSON value, and not a line of a log. */
+const isJsonValue = (text: string): boolean =>
+  text.length <= MAX_JSON_VALUE &&
+  isJsonDocument(utf8Encode(text)) &&
+  !/"(?:logger|correlationId|apiKey|hex)"\s*:/.test(text)
+
 const itself = (bytes: Uint8Array): ParsedInput => ({
   form: 'binary',
   chunks: [{ bytes, holes: [] }],
@@ -130,17 +143,16 @@ const itself = (bytes: Uint8Array): ParsedInput => ({
 const MOST_READS = 60_000
 
 function framesIn(input: ParsedInput, firstChunk: number, { options, turns, state }: FrameFinder): FoundInput {
-  const { spec: stated = {}, schemas, onProgress } = options
-  const isValue = firstChunk === 0 && Object.keys(stated).length === 0 && isLoneValue(input.chunks, schemas)
-  const spec: Partial<FrameSpec> = isValue ? { format: 'reading:record-value' } : stated
-  const parts = partsOf(input.chunks, spec)
+  const { spec = {}, schemas, onProgress } = options
+  const chunks = input.chunks.map((chunk) => withReplacements(chunk, spec, schemas))
+  const parts = partsOf(chunks, spec, schemas)
   async function* frames(): AsyncGenerator<FoundFrame> {
     let done = 0
     for (const { steps, found } of identify(parts, spec, state)) {
       if (found) {
         onProgress?.({ stage: 'frames', done: done++, total: parts.length })
         yield {
-          ...frameOf(found, input.chunks[found.frame.chunk]!),
+          ...frameOf(found, chunks[found.frame.chunk]!, spec),
           chunk: firstChunk + found.frame.chunk,
           reads: Math.min(MOST_TRIED, Math.ceil(MOST_READS / parts.length)),
         }
@@ -150,6 +162,21 @@ function framesIn(input: ParsedInput, firstChunk: number, { options, turns, stat
   }
   return { input, refused: [], leftOut: [], count: parts.length, frames: frames() }
 }
+
+/** A key or value gets its replacement characters back, because they show where its bytes stop being right. */
+function withReplacements(chunk: InputChunk, { format }: Partial<FrameSpec>, schemas = NO_SCHEMAS): InputChunk {
+  const replaced = chunk.holes.filter(({ isReplaced }) => isReplaced)
+  if (replaced.length === 0 || chunk.direction !== undefined || requestAt(chunk.bytes, 4)?.signed) return chunk
+  const bytes = spliced(
+    chunk.bytes,
+    replaced.map(({ at }) => ({ start: at, end: at, bytes: utf8Encode('\ufffd') })),
+  )
+  const isValue = format ? isValueSpec({ format }) : readAsValue(bytes, schemas).score >= 0
+  return isValue && !startsLikeResponse(chunk.bytes, replaced.length) ? { ...chunk, bytes, holes: [] } : chunk
+}
+
+/** Whether the size is right if each replacement character stands for one byte. */
+const startsLikeResponse = (bytes: Uint8Array, lost: number): boolean => int32At(bytes, 0) === bytes.length + lost - 4
 
 function framesOfRecords(input: ParsedInput, firstChunk: number, { options, turns, state }: FrameFinder): FoundInput {
   const count = input.chunks.length
@@ -167,12 +194,18 @@ function framesOfRecords(input: ParsedInput, firstChunk: number, { options, turn
 /** Protocols that are not text; their bytes are shown as Kafka would read them. */
 const BINARY: readonly Foreign['protocol'][] = ['tls', 'proxy', 'postgres', 'amqp', 'http2']
 
-function frameOf({ frame, layout: known }: Identified, input: InputChunk): FoundFrame {
+function frameOf({ frame, layout: known }: Identified, input: InputChunk, stated: Partial<FrameSpec>): FoundFrame {
   const { bytes: all, direction, holes } = input
   const { chunk, start, end, sure, candidates, foreign, correlationId, expectedCorrelationId, partner } = frame
   const bytes = all.subarray(start, end)
   const isText = foreign && !BINARY.includes(foreign.protocol)
-  const spec: FrameSpec = { ...bareSpec(frame), ...(isText && { format: 'reading:text' as const }) }
+  // Only its request shows that a response should have a size.
+  const lacksSize =
+    frame.format === 'header+body' && stated.format === undefined && (frame.side === 'request' || partner !== undefined)
+  const spec: FrameSpec = {
+    ...bareSpec(frame),
+    ...(isText ? { format: 'reading:text' as const } : lacksSize && { lacksSize }),
+  }
   const layout = known ?? decodePlain(bytes, spec)
   return {
     ...{ bytes, start, chunk, spec, sure, candidates, layout },
@@ -185,9 +218,10 @@ function frameOf({ frame, layout: known }: Identified, input: InputChunk): Found
     ...(correlationId !== undefined && { correlationId }),
     ...(expectedCorrelationId !== undefined && { expectedCorrelationId }),
     ...(partner !== undefined && { partner }),
+    ...(frame.newline !== undefined && { newline: frame.newline }),
     ...contextOf(
       { ...input, time: input.times?.find((packet) => packet.end >= end)?.time ?? input.time },
-      end === all.length,
+      end + (frame.newline ?? 0) === all.length,
     ),
   }
 }

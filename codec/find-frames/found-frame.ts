@@ -42,6 +42,8 @@ export interface FoundFrame extends InputContext {
   readonly worst: Severity | 'none'
   /** Whether a password, a token or a key is in it. In doubt there is. */
   readonly hasSecrets: boolean
+  /** The bytes of a line break after it, which belong to no frame. */
+  readonly newline?: number
   /** Offsets in the frame at which the input left bytes out. */
   readonly holes: readonly number[]
   /** Where the input records an incomplete frame: its full size, and the bytes that were not captured. */
@@ -92,7 +94,7 @@ export interface FindOptions {
   readonly form?: InputForm
   /** Whether the chunks of a text say where each of their bytes is in it. */
   readonly spans?: boolean
-  /** With these, a key or value without a prefix is recognised too. */
+  /** They help to tell a key or value from a frame. */
   readonly schemas?: Schemas | undefined
   /** What is known of every frame. */
   readonly spec?: Partial<FrameSpec>

@@ -23,8 +23,8 @@ const PROBLEMS: Record<InputProblemCode, (problem: InputProblem) => string> = {
     mentions
       ? `this text names ${mentions.join(', ')}, but holds no bytes, so no frame can be shown. ${GET_BYTES}`
       : `nothing here looks like bytes, beginning with ${quoted(String(actual))}. Paste hex, a dump, base64 or a byte literal, or choose the input format`,
-  'odd-digits': ({ actual, offset, token }) =>
-    `odd number of hex digits (${actual}): the last digit, ${quoted(token)} at character ${offset}, is half a byte. Check whether a digit was lost or added`,
+  'odd-digits': ({ actual, token }) =>
+    `odd number of hex digits (${actual}): the last digit, ${quoted(token)}, is half a byte. Check whether a digit was lost or added`,
   'bad-character': ({ actual, expected }) =>
     `${quoted(String(actual))} is not ${expected === 'hex digit' ? 'a hex digit' : `a number in ${expected}`}. Remove it, or choose another input format`,
   'value-over-255': ({ actual, expected }) =>

@@ -70,6 +70,8 @@ export interface InputHole {
   readonly at: number
   /** How many are missing, where the text says so. */
   readonly length?: number
+  /** Whether the text has U+FFFD in their place. */
+  readonly isReplaced?: true
 }
 
 /** A connection that a text names. */

@@ -26,9 +26,14 @@ export interface FrameSpec {
   readonly headerVersion?: number
   /** Width of the size in bytes, if it was written as something other than an int32. 8 also if it was written twice. */
   readonly sizeWidth?: number
+  /** Whether `header+body` was recognised, not chosen, so that the missing size is likely a mistake. */
+  readonly lacksSize?: true
   /** Where the bytes of a frame have gaps: how many bytes are missing after their length, or a whole field without a number. */
   readonly holes?: readonly { readonly at: number; readonly length?: number }[]
 }
+
+/** How bytes are read that fit nothing. */
+export const UNRECOGNISED_FORMAT = 'reading:unrecognised'
 
 /** Whether two specs read bytes in the same way. */
 export const sameSpec = (a: Partial<FrameSpec>, b: Partial<FrameSpec>): boolean =>

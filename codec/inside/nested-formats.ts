@@ -21,6 +21,7 @@ import { SASL_FRAME } from '../payloads/sasl-frame.ts'
 import { SASL_OAUTHBEARER } from '../payloads/sasl-oauthbearer.ts'
 import { SASL_PLAIN } from '../payloads/sasl-plain.ts'
 import { SASL_SCRAM } from '../payloads/sasl-scram.ts'
+import { UNRECOGNISED } from '../payloads/unrecognised.ts'
 import { keyFormat, METADATA_RECORD, REMOTE_LOG_RECORD, schemaFormat } from '../payloads/versioned.ts'
 import { JSON_MEMBERS } from '../values/json.ts'
 import { NO_SCHEMAS } from '../values/types.ts'
@@ -112,4 +113,5 @@ export const allFormats = (): readonly NestedFormat[] => [...knownFormats().valu
 
 /** The format with this name, or a message with this name after its version; undefined if there is neither. */
 export const formatNamed = (name: string): NestedFormat | undefined =>
-  knownFormats().get(name) ?? (hasMessage(name) ? schemaFormat(name) : undefined)
+  knownFormats().get(name) ??
+  (name === UNRECOGNISED.name ? UNRECOGNISED : hasMessage(name) ? schemaFormat(name) : undefined)

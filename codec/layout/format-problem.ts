@@ -8,11 +8,14 @@ const bytes = (count: string | number): string => (count === 1 || count === '1' 
 
 const sum = (value: string | number): string => (typeof value === 'number' ? `0x${value.toString(16)}` : value)
 
+/** Vendors number their own APIs far above Kafka's. */
+const MIN_VENDOR_KEY = 256
+
 /** Sentences by code; `e` is what was expected and `a` what was found, as problem.ts describes them. */
 const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, problem: Problem) => string> = {
   // It is a warning in a nested format, whose end is not that of the input.
-  truncated: (e, a, { severity }) =>
-    `needs ${bytes(e)} but only ${a} ${a === 1 ? 'is' : 'are'} left${severity === 'warning' ? ' in the enclosing value. Check the version and length of that value' : '. Check whether the input is truncated, or an enclosing length is too small'}`,
+  truncated: (e, a, { severity, inVarint }) =>
+    `${inVarint && a !== 0 ? `ends inside a varint: after ${bytes(a)} the continuation bit is still set, but nothing is left` : `needs ${bytes(e)} but only ${a} ${a === 1 ? 'is' : 'are'} left`}${severity === 'warning' ? ' in the enclosing value. Check the version and length of that value' : '. Check whether the input is truncated, or an enclosing length is too small'}`,
   'negative-length': (e, a) =>
     `has length ${a}, but the minimum is ${e}. Check the fields before it, which may be misaligned`,
   'length-exceeds': (e, a) =>
@@ -37,7 +40,7 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
   'size-width': (e, a) => `takes ${bytes(a)}, but the size of a frame is an int32. Write it in ${e} bytes`,
   'inner-length-mismatch': (e, a) => `declares ${bytes(a)} but the field takes ${e}. Check how the size was computed`,
   'unknown-api': (e, a) =>
-    `${a} is not a known API key: this catalog has ${e}, Kafka's protocol as of ${CATALOG_DATE}. Either the API is newer, or the request does not begin here`,
+    `${a} is not a known API key: this catalog has ${e}, Kafka's protocol as of ${CATALOG_DATE}. Either ${Number(a) >= MIN_VENDOR_KEY ? "it is a vendor's own API" : 'the API is newer'}, or the request does not begin here`,
   'unknown-record-type': (e, a) =>
     `names record type ${a}, which is unknown; the known types are ${e}. Check whether these bytes are from this topic`,
   'unknown-version': (e, a) =>
@@ -108,6 +111,28 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
     `has a registry prefix of ${bytes(e)} (schema id ${a}) before the data. If the prefix is not skipped, a plain decoder fails or returns wrong values`,
   'id-width': (e, a) =>
     `has a schema id of ${bytes(a)}. A deserializer that expects ${e} has the wrong id width and looks up another id. Confluent and Apicurio 3 use 4 bytes, Apicurio 2 uses 8`,
+  'replacement-characters': () =>
+    'has replacement characters (U+FFFD, ef bf bd): it was converted to a UTF-8 string, which replaces invalid bytes. They are lost, so nothing from there on is decoded. Get the original bytes with kcat -C -e -c 1 -f %s piped into xxd, or with ByteArrayDeserializer. If those are damaged too, the producer converted them',
+  'trailing-newline': (e, a) =>
+    `has a newline (${bytes(a)}) left over after ${e}. kcat and the console consumer print one after each value; kcat -f %s prints none. If the byte is in the topic, the schema may be outdated`,
+  'trailing-zeros': (e, a) =>
+    `has ${bytes(a)} of zeros left over after ${e}. Likely cause: padding, as when a buffer's whole array is sent. In Avro, null or empty fields of a newer schema are zeros too`,
+  'window-suffix': (e, a) =>
+    `has ${bytes(a)} after ${e} that look like the ${Number(a) >= 16 ? 'end and start of a session window' : 'start of a time window'}, which Kafka Streams appends to a windowed key. Read it with ${Number(a) >= 16 ? 'Session' : 'Time'}WindowedDeserializer`,
+  'message-index-missing': (e) =>
+    `has no message index after its schema id, and is decoded as ${e}, the first message that fits. Confluent's deserializer needs the index: the byte 00 for the first message of the file`,
+  'message-index-form': (e, a) =>
+    `has message indices without ${a}, which Confluent's deserializer misreads. They seem to name ${e}. Write a count and each index as zigzag varints, such as 02 02 for the second message`,
+  'message-index-not-skipped': (e, a) =>
+    `begins with a message index of ${bytes(a)} before ${e}. Magic byte and schema id were probably removed; a plain Protobuf decoder must skip the index too`,
+  'wrong-message-index': (e, a) =>
+    `has a message index that names ${e}${a === '' ? '' : `, but its fields fit ${a}`}. Check the index, and whether the .proto file is the registered version`,
+  'json-encoding': (e, a) =>
+    `is JSON, although its schema id names ${e} (${a}). A deserializer that expects the binary encoding fails. Use the same encoding in producer and consumer`,
+  'avro-container': () =>
+    'is an Avro container file ("Obj" 01), with its own schema and blocks of records. Kafka deserializers expect a single record. Read it with a file reader such as DataFileReader, or produce it without the container',
+  'not-recognised': () =>
+    "is not recognised as a frame, a record batch or a value with a schema id. If it is a record's key or value, add its schema. If it is part of a frame, choose its API and version",
   'values-closed': (e) =>
     `and later values stay bytes, after the limit of ${e} rows. The table of records decodes all of them`,
   'needs-api': () => 'A response does not name its API. Choose the API and version of its request',
@@ -134,7 +159,7 @@ export function formatProblem(problem: Problem): string {
   const sentence = SENTENCES[code](expected, actual, problem)
   const where = `At 0x${hexDigits(start)}`
   // Most sentences begin with a verb, whose subject is the path.
-  const needsSubject = /^(?:is|has|needs|declares|takes|names|holds|stores|begins|does) /.test(sentence)
+  const needsSubject = /^(?:is|has|needs|declares|takes|names|holds|stores|begins|ends|does) /.test(sentence)
   const subject = path === '' ? (needsSubject ? ', the input' : ':') : `, ${path}${needsSubject ? '' : ':'}`
   return visibleText(`${where}${subject} ${sentence}.`.replace(/\.\.$/, '.'))
 }

@@ -80,6 +80,17 @@ export type ProblemCode =
   | 'prefix-missing' // what the value is; its first byte
   | 'prefix-not-skipped' // bytes of the prefix; its schema id
   | 'id-width' // bytes of a schema id that a consumer expects; bytes that it has
+  | 'replacement-characters' // none; none
+  | 'trailing-newline' // the type of the data before it; its bytes
+  | 'trailing-zeros' // the same
+  | 'window-suffix' // the same
+  | 'message-index-missing' // the message that fits; none
+  | 'message-index-form' // the message that fits; what the indexes lack
+  | 'message-index-not-skipped' // the message that fits; bytes of the indexes
+  | 'wrong-message-index' // the message that they name; the one that fits, if any
+  | 'json-encoding' // the kind of its schema; the schema's file
+  | 'avro-container' // none; none
+  | 'not-recognised' // none; none
   | 'values-closed' // rows of keys and values that are shown; none
   | 'needs-api' // an API to read a response by; none
 
@@ -107,6 +118,8 @@ export interface Problem {
   readonly actual: string | number
   /** For a count that is too high: the smallest size of an element in bytes. */
   readonly least?: number
+  /** For truncated bytes: whether they end inside a varint, whose full length is unknown. */
+  readonly inVarint?: true
   /** For a wrong checksum. */
   readonly cause?: CrcCause
   /** For a wrong checksum: its algorithm, and the bytes that it should cover. */

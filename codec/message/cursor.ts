@@ -1,6 +1,6 @@
 /** A place in the bytes of a message: reads numbers there, and notes what is wrong with them. */
 import { isOddVarint, uvarintAt, uvarintSize } from '../bytes/varint.ts'
-import type { ProblemCode, Severity } from '../layout/problem.ts'
+import type { Problem, ProblemCode, Severity } from '../layout/problem.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
 
@@ -40,7 +40,7 @@ export class Cursor {
     expected: string | number,
     actual: string | number,
     reach = Infinity,
-    least?: number,
+    more?: Pick<Problem, 'least' | 'inVarint'>,
   ): never {
     const row = this.tape.openRow()
     this.tape.note({
@@ -52,7 +52,7 @@ export class Cursor {
       child: this.table[shape]!,
       expected,
       actual,
-      ...(least !== undefined && { least }),
+      ...more,
     })
     throw STOP
   }
@@ -92,7 +92,7 @@ export class Cursor {
     for (let i = 0; i < 5; i++) {
       if (this.pos >= this.limit) {
         this.pos = start
-        this.fail('truncated', shape, start, i + 1, this.limit - start, start + i + 1)
+        this.fail('truncated', shape, start, i + 1, this.limit - start, start + i + 1, i > 0 ? { inVarint: true } : {})
       }
       const byte = bytes[this.pos++]!
       value += (byte & 0x7f) * 2 ** (7 * i)

@@ -174,7 +174,7 @@ export class Decoder extends Cursor {
     const remains = this.whole - this.pos
     if (count * least <= remains) return
     this.pos = start
-    this.fail('count-exceeds', shape, start, remains, count, Infinity, least)
+    this.fail('count-exceeds', shape, start, remains, count, Infinity, { least })
   }
 
   #elements(element: FieldPlan, count: number): void {

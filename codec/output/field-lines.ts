@@ -45,15 +45,18 @@ function* fieldsOf(layout: Layout, options: FieldLineOptions): Iterable<Field> {
     row++
     const [start, end] = [Math.max(layout.start(row), range.start), Math.min(layout.end(row), range.end)]
     if (!layout.isLeaf(row) || start >= end) continue
-    const { region, type } = layout.shape(row)
+    const { region, type, role } = layout.shape(row)
+    // The length is -1, but no unsigned varint is.
+    const isNull = (role === 'compactCount' || role === 'compactMeasure') && layout.value(row) === -1
+    const value = isNull ? '0' : shownValue(layout, row, showSecrets)
     yield {
       start,
       region,
       pairs: hexPairs(layout.bytes, secrets, start, end),
       path,
       type,
-      value: !showSecrets && overlaps(secrets, start, end) ? MASK : shownValue(layout, row, showSecrets),
-      length: lengthText(layout, row),
+      value: !showSecrets && overlaps(secrets, start, end) ? MASK : value,
+      length: isNull ? 'null' : lengthText(layout, row),
     }
   }
 }

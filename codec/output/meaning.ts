@@ -45,6 +45,8 @@ export function meaningOfValue(layout: Layout, row: number, value: Value): strin
     case 'batch.baseTimestamp':
       return horizonWords(layout, row, value as bigint)
     case 'batch.maxTimestamp':
+    case 'suffix.windowStart':
+    case 'suffix.windowEnd':
     case 'message.timestamp':
       return dateWords(value as bigint)
     case 'batch.lastOffsetDelta': {

@@ -9,6 +9,7 @@ const LAYOUTS: Partial<Record<Format, string>> = {
   body: 'Body alone',
   recordset: 'Record set',
   'metadata-record-value': 'Metadata record',
+  'reading:unrecognised': 'Not recognised',
 }
 
 /** Whether a format is a frame or a part of one, and therefore needs API, version and side. */

@@ -1,4 +1,5 @@
 /** The indexes beside a log segment: entries of one size, without a count before them, and zeros up to the size of the file. */
+import { int32At, int64At, isRecentTime } from '../bytes/numbers.ts'
 import { getMessage } from '../catalog/message-facts.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { Decoder } from '../message/decode.ts'
@@ -40,7 +41,19 @@ const TRANSACTION_ENTRY: MessageSchema = {
 const PADDING = 1
 const UNDECODED = 2
 
-function indexFormat(name: string, label: string, schema: MessageSchema): NestedFormat {
+/** Whether the bytes are at least `count` entries, in which a number and the int32 after it both ascend. */
+function ascends(bytes: Uint8Array, size: number, count: number, isFirst: (value: number) => boolean): boolean {
+  if (bytes.length % size !== 0 || bytes.length < count * size) return false
+  const read = size === 8 ? int32At : int64At
+  for (let at = 0; at < bytes.length; at += size) {
+    const [first, second] = [read(bytes, at), int32At(bytes, at + size - 4)]
+    if (!isFirst(first) || second < 0) return false
+    if (at > 0 && (first <= read(bytes, at - size) || second <= int32At(bytes, at - 4))) return false
+  }
+  return true
+}
+
+function indexFormat(name: string, label: string, schema: MessageSchema, fits: NestedFormat['fits']): NestedFormat {
   const struct = resolveMessage(schema, 0)
   const shapes = byRegion((region): readonly NodeShape[] => [
     { name: 'entries', type: schema.name, region, role: 'entry', code: 'struct', struct, words: 'index.entry' },
@@ -51,8 +64,7 @@ function indexFormat(name: string, label: string, schema: MessageSchema): Nested
     name,
     label,
     group: 'files',
-    // Any numbers can be an index, so only the name of a file says that it is one.
-    fits: () => false,
+    fits,
     read: (tape, start, end, region) => {
       const base = tape.use(shapes(region))
       const plan = planMessage(struct, region)
@@ -78,8 +90,17 @@ function indexFormat(name: string, label: string, schema: MessageSchema): Nested
 }
 
 /** Where the batches of a segment begin: a `.index` file. */
-export const OFFSET_INDEX = indexFormat('offset-index', 'Offset index', OFFSET_ENTRY)
+export const OFFSET_INDEX = indexFormat('offset-index', 'Offset index', OFFSET_ENTRY, (bytes) =>
+  ascends(bytes, 8, 3, (offset) => offset >= 0 && offset < 2 ** 24),
+)
 /** Which offsets belong to a time: a `.timeindex` file. */
-export const TIME_INDEX = indexFormat('time-index', 'Time index', TIME_ENTRY)
+export const TIME_INDEX = indexFormat('time-index', 'Time index', TIME_ENTRY, (bytes) =>
+  ascends(bytes, 12, 2, isRecentTime),
+)
 /** The aborted transactions of a segment: a `.txnindex` file. */
-export const TRANSACTION_INDEX = indexFormat('transaction-index', 'Index of aborted transactions', TRANSACTION_ENTRY)
+export const TRANSACTION_INDEX = indexFormat(
+  'transaction-index',
+  'Index of aborted transactions',
+  TRANSACTION_ENTRY,
+  () => false,
+)

@@ -69,6 +69,7 @@ interface Fault {
   readonly start: number
   readonly expected: string | number
   readonly actual: string | number
+  readonly inVarint?: true
 }
 
 export function partsAt(bytes: Uint8Array, start: number, end: number, depth = 0): Parts | Fault {
@@ -121,7 +122,7 @@ export function partsAt(bytes: Uint8Array, start: number, end: number, depth = 0
 const varintFault = (found: number, start: number, end: number, most: number): Fault =>
   found === -2
     ? { code: 'varint-too-long', start, expected: most, actual: 'more' }
-    : { code: 'truncated', start, expected: end - start + 1, actual: end - start }
+    : { code: 'truncated', start, expected: end - start + 1, actual: end - start, inVarint: true }
 
 class Walk {
   readonly #base: number

@@ -70,6 +70,7 @@ export function readRecord(tape: Tape, base: number, start: number, limit: numbe
       child,
       expected: code === 'varint-too-long' ? 5 : body < 0 ? limit - start + 1 : length < 0 ? 0 : limit - body,
       actual: body < 0 ? limit - start : length,
+      ...(code === 'truncated' && { inVarint: true }),
     })
     return -1
   }
@@ -186,6 +187,8 @@ function broken(
     child: S.RECORD_SHAPES[shape]!,
     expected,
     actual,
+    // The attributes, which are the only other field that can be truncated, have a single byte.
+    ...(code === 'truncated' && actual > 0 && { inVarint: true }),
   })
   return -1
 }

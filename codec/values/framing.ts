@@ -71,6 +71,7 @@ const RECENT_TIMESTAMP_ID = 103_000
 function isPlausible({ name, id, length }: Framing, bytes: Uint8Array): boolean {
   if (name === 'confluent-guid') return looksLikeGuid(bytes.subarray(1, 17))
   if (typeof id === 'string') return true
+  if (id >= 2 ** 16 && name === 'confluent' && isJsonDocument(bytes.subarray(8))) return false
   // An int64 such as a timestamp starts with 00 too.
   if (bytes.length === 8 && id >= 2 ** 16)
     return id < RECENT_TIMESTAMP_ID && (varintEnd(bytes, 5, 8, 3) === 8 || bytes[5] === 4)
@@ -97,20 +98,35 @@ export function detectHeader(headers: readonly RecordHeader[], part: RecordPart)
     return { name: 'confluent-header', id: prefix.id, length: 0, selector: readIndexes(confluent, prefix.length) }
   const id = find(`apicurio.${part}.globalId`) ?? find(`apicurio.${part}.contentId`)
   if (id?.length !== 8 && id?.length !== 4) return undefined
-  const type = find(`apicurio.${part}.msgType`)
+  const name = findApicurioType(headers, part)
   return {
     name: 'apicurio-header',
     id: id.length === 8 ? int64At(id, 0) : int32At(id, 0),
     length: 0,
-    ...(type && { selector: { name: utf8Decode(type) } }),
+    ...(name !== undefined && { selector: { name } }),
   }
 }
+
+/** The message's Java class, unless that is `DynamicMessage`. Then another header has its name; a key's comes before a value's. */
+function findApicurioType(headers: readonly RecordHeader[], part: RecordPart): string | undefined {
+  const read = (name: string): string[] =>
+    headers.flatMap(({ key, value }) => (key === name && value ? utf8Decode(value) : []))
+  const javaClass = read(`apicurio.${part}.msgType`).at(-1)
+  if (javaClass !== undefined && javaClass !== 'com.google.protobuf.DynamicMessage') return javaClass
+  return read('apicurio.protobuf.type').at(part === 'key' ? 0 : -1)
+}
+
+/** Whether Apicurio's Avro serializer says that it wrote JSON. */
+export const declaresJson = (headers: readonly RecordHeader[], part: RecordPart): boolean =>
+  headers.some(({ key, value }) => key === `apicurio.${part}.encoding` && value && utf8Decode(value) === 'JSON')
 
 /** What stands between the id and the data. Each part has the offset of its end. */
 export interface MessagePrefix extends MessageSelector {
   readonly indexesEnd?: number
   readonly nameEnd?: number
   readonly end: number
+  /** What is wrong with the message indexes. `kept`: they remain although magic byte and id were removed. */
+  readonly fault?: 'missing' | 'unsigned' | 'uncounted' | 'kept'
 }
 
 export function readIndexes(bytes: Uint8Array, start: number): MessagePrefix | undefined {
@@ -145,5 +161,23 @@ export function listMessagePrefixes(bytes: Uint8Array, start: number, framing?: 
   const indexed = readIndexes(bytes, named?.end ?? start)
   const second = named ? indexed : indexed && readTypeName(bytes, indexed.end)
   const both = second && { ...(named ?? indexed), ...second }
-  return (named ? [named, both] : [indexed, both, none]).filter((prefix) => prefix !== undefined)
+  // Only Apicurio may leave the indexes out.
+  const missing = framing.name.startsWith('confluent') ? { ...none, fault: 'missing' as const } : none
+  return (named ? [named, both] : [indexed, both, missing]).filter((prefix) => prefix !== undefined)
+}
+
+/** The ways in which hand-written code gets the message indexes wrong. Data must follow, or anything would fit. */
+export function listFaultyPrefixes(bytes: Uint8Array, start: number, framing?: Framing): MessagePrefix[] {
+  const found: MessagePrefix[] = []
+  const first = bytes[start] ?? 0
+  if (!framing) {
+    const kept = readIndexes(bytes, start)
+    if (kept) found.push({ ...kept, fault: 'kept' })
+  } else if (framing.length > 0 && framing.name.startsWith('confluent') && first > 0 && first < 0x80) {
+    const indexes = [...bytes.subarray(start + 1, start + 1 + first)]
+    if (indexes.every((index) => index < 0x80)) found.push({ indexes, end: start + 1 + first, fault: 'unsigned' })
+    found.push({ indexes: [first], end: start + 1, fault: 'uncounted' })
+    if (first % 2 === 0) found.push({ indexes: [first / 2], end: start + 1, fault: 'uncounted' })
+  }
+  return found.filter(({ end }) => end < bytes.length)
 }

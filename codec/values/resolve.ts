@@ -2,10 +2,25 @@
 import type { Problem } from '../layout/problem.ts'
 import { decompressLoaded } from '../records/decompress.ts'
 import type { RecordHeader } from '../records/value.ts'
-import { detectHeader, detectPrefix, type Framing, listMessagePrefixes, type MessagePrefix } from './framing.ts'
+import { type Attempt, findFit, findNearest, isComplete, readsMost, tryDecode, tryPrefixes } from './attempts.ts'
+import {
+  areReplacementsContent,
+  findFieldsEnd,
+  findReplacement,
+  findSuffix,
+  isAvroContainer,
+  type Suffix,
+} from './damage.ts'
+import {
+  declaresJson,
+  detectHeader,
+  detectPrefix,
+  type Framing,
+  listMessagePrefixes,
+  type MessagePrefix,
+} from './framing.ts'
 import { JSON_TYPE, readJsonDocument, readText } from './json.ts'
 import {
-  type Decoded,
   KIND_NAMES,
   type RecordPart,
   type SchemaKind,
@@ -39,11 +54,11 @@ export interface ResolvedValue {
   readonly prefix?: MessagePrefix
   /** A wrong schema often decodes without an error, so only an id is certain. */
   readonly match?: 'id' | 'fits'
+  /** The bytes at its end that are not decoded as its data. */
+  readonly suffix?: Suffix | undefined
   readonly problem?: ValueProblem | undefined
 }
 
-/** Schemas that are tried on a value for which none was chosen. */
-const MAX_GUESSES = 100
 /** Shorter values, such as numbers, fit some schema by chance. */
 const MIN_UNFRAMED_BYTES = 9
 
@@ -51,6 +66,27 @@ export const describeType = ({ kind, name }: ValueType): string => `${KIND_NAMES
 
 /** Never throws on bytes. */
 export function resolveValue(bytes: Uint8Array, context: ValueContext): ResolvedValue {
+  const value = resolveAsIs(bytes, context)
+  if (value.format === 'json' || value.format === 'text') return value
+  const lost = findReplacement(bytes)
+  return lost < 0 ? value : resolveReplaced(bytes, lost, value, context)
+}
+
+/** Nothing from the first lost byte on is decoded: numbers and lengths after it would be wrong. */
+function resolveReplaced(bytes: Uint8Array, lost: number, value: ResolvedValue, context: ValueContext): ResolvedValue {
+  const { framing, type, prefix, match } = value
+  if (type && prefix && areReplacementsContent(bytes, prefix.end, type)) return value
+  const problem = warn('replacement-characters', '', '', lost)
+  const unknown = { format: 'bytes', suffix: { kind: 'replaced', start: lost }, problem } as const
+  if (lost < (framing?.length ?? 0)) return unknown
+  // A guess from damaged bytes is worth nothing.
+  const isMeant = match === 'id' || findTopicSchema(context) !== undefined || context.schemas.all.length === 1
+  if (!type || !prefix || !isMeant || lost < prefix.end) return { ...unknown, framing }
+  const start = type.kind === 'protobuf' ? findFieldsEnd(bytes, prefix.end, lost) : lost
+  return { ...unknown, framing, type, prefix, ...(match === 'id' && { match }), suffix: { kind: 'replaced', start } }
+}
+
+function resolveAsIs(bytes: Uint8Array, context: ValueContext): ResolvedValue {
   const { schemas, headers, part } = context
   const framing = (headers && detectHeader(headers, part)) ?? detectPrefix(bytes, schemas)
   if (!framing) return resolveUnframed(bytes, context)
@@ -73,38 +109,82 @@ export function resolvePayload(
   framing: Framing,
   context: ValueContext,
 ): ResolvedValue {
-  const { schemas } = context
+  const { schemas, headers = [], part } = context
   const byId = schemas.bound.get(`id:${framing.id}`)
   const chosen = byId ?? findTopicSchema(context)
   const attempt = chosen && tryDecode(bytes, start, chosen, framing)
   if (attempt?.isExact === true) return toResolved(attempt, framing, byId ? 'id' : 'fits')
+  if (isAvroContainer(bytes, start)) return { format: 'bytes', framing, problem: warn('avro-container', '', '', start) }
+  const json = resolveJson(bytes, start)
+  if (json) {
+    const isUndeclared = byId && byId.kind !== 'json' && !declaresJson(headers, part)
+    const problem = isUndeclared ? warn('json-encoding', KIND_NAMES[byId.kind], byId.file, start) : json.problem
+    return { ...json, framing, type: JSON_TYPE, ...(byId && { match: 'id' }), ...(problem && { problem }) }
+  }
   if (byId) {
-    const problem = explainMisfit(bytes, start, attempt, framing, schemas)
-    if (attempt) return { ...toResolved(attempt, framing, 'id'), problem }
+    const misnamed = isComplete(attempt) ? undefined : resolveMisnamed(bytes, start, byId, attempt, framing)
+    if (misnamed) return misnamed
+    if (attempt) return resolveMisfit(bytes, start, attempt, framing, schemas, 'id')
+    const problem =
+      start < bytes.length && listMessagePrefixes(bytes, start, framing)[0]?.indexes
+        ? warn('wrong-message-index', `no message in ${byId.file}`, '', start)
+        : warn('wrong-schema', 'its schema', 'the prefix names a message that the file lacks', start)
     return { format: 'bytes', framing, match: 'id', problem }
   }
-  const text = readJsonDocument(bytes.subarray(start))
-  if (text !== undefined) return { format: 'json', text, framing, type: JSON_TYPE }
   const guess = findFit(bytes, start, schemas.unbound, framing)
   if (guess) return toResolved(guess, framing, 'fits')
   const nearest = attempt ?? findNearest(bytes, start, schemas.unbound, framing)
   // Schemas without any ids were given for this very value.
   const isMeant = attempt !== undefined || (context.isAlone === true && schemas.unbound.length === schemas.all.length)
-  if (nearest && (isMeant || readsMost(nearest, bytes)))
-    return { ...toResolved(nearest, framing), problem: explainMisfit(bytes, start, nearest, framing, schemas) }
+  if (nearest && (isMeant || readsMost(nearest, bytes))) return resolveMisfit(bytes, start, nearest, framing, schemas)
   const problem =
     findWrongWidth(bytes, framing, schemas) ?? remark('schema-missing', schemas.unbound.length, framing.id)
   return { format: 'bytes', framing, problem }
 }
 
+/** A JSON document, also before a suffix. */
+function resolveJson(bytes: Uint8Array, start: number): ResolvedValue | undefined {
+  const text = readJsonDocument(bytes.subarray(start))
+  if (text !== undefined) return { format: 'json', text }
+  if (bytes[start] !== 0x7b && bytes[start] !== 0x5b) return undefined
+  // JSON has no zero byte, and both padding and a time begin with one.
+  const end = bytes.indexOf(0, start)
+  const suffix = end < 0 ? undefined : findSuffix(bytes, end)
+  const before = suffix && readJsonDocument(bytes.subarray(start, end))
+  if (!suffix || before === undefined) return undefined
+  return { format: 'json', text: before, type: JSON_TYPE, suffix, problem: explainSuffix(bytes, suffix, 'the JSON') }
+}
+
+/** Protobuf data that fits another message of its file than its indexes name. */
+function resolveMisnamed(
+  bytes: Uint8Array,
+  start: number,
+  schema: ValueSchema,
+  attempt: Attempt | undefined,
+  framing: Framing,
+): ResolvedValue | undefined {
+  const prefix = schema.kind === 'protobuf' ? listMessagePrefixes(bytes, start, framing)[0] : undefined
+  const other = prefix?.indexes && tryPrefixes(bytes, schema, [{ ...prefix, indexes: undefined }])
+  if (other?.isExact !== true) return undefined
+  const named = attempt && !attempt.prefix.fault ? attempt : undefined
+  const what = named ? named.type.name : `no message in ${schema.file}`
+  // The named message may only be outdated, so its names are kept if they can be.
+  const shown = named && !(named.result instanceof ValueError) ? named : other
+  const problem = warn('wrong-message-index', what, other.type.name, start)
+  return { ...toResolved(shown, framing, shown === named ? 'id' : 'fits'), problem }
+}
+
 function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValue {
   const { schemas, isAlone = false, expectsPrefix = false } = context
   const chosen = findTopicSchema(context)
-  const json = readJsonDocument(bytes)
-  if (json !== undefined) {
+  if (isAvroContainer(bytes, 0))
+    return { format: 'bytes', problem: (chosen || expectsPrefix ? warn : remark)('avro-container', '', '') }
+  const json = resolveJson(bytes, 0)
+  if (json?.suffix) return json
+  if (json) {
     const isWrong = expectsPrefix || (chosen !== undefined && chosen.kind !== 'json')
     const problem = isWrong || isAlone ? (isWrong ? warn : remark)('prefix-missing', 'JSON', bytes[0]!) : undefined
-    return { format: 'json', text: json, problem }
+    return { ...json, problem }
   }
   const text = readText(bytes)
   const attempt = chosen && tryDecode(bytes, 0, chosen)
@@ -116,93 +196,20 @@ function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValu
     bytes.length > 0 && (expectsPrefix || isAlone)
       ? (expectsPrefix ? warn : remark)('prefix-missing', what, bytes[0]!)
       : undefined
-  if (fit) return { ...toResolved(fit, undefined, 'fits'), problem: lacksPrefix(KIND_NAMES[fit.type.kind]) }
-  if (text !== undefined) return { format: 'text', text, problem: lacksPrefix('text') }
+  if (fit) {
+    const value = toResolved(fit, undefined, 'fits')
+    return { ...value, problem: value.problem ?? lacksPrefix(KIND_NAMES[fit.type.kind]) }
+  }
   const nearest = attempt ?? (isAlone ? findNearest(bytes, 0, schemas.all) : undefined)
-  if (nearest) return { ...toResolved(nearest), problem: explainMisfit(bytes, 0, nearest, undefined, schemas) }
+  // Protobuf that consists of strings is still text with a newline after it.
+  if (text !== undefined && !(nearest?.suffix && bytes[0] === 0x0a))
+    return { format: 'text', text, problem: lacksPrefix('text') }
+  if (nearest) return resolveMisfit(bytes, 0, nearest, undefined, schemas)
   return { format: 'bytes', problem: lacksPrefix('binary data') }
 }
 
 const findTopicSchema = ({ schemas: { bound }, part, topic }: ValueContext): ValueSchema | undefined =>
   bound.size === 0 ? undefined : bound.get(`${part}:${topic ?? ''}`)
-
-interface Attempt {
-  readonly file: string
-  readonly type: ValueType
-  readonly prefix: MessagePrefix
-  readonly result: Decoded | ValueError
-  /** Whether all bytes were used, and all fields are known. */
-  readonly isExact: boolean
-}
-
-/** The first exact reading with a schema, or else the most likely one. Undefined if the prefix names no message of it. */
-function tryDecode(bytes: Uint8Array, start: number, schema: ValueSchema, framing?: Framing): Attempt | undefined {
-  let first: Attempt | undefined
-  const prefixes =
-    schema.kind === 'protobuf'
-      ? listMessagePrefixes(bytes, start, framing)
-      : [{ end: start, isConfluent: framing?.name.startsWith('confluent') }]
-  for (const prefix of prefixes)
-    for (const type of schema.select(prefix)) {
-      const result = decodeOrFail(type, bytes, prefix.end)
-      const isExact = !(result instanceof ValueError) && result.end === bytes.length && !result.unknownFields
-      const attempt = { file: schema.file, type, prefix, result, isExact }
-      if (isExact) return attempt
-      first ??= attempt
-    }
-  return first
-}
-
-function decodeOrFail(type: ValueType, bytes: Uint8Array, start: number): Decoded | ValueError {
-  try {
-    return type.decode(bytes, start)
-  } catch (error) {
-    if (error instanceof ValueError) return error
-    // Long names, repeated, can exceed the maximum length of a string.
-    if (error instanceof RangeError) return new ValueError(start, 'its JSON would be too large')
-    throw error
-  }
-}
-
-/** JSON needs no schema, and Avro's `bytes` would fit everything. */
-const listGuessable = (schemas: readonly ValueSchema[]): ValueSchema[] =>
-  schemas
-    .slice(0, MAX_GUESSES)
-    .filter(({ kind, select }) => kind === 'protobuf' || (kind === 'avro' && select({})[0]?.name !== 'bytes'))
-
-function findFit(
-  bytes: Uint8Array,
-  start: number,
-  among: readonly ValueSchema[],
-  framing?: Framing,
-): Attempt | undefined {
-  for (const schema of listGuessable(among)) {
-    const attempt = tryDecode(bytes, start, schema, framing)
-    if (attempt?.isExact === true) return attempt
-  }
-  return undefined
-}
-
-/** As an older version of the right schema does. */
-const readsMost = ({ result, prefix }: Attempt, bytes: Uint8Array): boolean =>
-  !(result instanceof ValueError) &&
-  result.end - prefix.end > bytes.length - result.end &&
-  result.json.length > bytes.length / 2 &&
-  result.json !== '{}'
-
-/** The reading that gets furthest. */
-function findNearest(
-  bytes: Uint8Array,
-  start: number,
-  among: readonly ValueSchema[],
-  framing?: Framing,
-): Attempt | undefined {
-  const reach = ({ result }: Attempt): number =>
-    result instanceof ValueError ? result.offset - bytes.length / 2 : result.end - (result.unknownFields?.length ?? 0)
-  return listGuessable(among)
-    .flatMap((schema) => tryDecode(bytes, start, schema, framing) ?? [])
-    .sort((a, b) => reach(b) - reach(a))[0]
-}
 
 function toResolved({ type, prefix, result }: Attempt, framing?: Framing, match?: 'id' | 'fits'): ResolvedValue {
   const isApicurio = framing?.name === 'confluent' && prefix.nameEnd !== undefined
@@ -214,17 +221,50 @@ function toResolved({ type, prefix, result }: Attempt, framing?: Framing, match?
     type,
     prefix,
     match,
+    ...(prefix.fault && text !== undefined && { problem: explainIndexes(prefix, type, framing) }),
   }
+}
+
+function explainIndexes({ fault, end }: MessagePrefix, { name }: ValueType, framing?: Framing): ValueProblem {
+  if (fault === 'kept') return warn('message-index-not-skipped', name, end)
+  if (fault === 'missing') return warn('message-index-missing', name, '', end)
+  return warn('message-index-form', name, fault === 'unsigned' ? 'zigzag encoding' : 'a count', framing?.length)
+}
+
+function explainSuffix(bytes: Uint8Array, { kind, start }: Suffix, after: string): ValueProblem {
+  const code = kind === 'newline' ? 'trailing-newline' : kind === 'padding' ? 'trailing-zeros' : 'window-suffix'
+  // A windowed key is as it should be.
+  return (code === 'window-suffix' ? remark : warn)(code, after, bytes.length - start, start)
+}
+
+/** A value that does not fit exactly. A suffix is the cause, unless another schema has fields for those bytes. */
+function resolveMisfit(
+  bytes: Uint8Array,
+  start: number,
+  attempt: Attempt,
+  framing: Framing | undefined,
+  schemas: Schemas,
+  match?: 'id',
+): ResolvedValue {
+  const { suffix, type } = attempt
+  const other = findFit(bytes, start, schemas.all, framing)
+  if (!suffix || (other && type.kind === 'avro' && other.type.name === type.name))
+    return {
+      ...toResolved(attempt, framing, match),
+      problem: explainMisfit(bytes, start, attempt, other, framing, schemas),
+    }
+  const value = toResolved(attempt, framing, match ?? 'fits')
+  return { ...value, suffix, problem: value.problem ?? explainSuffix(bytes, suffix, describeType(type)) }
 }
 
 function explainMisfit(
   bytes: Uint8Array,
   start: number,
-  attempt: Attempt | undefined,
+  attempt: Attempt,
+  other: Attempt | undefined,
   framing: Framing | undefined,
   schemas: Schemas,
 ): ValueProblem {
-  if (!attempt) return warn('wrong-schema', 'its schema', 'the prefix names a message that the file lacks', start)
   const { type, result } = attempt
   const name = `${describeType(type)} (${attempt.file})`
   if (!(result instanceof ValueError) && result.unknownFields)
@@ -232,7 +272,6 @@ function explainMisfit(
   const second = detectPrefix(bytes.subarray(start), schemas)
   if (second && findFit(bytes, start + second.length, schemas.all, second))
     return warn('prefix-not-skipped', second.length, second.id, start)
-  const other = findFit(bytes, start, schemas.all, framing)
   const width = framing && !other ? findWrongWidth(bytes, framing, schemas) : undefined
   if (width) return width
   const names = other ? `${name}, although it fits ${other.file}` : name
@@ -270,6 +309,16 @@ const VALUE_PROBLEMS: ReadonlySet<Problem['code']> = new Set([
   'prefix-missing',
   'prefix-not-skipped',
   'id-width',
+  'replacement-characters',
+  'trailing-newline',
+  'trailing-zeros',
+  'window-suffix',
+  'message-index-missing',
+  'message-index-form',
+  'message-index-not-skipped',
+  'wrong-message-index',
+  'json-encoding',
+  'avro-container',
   'values-closed',
 ])
 

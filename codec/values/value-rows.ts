@@ -10,6 +10,7 @@ import { TEXT } from '../payloads/plain-formats.ts'
 import { isProtobuf, readProtobuf } from '../payloads/protobuf.ts'
 import { addIndexRows } from '../payloads/schema-registry.ts'
 import { isSecretValue } from '../payloads/secret-records.ts'
+import type { Suffix, SuffixKind } from './damage.ts'
 import {
   detectPrefix,
   formatGuid,
@@ -77,7 +78,27 @@ const SECRET_VALUE = field('text', 'rawText', 'registry.payload', { type: 'text'
 const SORTED_INDEX = field('messageIndex', 'uvarint', 'framing.sortedIndex')
 const TYPE_NAME = field('messageType', 'none', 'framing.typeName', { type: 'Ref' })
 const TYPE_NAME_LENGTH = field('length', 'uvarint', 'protobuf.length', { role: 'measure' })
+const FAULTY_INDEXES = field('messageIndexes', 'rawBytes', 'framing.faultyIndexes')
 const TYPE_NAME_FIELDS = { 1: { name: 'name', kind: 'string', repeated: false } } as const
+
+const NEWLINE = field('newline', 'rawBytes', 'suffix.newline')
+const time = (name: string): Sized => [field(name, 'int64', `suffix.${name}`), 8]
+/** The parts of each suffix. The last shape takes the bytes that remain. */
+const SUFFIXES: Record<SuffixKind, readonly [...Sized[], NodeShape]> = {
+  newline: [NEWLINE],
+  padding: [field('padding', 'rawBytes', 'suffix.padding')],
+  window: [time('windowStart'), NEWLINE],
+  'window-sequence': [time('windowStart'), [field('sequence', 'int32', 'suffix.sequence'), 4], NEWLINE],
+  session: [time('windowEnd'), time('windowStart'), NEWLINE],
+  replaced: [field('damaged', 'rawBytes', 'suffix.replaced', { role: 'undecoded' })],
+}
+
+function addSuffixRows(tape: Tape, base: number, end: number, { kind, start }: Suffix): void {
+  let at = base + start
+  for (const part of SUFFIXES[kind])
+    if (!('name' in part)) addLeaf(tape, part[0], at, (at += part[1]))
+    else if (at < end) addLeaf(tape, part, at, end)
+}
 
 function addLeaf(tape: Tape, shape: NodeShape, start: number, end: number): void {
   tape.reshape(tape.leaf(0, start, end), shape)
@@ -91,6 +112,8 @@ function addPrefixRows(tape: Tape, start: number, { name }: Framing): void {
 /** The offsets of `prefix` count from `base`. */
 function addMessagePrefixRows(tape: Tape, base: number, start: number, prefix: MessagePrefix): void {
   if (prefix.sortedIndex !== undefined) addLeaf(tape, SORTED_INDEX, start, base + prefix.end)
+  if (prefix.fault === 'unsigned' || prefix.fault === 'uncounted')
+    addLeaf(tape, FAULTY_INDEXES, start, base + prefix.end)
   const ends = [prefix.indexesEnd, prefix.nameEnd].filter((end) => end !== undefined).sort((a, b) => a - b)
   let at = start
   for (const end of ends) {
@@ -159,12 +182,27 @@ function addPayloadRows(
   value: ResolvedValue,
   context: ValueContext,
 ): void {
+  const { suffix } = value
+  addDataRows(tape, base, start, suffix ? base + suffix.start : end, value, context)
+  if (suffix) addSuffixRows(tape, base, end, suffix)
+}
+
+function addDataRows(
+  tape: Tape,
+  base: number,
+  start: number,
+  end: number,
+  value: ResolvedValue,
+  context: ValueContext,
+): void {
   const type = value.type ?? (value.format === 'json' ? JSON_TYPE : undefined)
   const bytes = tape.bytes.subarray(base, end)
   // Protobuf shows its structure even without a schema.
   const prefix = type
     ? (value.prefix ?? { end: start - base })
-    : listMessagePrefixes(bytes, start - base, value.framing).find((one) => isProtobuf(bytes.subarray(one.end)))
+    : value.suffix
+      ? undefined
+      : listMessagePrefixes(bytes, start - base, value.framing).find((one) => isProtobuf(bytes.subarray(one.end)))
   const target = value.framing ? `id:${value.framing.id}` : `${context.part}:${context.topic ?? ''}`
   const carries = type ? describeType(type) : prefix && 'fits Protobuf'
   const createShape = (): NodeShape => ({

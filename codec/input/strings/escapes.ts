@@ -112,6 +112,6 @@ function unicodeAt(text: string, at: number, end: number): { value: number; stop
 /** Adds a character's bytes; a character that replaced lost bytes becomes a hole. */
 export function pushCharacter(value: number, mode: EscapeMode, sink: ByteSink): void {
   if (value < 0x80 || (mode === 'latin1' && value <= 0xff)) sink.push(value)
-  else if (value === REPLACEMENT) sink.hole()
+  else if (value === REPLACEMENT) sink.holes.push({ at: sink.length, isReplaced: true })
   else sink.append(utf8Encode(String.fromCodePoint(value)))
 }

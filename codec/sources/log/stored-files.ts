@@ -1,5 +1,7 @@
 /** Knows the files that a broker stores by their names: what is in them, and their order in the folder of a partition. */
 import type { FrameKind } from '../../conversation/frame-list.ts'
+import { KIND_FORMATS } from '../../conversation/frame-spec-of.ts'
+import type { Format } from '../../inside/frame-spec.ts'
 
 /** What follows the name while a file is replaced or deleted. */
 const ENDING = '(?:\\.(?:deleted|cleaned|swap))?$'
@@ -27,6 +29,12 @@ const rankOf = (path: string): number => KINDS.findIndex(([name]) => name.test(b
 
 /** What is in a file with this name or path; undefined if brokers store no such file. */
 export const storedKind = (path: string): FrameKind | undefined => KINDS[rankOf(path)]?.[1]
+
+/** The format of an index or a producer snapshot with this name. Segments and text files show theirs by their bytes. */
+export function formatOfStoredFile(path: string): Format | undefined {
+  const kind = storedKind(path)
+  return !kind || kind === 'message' || kind === 'record-batch' || kind === 'text-file' ? undefined : KIND_FORMATS[kind]
+}
 
 /**
  * The files that a broker stores, of all these paths: by folder, then the segments by offset, each followed by its indexes.

@@ -59,6 +59,7 @@ export class FrameLister {
       onRemark?.(`${String(bytes.length)} bytes are not a complete frame. "wirescope decode" shows them.`)
       return
     }
+    if (frame.newline !== undefined) list.skip('unframed-bytes', frame.newline)
     const { apiKey = -1, version = -1 } = spec
     const gaps =
       frame.incomplete?.holes.flatMap(({ at, length }) => (length === undefined ? [] : [{ at, length }])) ??

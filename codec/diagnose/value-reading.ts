@@ -1,0 +1,84 @@
+/** Scores bytes as a record's key or value, so that this reading is ranked with frames and batches. */
+import { int64At, isRecentTime } from '../bytes/numbers.ts'
+import type { FrameSpec } from '../inside/frame-spec.ts'
+import { isProtobuf } from '../payloads/protobuf.ts'
+import { type Framing, listMessagePrefixes } from '../values/framing.ts'
+import { type ResolvedValue, resolveValue } from '../values/resolve.ts'
+import type { Schemas } from '../values/types.ts'
+import { RECORD_VALUE } from '../values/value-rows.ts'
+import type { Candidate } from './candidates.ts'
+import { isText } from './value-scores.ts'
+
+export const VALUE_SPEC: FrameSpec = { format: `reading:${RECORD_VALUE}` }
+
+export const isValueSpec = ({ format }: FrameSpec): boolean => format === VALUE_SPEC.format
+
+/** Points, as in `plausibility`. From this score on, more than a prefix shows that the bytes are a value. */
+export const PROVEN_VALUE = 40
+/** No bytes are like this by chance. */
+const CONCLUSIVE = 400
+/** Any bytes can be a value, so the reading is always offered. With this score it is not chosen. */
+const NO_EVIDENCE = -100
+
+const MAX_BYTES = 8 << 20
+/** Bytes in which strings are looked for. */
+const MAX_SCANNED = 256
+const MIN_STRING = 4
+
+/** Problems of a value whose fields were all read. */
+const INTACT: readonly string[] = [
+  'prefix-missing',
+  'trailing-newline',
+  'trailing-zeros',
+  'window-suffix',
+  'message-index-missing',
+  'message-index-form',
+  'message-index-not-skipped',
+  'wrong-message-index',
+]
+
+export function readAsValue(bytes: Uint8Array, schemas: Schemas): Candidate {
+  const value = bytes.length > MAX_BYTES ? undefined : resolveValue(bytes, { schemas, part: 'value', isAlone: true })
+  return { spec: VALUE_SPEC, clean: true, score: value ? scoreValue(bytes, value) : NO_EVIDENCE }
+}
+
+function scoreValue(bytes: Uint8Array, { format, framing, match, type, problem }: ResolvedValue): number {
+  if (format === 'json' || problem?.code === 'avro-container') return CONCLUSIVE
+  const fits = type !== undefined && (!problem || INTACT.includes(problem.code))
+  if (match === 'id') return fits ? CONCLUSIVE : PROVEN_VALUE
+  if (problem?.code === 'id-width') return PROVEN_VALUE
+  // A few bytes fit some schema by chance, and zeros fit many.
+  const shown = fits ? 2 * bytes.subarray(0, MAX_SCANNED).filter((byte) => byte !== 0).length : 0
+  if (fits) return (framing ? PROVEN_VALUE : 16) + shown
+  if (problem?.code === 'replacement-characters') return bytes[0] === 0 ? PROVEN_VALUE - 1 : 0
+  if (framing) return Math.min(PROVEN_VALUE - 1, scoreId(bytes, framing) + scorePayload(bytes, framing))
+  // The user gave schemas, and wants to know why the bytes do not fit them.
+  return type && bytes[0] !== 0 ? -12 : NO_EVIDENCE
+}
+
+/**
+ * A size starts with 00 too. Read as a prefix, it gives an id of 256 times as much, whose last byte is the 00 that most API
+ * keys and correlation ids begin with. Registries count from 1, and Confluent Cloud from 100,001.
+ */
+function scoreId(bytes: Uint8Array, { id, name }: Framing): number {
+  if (typeof id === 'string') return name === 'confluent-guid' ? 4 : 24
+  if (id % 256 === 0) return -36
+  if (bytes.length >= 8 && isRecentTime(int64At(bytes, 0)) && !(id > 100_000 && id < 110_000)) return -36
+  if (id < (name === 'apicurio-2' ? 2 ** 16 : 2 ** 12) || (id > 100_000 && id < 110_000)) return 16
+  return id < 2 ** 16 ? 0 : -30
+}
+
+/** Protobuf after message indexes, or strings whose lengths are written as in Avro. */
+function scorePayload(bytes: Uint8Array, framing: Framing): number {
+  const { length: start } = framing
+  const isMessage = listMessagePrefixes(bytes, start, framing).some(
+    ({ end }) => bytes.length - end >= MIN_STRING && isProtobuf(bytes.subarray(end)),
+  )
+  if (isMessage) return 20
+  for (let at = start; at < Math.min(bytes.length, MAX_SCANNED); at++) {
+    const length = bytes[at]! / 2
+    if (!Number.isInteger(length) || length < MIN_STRING || isText(bytes[at]!) || at + length >= bytes.length) continue
+    if (bytes.subarray(at + 1, at + 1 + length).every(isText) && !isText(bytes[at + 1 + length] ?? 0)) return 20
+  }
+  return 0
+}
