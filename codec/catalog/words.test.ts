@@ -66,6 +66,25 @@ describe('the words of the catalog', () => {
     }
   })
 
+  it('call topics and partitions the object of an action only where the API acts on them', async () => {
+    const words = await loadWords()
+    const paths = (fields: readonly FieldSchema[], above: string[] = []): string[][] =>
+      fields.flatMap(({ name, fields = [] }) => [[...above, name], ...paths(fields, [...above, name])])
+    // "Topics to write to" has a preposition; "The topics to commit" would commit topics, not their offsets.
+    const asObject = /^(?:The )?(?:topics|partitions) to (?:\w+|look \w+|set up)[.;,]/i
+    const found = listMessages().filter(({ name }) =>
+      paths(getMessage(name).fields).some((path) => asObject.test(words.field(name, path) ?? '')),
+    )
+    expect(found.map(({ name }) => name).sort()).toEqual([
+      'AlterPartitionReassignmentsRequest',
+      'CreateTopicsRequest',
+      'DeleteTopicsRequest',
+      'DescribeTopicPartitionsRequest',
+      'MetadataRequest',
+    ])
+    expect(words.field('OffsetDeleteRequest', ['Topics'])).toBe('Topics whose committed offsets are deleted.')
+  })
+
   it('describe throttling in the same way everywhere: the client waits, the broker does not delay the answer', async () => {
     const words = await loadWords()
     const throttled = listMessages().filter(({ name }) => getMessage(name).fields.some(isThrottle))

@@ -147,9 +147,14 @@ function showSelection(exchange: Exchange, link: Link): void {
   const { id, store } = exchange[link.side ?? 'request']
   // A tagged field that is not sent has no row, nor have the fields of a structure that is null.
   let path = link.at
-  while (path !== '' && layoutWith(store.getState(), path).row(path) < 0) path = path.replace(/(^|\.)[^.]*$/, '')
+  while (path !== '' && layoutWith(store.getState(), path).row(path) < 0) path = path.replace(/(^|[.[])[^.[]*$/, '')
   const name = link.at.replace(/^.*\./, '')
-  const note = path === link.at || path === '' ? undefined : `${name} is not in these bytes, because it is optional.`
+  // An element can be missing too, as after an undo.
+  const isElement = link.at.slice(path.length).includes('[')
+  const note =
+    path === link.at || path === ''
+      ? undefined
+      : `${name} is not in these bytes${isElement ? '' : ', because it is optional'}.`
   selectionStore.getState().select(id, path === '' ? link.at : path, 'link', false, note)
 }
 
