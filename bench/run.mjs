@@ -19,6 +19,7 @@ const GROUPS = [
   'command',
   'hostile',
   'diagnosis',
+  'verdict',
   'compare',
   'captures',
   'tls',

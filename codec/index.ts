@@ -50,7 +50,20 @@ export { ConversationAnalysis, COUNTED } from './conversation/analysis.ts'
 export { ExchangeTracker, framesOf, isFirst, sidesOf } from './conversation/exchanges.ts'
 export { findConsequence, type Consequence } from './send/consequences.ts'
 export { entityTypeOf, findMisrouting, type Misrouting } from './send/misrouting.ts'
-export { decodeRequest, diagnoseRequest, findSendRefusal, MAX_REQUEST_BYTES, READ_ONLY_APIS } from './send/policy.ts'
+export {
+  decodeRequest,
+  diagnoseRequest,
+  findRejection,
+  findSendRefusal,
+  MAX_REQUEST_BYTES,
+  READ_ONLY_APIS,
+} from './send/policy.ts'
+export { judgeDiagnosis, judgeFrame } from './diagnose/judge-frame.ts'
+export { withoutViolations } from './diagnose/remarks.ts'
+export { VERSION_CODES } from './rules/frame-rules.ts'
+export { formatReaction, type Reaction } from './rules/reaction.ts'
+export { judgeLayout, type LayoutVerdict } from './rules/verdict.ts'
+export { formatViolation, formatViolationFix, RULES, type Violation } from './rules/violations.ts'
 export { summarizeResults } from './send/results.ts'
 export type { Cluster, ClusterNode, SendFailure, SendResult, SupportedApi } from './send/types.ts'
 export { responseSpec } from './conversation/frame-spec-of.ts'
@@ -125,3 +138,4 @@ export type { PrintedPart, PrintedRecord } from './input/parsed-input.ts'
 export { TOOL_FORMS } from './input/tools/shapes.ts'
 export { specOfPrinted } from './find-frames/printed-frames.ts'
 export { describePrinted, printedToJson } from './output/printed-record.ts'
+export { hasHeader } from './inside/frame-spec.ts'

@@ -2,7 +2,8 @@
 import { hexDigits } from '../bytes/hex.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
-import { codecOf } from '../records/compression/codecs.ts'
+import { findExcesses } from '../rules/frame-rules.ts'
+import { checkFields } from '../rules/violations.ts'
 import type { Place } from './diagnosis.ts'
 import { graveOf } from './grave.ts'
 import { UNSUPPORTED } from './hypotheses/versions.ts'
@@ -30,22 +31,18 @@ export interface Remark extends Place {
   readonly expected?: number
 }
 
-/** Rows to look at. After them, only rows that are large enough for one of the limits matter. */
-const MOST_ROWS = 20_000
+/** Rows to look at. */
+const MAX_ROWS = 20_000
+/** After them, rows of this size are still entered. */
+const LARGE = 20_000
 
-/** The first version of Produce that can have batches compressed with zstd. */
-const ZSTD_VERSION = 7
+/** Rules that were released as remarks, and so stay in `Diagnosis.remarks` and in `frames`. The verdict has all rules. */
+const RULE_REMARKS: readonly string[] = ['offset-range', 'old-for-zstd', 'software-name', 'many-elements', 'many-tags']
+const APIS_WITH_RULE_REMARKS = /^(?:Produce|ApiVersions)Request$/
 
-/** The limits of brokers and clients since Kafka 4.4. */
-const MOST_ELEMENTS = 1_000_000
-const MOST_TAGS = 10_000
-/** The fewest bytes of more tagged fields than that. Too many elements take even more. */
-const LARGE = 2 * MOST_TAGS
-
-/** What a broker accepts as name and version of the client's software. */
-const SOFTWARE = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/
-
-const isRefused = (software: unknown): boolean => typeof software === 'string' && !SOFTWARE.test(software)
+/** Those that the verdict does not repeat. */
+export const withoutViolations = (remarks: readonly Remark[], violations: readonly { code: string }[]): Remark[] =>
+  remarks.filter(({ code }) => !violations.some((violation) => violation.code === code))
 
 /** In order of offset, the first of each kind. `expectedId` is the correlation id of a response's request. */
 export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
@@ -63,26 +60,20 @@ export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
   }
   const { schema, version } = layout.subject
   const after = (row: number): number =>
-    row < MOST_ROWS || layout.end(row) - layout.start(row) >= LARGE ? row + 1 : layout.subtreeEnd(row)
+    row < MAX_ROWS || layout.end(row) - layout.start(row) >= LARGE ? row + 1 : layout.subtreeEnd(row)
   const id = expectedId === undefined ? -1 : layout.row('header.correlationId')
   if (id >= 0 && layout.value(id) !== expectedId) add('correlation-id', 'warning', id, expectedId)
-  let lastDelta = -1
+  const broken = APIS_WITH_RULE_REMARKS.test(schema?.name ?? '') ? [...checkFields(layout)] : []
+  for (const [{ code }, row] of [...findExcesses(layout), ...broken.map(([rule, { row }]) => [rule, row] as const)])
+    if (RULE_REMARKS.includes(code)) add(code as RemarkCode, 'warning', row)
   for (let row = 0; row < layout.rowCount; row = after(row)) {
     const { secret, name, role, words, region } = layout.shape(row)
-    if (role === 'tagCount' && Number(layout.value(row)) > MOST_TAGS) add('many-tags', 'warning', row)
-    if ((role === 'count' || role === 'compactCount') && Number(layout.value(row)) > MOST_ELEMENTS)
-      add('many-elements', 'warning', row)
-    if (name === 'lastOffsetDelta') lastDelta = row
-    if (name === 'recordCount' && schema?.name === 'ProduceRequest' && lastDelta >= 0)
-      if (Number(layout.value(row)) !== Number(layout.value(lastDelta)) + 1) add('offset-range', 'warning', lastDelta)
     // These are masked as a precaution, and are no password in clear text.
     const isPrecaution =
       words === 'sasl.salt' ||
       words === 'sasl.verifier' ||
       (role !== 'field' && (region === 'batch' || region === 'record'))
     if (secret === true && !isPrecaution && layout.end(row) > layout.start(row)) add('secret', 'warning', row)
-    if (schema?.name === 'ProduceRequest' && words === 'batch.attributes')
-      if (version! < ZSTD_VERSION && codecOf(Number(layout.value(row))) === 'zstd') add('old-for-zstd', 'warning', row)
     if (role !== 'field') continue
     if (schema?.name === 'FetchResponse' && name === 'Records' && layout.value(row) === null)
       add('null-records', 'warning', row)
@@ -91,8 +82,6 @@ export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
       else add('refused-as-asked', 'warning', row)
     }
     if (schema?.name === 'ProduceRequest' && name === 'Acks' && layout.value(row) === 0) add('no-answer', 'info', row)
-    if (schema?.name === 'ApiVersionsRequest' && name.startsWith('ClientSoftware') && isRefused(layout.value(row)))
-      add('software-name', 'warning', row)
   }
   for (const { code, path, start, severity } of layout.problems) {
     if (code === 'tags-out-of-order') add('tag-order', 'warning', Math.max(0, layout.at(start)))

@@ -36,3 +36,6 @@ export type {
 export type { StopSignal } from '../find-frames/found-frame.ts'
 export { compareFrames } from '../compare/compare.ts'
 export type { CompareOptions, Comparison, Departure, Difference } from '../compare/compare.ts'
+export { judgeFrame, type Verdict } from '../diagnose/judge-frame.ts'
+export type { Reaction } from '../rules/reaction.ts'
+export type { Violation } from '../rules/violations.ts'

@@ -9,6 +9,8 @@ import { formatProblem } from '../layout/format-problem.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken, LARGEST_FRAME } from '../layout/problem.ts'
 import { ASTERISK, isMasked, secretsIn } from '../layout/secrets.ts'
+import { judgeLayout } from '../rules/verdict.ts'
+import { formatViolation } from '../rules/violations.ts'
 
 /** Kafka's default socket.request.max.bytes, and the size itself. */
 export const MAX_REQUEST_BYTES = LARGEST_FRAME + 4
@@ -116,4 +118,11 @@ export function diagnoseRequest({ bytes, problems }: Layout): string | undefined
   const { foreign, rootCause, explanations } = diagnose(bytes, REQUEST)
   if (foreign) return formatForeign(foreign)
   return rootCause ? formatRootCause(rootCause, explanations[0]) : formatProblem(error)
+}
+
+/** The first rule that a write breaks, with the broker's reaction. Other parts of the request can still take effect. */
+export function findRejection(bytes: Uint8Array): string | undefined {
+  const layout = decodeRequest(bytes)
+  const [violation] = explainWrite(layout) === undefined ? [] : judgeLayout(layout).violations
+  return violation && formatViolation(violation)
 }

@@ -22,6 +22,7 @@ export const CODEC_LAYERS = [
   'net',
   'tls',
   'input',
+  'rules',
   'diagnose',
   'find-frames',
   'conversation',

@@ -1,0 +1,52 @@
+/** The library's verdict on bytes: `judgeLayout` with the cause and fix of a diagnosis. */
+import type { FrameSpec } from '../inside/frame-spec.ts'
+import { hasHeader } from '../inside/frame-spec.ts'
+import { openAllCompressed } from '../inside/open-compressed.ts'
+import { formatProblem } from '../layout/format-problem.ts'
+import type { Layout } from '../layout/layout.ts'
+import { isBroken } from '../layout/problem.ts'
+import { formatReaction, type Reaction } from '../rules/reaction.ts'
+import { judgeLayout, type LayoutVerdict } from '../rules/verdict.ts'
+import { formatViolation } from '../rules/violations.ts'
+import { diagnose } from './diagnose.ts'
+import type { Diagnosis, Fix, RootCause } from './diagnosis.ts'
+import { formatRootCause } from './format-diagnosis.ts'
+
+export interface Verdict extends Pick<LayoutVerdict, 'status' | 'violations'> {
+  /** What brokers do with the request, if it is not valid and that is known. */
+  readonly reaction?: Reaction
+  /** For a malformed frame: the mistake, and the bytes that correct it. */
+  readonly cause?: RootCause
+  readonly fix?: Fix
+  /** The verdict in a few sentences. */
+  readonly message: string
+}
+
+/** No rule is applied to bytes of another protocol, or to a body whose API is only a guess. */
+export function judgeDiagnosis(
+  { layout, spec, sure, foreign, severity }: Diagnosis,
+  decompressed: readonly Layout[],
+): LayoutVerdict {
+  const verdict = judgeLayout(layout, decompressed)
+  if (!foreign && (sure || hasHeader(spec))) return isBroken(severity) ? { ...verdict, status: 'malformed' } : verdict
+  return { status: isBroken(severity) || verdict.status === 'malformed' ? 'malformed' : 'valid', violations: [] }
+}
+
+/** Would a broker accept these bytes? `chosen` says what they are, as in `diagnose`. Never rejects because of the bytes. */
+export async function judgeFrame(bytes: Uint8Array, chosen: Partial<FrameSpec> = {}): Promise<Verdict> {
+  const diagnosis = diagnose(bytes, chosen)
+  const spaces = await openAllCompressed(diagnosis.layout)
+  const { status, violations, malformed } = judgeDiagnosis(diagnosis, spaces.slice(1))
+  const reaction = malformed?.reaction ?? violations.find((one) => one.reaction)?.reaction
+  const cause = status === 'malformed' ? diagnosis.rootCause : undefined
+  const [best] = diagnosis.explanations
+  const fix = cause && best?.code === cause.code ? best.fix : undefined
+  const problem = malformed?.problem ?? spaces.flatMap(({ problems }) => problems).find((one) => isBroken(one.severity))
+  const sentences = [
+    cause ? formatRootCause(cause, best) : problem && formatProblem(problem),
+    malformed && formatReaction(malformed.reaction),
+    ...violations.map(formatViolation),
+  ]
+  const message = sentences.filter(Boolean).join(' ') || 'Well-formed, and no known rule is broken.'
+  return { status, violations, ...(reaction && { reaction }), ...(cause && { cause }), ...(fix && { fix }), message }
+}

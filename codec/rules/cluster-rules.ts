@@ -1,0 +1,153 @@
+/**
+ * Rules of connecting, ACLs, quotas and SCRAM credentials: `ApiVersionsRequest`, `AuthHelper`, the ACL requests,
+ * `ClientQuotasImage`, `ClientQuotaControlManager`, `ScramControlManager`.
+ */
+import type { Field } from './field.ts'
+import { hasNoElements, inApis, isEmpty, isNotIn, isNull, isRepeatedKey, type Rule } from './rule.ts'
+
+const SOFTWARE = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/
+const ACL_FILTER = ['ResourceTypeFilter', 'PatternTypeFilter', 'Operation', 'PermissionType']
+const EXACT_MATCH = 0
+
+const isUnknownEntity = isNotIn('user', 'client-id', 'ip')
+const mixesIp = ({ elements }: Field): boolean =>
+  elements.length > 1 && elements.some((entity) => entity.get('EntityType').value === 'ip')
+
+export const CLUSTER_RULES: readonly Rule[] = [
+  {
+    code: 'software-name',
+    fields: inApis('ApiVersions', 'ClientSoftwareName', 'ClientSoftwareVersion'),
+    isBroken: ({ value }) => typeof value === 'string' && !SOFTWARE.test(value),
+    reaction: 'INVALID_REQUEST',
+    sentence: '$ must be letters and digits, with only dots and hyphens between them.',
+    fix: ({ value }) => (value as string).match(/[a-zA-Z0-9]+(?:[.-]+[a-zA-Z0-9]+)*/g)?.join('-'),
+  },
+  {
+    code: 'cluster-and-node',
+    fields: ['ApiVersions.NodeId'],
+    isBroken: (node) => (node.value === -1) !== isNull(node.sibling('ClusterId')),
+    reaction: 'INVALID_REQUEST',
+    sentence: 'ClusterId and NodeId must both be given, or neither.',
+  },
+  {
+    code: 'endpoint-type',
+    fields: ['DescribeCluster.EndpointType'],
+    isBroken: isNotIn(1, 2),
+    reaction: 'UNSUPPORTED_ENDPOINT_TYPE',
+    sentence: 'EndpointType must be 1 or 2.',
+  },
+  {
+    code: 'unknown-acl-value',
+    fields: [
+      ...inApis('DescribeAcls', ...ACL_FILTER),
+      ...ACL_FILTER.map((name) => `DeleteAcls.Filters[].${name}`),
+      ...['ResourceType', 'ResourcePatternType', 'Operation', 'PermissionType'].map(
+        (name) => `CreateAcls.Creations[].${name}`,
+      ),
+    ],
+    isBroken: ({ value }) => value === 0,
+    reaction: 'closed',
+    sentence: '$ must not be 0 (UNKNOWN).',
+  },
+  {
+    code: 'quota-entity',
+    fields: ['DescribeClientQuotas.Components[].EntityType'],
+    isBroken: (type) => isUnknownEntity(type) && !isEmpty(type),
+    reaction: 'UNSUPPORTED_VERSION',
+    sentence: 'EntityType must be user, client-id or ip.',
+  },
+  {
+    code: 'quota-entity',
+    fields: ['DescribeClientQuotas.Components[].EntityType'],
+    isBroken: (type, isRepeated) => isEmpty(type) || isRepeatedKey(type, isRepeated),
+    reaction: 'INVALID_REQUEST',
+    sentence: 'EntityType must not be empty or repeated.',
+  },
+  {
+    code: 'quota-entity',
+    fields: ['AlterClientQuotas.Entries[].Entity[].EntityType'],
+    isBroken: isUnknownEntity,
+    reaction: 'INVALID_REQUEST',
+    sentence: 'EntityType must be user, client-id or ip.',
+  },
+  {
+    code: 'quota-entity',
+    fields: inApis('AlterClientQuotas', 'Entries[].Entity', 'Entries[].Entity[].EntityName'),
+    isBroken: (field) => hasNoElements(field) || isEmpty(field),
+    reaction: 'INVALID_REQUEST',
+    sentence: '$ must not be empty.',
+  },
+  {
+    code: 'quota-entity',
+    fields: ['DescribeClientQuotas.Components', 'AlterClientQuotas.Entries[].Entity'],
+    isBroken: mixesIp,
+    reaction: 'INVALID_REQUEST',
+    sentence: 'The entity type ip cannot be combined with another.',
+  },
+  {
+    code: 'quota-match',
+    fields: ['DescribeClientQuotas.Components[].MatchType'],
+    isBroken: (type) => isNotIn(0, 1, 2)(type) || (type.value === EXACT_MATCH) === isNull(type.sibling('Match')),
+    reaction: 'INVALID_REQUEST',
+    sentence: 'MatchType must be 0 with a name in Match, or 1 or 2 with null.',
+  },
+  {
+    code: 'quota-value',
+    fields: ['AlterClientQuotas.Entries[].Ops[].Value'],
+    isBroken: (value) => value.number <= 0 && value.sibling('Remove').value === false,
+    reaction: 'INVALID_REQUEST',
+    releases: '4.0 and later',
+    sentence: 'A quota must be positive.',
+  },
+  {
+    code: 'duplicate-entity',
+    fields: ['AlterClientQuotas.Entries[].Entity'],
+    isBroken: ({ body, elements }, isRepeated) =>
+      isRepeated(
+        body,
+        JSON.stringify(elements.map((part) => [part.get('EntityType').value, part.get('EntityName').value])),
+      ),
+    reaction: 'INVALID_REQUEST',
+    releases: '4.0 and later',
+    sentence: 'An entity may be listed only once.',
+  },
+  {
+    code: 'duplicate-quota',
+    fields: ['AlterClientQuotas.Entries[].Ops[].Key'],
+    isBroken: isRepeatedKey,
+    reaction: 'INVALID_REQUEST',
+    sentence: 'A quota may be listed only once for an entity.',
+  },
+  {
+    code: 'duplicate-user',
+    fields: [
+      'DescribeUserScramCredentials.Users[].Name',
+      ...inApis('AlterUserScramCredentials', 'Deletions[].Name', 'Upsertions[].Name'),
+    ],
+    isBroken: isRepeatedKey,
+    reaction: 'DUPLICATE_RESOURCE',
+    releases: '4.0 and later',
+    sentence: 'A user may be listed only once.',
+  },
+  {
+    code: 'scram-credential',
+    fields: inApis('AlterUserScramCredentials', 'Deletions[].Name', 'Upsertions[].Name'),
+    isBroken: isEmpty,
+    reaction: 'UNACCEPTABLE_CREDENTIAL',
+    sentence: 'The user name must not be empty.',
+  },
+  {
+    code: 'scram-credential',
+    fields: inApis('AlterUserScramCredentials', 'Deletions[].Mechanism', 'Upsertions[].Mechanism'),
+    isBroken: isNotIn(1, 2),
+    reaction: 'UNSUPPORTED_SASL_MECHANISM',
+    sentence: 'Mechanism must be 1 or 2.',
+  },
+  {
+    code: 'scram-credential',
+    fields: ['AlterUserScramCredentials.Upsertions[].Iterations'],
+    isBroken: ({ number }) => number < 4096 || number > 16_384,
+    reaction: 'UNACCEPTABLE_CREDENTIAL',
+    sentence: 'Iterations must be 4096 to 16384.',
+  },
+]

@@ -1,0 +1,64 @@
+/** What a rule of Kafka's request validation consists of, and the conditions that many rules share. */
+import type { Value } from '../schema/types.ts'
+import type { Field } from './field.ts'
+
+/** Whether a key has occurred before in the same struct, among the fields that one rule has checked. */
+type IsRepeated = (scope: Field, key: unknown) => boolean
+
+export type Condition = (field: Field, isRepeated: IsRepeated) => boolean
+
+export interface RuleText {
+  /** The `code` in JSON output. Related rules share one. */
+  readonly code: string
+  /** An error's name, or that the broker closes the connection or never responds. Undefined if that depends on the cluster. */
+  readonly reaction: Uppercase<string> | 'closed' | 'silent' | undefined
+  /** The error that comes first in some states, such as when the group does not exist. */
+  readonly otherError?: Uppercase<string>
+  /** The releases that react so, if not all do: `4.0 and later`. */
+  readonly releases?: string
+  /** Short enough for the page's bar. `$` is the field's name. */
+  readonly sentence: string
+  /** The right value, if it is obvious. */
+  readonly fix?: (field: Field) => Value | undefined
+}
+
+export interface Rule extends RuleText {
+  /** An API and a path in its request, where `[]` means each element: `Produce.TopicData[].Name`. */
+  readonly fields: readonly string[]
+  /** As in Kafka's schemas: `3+`, `0-5`. By default, all versions that have the field. */
+  readonly versions?: string
+  readonly isBroken: Condition
+}
+
+export const ZERO_UUID = 'A'.repeat(22)
+
+/** `Topic.validate`. */
+const TOPIC_NAME = /^(?!\.\.?$)[a-zA-Z0-9._-]{1,249}$/
+
+export const TOPIC_NAME_SENTENCE =
+  'A topic name has 1 to 249 letters, digits, dots, hyphens or underscores, and is not "." or "..".'
+
+export const isIllegalTopic = ({ value }: Field): boolean => typeof value === 'string' && !TOPIC_NAME.test(value)
+
+export const isNull = ({ value }: Field): boolean => value === null
+export const isEmpty = ({ value }: Field): boolean => value === ''
+export const hasNoElements = ({ value }: Field): boolean => value === 0
+export const isNegative = ({ number }: Field): boolean => number < 0
+/** Null, or not in this version. */
+export const isUnset = ({ value }: Field): boolean => value === null || value === undefined
+
+export const isNotIn =
+  (...allowed: readonly unknown[]) =>
+  ({ value }: Field): boolean =>
+    !allowed.includes(value)
+
+/** For an element of an array of values. */
+export const isRepeatedElement: Condition = (element, isRepeated) => isRepeated(element.parent, element.value)
+
+/** For the field that identifies an element of an array of structs. */
+export const isRepeatedKey: Condition = (field, isRepeated) =>
+  field.value !== null && isRepeated(field.parent.parent, field.value)
+
+/** The same path in several APIs. */
+export const inApis = (apis: string, ...paths: readonly string[]): string[] =>
+  apis.split(' ').flatMap((api) => paths.map((path) => `${api}.${path}`))

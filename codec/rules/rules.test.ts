@@ -1,0 +1,117 @@
+/** Every rule on a request that breaks it and on its sound twin. `scripts/kafka/rules.test.ts` sends the same to a broker. */
+import { describe, expect, it } from 'vitest'
+import {
+  applyEdit,
+  decodeFrame,
+  exampleFrame,
+  getApi,
+  getMessage,
+  judgeFrame,
+  listApis,
+  sampleValue,
+} from '../index.ts'
+import { MEANINGS, type StructValue } from '../index.ts'
+import { versionsOf } from '../schema/versions.ts'
+import { listFrameCases } from '../testdata/rules/frame-cases.ts'
+import { listRuleCases } from '../testdata/rules/rule-cases.ts'
+import { encodeRequest, SOUND_REQUESTS, type Body, type Cluster } from '../testdata/rules/sound-requests.ts'
+import { judgeLayout } from './verdict.ts'
+import { checkFields, RULES } from './violations.ts'
+
+const REQUEST = { format: 'size+header+body', side: 'request' } as const
+
+/** Responds with the examples. */
+const CLUSTER: Cluster = {
+  topicId: 'CCCCCCCCCCCCCCCCCCCCCA',
+  name: 'billing',
+  ask: (api, version) =>
+    Promise.resolve(sampleValue(getMessage(getApi(api)!.response), version, 'example') as StructValue),
+}
+
+const decode = (bytes: Uint8Array) => decodeFrame(bytes, { side: 'request' })
+const listCodes = (bytes: Uint8Array): string[] => judgeLayout(decode(bytes)).violations.map(({ code }) => code)
+const judge = async (api: string, version: number, body: Body) =>
+  judgeLayout(
+    decode(await encodeRequest(api, version, { ...(await SOUND_REQUESTS[api]?.(CLUSTER, version)), ...body })),
+  )
+
+describe('a rule', () => {
+  it.each(listRuleCases().map((one) => [one.title, one] as const))('%s', async (_, { code, encode }) => {
+    expect(judgeLayout(decode(await encode(CLUSTER, false)))).toEqual({ status: 'valid', violations: [] })
+    const layout = decode(await encode(CLUSTER, true))
+    const { status, violations } = judgeLayout(layout)
+    expect(status).toBe(violations[0]!.rule.includes('may reject') ? 'valid' : 'rejected')
+    expect(violations[0]).toMatchObject({ code, rule: expect.stringMatching(/^[^$]+\.$/) as string })
+    const { fix } = violations[0]!
+    if (fix) expect(judgeLayout(decode(await applyEdit(layout, fix))).violations).not.toContainEqual(violations[0])
+  })
+
+  it('has a case for each of its fields', async () => {
+    const missing = new Map(RULES.map((rule) => [rule, new Set(rule.fields)]))
+    for (const { field, encode } of listRuleCases()) {
+      const [first] = checkFields(decode(await encode(CLUSTER, true))).keys()
+      missing.get(first!)?.delete(field)
+    }
+    expect([...missing].flatMap(([{ code }, fields]) => [...fields].map((field) => `${code} ${field}`))).toEqual([])
+  })
+
+  it('names only errors that exist', () => {
+    const known = Object.values(MEANINGS.table('errors')!.values).map(({ name }) => name)
+    const named = RULES.flatMap(({ reaction, otherError }) => [reaction ?? 'closed', otherError ?? 'closed'])
+    expect(named.filter((name) => ![...known, 'closed', 'silent'].includes(name))).toEqual([])
+  })
+})
+
+describe('a damaged frame', () => {
+  it.each(listFrameCases().map((one) => [one.title, one] as const))('%s', async (_, { encode }) => {
+    expect(await judgeFrame(await encode(CLUSTER, false), REQUEST)).toMatchObject({ status: 'valid' })
+    const { status, reaction, message } = await judgeFrame(await encode(CLUSTER, true), REQUEST)
+    expect(status).not.toBe('valid')
+    expect(message).toMatch(reaction!.error ?? /close the connection|send no response|tolerate this/)
+  })
+})
+
+it('warns of an enum value out of range once, and claims no reaction that is not known', async () => {
+  const configs = [0, 9].map((configOperation) => ({ name: `key${configOperation}`, configOperation, value: '1' }))
+  const resources = [{ resourceType: 2, resourceName: 'orders', configs }]
+  const { status, violations } = await judge('IncrementalAlterConfigs', 1, { resources })
+  expect(status).toBe('valid')
+  expect(violations).toMatchObject([
+    { code: 'unknown-enum-value', path: 'body.Resources[0].Configs[1].ConfigOperation' },
+  ])
+  expect(violations[0]!.reaction).toBeUndefined()
+  expect((await judge('Produce', 9, { acks: 2 })).violations).toMatchObject([{ code: 'acks' }])
+  for (const [api, version, body] of [
+    ['Produce', 9, { acks: 2, topicData: [] }],
+    ['ShareFetch', 2, { shareAcquireMode: 2 }],
+    ['DescribeAcls', 3, { operation: 99 }],
+    ['PushTelemetry', 0, { compressionType: 7 }],
+    ['UpdateFeatures', 1, { featureUpdates: [{ feature: 'a', upgradeType: 4 }] }],
+  ] as const)
+    expect((await judge(api, version, body)).violations, api).toMatchObject([{ code: 'unknown-enum-value' }])
+})
+
+it('says that the error of a request with acks 0 closes the connection', async () => {
+  const topicData = [{ name: 'orders', partitionData: [{ index: 0, records: [] }] }]
+  const { violations } = await judge('Produce', 9, { acks: 0, topicData })
+  expect(violations).toMatchObject([{ code: 'no-batch', reaction: { kind: 'closed', error: 'INVALID_RECORD' } }])
+})
+
+it('finds no broken rule in any example, but names the versions that brokers lack', () => {
+  const broken = listApis().flatMap((api) =>
+    versionsOf(api.versions).flatMap((version) => {
+      const isRemoved = version < (api.brokerVersions?.lo ?? Infinity)
+      const isUnstable = api.latestVersionUnstable && version === api.versions.hi
+      const expected = isRemoved ? 'removed-version' : isUnstable ? 'unstable-version' : ''
+      const response = decodeFrame(exampleFrame(api, 'response', version), {
+        side: 'response',
+        apiKey: api.apiKey,
+        version,
+      })
+      expect(judgeLayout(response)).toEqual({ status: 'valid', violations: [] })
+      const codes = listCodes(exampleFrame(api, 'request', version)).join()
+      return codes === expected ? [] : [`${api.name} v${version}: ${codes}`]
+    }),
+  )
+  expect(broken).toEqual([])
+})

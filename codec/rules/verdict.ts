@@ -1,0 +1,43 @@
+/** The verdict on a frame: malformed, well-formed but rejected by brokers, or valid. Every screen and command shows this. */
+import type { Layout } from '../layout/layout.ts'
+import { isBroken } from '../layout/problem.ts'
+import { getApi } from '../catalog/apis.ts'
+import { isValueProblem } from '../values/resolve.ts'
+import { VERSION_CODES } from './frame-rules.ts'
+import { findMalformedReaction, isInRecords, type MalformedReaction } from './malformed.ts'
+import { findViolations, type Violation } from './violations.ts'
+
+export interface LayoutVerdict {
+  /** `valid` means well-formed with no known rule broken. Only requests can be `rejected`. */
+  readonly status: 'malformed' | 'rejected' | 'valid'
+  /** The rules that a request breaks. Those without a reaction leave it `valid`. */
+  readonly violations: readonly Violation[]
+  /** What brokers do with a malformed request, if that is known. */
+  readonly malformed?: MalformedReaction
+}
+
+/** `decompressed` are the layouts of the frame's compressed batches, as far as they are open. */
+export function judgeLayout(layout: Layout, decompressed: readonly Layout[] = []): LayoutVerdict {
+  const problems = [layout, ...decompressed].flatMap((one) => one.problems.filter((own) => !isValueProblem(own)))
+  const broken = problems.filter(({ severity }) => isBroken(severity))
+  // What a text leaves out may be anything.
+  if (!isReadAsByBroker(layout) || problems.some(({ code }) => code === 'left-out'))
+    return { status: broken.length > 0 ? 'malformed' : 'valid', violations: [] }
+
+  const isReadable = broken.every((problem) => problem.code === 'trailing-bytes' || isInRecords(problem))
+  const violations = findViolations(layout, isReadable)
+  const isRejected = violations.some(({ reaction }) => reaction !== undefined)
+  const found = VERSION_CODES.includes(violations[0]?.code ?? '') ? undefined : findMalformedReaction(layout, problems)
+  const malformed = found?.reaction.kind === 'tolerated' && isRejected ? undefined : found
+  const status = broken.length > 0 || malformed ? 'malformed' : isRejected ? 'rejected' : 'valid'
+  return { status, violations, ...(malformed && { malformed }) }
+}
+
+/** A request with the header version that its API and version call for. */
+function isReadAsByBroker({ subject }: Layout): boolean {
+  const { side, schema, apiKey = -1, version = 0, readAs, headerVersion, hasHeader } = subject
+  if (side !== 'request' && schema?.type !== 'request') return false
+  // The header of a version that is newer than the catalog is not known.
+  const usual = readAs === undefined ? getApi(apiKey)?.requestHeaderVersion(version) : undefined
+  return hasHeader !== true || usual === undefined || headerVersion === undefined || headerVersion === usual
+}

@@ -1,0 +1,153 @@
+/** Finds the rules that a request breaks. It follows each rule's path through the rows, and reads no record. */
+import { hexDigits } from '../bytes/hex.ts'
+import { quotedText } from '../bytes/visible-text.ts'
+import { getApi } from '../catalog/apis.ts'
+import type { Layout } from '../layout/layout.ts'
+import { resolveMessage } from '../schema/resolve.ts'
+import type { Value } from '../schema/types.ts'
+import { inRange, parseVersions } from '../schema/versions.ts'
+import { CLUSTER_RULES } from './cluster-rules.ts'
+import { CONFIG_RULES } from './config-rules.ts'
+import { COORDINATOR_RULES } from './coordinator-rules.ts'
+import { Field } from './field.ts'
+import { findExcesses, findVersionRule, listEnumRules } from './frame-rules.ts'
+import { GROUP_RULES } from './group-rules.ts'
+import { PARTITION_RULES } from './partition-rules.ts'
+import { PRODUCE_RULES } from './produce-rules.ts'
+import { formatReaction, resolveReaction, type Reaction } from './reaction.ts'
+import type { Rule, RuleText } from './rule.ts'
+import { SHARE_RULES } from './share-rules.ts'
+import { TOPIC_RULES } from './topic-rules.ts'
+
+/** If several rules have the same field, the first that it breaks is reported. */
+export const RULES: readonly Rule[] = [
+  ...PRODUCE_RULES,
+  ...GROUP_RULES,
+  ...SHARE_RULES,
+  ...COORDINATOR_RULES,
+  ...PARTITION_RULES,
+  ...TOPIC_RULES,
+  ...CONFIG_RULES,
+  ...CLUSTER_RULES,
+]
+
+/** A rule that a request breaks, at the first field that breaks it. */
+export interface Violation {
+  readonly code: string
+  readonly path: string
+  readonly start: number
+  readonly end: number
+  /** The rule in a sentence. */
+  readonly rule: string
+  /** Undefined if it is not known, as for most enum values out of range. */
+  readonly reaction?: Reaction
+  /** An edit for `applyEdit`, if the right value is obvious. */
+  readonly fix?: { readonly op: 'set'; readonly path: string; readonly value: Value }
+}
+
+/** The rules of a field, and the next steps of their paths. */
+interface Step {
+  readonly rules: Rule[]
+  readonly name: string
+  readonly next: Step[]
+}
+
+const ELEMENTS = '[]'
+const plans = new Map<string, Step>()
+
+/** Merges the paths of all rules of one version into a tree, so that each row is looked up once. */
+function buildPlan(api: string, version: number, rules: readonly Rule[]): Step {
+  const root: Step = { name: 'body', rules: [], next: [] }
+  for (const rule of rules) {
+    if (!inRange(parseVersions(rule.versions ?? '0+'), version)) continue
+    for (const path of rule.fields.filter((field) => field.startsWith(`${api}.`))) {
+      let step = root
+      for (const name of path.match(/\w+|\[\]/g)!.slice(1)) {
+        if (!step.next.some((next) => next.name === name)) step.next.push({ name, rules: [], next: [] })
+        step = step.next.find((next) => next.name === name)!
+      }
+      step.rules.push(rule)
+    }
+  }
+  return root
+}
+
+/** The first field that breaks each rule, in the order of `RULES`. */
+export function checkFields(layout: Layout): Map<Rule, Field> {
+  const found = new Map<Rule, Field>()
+  const { schema, version = 0, readAs = version } = layout.subject
+  const api = schema?.type === 'request' ? getApi(schema.apiKey ?? -1) : undefined
+  const body = layout.subject.kind === 'frame' ? layout.row('body') : 0
+  if (!schema || api?.request !== schema.name || body < 0) return found
+  const key = `${api.name} ${readAs}`
+  if (!plans.has(key))
+    plans.set(key, buildPlan(api.name, readAs, [...RULES, ...listEnumRules(api.name, resolveMessage(schema, readAs))]))
+
+  const seen = new Map<Rule, Set<string>>()
+  let current: Rule
+  const isRepeated = ({ row }: Field, value: unknown): boolean => {
+    const keys = seen.get(current) ?? new Set()
+    seen.set(current, keys)
+    return keys.size === keys.add(`${row} ${String(value)}`).size
+  }
+  const visit = (field: Field, { rules, next }: Step): void => {
+    if (field.row < 0) return
+    for (current of rules) {
+      if (!current.isBroken(field, isRepeated)) continue
+      if (!found.has(current)) found.set(current, field)
+      break
+    }
+    for (const step of next)
+      if (step.name === ELEMENTS) for (const element of field.elements) visit(element, step)
+      else visit(field.get(step.name), step)
+  }
+  visit(new Field(layout, body), plans.get(key)!)
+  const rank = (rule: Rule): number => RULES.indexOf(rule) >>> 0
+  return new Map([...found].sort(([a], [b]) => rank(a) - rank(b)))
+}
+
+function toViolation(rule: RuleText, field: Field): Violation {
+  const { layout, row } = field
+  const path = layout.path(row)
+  const reaction = resolveReaction(layout, rule)
+  const value = rule.fix?.(field)
+  return {
+    code: rule.code,
+    path,
+    start: layout.start(row),
+    end: layout.end(row),
+    rule: rule.sentence.replace('$', layout.shape(row).name),
+    ...(reaction && { reaction }),
+    ...(value !== undefined && { fix: { op: 'set', path, value } }),
+  }
+}
+
+/** `isReadable`: whether a broker gets as far as the fields. It checks the version before that. */
+export function findViolations(layout: Layout, isReadable: boolean): Violation[] {
+  const version = findVersionRule(layout)
+  if (version) {
+    const violation = toViolation(version, new Field(layout, Math.max(0, layout.row('header.apiVersion'))))
+    // The other rules are those of today's brokers, which do not read such a request.
+    return [violation]
+  }
+  if (!isReadable) return []
+  return [
+    ...[...findExcesses(layout)].map(([rule, row]) => toViolation(rule, new Field(layout, row))),
+    ...[...checkFields(layout)].map(([rule, field]) => toViolation(rule, field)),
+  ]
+}
+
+/** `Set it to -1.` */
+export function formatViolationFix({ fix }: Violation): string | undefined {
+  if (!fix) return undefined
+  const { value } = fix
+  if (typeof value === 'object' && value !== null) return 'Make it empty.'
+  return `Set it to ${typeof value === 'string' ? quotedText(value) : String(value)}.`
+}
+
+/** The place, the rule, the broker's reaction and the fix. */
+export function formatViolation(violation: Violation): string {
+  const { start, path, rule, reaction } = violation
+  const place = `At 0x${hexDigits(start)}${path === '' ? '' : `, ${path}`}:`
+  return [place, rule, reaction && formatReaction(reaction), formatViolationFix(violation)].filter(Boolean).join(' ')
+}

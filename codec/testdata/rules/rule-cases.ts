@@ -1,0 +1,240 @@
+/** For every field of every rule, a change that breaks the rule in the API's sound request. */
+import { getApi, getMessage } from '../../index.ts'
+import { ZERO_UUID } from '../../rules/rule.ts'
+import { RULES } from '../../rules/violations.ts'
+import { resolveMessage } from '../../schema/resolve.ts'
+import type { ResolvedType } from '../../schema/types.ts'
+import { batch, encodeRequest, SOUND_REQUESTS, type Body, type Cluster } from './sound-requests.ts'
+
+/** Repeats the innermost array element on the path. */
+const TWICE = Symbol('twice')
+
+/** Values by path. `[]` is the first element. */
+type Changes = Readonly<Record<string, unknown>>
+
+interface Options {
+  /** By default, the newest that has the field. */
+  readonly version?: number
+  /** Changes of both the sound and the broken request. */
+  readonly both?: Changes
+  /** Further changes of the broken request. */
+  readonly broken?: Changes
+}
+
+/** The value goes into each field of the rules with this code that matches the pattern. */
+type Breach = readonly [code: string, fields: RegExp, value: unknown, options?: Options]
+
+const ALL = /./
+const SOME_ID = 'BBBBBBBBBBBBBBBBBBBBBA'
+const PARTITIONS = 'TopicData[].PartitionData'
+const BATCH = `${PARTITIONS}[].Records[]`
+const IDEMPOTENT = { [BATCH]: batch({ producerId: 9_000_000n, producerEpoch: 0, baseSequence: 0 }) }
+const transactional = (index: number): Body => ({
+  index,
+  records: [batch({ attributes: 0x10, producerId: BigInt(index), producerEpoch: 0, baseSequence: 0 })],
+})
+const ASSIGNED = {
+  'Topics[].NumPartitions': -1,
+  'Topics[].ReplicationFactor': -1,
+  'Topics[].Assignments': [0, 1].map((partitionIndex) => ({ partitionIndex, brokerIds: [1] })),
+}
+const UNEVEN = [[1], [1, 2]].map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }))
+const RENEWAL = { IsRenewAck: true, MaxWaitMs: 0, MinBytes: 0, MaxBytes: 0, MaxRecords: 0 }
+const acknowledge = (firstOffset: number): Body => ({ firstOffset, lastOffset: firstOffset, acknowledgeTypes: [1] })
+const resource = (type: number): Changes => ({ 'Resources[].ResourceType': type })
+const LOGGER = {
+  ...resource(8),
+  'Resources[].ResourceName': '1',
+  'Resources[].Configs[]': { name: 'root', value: 'WARN' },
+}
+const entity = (entityType: string): Body => ({ entityType, entityName: null, matchType: 1, match: null })
+
+const BREACHES: readonly Breach[] = [
+  ['null-produce-records', ALL, null],
+  ['null-produce-records', ALL, null, { broken: { Acks: 0 } }],
+  ['transactional-flag', ALL, 0x10],
+  ['no-batch', ALL, []],
+  ['old-magic', ALL, 1],
+  ['old-for-zstd', ALL, 4, { version: 6 }],
+  ['several-batches', ALL, TWICE],
+  ['several-producers', ALL, 0n, { broken: { TransactionalId: 'a', [PARTITIONS]: [0, 1].map(transactional) } }],
+  ['acks', ALL, 2],
+  ['acks', ALL, -2, { version: 3 }],
+  ['base-offset', ALL, 100n],
+  ['base-offset', ALL, -1n, { broken: { Acks: 0 } }],
+  ['empty-batch', ALL, 0, { broken: { [`${BATCH}.records`]: [] } }],
+  ['offset-range', ALL, 0],
+  ['control-flag', ALL, 0x20],
+  ['negative-sequence', ALL, -1, { both: IDEMPOTENT }],
+  ['negative-batch-epoch', ALL, -2, { both: IDEMPOTENT }],
+
+  ['illegal-topic', ALL, 'my orders', { both: { Cursor: null } }],
+  ['illegal-topic', /^(?:CreateTopics|Metadata|DescribeConfigs|Fetch|DeleteTopics)\./, ''],
+  ['illegal-topic', /^CreateTopics/, '..'],
+  ['illegal-topic', /^CreateTopics/, 'a'.repeat(250)],
+  ['zero-topic-id', ALL, ZERO_UUID],
+  ['negative-partition', ALL, -1],
+  ['internal-topic', /^(?!CreateTopics)/, '__consumer_offsets'],
+  ['internal-topic', /^CreateTopics/, '__cluster_metadata'],
+  ['fetch-session', ALL, 1],
+  ['fetch-session', ALL, -2, { broken: { SessionId: 5 } }],
+  ['isolation-level', ALL, 2],
+  ['negative-offset', ALL, -2],
+  ['negative-fetch-size', ALL, -1],
+  ['negative-leader-epoch', ALL, -2],
+  ['duplicate-partition', ALL, TWICE],
+  ['special-timestamp', ALL, -7],
+  ...[6, 7, 8, 10].map((version, i): Breach => ['special-timestamp', ALL, -3 - i, { version }]),
+  ['metadata-topic-id', /Name/, null, { version: 10 }],
+  ['metadata-topic-id', /TopicId/, SOME_ID, { version: 11 }],
+  ['unnamed-topic', ALL, null],
+  ['cursor', /TopicName/, 'other'],
+  ['cursor', /PartitionIndex/, -1],
+
+  ['empty-group-id', /^(?!JoinGroup)/, ''],
+  ['empty-group-id', /^JoinGroup/, '', { version: 3 }],
+  ['no-protocol', /^JoinGroup.ProtocolType/, '', { version: 3 }],
+  ['no-protocol', /^JoinGroup.Protocols/, [], { version: 3 }],
+  ['no-protocol', /^SyncGroup/, null],
+  ['no-protocol', /^SyncGroup.ProtocolType/, ''],
+  ['session-timeout', ALL, 0, { version: 3 }],
+  ['empty-member-id', /^(?!.*Commit)/, ''],
+  ['empty-member-id', /Commit/, '', { broken: { GenerationIdOrMemberEpoch: 1 } }],
+  ['empty-member-id', /Commit/, '', { version: 5, broken: { GenerationIdOrMemberEpoch: 0 } }],
+  ['negative-generation', ALL, -1],
+  ['blank-id', ALL, ' '],
+  ['blank-id', /^ConsumerGroupHeartbeat.MemberId/, '', { version: 0, broken: { MemberEpoch: 1 } }],
+  ['first-heartbeat', /Timeout/, -1],
+  ['first-heartbeat', /^(?!.*Timeout)/, null],
+  ['first-heartbeat', /TopicPartitions/, [{ topicId: SOME_ID, partitions: [0] }]],
+  ['member-epoch', /^(?!Streams)/, -2],
+  ['member-epoch', /^Streams/, -3, { broken: { Topology: null } }],
+  ...['[a', '(a', 'a)', '*a', 'a|+', 'a**', '(?=a)', '(a)\\1', 'a\\'].map((pattern): Breach => [
+    'regular-expression',
+    ALL,
+    pattern,
+    { both: { SubscribedTopicRegex: '(?i)(?:[[:alpha:]*)]|\\(|[]])+?', TransactionalIdPattern: 'a*?\\\\1|' } },
+  ]),
+
+  ['share-id', /^Share(?:Fetch|Ack)/, null],
+  ['share-id', /MemberId/, 'm'.repeat(37)],
+  ['share-id', /Heartbeat/, 'm'.repeat(37), { both: { MemberId: 'm'.repeat(36) } }],
+  ['renewal-fetches', ALL, 1, { both: RENEWAL }],
+  ['share-epoch', /Batches/, [acknowledge(0)], { broken: { ShareSessionEpoch: 0 } }],
+  ['share-epoch', /^ShareAcknowledge/, 0],
+  ['share-epoch', /Epoch/, -2],
+  ['acknowledged-offsets', /FirstOffset/, 2],
+  ['acknowledged-offsets', /Batches$/, [acknowledge(1), acknowledge(0)]],
+  ['acknowledge-types', /Types$/, [1, 1, 1]],
+  ['acknowledge-types', /^ShareAcknowledge.*Types$/, []],
+  ['acknowledge-types', /\]$/, 4],
+
+  ['key-type', ALL, 3],
+  ['key-type', ALL, -1, { version: 3 }],
+  ['key-type', ALL, 2, { version: 5 }],
+  ['share-key', ALL, 'group:orders:0', { both: { KeyType: 2, CoordinatorKeys: [`a:b:${SOME_ID}:0`] } }],
+  ['empty-transactional-id', ALL, ''],
+  ['transaction-timeout', ALL, 0],
+  ['producer-id-and-epoch', ALL, 0],
+  ['negative-producer', ALL, -1],
+  ['negative-producer', /Epoch/, -1, { version: 1 }],
+
+  ['duplicate-topic', /Name/, TWICE],
+  ['duplicate-topic', /TopicId/, SOME_ID, { broken: { Topics: [0, 1].map(() => ({ name: null, topicId: SOME_ID })) } }],
+  ['name-or-id', ALL, null],
+  ['name-or-id', ALL, 'a', { broken: { 'Topics[].TopicId': SOME_ID } }],
+  ['too-many-partitions', ALL, [{ name: 'a', numPartitions: 10_001, replicationFactor: 1 }]],
+  ['null-config', ALL, null],
+  ['assignments-and-counts', ALL, 1, { both: ASSIGNED }],
+  ['replication-factor', ALL, 0],
+  ['partition-count', ALL, 0, { broken: { 'Topics[].Assignments': [] } }],
+  ['assignments', /PartitionIndex/, 1, { both: ASSIGNED }],
+  ['assignments', /PartitionIndex/, 2, { both: ASSIGNED }],
+  ['assignments', /^CreatePartitions/, []],
+  ['assignments', /Assignments$/, UNEVEN, { both: ASSIGNED }],
+  ['replicas', /s$/, [], { both: ASSIGNED }],
+  ['replicas', /\]$/, TWICE, { both: ASSIGNED }],
+  ['replicas', /\]$/, -1, { both: ASSIGNED }],
+  ['admin-timeout', ALL, 0],
+  ['election-type', ALL, 2],
+
+  ['duplicate-resource', ALL, TWICE],
+  ['duplicate-config', ALL, TWICE],
+  ['resource-type', ALL, 1],
+  ['resource-type', /^AlterConfigs/, 8, { broken: LOGGER }],
+  ['resource-name', /Alter/, ''],
+  ...[8, 16, 32].map((type): Breach => ['resource-name', /^(?!Alter)/, '', { broken: resource(type) }]),
+  ['resource-name', ALL, 'broker-1', { broken: resource(4) }],
+  ['logger-operation', ALL, 2, { both: LOGGER }],
+
+  ['software-name', ALL, 'my client'],
+  ['cluster-and-node', ALL, 1],
+  ['endpoint-type', ALL, 0],
+  ['unknown-acl-value', ALL, 0],
+  ['quota-entity', /EntityType/, 'topic'],
+  ['quota-entity', /^Describe.*EntityType/, TWICE],
+  ['quota-entity', /Entity$/, []],
+  ['quota-entity', /EntityName/, ''],
+  ['quota-entity', /(?:Entity|Components)$/, ['user', 'ip'].map(entity)],
+  ['quota-match', ALL, 1],
+  ['quota-match', ALL, 3],
+  ['quota-value', ALL, 0],
+  ['duplicate-entity', ALL, TWICE],
+  ['duplicate-quota', ALL, TWICE],
+  ['duplicate-user', ALL, TWICE],
+  ['scram-credential', /Name/, ''],
+  ['scram-credential', /Mechanism|Iterations/, 3],
+  ['scram-credential', /Iterations/, 16_385],
+]
+
+export interface RuleCase {
+  readonly title: string
+  readonly code: string
+  readonly api: string
+  readonly version: number
+  /** As in the rule. */
+  readonly field: string
+  readonly encode: (cluster: Cluster, isBroken: boolean) => Promise<Uint8Array>
+}
+
+const toKeys = (path: string): string[] =>
+  path.match(/\w+|\[\]/g)!.map((name) => (name === '[]' ? '0' : name[0]!.toLowerCase() + name.slice(1)))
+
+function change(body: Body, path: string, value: unknown): void {
+  const keys = toKeys(path)
+  const last = value === TWICE ? keys.lastIndexOf('0') : keys.length - 1
+  const owner = keys.slice(0, last).reduce<Body | undefined>((part, key) => part?.[key] as Body | undefined, body)
+  if (Array.isArray(owner) && value === TWICE) owner.unshift(owner[0])
+  else if (owner) owner[keys[last]!] = structuredClone(value)
+}
+
+function hasPath(type: ResolvedType | undefined, [key, ...rest]: readonly string[]): boolean {
+  if (!type || key === undefined || type.kind === 'records') return type !== undefined
+  if (type.kind === 'array') return hasPath(type.element, rest)
+  return type.kind === 'struct' && hasPath(type.struct.fields.find((field) => field.key === key)?.type, rest)
+}
+
+function findVersion(api: string, path: string): number {
+  const { request, versions, latestVersionUnstable } = getApi(api)!
+  let version = versions.hi - Number(latestVersionUnstable)
+  while (!hasPath({ kind: 'struct', struct: resolveMessage(getMessage(request), version) }, toKeys(path))) version--
+  return version
+}
+
+export const listRuleCases = (): RuleCase[] =>
+  BREACHES.flatMap(([code, pattern, value, options = {}], index) => {
+    const fields = new Set(RULES.flatMap((rule) => (rule.code === code ? rule.fields : [])))
+    return [...fields]
+      .filter((field) => pattern.test(field))
+      .map((field): RuleCase => {
+        const [, api = '', path = ''] = /^(\w+)\.(.*)/.exec(field)!
+        const { version = findVersion(api, path), both, broken } = options
+        const encode: RuleCase['encode'] = async (cluster, isBroken) => {
+          const body = await SOUND_REQUESTS[api]!(cluster, version)
+          const changes = isBroken ? [both, broken, { [path]: value }] : [both]
+          for (const [at, own] of changes.flatMap((one) => Object.entries(one ?? {}))) change(body, at, own)
+          return encodeRequest(api, version, body)
+        }
+        return { title: `${code} ${field} v${version} #${index}`, code, api, version, field, encode }
+      })
+  })
