@@ -3,12 +3,14 @@ import type { Diagnosis, FoundFrame, FoundInput, FrameSpec, Layout, Severity } f
 import {
   diagnoseFound,
   isBroken,
+  judgeDiagnosis,
   openAllCompressed,
   openValues,
   readAs,
   RecordReader,
   withRecords,
   worstOf,
+  type LayoutVerdict,
 } from '../../codec/index.ts'
 import { EXIT } from '../command.ts'
 import type { Progress } from '../progress.ts'
@@ -23,6 +25,7 @@ export interface DecodedFrame {
   readonly diagnosis: Diagnosis
   /** The frame itself, then the decompressed content of its batches, in order. */
   readonly spaces: readonly Layout[]
+  readonly verdict: LayoutVerdict
   /** The worst severity of all problems. */
   readonly severity: Severity | 'none'
 }
@@ -63,7 +66,8 @@ export async function* decodeFrames(
     const diagnosis = { ...diagnosed, layout, ...(layout.tape !== whole.tape && { problems: layout.problems }) }
     const spaces = await openAllCompressed(diagnosis.layout, { limit, onLimit })
     const severity = worstOf([diagnosis, ...spaces.slice(1).flatMap(({ problems }) => problems)])
-    yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, severity }
+    const verdict = judgeDiagnosis(diagnosis, spaces.slice(1))
+    yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, verdict, severity }
     // A closed pipe is noticed only if other events can be handled in between.
     await progress.breathe()
   }

@@ -68,7 +68,16 @@ describe('decode --format json', () => {
     const [frame] = json.frames
     expect(status).toBe(1)
     expect(frame!.problems[0]).toEqual({
-      ...{ code: 'size-mismatch', severity: 'incomplete', start: 0, end: 4, path: 'size', expected: 15, actual: 19 },
+      ...{
+        reaction: { kind: 'waiting' },
+        code: 'size-mismatch',
+        severity: 'incomplete',
+        start: 0,
+        end: 4,
+        path: 'size',
+        expected: 15,
+        actual: 19,
+      },
       message: expect.stringContaining('size declares 19 bytes') as string,
     })
     expect(frame!.rootCause).toMatchObject({ start: 0, end: 4, path: 'size', message: expect.any(String) as string })

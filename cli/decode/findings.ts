@@ -7,13 +7,16 @@ import {
   formatExplanation,
   formatForeign,
   formatProblem,
+  formatReaction,
   formatRemark,
   formatRootCause,
+  formatViolation,
   getApi,
   hexDigits,
   hexPairs,
   isBroken,
   UNRECOGNISED_FORMAT,
+  withoutViolations,
 } from '../../codec/index.ts'
 import type { Ink, Paint } from '../colours.ts'
 import type { DecodedFrame } from './decode-frames.ts'
@@ -43,7 +46,9 @@ export function heading(frame: DecodedFrame, paint: Paint): string {
 }
 
 /** Problems, their root cause, and what would fit. */
-export function findings({ diagnosis, spaces, found }: DecodedFrame, paint: Paint, showSecrets: boolean): string[] {
+export function findings(frame: DecodedFrame, paint: Paint, showSecrets: boolean): string[] {
+  const { diagnosis, spaces, found } = frame
+  const { violations, malformed } = frame.verdict
   const { problems, remarks, rootCause, consequences = [], explanations, foreign, layout } = diagnosis
   const line = (severity: Severity, text: string): string => `${paint(INKS[severity], severity)}: ${text}`
   if (foreign) return [line('error', formatForeign(foreign))]
@@ -73,7 +78,9 @@ export function findings({ diagnosis, spaces, found }: DecodedFrame, paint: Pain
   return [
     ...(mistake === '' ? [] : [isPossible ? mistake : `${paint('bold', label)}: ${mistake}`]),
     ...(mistake === '' ? [...independent, ...folded] : [...folded, ...independent]),
-    ...remarks.map((remark) => line(remark.severity, formatRemark(remark))),
+    ...(malformed ? [formatReaction(malformed.reaction)] : []),
+    ...violations.map((violation) => line('warning', formatViolation(violation))),
+    ...withoutViolations(remarks, violations).map((remark) => line(remark.severity, formatRemark(remark))),
     ...(offered.length === 0 ? [] : ['Fixes and alternatives:']),
     ...offered.flatMap((texts, i) => texts.map((text, j) => (j === 0 ? `  ${i + 1}. ${text}` : `     ${text}`))),
     ...moreText(others.slice(MOST_OTHERS)),

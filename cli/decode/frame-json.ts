@@ -7,8 +7,10 @@ import {
   formatExplanation,
   formatForeign,
   formatProblem,
+  formatReaction,
   formatRemark,
   formatRootCause,
+  formatViolation,
   getApi,
   hexEncode,
   hexPairs,
@@ -20,6 +22,8 @@ import {
   toKafkaJson,
   UnreadableError,
   valueOf,
+  withoutViolations,
+  type Reaction,
 } from '../../codec/index.ts'
 import type { DecodedFrame } from './decode-frames.ts'
 import { otherFits } from './other-fits.ts'
@@ -122,19 +126,28 @@ function* nodesOf(spaces: readonly Layout[], secretsIn: (space: Layout) => reado
   }
 }
 
-function* problemsOf({ spaces, diagnosis }: DecodedFrame): Iterable<Json> {
-  for (const [i, space] of spaces.entries()) for (const problem of space.problems) yield problemJson(problem, i)
-  for (const remark of diagnosis.remarks) {
+function* problemsOf({ spaces, diagnosis, verdict: { violations, malformed } }: DecodedFrame): Iterable<Json> {
+  for (const [i, space] of spaces.entries())
+    for (const problem of space.problems)
+      yield problemJson(problem, i, problem === malformed?.problem ? malformed.reaction : undefined)
+  for (const violation of violations) {
+    const { code, start, end, path, reaction } = violation
+    const message = formatViolation(violation)
+    const problem = { code, severity: 'warning', start, end, path, expected: null, actual: null, message }
+    yield { ...problem, ...(reaction && { reaction: { ...reaction } }) }
+  }
+  for (const remark of withoutViolations(diagnosis.remarks, violations)) {
     const { code, severity, offset, end, path } = remark
     yield { code, severity, start: offset, end, path, expected: null, actual: null, message: formatRemark(remark) }
   }
 }
 
 /** `space` is left out for the frame itself. */
-function problemJson(problem: Problem, space = 0): Json {
+function problemJson(problem: Problem, space = 0, reaction?: Reaction): Json {
   const { code, severity, start, end, path, expected, actual } = problem
-  const message = formatProblem(problem)
-  return { ...(space > 0 && { space }), code, severity, start, end, path, expected, actual, message }
+  const message = formatProblem(problem) + (reaction ? ` ${formatReaction(reaction)}` : '')
+  const json = { ...(space > 0 && { space }), code, severity, start, end, path, expected, actual, message }
+  return { ...json, ...(reaction && { reaction: { ...reaction } }) }
 }
 
 function explanationJson(
