@@ -14,6 +14,8 @@ export interface Attempt {
 
 /** A request that waits for the user's consent. */
 export interface Confirmation extends Consequence {
+  /** The rule that the request breaks, and the broker's reaction. */
+  readonly rejection?: string | undefined
   readonly answer: (isConfirmed: boolean) => void
 }
 

@@ -114,13 +114,10 @@ const REMARK_TITLES: Partial<Record<ToldDiagnosis['remarks'][number]['code'], st
   'null-records': 'The records are null.',
   refused: 'The broker refused this version.',
   'refused-as-asked': 'The refusal has the wrong version.',
-  'offset-range': 'The offsets do not match the record count.',
   'nothing-whole': 'No batch is complete.',
   'tag-order': 'The tags are out of order.',
   'many-elements': 'An array is too long for a broker.',
   'many-tags': 'There are too many tagged fields.',
-  'old-for-zstd': 'This version does not support zstd.',
-  'software-name': 'Brokers reject this software name or version.',
 }
 
 /** The last sentence of an explanation, if it says what to do. */

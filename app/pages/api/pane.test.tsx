@@ -147,7 +147,7 @@ describe('the verdict', () => {
     const before = hex('request')
     await expectVerdict('Well-formed')
     overwrite(0x45, 0x11)
-    await expectVerdict('The CRC does not match. A broker returns CORRUPT_MESSAGE.')
+    await expectVerdict('The CRC does not match. Brokers reject this with CORRUPT_MESSAGE.')
     await user.click(tab('Response'))
     await expectVerdict('Well-formed')
     expect(tab('Request').dataset['mark']).toBe('error')
@@ -155,6 +155,33 @@ describe('the verdict', () => {
     await user.click(button('Apply fix'))
     await expectVerdict('Well-formed')
     expect(hex('request')).toBe(before)
+  })
+
+  it('names a broken rule with its field and reaction, and fixes it', async () => {
+    const user = await renderApp(PRODUCE)
+    const before = hex('request')
+    const { request } = [...openExchanges.values()].at(-1)!
+    await act(() => request.edit({ op: 'set', path: 'body.Acks', value: 2 }))
+    await expectVerdict('Acks must be -1, 0 or 1. Brokers reject this with INVALID_REQUIRED_ACKS.')
+    expect(verdict().dataset['level']).toBe('warning')
+    await user.click(button('Details'))
+    const details = within(await screen.findByRole('region', { name: 'Diagnosis' }))
+    expect(details.getByRole('button', { name: /Acks$/ })).toBeDefined()
+    await user.click(details.getByRole('button', { name: 'Apply fix' }))
+    await expectVerdict('Well-formed')
+    expect(hex('request')).toBe(before)
+  })
+
+  it.each([
+    ['api/JoinGroup/', 'Its values are placeholders', 'The group id must not be empty.'],
+    ['api/Fetch/?v=0&values=example', 'Fetch v0 was removed.', 'Kafka 4.0 and later close the connection.'],
+  ])('is calm about %s', async (url, note, detail) => {
+    const user = await renderApp(url)
+    await expectVerdict(note)
+    expect(verdict().dataset['level']).toBe('ok')
+    expect(screen.queryByRole('button', { name: 'Apply fix' })).toBeNull()
+    await user.click(button('Details'))
+    expect((await screen.findByRole('region', { name: 'Diagnosis' })).textContent).toContain(detail)
   })
 
   it('fixes a length that was typed over', async () => {

@@ -5,6 +5,7 @@ import type { SearchIndex } from '../../shell/search/search-index.ts'
 import { linkKips } from '../../text/kip-links.tsx'
 import { Entry } from './entry.tsx'
 import { describeCause } from './error-causes.ts'
+import { ErrorRules } from './error-rules.tsx'
 
 /** `UnknownTopicIdException` is that of UNKNOWN_TOPIC_ID. */
 const exceptionOf = ({ name, exception }: MeaningValue): string =>
@@ -40,6 +41,7 @@ function ErrorEntries({ errors, fields }: SearchIndex) {
           {linkKips(about)} {code !== 0 && <b>{retriable ? 'Retriable.' : 'Not retriable.'}</b>}
         </p>
         {cause !== undefined && <p>{linkKips(cause)}</p>}
+        <ErrorRules error={name} />
         <p className="reference-links">
           {code <= 0
             ? 'Any response with an error code can have it.'

@@ -97,8 +97,9 @@ export function FramePane(props: FramePaneProps) {
     mark: level !== 'ok' && (isBoth || index !== current) ? level : undefined,
   }))
   // In Both, a problem of the other side matters more than that this one has none.
-  const judged =
-    (isBoth && frame.verdict.level === 'ok' && frames.find(({ verdict }) => verdict.level !== 'ok')) || frame
+  const other = frames.find(({ verdict }) => verdict.level !== 'ok') ?? frames.find(({ verdict }) => verdict.isCalm)
+  const judged = (isBoth && frame.verdict.level === 'ok' && other) || frame
+  const request = frames.find(({ shown }) => shown.document === send?.request) ?? frame
   const judgedId = judged.shown.document.id
   const showsDetails = panel?.kind === 'details' && panel.id === judgedId
   // On a phone the heading gives way as soon as the visitor scrolls the frame, but not when a tap does.
@@ -156,7 +157,7 @@ export function FramePane(props: FramePaneProps) {
             onSchema={props.renderSchema && (() => setPanel({ kind: 'schema', id: idOf(current) }))}
             onShowTree={() => setPanel(undefined)}
           />
-          {send && <SendButton {...send} />}
+          {send && <SendButton {...send} verdict={request.verdict} />}
         </div>
         {send && <BrokerBar {...send}>{isBadgeBelow && frame.badge}</BrokerBar>}
       </ShownBytesProvider>

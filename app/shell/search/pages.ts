@@ -51,6 +51,7 @@ export const SEARCHED_PAGES: readonly (readonly [name: string, href: string, abo
   ['Filters', 'manual/filters/', 'The filter syntax for captures.'],
   ['Avro and Protobuf', 'manual/records/', 'Decode values with schemas from files or a registry.'],
   ['Send to a broker', 'manual/send/', 'Send a request from the site or the CLI.'],
+  ['Would a broker accept this?', 'manual/verdict/', 'The verdict on a frame, and the rules of brokers.'],
   ['Findings', 'manual/findings/', 'What went wrong in a capture, and its traffic figures.'],
   ['A Produce request', 'manual/produce-request/', 'One request, explained byte by byte.'],
   ['The site', 'manual/site/', 'How to use these pages.'],

@@ -1,4 +1,4 @@
-/** Asks before a request deletes or overwrites something. */
+/** Asks before a request deletes or overwrites something, or writes and breaks a rule. */
 import { formatNumber, visibleText } from '../../../codec/index.ts'
 import { useBroker, type Confirmation } from '../../document/broker-store.ts'
 import { Button } from '../../ui/button.tsx'
@@ -7,7 +7,7 @@ import './send.css'
 
 const MAX_TARGETS = 10
 
-export function ConfirmDialog({ action, targets, doubt, answer }: Confirmation) {
+export function ConfirmDialog({ action, targets, doubt, rejection, answer }: Confirmation) {
   const { cluster, nodeId } = useBroker((broker) => broker)
   const node = cluster?.nodes.find((one) => one.nodeId === nodeId)
   const rest = targets.length - MAX_TARGETS
@@ -25,6 +25,7 @@ export function ConfirmDialog({ action, targets, doubt, answer }: Confirmation) 
           {nodeId !== undefined && `, node ${nodeId}`}
           {node && ` (${visibleText(node.address)})`}. Wirescope cannot undo it.
         </p>
+        {rejection !== undefined && <p className="bad-news">{rejection}</p>}
         {doubt !== undefined && <p className="bad-news">{doubt}</p>}
         {targets.length > 0 && (
           <ul aria-label="Targets">
@@ -34,7 +35,7 @@ export function ConfirmDialog({ action, targets, doubt, answer }: Confirmation) 
             {rest > 0 && <li>and {formatNumber(rest)} more</li>}
           </ul>
         )}
-        {targets.length === 0 && doubt === undefined && <p>It names no targets.</p>}
+        {targets.length === 0 && (doubt ?? rejection) === undefined && <p>It names no targets.</p>}
         <div className="send-answers">
           <Button look="solid" autoFocus onClick={() => answer(false)}>
             Cancel

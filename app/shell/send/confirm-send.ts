@@ -1,14 +1,17 @@
 /** The guard before every request that the page sends with `--allow-writes`. */
-import { findConsequence, findSendRefusal } from '../../../codec/index.ts'
+import { findConsequence, findRejection, findSendRefusal } from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'
 import { viewStore } from '../../ui/view-store.ts'
 
-/** Resolves to whether the bytes may go to the CLI. It asks if they delete or overwrite something. */
+/** Resolves to whether the bytes may go to the CLI. It asks if they delete or overwrite something, or write and break a rule. */
 export function confirmSend(bytes: Uint8Array): Promise<boolean> {
   const { cluster } = brokerStore.getState()
   const names = new Map(cluster?.topics.map(({ topicId = '', name }) => [topicId, name]))
   // What the CLI will refuse needs no question.
-  const consequence = findSendRefusal(bytes, true) === undefined ? findConsequence(bytes, names) : undefined
+  if (findSendRefusal(bytes, true) !== undefined) return Promise.resolve(true)
+  const rejection = findRejection(bytes)
+  const harmless = rejection === undefined ? undefined : { action: 'Send this request', targets: [] }
+  const consequence = findConsequence(bytes, names) ?? harmless
   if (!consequence) return Promise.resolve(true)
   return new Promise((resolve) => {
     const stop = viewStore.subscribe(({ dialog }) => dialog !== 'send' && answer(false))
@@ -18,7 +21,7 @@ export function confirmSend(bytes: Uint8Array): Promise<boolean> {
       brokerStore.setState({ confirmation: undefined })
       resolve(isConfirmed)
     }
-    brokerStore.setState({ confirmation: { ...consequence, answer } })
+    brokerStore.setState({ confirmation: { ...consequence, rejection, answer } })
     viewStore.getState().openDialog('send')
   })
 }

@@ -1,11 +1,13 @@
 /** The Send button of a request, with Ctrl+Enter. Without a broker there is only the key, and an item in the pane's menu. */
-import { useEffect, useEffectEvent } from 'react'
+import { useEffect, useEffectEvent, useId } from 'react'
 import { brokerStore, useBroker } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { Button } from '../../ui/button.tsx'
+import { Icon } from '../../ui/icons.tsx'
 import { say } from '../../ui/messages.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { viewStore } from '../../ui/view-store.ts'
+import type { Verdict } from '../../viewer/diagnosis/verdict.ts'
 import './send.css'
 
 /** Forms and the paste box have their own use for the key, and it must not send by habit there. */
@@ -18,11 +20,13 @@ export const sendOrExplain = (onSend: () => void): void =>
 interface SendButtonProps {
   readonly request: ByteDocument
   readonly onSend: () => void
+  readonly verdict: Verdict
 }
 
-export function SendButton({ request, onSend }: SendButtonProps) {
+export function SendButton({ request, onSend, verdict }: SendButtonProps) {
   const isEnabled = useBroker((broker) => broker.isEnabled)
   const isPending = useBroker(({ attempts }) => attempts.has(request) && !attempts.get(request)?.result)
+  const verdictId = useId()
   const press = (): void => sendOrExplain(onSend)
 
   const onKey = useEffectEvent((event: KeyboardEvent) => {
@@ -43,17 +47,26 @@ export function SendButton({ request, onSend }: SendButtonProps) {
   }, [])
 
   if (!isEnabled) return null
+  const { level, isCalm, title, note } = verdict
+  // The pane's verdict can be that of the response.
+  const summary = `Request: ${[title, note].filter(Boolean).join(level === 'ok' ? '. ' : ' ')}`
   return (
-    <Button
-      className="send-button"
-      look="solid"
-      title="Send to a broker (Ctrl+Enter)"
-      aria-keyshortcuts="Control+Enter"
-      aria-disabled={isPending}
-      // A double click would produce a record twice.
-      onClick={(event) => event.detail < 2 && press()}
-    >
-      Send
-    </Button>
+    <>
+      <span id={verdictId} className="send-verdict" role="img" aria-label={summary} title={summary} data-level={level}>
+        <Icon name={isCalm ? 'info' : level} />
+      </span>
+      <Button
+        aria-describedby={verdictId}
+        className="send-button"
+        look="solid"
+        title="Send to a broker (Ctrl+Enter)"
+        aria-keyshortcuts="Control+Enter"
+        aria-disabled={isPending}
+        // A double click would produce a record twice.
+        onClick={(event) => event.detail < 2 && press()}
+      >
+        Send
+      </Button>
+    </>
   )
 }

@@ -1,7 +1,14 @@
 /** Details of a verdict: where decoding fails, where the mistake is, and the explanations that fit, each with its fix. */
 import { flushSync } from 'react-dom'
 import { withRowLabels } from '../../text/row-labels.ts'
-import { formatNumber, formatProblem, formatRemark, type Layout } from '../../../codec/index.ts'
+import {
+  formatNumber,
+  formatProblem,
+  formatRemark,
+  withoutViolations,
+  type Layout,
+  type Violation,
+} from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { KipText } from '../../text/kip-text.tsx'
@@ -13,7 +20,7 @@ import { ExplanationItem } from './explanation-item.tsx'
 import { offsetText } from './fix-preview.tsx'
 import type { JudgedFrame } from './use-verdicts.ts'
 import { applyFix } from './verdict-slot.tsx'
-import { findPath, listProblems, type NextStep, type Verdict } from './verdict.ts'
+import { describeViolation, findPath, judgeState, listProblems, type NextStep, type Verdict } from './verdict.ts'
 import './diagnosis-panel.css'
 
 const MAX_INNER_PROBLEMS = 10
@@ -36,6 +43,7 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
   const { fault, fix } = verdict
   const said = [fault?.cause ?? verdict.note ?? verdict.title, fault?.fix].filter(Boolean).join(' ')
   const inner = listProblems(state).filter((problem) => !layout.problems.includes(problem))
+  const { violations } = judgeState(state, isGuess)
   useFocusAfter('.verdict p')
   const step = (next: NonNullable<Verdict['fix']>): void => {
     applyFix(frame, next)
@@ -71,11 +79,17 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
       )}
       {failure !== null && <p className="bad-news">The diagnosis failed: {failure}</p>}
       {isPending && <p className="diagnosis-verdict">Diagnosing…</p>}
+      {violations.map((violation) => (
+        <p key={`${violation.code} ${violation.path}`} className="diagnosis-remark">
+          <Place place={{ ...violation, offset: violation.start }} onPlace={({ path }) => select(path)} />
+          {!said.includes(violation.rule) && describeViolation(violation)}
+        </p>
+      ))}
       {diagnosis && (
         <>
           <Progress diagnosis={diagnosis} layout={layout} />
           <Findings
-            {...{ diagnosis, layout, said }}
+            {...{ diagnosis, layout, said, violations }}
             onStep={step}
             onPlace={({ path, offset }) => select(findPath(layout, path, offset))}
           />
@@ -99,12 +113,13 @@ interface FindingsProps {
   readonly layout: Layout
   /** The sentences above, which are not repeated. */
   readonly said: string
+  readonly violations: readonly Violation[]
   readonly onStep: (next: NextStep) => void
   readonly onPlace: (place: BytePlace) => void
 }
 
 /** Places, remarks and explanations. */
-function Findings({ diagnosis, layout, said, onStep, onPlace }: FindingsProps) {
+function Findings({ diagnosis, layout, said, violations, onStep, onPlace }: FindingsProps) {
   const { remarks, explanations, problems, consequences = [] } = diagnosis
   const independent = problems
     .filter((_, i) => !consequences.includes(i))
@@ -128,7 +143,7 @@ function Findings({ diagnosis, layout, said, onStep, onPlace }: FindingsProps) {
           {sentence}
         </p>
       ))}
-      {remarks.map((remark) => (
+      {withoutViolations(remarks, violations).map((remark) => (
         <p key={`${remark.code} ${String(remark.offset)}`} className="diagnosis-remark">
           <Place place={remark} onPlace={onPlace} />
           {withRowLabels(formatRemark(remark)) !== said && withRowLabels(formatRemark(remark))}

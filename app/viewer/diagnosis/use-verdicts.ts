@@ -6,7 +6,15 @@ import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
 import type { Source } from '../../document/source.ts'
 import { repairedBytes } from '../grid/byte-writer.ts'
 import { useDiagnosis, type DiagnosisState } from './use-diagnosis.ts'
-import { judge, listProblems, WELL_FORMED, type NextStep, type Verdict } from './verdict.ts'
+import {
+  judge,
+  judgeState,
+  listProblems,
+  WELL_FORMED,
+  type JudgedState,
+  type NextStep,
+  type Verdict,
+} from './verdict.ts'
 
 /** One frame of a pane, and what its page knows about it. */
 export interface PaneFrame {
@@ -53,22 +61,24 @@ export function useVerdicts([first, second]: readonly PaneFrame[]): readonly Jud
 function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   const { shown, diagnoses, isGuess, foreign, alternatives } = frame
   const { document } = shown
-  // Null for well-formed bytes, so that a keystroke renders nothing here.
+  const needsDiagnosis = (now: JudgedState): boolean =>
+    diagnoses === 'always' || isGuess === true || listProblems(now).length > 0
+  // Null for a valid frame, so that a keystroke renders nothing here.
   const state = useDocument(
     document,
     useShallow(({ bytes, spec, layout, opened }) => {
       const now = { bytes, spec, layout, opened }
-      return isUsed && (diagnoses === 'always' || isGuess === true || listProblems(now).length > 0) ? now : null
+      return isUsed && (needsDiagnosis(now) || judgeState(now).violations.length > 0) ? now : null
     }),
   )
-  const bytes = foreign === undefined && diagnoses !== 'never' ? (state?.bytes ?? null) : null
+  const bytes = foreign === undefined && diagnoses !== 'never' && state && needsDiagnosis(state) ? state.bytes : null
   const { diagnosis, failure } = useDiagnosis(bytes, state?.spec ?? document.original.spec, frame.expectedCorrelationId)
   const verdict = useMemo((): Verdict => {
     if (foreign !== undefined)
       return { level: 'error', title: 'This is not Kafka.', fault: { path: '', cause: foreign } }
     if (!state) return WELL_FORMED
     const found = judge(state, { diagnosis, isGuess, repaired: repairedBytes.get(state.bytes) })
-    return diagnoses === 'never' ? { level: found.level, title: found.title } : found
+    return diagnoses === 'never' ? { ...found, fault: undefined, cause: undefined, fix: undefined } : found
   }, [state, diagnosis, diagnoses, foreign, isGuess])
   const { fault, cause } = verdict
   const judged = useMemo(
@@ -79,6 +89,7 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   const hasDetails =
     diagnoses !== 'never' &&
     (fault !== undefined ||
+      verdict.isCalm === true ||
       hasFindings ||
       failure !== null ||
       (isGuess === true && alternatives !== undefined) ||

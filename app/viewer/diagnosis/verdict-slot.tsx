@@ -45,9 +45,9 @@ export function VerdictSlot({ frame, namesFrame, isOpen, onToggle }: VerdictSlot
   }
   return (
     <div className="verdict" role="group" aria-label="Verdict" aria-busy={isPending} data-level={level}>
-      <Icon name={level} />
-      <p ref={sentence} role="status" tabIndex={-1} title={verdict.fault?.cause}>
-        {namesFrame && !isOk && `${frame.name}: `}
+      <Icon name={verdict.isCalm ? 'info' : level} />
+      <p ref={sentence} role="status" tabIndex={-1} title={verdict.fault?.cause ?? note}>
+        {namesFrame && (!isOk || verdict.isCalm) && `${frame.name}: `}
         <b>{title}</b> {note}
       </p>
       <b className="verdict-short" aria-hidden="true" data-text={SHORT_TITLES[level]} />

@@ -4,19 +4,29 @@ import {
   bareSpec,
   bySeverity,
   formatProblem,
+  formatReaction,
+  formatViolationFix,
+  getApi,
+  hasHeader,
   hasSecrets,
   isBroken,
   isValueProblem,
+  judgeLayout,
+  sameBytes,
+  smallestFrame,
   specWords,
   spliced,
+  VERSION_CODES,
   type Edit,
   type Explanation,
   type FrameSpec,
   type Layout,
+  type LayoutVerdict,
   type Problem,
   type ProblemCode,
   type Range,
   type Splice,
+  type Violation,
 } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
 import { listLayouts } from '../../document/schema-store.ts'
@@ -31,6 +41,8 @@ export interface NextStep {
 
 export interface Verdict {
   readonly level: 'ok' | 'warning' | 'error'
+  /** Brokers would not accept the frame, but that is no mistake of the visitor. The level is `ok`. */
+  readonly isCalm?: true
   /** A few words. */
   readonly title: string
   /** A second sentence, shown if there is room. */
@@ -66,11 +78,65 @@ export const afterFix = (bytes: Uint8Array, explanation: Explanation): NextStep 
   spec: bareSpec(explanation.fixedSpec ?? explanation),
 })
 
-export function judge(state: JudgedState, { diagnosis, repaired, isGuess }: Evidence): Verdict {
+const judged = new WeakMap<Layout, { readonly opened: unknown; readonly verdict: LayoutVerdict }>()
+
+/** The codec's verdict, made once for each state. No rule is applied to a body whose API is only a guess. */
+export function judgeState(state: JudgedState, isGuess = false): LayoutVerdict {
+  const { layout, opened, spec } = state
+  const known = judged.get(layout)
+  const verdict = known?.opened === opened ? known.verdict : judgeLayout(layout, listLayouts(state).slice(1))
+  judged.set(layout, { opened, verdict })
+  if (!isGuess || hasHeader(spec)) return verdict
+  return { status: verdict.status === 'malformed' ? 'malformed' : 'valid', violations: [] }
+}
+
+/** The rule and the reaction. */
+export const describeViolation = ({ rule, reaction }: Violation): string =>
+  reaction ? `${rule} ${formatReaction(reaction)}` : rule
+
+export function judge(state: JudgedState, evidence: Evidence): Verdict {
+  const { status, violations, malformed } = judgeState(state, evidence.isGuess)
+  const [violation] = violations
+  const ofBytes = judgeBytes(state, evidence)
+  if (status !== 'malformed' && violation) {
+    const ofRule = judgeViolation(state, violation)
+    return ofRule.isCalm && ofBytes.level !== 'ok' ? ofBytes : ofRule
+  }
+  if (!malformed) return ofBytes
+  const verdict = ofBytes.fault ? ofBytes : judgeProblem(state, malformed.problem)
+  const { fault, note } = verdict
+  const reaction = formatReaction(malformed.reaction)
+  return {
+    ...verdict,
+    note: note ?? reaction,
+    fault: fault && { ...fault, cause: `${fault.cause} ${reaction}` },
+  }
+}
+
+function judgeViolation(state: JudgedState, violation: Violation): Verdict {
+  const { code, path, rule, reaction, fix } = violation
+  const note = reaction && formatReaction(reaction)
+  if (VERSION_CODES.includes(code) && code !== 'future-version')
+    return { ...WELL_FORMED, isCalm: true, note: describeViolation(violation) }
+  if (isSmallestInstance(state))
+    return { ...WELL_FORMED, isCalm: true, note: 'Its values are placeholders, which a broker would reject.' }
+  const fault = { path, cause: describeViolation(violation), fix: formatViolationFix(violation) }
+  return { level: 'warning', title: rule, note, fault, fix: fix && [fix] }
+}
+
+function isSmallestInstance({ bytes, layout }: JudgedState): boolean {
+  const { apiKey = -1, version = 0, readAs } = layout.subject
+  const api = getApi(apiKey)
+  if (!api || readAs !== undefined || version < api.versions.lo || version > api.versions.hi) return false
+  return sameBytes(bytes, smallestFrame(api, 'request', version))
+}
+
+/** Without the rules of brokers. */
+function judgeBytes(state: JudgedState, { diagnosis, repaired, isGuess }: Evidence): Verdict {
   const problems = listProblems(state).filter(({ severity }) => severity !== 'info')
   const [worst] = problems
   if (worst?.code === 'crc-mismatch' && problems.every(({ code }) => code === worst.code))
-    return judgeChecksums(state, problems)
+    return judgeChecksums(problems)
   const verdict = (diagnosis && judgeDiagnosis(state, diagnosis, worst)) ?? (worst && judgeProblem(state, worst))
   if (verdict?.fault && worst && repaired) {
     const fix = 'Fix lengths and checksums. The other bytes stay as you typed them.'
@@ -81,13 +147,12 @@ export function judge(state: JudgedState, { diagnosis, repaired, isGuess }: Evid
 }
 
 /** A wrong checksum needs no diagnosis: the decoder has computed the right one. */
-function judgeChecksums(state: JudgedState, problems: readonly Problem[]): Verdict {
+function judgeChecksums(problems: readonly Problem[]): Verdict {
   const [first] = problems as [Problem]
   const toBytes = (sum: string | number): Uint8Array => Uint8Array.from([24, 16, 8, 0], (by) => Number(sum) >>> by)
   return {
     level: isBroken(first.severity) ? 'error' : 'warning',
     title: problems.length === 1 ? 'The CRC does not match.' : `${problems.length} CRCs do not match.`,
-    note: state.spec.side === 'request' ? 'A broker returns CORRUPT_MESSAGE.' : undefined,
     fault: {
       path: first.path,
       cause: withRowLabels(formatProblem(first)),

@@ -1,0 +1,39 @@
+/** The rules of the verdict that lead to an error code. */
+import { RULES } from '../../../codec/index.ts'
+
+/** Mistakes in a batch's bytes, which the decoder finds without a rule. */
+const MALFORMED_BATCHES: Readonly<Record<string, string>> = {
+  CORRUPT_MESSAGE: 'A batch needs the right CRC, a known magic, and a batchLength that covers its header.',
+  INVALID_RECORD: 'A batch must be complete, with right record lengths and the right record count.',
+  UNKNOWN_SERVER_ERROR: 'A batch needs a known codec and intact compressed data.',
+}
+
+/** Each sentence with the APIs that it holds for. */
+function listRules(error: string): Map<string, Set<string>> {
+  const rules = new Map<string, Set<string>>()
+  if (error in MALFORMED_BATCHES) rules.set(MALFORMED_BATCHES[error]!, new Set(['Produce']))
+  for (const { reaction, otherError, sentence, fields } of RULES) {
+    if (reaction !== error && otherError !== error) continue
+    const names = [...new Set(fields.map((field) => /(\w+)\W*$/.exec(field)![1]!))]
+    const text = sentence.replace('$', new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names))
+    rules.set(text, new Set([...(rules.get(text) ?? []), ...fields.map((field) => field.split('.')[0]!)]))
+  }
+  return rules
+}
+
+export function ErrorRules({ error }: { readonly error: string }) {
+  const rules = [...listRules(error)]
+  if (rules.length === 0) return null
+  return (
+    <details className="reference-rules" open={rules.length <= 5}>
+      <summary>{rules.length === 1 ? '1 rule leads' : `${rules.length} rules lead`} to this error</summary>
+      <ul>
+        {rules.map(([sentence, apis]) => (
+          <li key={sentence}>
+            {sentence} <span className="reference-note">{[...apis].join(', ')}</span>
+          </li>
+        ))}
+      </ul>
+    </details>
+  )
+}
