@@ -125,6 +125,7 @@ export {
 export { formatNumber } from './bytes/numbers.ts'
 export { sameBytes } from './bytes/byte-arrays.ts'
 export { sameSpec, UNRECOGNISED_FORMAT } from './inside/frame-spec.ts'
+export { findKafkaJsonFits } from './values/kafka-json.ts'
 export { formatNewline } from './diagnose/format-diagnosis.ts'
 export { formatOfStoredFile } from './sources/log/stored-files.ts'
 export { Source as TextLines } from './input/source.ts'

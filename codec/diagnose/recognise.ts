@@ -20,6 +20,9 @@ import { isValueSpec, PROVEN_VALUE } from './value-reading.ts'
 const leastScore = ({ format }: FrameSpec, sized: boolean): number =>
   format === 'size+header+body' || (sized && isFrame({ format })) ? 0 : format.startsWith('reading:') ? -24 : -60
 
+/** Some body or other fits many short keys and values, so where the bytes may be one, a frame without a size needs more. */
+const MIN_BESIDE_VALUE = -10
+
 export interface Recognised {
   readonly spec: FrameSpec
   /** Whether it was chosen or the bytes show it; otherwise it is a guess. */
@@ -66,10 +69,16 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, aroun
   }
   const known = chosen.apiKey !== undefined && chosen.version !== undefined
   // A candidate that may fit by chance is offered, but not used.
-  const isLikely = best && (known || best.score > leastScore(best.spec, sizeIsRight(bytes)))
-  const believed = (isLikely ? best : candidates.find(({ named }) => named))?.spec
-  if (believed && isValueSpec(believed))
-    return { spec: believed, sure: best!.score >= PROVEN_VALUE && isSure(candidates), candidates }
+  const isLikely = ({ spec, score }: Candidate): boolean =>
+    known ||
+    score > (value && isFrame(spec) && !hasSize(spec) ? MIN_BESIDE_VALUE : leastScore(spec, sizeIsRight(bytes)))
+  const believed = candidates.find(
+    (one) => ((one === best || isValueSpec(one.spec)) && isLikely(one)) || one.named,
+  )?.spec
+  if (believed && isValueSpec(believed)) {
+    const sure = believed === best?.spec && best.score >= PROVEN_VALUE && isSure(candidates)
+    return { spec: believed, sure, candidates }
+  }
   if (value && !believed && !startsLikeFrame(bytes))
     return { spec: { format: UNRECOGNISED_FORMAT }, sure: false, candidates }
   const spec = { ...chosen, ...(believed ?? nearest(bytes, chosen)) }
@@ -101,10 +110,9 @@ const PLAIN_FORMATS = /^reading:(?:text|json|json-members|protobuf)$/
 
 /** Whether bytes that fit nothing still have a size or a header, so that it helps to show where they break as a frame. */
 function startsLikeFrame(bytes: Uint8Array): boolean {
-  if (bytes.length < 8) return bytes[0] === 0 && (bytes[1] ?? 0) === 0
+  if (bytes.length < 8) return [0, 1, 4].every((at) => (bytes[at] ?? 0) === 0)
   if (sizeIsRight(bytes) || requestAt(bytes, 0) || requestAt(bytes, 4)) return true
-  const extent = extentOf(bytes)
-  return extent === 'near' || (mayBeKeyAndVersion(bytes, 4) && int32At(bytes, 0) >>> 24 === 0)
+  return extentOf(bytes) === 'near' || (bytes[0] === 0 && bytes[4] === 0 && mayBeKeyAndVersion(bytes, 4))
 }
 
 /** Bytes that the user chose to read as something other than a frame are not checked for other protocols. */

@@ -65,7 +65,7 @@ function scoreId(bytes: Uint8Array, { id, name }: Framing): number {
   if (id % 256 === 0) return -36
   if (bytes.length >= 8 && isRecentTime(int64At(bytes, 0)) && !(id > 100_000 && id < 110_000)) return -36
   if (id < (name === 'apicurio-2' ? 2 ** 16 : 2 ** 12) || (id > 100_000 && id < 110_000)) return 16
-  return id < 2 ** 16 ? 0 : -30
+  return id < 2 ** 16 ? 0 : id < 2 ** 20 ? -14 : -30
 }
 
 /** Protobuf after message indexes, or strings whose lengths are written as in Avro. */

@@ -31,6 +31,7 @@ import type { Layout } from '../layout/layout.ts'
 import { worstOf } from '../layout/problem.ts'
 import { hasSecrets } from '../layout/secrets.ts'
 import { isJsonDocument } from '../values/is-json.ts'
+import { findKafkaJsonFits } from '../values/kafka-json.ts'
 import { NO_SCHEMAS } from '../values/types.ts'
 import type { FindOptions, FoundFrame, FoundInput, RefusedEntry } from './found-frame.ts'
 import type { LoggedFrame } from './log-entry.ts'
@@ -117,6 +118,8 @@ export function recogniseInput(
   if (form === 'binary') return itself(bytes())
   const text = typeof input === 'string' ? input : textInBytes(input, form !== undefined)
   if (text === undefined) return itself(bytes())
+  // Its arrays of numbers and its base64 are fields, not the bytes of a frame.
+  if (form === undefined && findKafkaJsonFits(text).length > 0) return itself(bytes())
   const found = parseInput(text, { form, spans })
   if (form !== undefined || !isInputProblem(found) || found.problem !== 'no-bytes') return found
   // The response of a web server is text without a dump, but it can still be recognised.

@@ -131,6 +131,8 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
     `is JSON, although its schema id names ${e} (${a}). A deserializer that expects the binary encoding fails. Use the same encoding in producer and consumer`,
   'avro-container': () =>
     'is an Avro container file ("Obj" 01), with its own schema and blocks of records. Kafka deserializers expect a single record. Read it with a file reader such as DataFileReader, or produce it without the container',
+  'kafka-json': (e, a) =>
+    `is JSON with the fields of ${e}${a === 0 ? '' : ` and of ${a} more ${a === 1 ? 'message' : 'messages'}`}. To get its bytes, encode it on the page or with wirescope encode`,
   'not-recognised': () =>
     "is not recognised as a frame, a record batch or a value with a schema id. If it is a record's key or value, add its schema. If it is part of a frame, choose its API and version",
   'values-closed': (e) =>

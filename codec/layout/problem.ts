@@ -90,6 +90,7 @@ export type ProblemCode =
   | 'wrong-message-index' // the message that they name; the one that fits, if any
   | 'json-encoding' // the kind of its schema; the schema's file
   | 'avro-container' // none; none
+  | 'kafka-json' // the first message and version that it fits; how many others it fits
   | 'not-recognised' // none; none
   | 'values-closed' // rows of keys and values that are shown; none
   | 'needs-api' // an API to read a response by; none

@@ -20,6 +20,7 @@ import {
   type MessagePrefix,
 } from './framing.ts'
 import { JSON_TYPE, readJsonDocument, readText } from './json.ts'
+import { findKafkaJsonFits } from './kafka-json.ts'
 import {
   KIND_NAMES,
   type RecordPart,
@@ -182,6 +183,8 @@ function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValu
   const json = resolveJson(bytes, 0)
   if (json?.suffix) return json
   if (json) {
+    const [fit, ...others] = isAlone ? findKafkaJsonFits(json.text!) : []
+    if (fit) return { ...json, problem: remark('kafka-json', `${fit.name} v${fit.version}`, others.length) }
     const isWrong = expectsPrefix || (chosen !== undefined && chosen.kind !== 'json')
     const problem = isWrong || isAlone ? (isWrong ? warn : remark)('prefix-missing', 'JSON', bytes[0]!) : undefined
     return { ...json, problem }
@@ -319,6 +322,7 @@ const VALUE_PROBLEMS: ReadonlySet<Problem['code']> = new Set([
   'wrong-message-index',
   'json-encoding',
   'avro-container',
+  'kafka-json',
   'values-closed',
 ])
 

@@ -1,7 +1,19 @@
 /** Above the bytes: the schema that keys and values lack, or what is wrong with them. */
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
-import { bySeverity, describeProblem, isValueProblem, type Problem, visibleText } from '../../../codec/index.ts'
+import {
+  bySeverity,
+  describeProblem,
+  encodeFrame,
+  findKafkaJsonFits,
+  isValueProblem,
+  type Problem,
+  type ProblemCode,
+  UNRECOGNISED_FORMAT,
+  utf8Decode,
+  visibleText,
+} from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
 import { listLayouts, listSchemaUses, schemaStore, showSchemaDialog } from '../../document/schema-store.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
@@ -10,6 +22,18 @@ import '../problem-list.css'
 
 const MAX_NOTES = 2
 const MAX_IDS = 4
+/** Problems that another schema can solve. */
+const SCHEMA_CODES: readonly ProblemCode[] = [
+  'schema-missing',
+  'wrong-schema',
+  'bytes-left-over',
+  'unknown-fields',
+  'prefix-missing',
+  'prefix-not-skipped',
+  'id-width',
+  'wrong-message-index',
+  'trailing-zeros',
+]
 
 /** Also keeps the document in step with the schemas. */
 export function ValueNotes() {
@@ -18,6 +42,8 @@ export function ValueNotes() {
   useEffect(() => document.applySchemas(), [document, schemas])
   const layout = useDocument(document, (state) => state.layout)
   const opened = useDocument(document, (state) => state.opened)
+  const isUnrecognised = useDocument(document, ({ spec }) => spec.format === UNRECOGNISED_FORMAT)
+  if (isUnrecognised) return <ValueOffer document={document} />
   const problems = listLayouts({ layout, opened })
     .flatMap((one) => one.problems.filter(isValueProblem))
     .sort(bySeverity)
@@ -36,7 +62,12 @@ export function ValueNotes() {
             >
               {visibleText(describeAll(same))}
             </button>
-            {i === 0 && (
+            {code === 'kafka-json' && (
+              <Button look="line" onClick={() => encodeJson(document)}>
+                Encode as frame
+              </Button>
+            )}
+            {i === 0 && SCHEMA_CODES.includes(code) && (
               <Button look="line" aria-haspopup="dialog" onClick={() => showSchemaDialog(listTargets())}>
                 {code === 'schema-missing' ? 'Add schema' : 'Choose schema'}
               </Button>
@@ -46,6 +77,31 @@ export function ValueNotes() {
       })}
     </ul>
   )
+}
+
+/** For bytes that fit nothing. Adding a schema makes the page look at them again. */
+function ValueOffer({ document }: { readonly document: ByteDocument }) {
+  return (
+    <ul className="problems" aria-label="Problems of keys and values">
+      <li>
+        <span>A key or value without a schema id can only be recognised with its schema.</span>
+        <Button look="line" aria-haspopup="dialog" onClick={() => showSchemaDialog([])}>
+          Add schema
+        </Button>
+        <Button look="line" onClick={() => document.replace({ spec: { format: 'reading:record-value' } })}>
+          Decode as key or value
+        </Button>
+      </li>
+    </ul>
+  )
+}
+
+/** Replaces Kafka JSON with the frame that it describes. */
+function encodeJson(document: ByteDocument): void {
+  const [fit] = findKafkaJsonFits(utf8Decode(document.store.getState().bytes))
+  if (!fit) return
+  const { side, apiKey, version } = fit
+  document.replace({ bytes: encodeFrame(fit), spec: { format: 'size+header+body', side, apiKey, version } })
 }
 
 /** Problems with the same code, in one sentence. */
