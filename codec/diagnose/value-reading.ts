@@ -1,5 +1,4 @@
 /** Scores bytes as a record's key or value, so that this reading is ranked with frames and batches. */
-import { int64At, isRecentTime } from '../bytes/numbers.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import { isProtobuf } from '../payloads/protobuf.ts'
 import { type Framing, listMessagePrefixes } from '../values/framing.ts'
@@ -51,7 +50,7 @@ function scoreValue(bytes: Uint8Array, { format, framing, match, type, problem }
   const shown = fits ? 2 * bytes.subarray(0, MAX_SCANNED).filter((byte) => byte !== 0).length : 0
   if (fits) return (framing ? PROVEN_VALUE : 16) + shown
   if (problem?.code === 'replacement-characters') return bytes[0] === 0 ? PROVEN_VALUE - 1 : 0
-  if (framing) return Math.min(PROVEN_VALUE - 1, scoreId(bytes, framing) + scorePayload(bytes, framing))
+  if (framing) return Math.min(PROVEN_VALUE - 1, scoreId(framing) + scorePayload(bytes, framing))
   // The user gave schemas, and wants to know why the bytes do not fit them.
   return type && bytes[0] !== 0 ? -12 : NO_EVIDENCE
 }
@@ -60,10 +59,9 @@ function scoreValue(bytes: Uint8Array, { format, framing, match, type, problem }
  * A size starts with 00 too. Read as a prefix, it gives an id of 256 times as much, whose last byte is the 00 that most API
  * keys and correlation ids begin with. Registries count from 1, and Confluent Cloud from 100,001.
  */
-function scoreId(bytes: Uint8Array, { id, name }: Framing): number {
+function scoreId({ id, name }: Framing): number {
   if (typeof id === 'string') return name === 'confluent-guid' ? 4 : 24
   if (id % 256 === 0) return -36
-  if (bytes.length >= 8 && isRecentTime(int64At(bytes, 0)) && !(id > 100_000 && id < 110_000)) return -36
   if (id < (name === 'apicurio-2' ? 2 ** 16 : 2 ** 12) || (id > 100_000 && id < 110_000)) return 16
   return id < 2 ** 16 ? 0 : id < 2 ** 20 ? -14 : -30
 }
