@@ -117,7 +117,7 @@ test('Details takes the place of the tree, and leaves the bytes and Apply fix in
   const bytes = response.getByRole('grid')
   const before = await boxesOf(bytes)
   await page.getByRole('button', { name: 'Details', exact: true }).click()
-  await expect(details.getByText('Fails at')).toBeInViewport({ ratio: 1 })
+  await expect(details.getByText('First error')).toBeInViewport({ ratio: 1 })
   await expect(page.getByRole('group', { name: 'Verdict' }).getByRole('button', { name: 'Apply fix' })).toBeInViewport({
     ratio: 1,
   })

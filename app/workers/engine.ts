@@ -111,6 +111,7 @@ export function diagnoseFrame(
 const REMARK_TITLES: Partial<Record<ToldDiagnosis['remarks'][number]['code'], string>> = {
   secret: 'A secret is sent in clear text.',
   'correlation-id': 'The correlation id does not match.',
+  'size-missing': 'The size is missing.',
   'null-records': 'The records are null.',
   refused: 'The broker refused this version.',
   'refused-as-asked': 'The refusal has the wrong version.',

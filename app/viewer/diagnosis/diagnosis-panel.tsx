@@ -2,6 +2,7 @@
 import { flushSync } from 'react-dom'
 import { withRowLabels } from '../../text/row-labels.ts'
 import {
+  findStop,
   formatNumber,
   formatProblem,
   formatRemark,
@@ -179,11 +180,13 @@ function Progress({
 }) {
   const total = formatNumber(layout.bytes.length)
   if (foreign) return <p className="diagnosis-verdict">Not Kafka</p>
-  if (breaksAt?.offset === 0) return <p className="diagnosis-verdict">Nothing decodes</p>
-  if (breaksAt)
+  // The same offset as the bar in the grid.
+  const stop = breaksAt ? findStop(layout) : -1
+  if (stop === 0) return <p className="diagnosis-verdict">Nothing decodes</p>
+  if (stop > 0)
     return (
       <p className="diagnosis-verdict">
-        Stops at {offsetText(breaksAt.offset)}: the first {formatNumber(breaksAt.offset)} of {total} bytes decode
+        Stops at {offsetText(stop)}: the first {formatNumber(stop)} of {total} bytes decode
       </p>
     )
   const words: Partial<Record<typeof severity, string>> = {
@@ -212,7 +215,7 @@ function Places({ diagnosis, onPlace }: Pick<FindingsProps, 'diagnosis' | 'onPla
       )}
       {stop && (
         <div>
-          <dt>Fails at</dt>
+          <dt>First error</dt>
           <dd>
             <Place place={stop} onPlace={onPlace} />
           </dd>

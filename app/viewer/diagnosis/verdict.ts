@@ -250,6 +250,7 @@ const TITLES: Partial<Record<ProblemCode, string>> = {
   'stream-over-limit': 'The decompressed data is too large.',
   'stream-nonstandard': 'The compression is non-standard.',
   'left-out': 'The input omits some bytes.',
+  'not-recognised': 'Not recognised.',
   'needs-api': 'Choose the API of this response.',
 }
 

@@ -1,6 +1,6 @@
 /** What is drawn over the bytes: boxes of selection and hover, corners of change, the bar where decoding stops. */
 import { useMemo } from 'react'
-import { hexDigits, type Layout, type Range } from '../../../codec/index.ts'
+import { findStop, hexDigits, type Layout, type Range } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { boxesOf } from './columns.ts'
@@ -153,7 +153,7 @@ function CauseMark(area: MarkArea) {
 /** The bar between the last byte that was read and the first that was not. */
 function StopMark(area: MarkArea) {
   const { layout, columns } = area
-  const offset = useMemo(() => stopOf(layout), [layout])
+  const offset = useMemo(() => findStop(layout), [layout])
   if (offset < 0) return null
   // A stop at the end of a full row is drawn after its last byte, not in a new row.
   const behind = offset > 0 && offset === layout.bytes.length && offset % columns === 0
@@ -166,10 +166,4 @@ function StopMark(area: MarkArea) {
       <span>stops at {hexDigits(offset)}</span>
     </div>
   )
-}
-
-function stopOf(layout: Layout): number {
-  for (let row = layout.rowCount - 1; row >= 0; row--)
-    if (layout.shape(row).role === 'undecoded') return layout.start(row)
-  return layout.problems.some(({ severity }) => severity === 'incomplete') ? layout.bytes.length : -1
 }
