@@ -24,12 +24,14 @@ export interface Verdict extends Pick<LayoutVerdict, 'status' | 'violations'> {
 
 /** No rule is applied to bytes of another protocol, or to a body whose API is only a guess. */
 export function judgeDiagnosis(
-  { layout, spec, sure, foreign, severity }: Diagnosis,
+  { layout, spec, sure, foreign, severity, remarks }: Diagnosis,
   decompressed: readonly Layout[],
 ): LayoutVerdict {
   const verdict = judgeLayout(layout, decompressed)
-  if (!foreign && (sure || hasHeader(spec))) return isBroken(severity) ? { ...verdict, status: 'malformed' } : verdict
-  return { status: isBroken(severity) || verdict.status === 'malformed' ? 'malformed' : 'valid', violations: [] }
+  const isMalformed =
+    verdict.status === 'malformed' || isBroken(severity) || remarks.some(({ code }) => code === 'size-missing')
+  if (!foreign && (sure || hasHeader(spec))) return isMalformed ? { ...verdict, status: 'malformed' } : verdict
+  return { status: isMalformed ? 'malformed' : 'valid', violations: [] }
 }
 
 /** Would a broker accept these bytes? `chosen` says what they are, as in `diagnose`. Never rejects because of the bytes. */

@@ -95,7 +95,7 @@ export const GROUP_RULES: readonly Rule[] = [
     sentence: 'MemberId must be the id that JoinGroup returned.',
   },
   anonymousCommit('OffsetCommit', '0-8', 'ILLEGAL_GENERATION'),
-  anonymousCommit('OffsetCommit', '9+', 'GROUP_ID_NOT_FOUND'),
+  { ...anonymousCommit('OffsetCommit', '9+', 'GROUP_ID_NOT_FOUND'), releases: '4.0 and later' },
   anonymousCommit('TxnOffsetCommit', '0-5', 'ILLEGAL_GENERATION'),
   anonymousCommit('TxnOffsetCommit', '6+', 'GROUP_ID_NOT_FOUND'),
   {

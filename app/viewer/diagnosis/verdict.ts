@@ -98,7 +98,8 @@ export function judge(state: JudgedState, evidence: Evidence): Verdict {
   const { status, violations, malformed } = judgeState(state, evidence.isGuess)
   const [violation] = violations
   const ofBytes = judgeBytes(state, evidence)
-  if (status !== 'malformed' && violation) {
+  // A mistake that only the diagnosis finds, such as a missing size, comes before the rules.
+  if (status !== 'malformed' && violation && !ofBytes.fix) {
     const ofRule = judgeViolation(state, violation)
     return ofRule.isCalm && ofBytes.level !== 'ok' ? ofBytes : ofRule
   }
