@@ -27,6 +27,8 @@ export interface ShownBytes {
 /** The cause of a malformed frame, and its fix. */
 export interface Fault {
   readonly path: string
+  /** The broker's rule, if the bytes are well-formed. */
+  readonly rule?: string
   readonly cause: string
   readonly fix?: string | undefined
   /** The bytes that the fix replaces, and their replacement. */

@@ -164,7 +164,9 @@ describe('the verdict', () => {
     await act(() => request.edit({ op: 'set', path: 'body.Acks', value: 2 }))
     await expectVerdict('Acks must be -1, 0 or 1. Brokers reject this with INVALID_REQUIRED_ACKS.')
     expect(verdict().dataset['level']).toBe('warning')
-    await user.click(button('Details'))
+    expect(row('request', 'body.Acks').textContent).toContain('Acks must be -1, 0 or 1.')
+    // The panel's code is loaded first.
+    await act(() => Promise.resolve(button('Details').click()))
     const details = within(await screen.findByRole('region', { name: 'Diagnosis' }))
     expect(details.getByRole('button', { name: /Acks$/ })).toBeDefined()
     await user.click(details.getByRole('button', { name: 'Apply fix' }))
@@ -172,8 +174,15 @@ describe('the verdict', () => {
     expect(hex('request')).toBe(before)
   })
 
+  it('puts a rule that an edit broke before the placeholders of the smallest instance', async () => {
+    await renderApp('api/Fetch/?v=12')
+    const { request } = [...openExchanges.values()].at(-1)!
+    await act(() => request.edit({ op: 'set', path: 'body.IsolationLevel', value: 2 }))
+    await expectVerdict('IsolationLevel must be 0 or 1.')
+  })
+
   it.each([
-    ['api/JoinGroup/', 'Its values are placeholders', 'The group id must not be empty.'],
+    ['api/JoinGroup/', 'Brokers reject its placeholders.', 'The group id must not be empty.'],
     ['api/Fetch/?v=0&values=example', 'Fetch v0 was removed.', 'Kafka 4.0 and later close the connection.'],
   ])('is calm about %s', async (url, note, detail) => {
     const user = await renderApp(url)

@@ -1,6 +1,8 @@
 /** The rules of the verdict that lead to an error code. */
 import { RULES } from '../../../codec/index.ts'
 
+const MAX_UNFOLDED = 12
+
 /** Mistakes in a batch's bytes, which the decoder finds without a rule. */
 const MALFORMED_BATCHES: Readonly<Record<string, string>> = {
   CORRUPT_MESSAGE: 'A batch needs the right CRC, a known magic, and a batchLength that covers its header.',
@@ -25,7 +27,7 @@ export function ErrorRules({ error }: { readonly error: string }) {
   const rules = [...listRules(error)]
   if (rules.length === 0) return null
   return (
-    <details className="reference-rules" open={rules.length <= 5}>
+    <details className="reference-rules" open={rules.length <= MAX_UNFOLDED}>
       <summary>{rules.length === 1 ? '1 rule leads' : `${rules.length} rules lead`} to this error</summary>
       <ul>
         {rules.map(([sentence, apis]) => (

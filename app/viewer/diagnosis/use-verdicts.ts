@@ -1,5 +1,5 @@
 /** The frames of a pane with their verdicts. A page calls this once, for the pane and the inspector. */
-import { useMemo, type ReactNode } from 'react'
+import { useMemo, useRef, type ReactNode } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
@@ -58,28 +58,37 @@ export function useVerdicts([first, second]: readonly PaneFrame[]): readonly Jud
   return useMemo(() => (second ? [a, b] : [a]), [a, b, second])
 }
 
+/** A selector of the verdict on well-formed bytes. It keeps its result while that says the same, so typing renders nothing. */
+function useRuleVerdict(isUsed: boolean): (state: JudgedState) => Verdict {
+  const last = useRef(WELL_FORMED)
+  const describe = ({ title, note, fault }: Verdict): string => [title, note, fault?.path, fault?.fix].join('\n')
+  return (state) => {
+    const next = isUsed && judgeState(state).violations.length > 0 ? judge(state, { diagnosis: null }) : WELL_FORMED
+    if (describe(next) !== describe(last.current)) last.current = next
+    return last.current
+  }
+}
+
 function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   const { shown, diagnoses, isGuess, foreign, alternatives } = frame
   const { document } = shown
-  const needsDiagnosis = (now: JudgedState): boolean =>
-    diagnoses === 'always' || isGuess === true || listProblems(now).length > 0
-  // Null for a valid frame, so that a keystroke renders nothing here.
+  // Null for well-formed bytes, so that a keystroke renders nothing here.
   const state = useDocument(
     document,
     useShallow(({ bytes, spec, layout, opened }) => {
       const now = { bytes, spec, layout, opened }
-      return isUsed && (needsDiagnosis(now) || judgeState(now).violations.length > 0) ? now : null
+      return isUsed && (diagnoses === 'always' || isGuess === true || listProblems(now).length > 0) ? now : null
     }),
   )
-  const bytes = foreign === undefined && diagnoses !== 'never' && state && needsDiagnosis(state) ? state.bytes : null
+  const ofRules = useDocument(document, useRuleVerdict(isUsed))
+  const bytes = foreign === undefined && diagnoses !== 'never' ? (state?.bytes ?? null) : null
   const { diagnosis, failure } = useDiagnosis(bytes, state?.spec ?? document.original.spec, frame.expectedCorrelationId)
   const verdict = useMemo((): Verdict => {
     if (foreign !== undefined)
       return { level: 'error', title: 'This is not Kafka.', fault: { path: '', cause: foreign } }
-    if (!state) return WELL_FORMED
-    const found = judge(state, { diagnosis, isGuess, repaired: repairedBytes.get(state.bytes) })
+    const found = state ? judge(state, { diagnosis, isGuess, repaired: repairedBytes.get(state.bytes) }) : ofRules
     return diagnoses === 'never' ? { ...found, fault: undefined, cause: undefined, fix: undefined } : found
-  }, [state, diagnosis, diagnoses, foreign, isGuess])
+  }, [state, ofRules, diagnosis, diagnoses, foreign, isGuess])
   const { fault, cause } = verdict
   const judged = useMemo(
     () => (fault ? { ...shown, fault, cause: shown.cause ?? cause } : shown),

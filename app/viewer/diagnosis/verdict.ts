@@ -3,6 +3,7 @@ import { withRowLabels } from '../../text/row-labels.ts'
 import {
   bareSpec,
   bySeverity,
+  decodeRequest,
   formatProblem,
   formatReaction,
   formatViolationFix,
@@ -96,11 +97,10 @@ export const describeViolation = ({ rule, reaction }: Violation): string =>
 
 export function judge(state: JudgedState, evidence: Evidence): Verdict {
   const { status, violations, malformed } = judgeState(state, evidence.isGuess)
-  const [violation] = violations
   const ofBytes = judgeBytes(state, evidence)
   // A mistake that only the diagnosis finds, such as a missing size, comes before the rules.
-  if (status !== 'malformed' && violation && !ofBytes.fix) {
-    const ofRule = judgeViolation(state, violation)
+  if (status !== 'malformed' && violations.length > 0 && !ofBytes.fix) {
+    const ofRule = judgeViolations(state, violations)
     return ofRule.isCalm && ofBytes.level !== 'ok' ? ofBytes : ofRule
   }
   if (!malformed) return ofBytes
@@ -114,22 +114,38 @@ export function judge(state: JudgedState, evidence: Evidence): Verdict {
   }
 }
 
-function judgeViolation(state: JudgedState, violation: Violation): Verdict {
+function judgeViolations(state: JudgedState, violations: readonly Violation[]): Verdict {
+  const smallest = findSmallestInstance(state.layout)
+  // After an edit of the smallest instance, what the visitor broke matters more than its placeholders.
+  const isOwn = ({ code, path }: Violation): boolean =>
+    !smallest?.violations.some((other) => other.code === code && other.path === path)
+  const violation = violations.find(isOwn) ?? violations[0]!
   const { code, path, rule, reaction, fix } = violation
   const note = reaction && formatReaction(reaction)
-  if (VERSION_CODES.includes(code) && code !== 'future-version')
-    return { ...WELL_FORMED, isCalm: true, note: describeViolation(violation) }
-  if (isSmallestInstance(state))
-    return { ...WELL_FORMED, isCalm: true, note: 'Its values are placeholders, which a broker would reject.' }
-  const fault = { path, cause: describeViolation(violation), fix: formatViolationFix(violation) }
+  if (VERSION_CODES.includes(code) && code !== 'future-version') return { level: 'ok', isCalm: true, title: rule, note }
+  if (smallest && sameBytes(state.bytes, smallest.bytes)) return PLACEHOLDERS
+  const fault = { path, rule, cause: describeViolation(violation), fix: formatViolationFix(violation) }
   return { level: 'warning', title: rule, note, fault, fix: fix && [fix] }
 }
 
-function isSmallestInstance({ bytes, layout }: JudgedState): boolean {
-  const { apiKey = -1, version = 0, readAs } = layout.subject
+const PLACEHOLDERS: Verdict = {
+  level: 'ok',
+  isCalm: true,
+  title: 'Well-formed.',
+  note: 'Brokers reject its placeholders.',
+}
+
+const smallestInstances = new Map<string, { readonly bytes: Uint8Array; readonly violations: readonly Violation[] }>()
+
+function findSmallestInstance({ subject: { apiKey = -1, version = 0 } }: Layout) {
   const api = getApi(apiKey)
-  if (!api || readAs !== undefined || version < api.versions.lo || version > api.versions.hi) return false
-  return sameBytes(bytes, smallestFrame(api, 'request', version))
+  if (!api || version < api.versions.lo || version > api.versions.hi) return undefined
+  const key = `${apiKey} ${version}`
+  if (!smallestInstances.has(key)) {
+    const bytes = smallestFrame(api, 'request', version)
+    smallestInstances.set(key, { bytes, violations: judgeLayout(decodeRequest(bytes)).violations })
+  }
+  return smallestInstances.get(key)
 }
 
 /** Without the rules of brokers. */

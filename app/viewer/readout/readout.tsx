@@ -63,7 +63,11 @@ export function Readout({ shown, isExpanded }: ReadoutProps) {
   const bytes = selected?.bytes ?? shown[0]!
   const edit = useFreshEdit(bytes, selection?.path)
   const effects = useMemo(() => (edit?.lastEdit ? findSideEffects(edit.lastEdit, edit) : []), [edit])
-  const fault = !selected || edit || selection?.path === bytes.fault?.path ? bytes.fault : undefined
+  // An edit of another field did not break a rule, so its effects stay in view.
+  const fault =
+    !selected || (edit && bytes.fault?.rule === undefined) || selection?.path === bytes.fault?.path
+      ? bytes.fault
+      : undefined
   const faulty = useNode(shown, fault ? { document: bytes.document.id, path: fault.path } : null)
   const own = faulty ?? selected
   const isPreview =

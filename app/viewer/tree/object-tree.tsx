@@ -76,8 +76,8 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   const changed = useDocument(bytes.document, (state) => state.changed)
   const words = useWords()
   const marks = useMemo(
-    (): TreeMarks => ({ problems, wrong, changed, was, stepOf, words }),
-    [problems, wrong, changed, was, stepOf, words],
+    (): TreeMarks => ({ problems, fault: bytes.fault, wrong, changed, was, stepOf, words }),
+    [problems, bytes.fault, wrong, changed, was, stepOf, words],
   )
   useImperativeHandle(ref, () => ({ expandAll: (open) => setExpansion(open ? ALL_OPEN : ALL_CLOSED) }), [setExpansion])
 

@@ -1,5 +1,6 @@
 /** What is wrong with a row, in the words of the codec. */
 import { withRowLabels } from '../../text/row-labels.ts'
+import { Icon } from '../../ui/icons.tsx'
 import { formatProblem, isBroken, type Problem } from '../../../codec/index.ts'
 
 /** Signal red only for what stops or contradicts the reading; what is merely odd stays grey. */
@@ -16,6 +17,13 @@ export function RowProblem({ problem, path }: { readonly problem: Problem; reado
     </span>
   )
 }
+
+/** The broker's rule that the row's value breaks. */
+export const RowRule = ({ rule }: { readonly rule: string }) => (
+  <span className="row-words row-rule">
+    <Icon name="warning" /> {rule}
+  </span>
+)
 
 /** Beside its row a sentence need not say where it is, but a field without a row of its own is named. */
 function inPlace(sentence: string, path: string): string {

@@ -6,7 +6,7 @@ import { describeRow } from './describe-row.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { rowName, rowType } from './row-labels.ts'
 import { Popup, RowActions } from './row-menu.tsx'
-import { RowProblem } from './row-problem.tsx'
+import { RowProblem, RowRule } from './row-problem.tsx'
 import { AddButton, RowValue, useRowContent } from './row-value.tsx'
 import { fieldType } from './table-columns.ts'
 import { useTreeCommands } from './tree-commands.ts'
@@ -64,6 +64,8 @@ export const TableLine = memo(function TableLine(props: LineProps) {
         </div>
         {cells.map((cell) => {
           const problem = marks.problems.size > 0 ? marks.problems.get(flat.path(cell)) : undefined
+          if (marks.fault?.rule !== undefined && marks.fault.path === flat.path(cell))
+            return <RowRule key={cell} rule={marks.fault.rule} />
           return problem && <RowProblem key={cell} problem={problem} path={path} />
         })}
         {popup && <Popup flat={flat} entry={popup.entry} kind={popup.kind} left={popup.left} />}

@@ -8,6 +8,7 @@ import type { RowPopup, TreeCommands } from './tree-commands.ts'
 /** What the tree knows about all of its rows. */
 export interface TreeMarks {
   readonly problems: ReadonlyMap<string, Problem>
+  readonly fault: ShownBytes['fault']
   /** The paths of rows with a problem, or that had one since they were selected. */
   readonly wrong: readonly string[]
   /** The bytes that the last edit changed. */

@@ -13,7 +13,7 @@ import type { FlatTree } from './flat-tree.ts'
 import { listOf } from './growth.ts'
 import { hasWideType, rowName, rowSize, rowType } from './row-labels.ts'
 import { Popup, RowActions } from './row-menu.tsx'
-import { RowProblem } from './row-problem.tsx'
+import { RowProblem, RowRule } from './row-problem.tsx'
 import { RowSummary, summarize, summaryText } from './row-summary.tsx'
 import { AddButton, RowValue, useRowContent } from './row-value.tsx'
 import { nameParts } from './table-columns.ts'
@@ -116,6 +116,8 @@ export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selec
         </span>
         {problem ? (
           <RowProblem problem={problem} path={path} />
+        ) : marks.fault?.rule !== undefined && marks.fault.path === path ? (
+          <RowRule rule={marks.fault.rule} />
         ) : (
           <RowWords step={step} about={isPacked || (hasSummary && !isField) ? undefined : about} />
         )}
