@@ -117,7 +117,7 @@ function usePaneFrame(
       notes: frame.leftOut.length > 0 && <LeftOut paths={frame.leftOut} />,
       diagnoses: !isValue && (!isListed || isBroken(frame.worst)) ? 'always' : undefined,
       expectedCorrelationId: frame.expectedCorrelationId,
-      isGuess: !frame.sure && isAsFound && !isValue,
+      isGuess: !frame.sure && isAsFound,
       foreign: isAsFound && frame.foreign ? formatForeign(frame.foreign) : undefined,
       alternatives: frame.candidates.length > 0 ? <Others frame={frame} /> : undefined,
     }

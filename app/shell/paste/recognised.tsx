@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import {
   formatNumber,
   formatInputProblem,
+  formatNewline,
   formatSkipReason,
   formatUnderstood,
   hexDigits,
@@ -177,15 +178,20 @@ export function FrameNames() {
 
 /** What a text without bytes says, missing bytes, and records that a request log leaves out. */
 function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly found: ReadText }) {
-  const holes = answer.chunks.flatMap((chunk) => chunk.holes)
+  const all = answer.chunks.flatMap((chunk) => chunk.holes)
+  const holes = all.filter(({ isReplaced }) => !isReplaced)
   const omitted = holes
     .slice(0, MAX_LISTED_HOLES)
     .map(({ at, length }) => `${length === undefined ? 'some bytes' : plural(length, 'byte')} at 0x${hexDigits(at)}`)
+  const newline = found.frames.find((frame) => frame.newline !== undefined)?.newline
   const leftOut = found.frames.reduce((sum, frame) => sum + frame.leftOut.length, 0)
   return (
     <>
       {answer.understood && <p className="paste-say">{formatUnderstood(answer.understood).join(' ')}</p>}
       {!answer.understood && found.frames.length + found.refused.length === 0 && <p>The text holds no bytes.</p>}
+      {all.length > holes.length && (
+        <p className="paste-say">The text has replacement characters (U+FFFD) in place of some bytes.</p>
+      )}
       {holes.length > 0 && (
         <p className="paste-say">
           The text omits {omitted.join(', ')}
@@ -200,6 +206,7 @@ function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly
             ` The log omits records: ${plural(leftOut, 'place')} ${leftOut === 1 ? 'has' : 'have'} an empty batch of 61 bytes instead.`}
         </p>
       )}
+      {newline !== undefined && <p className="paste-say">{formatNewline(newline)}</p>}
       {found.refused.map((sentence) => (
         <p key={sentence} className="bad-news">
           {sentence}
