@@ -11,6 +11,7 @@ import {
   type Format,
   type FrameSpec,
   type Side,
+  UNRECOGNISED_FORMAT,
 } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
@@ -45,6 +46,7 @@ export function SpecChoice({ document }: { readonly document: ByteDocument }) {
   return (
     <div className="spec" role="group" aria-label="Decode as">
       <Choice label="Decode as" value={format} onChoose={(value) => chooseLayout(value as Format)}>
+        {format === UNRECOGNISED_FORMAT && <option value={format}>{formatWords(format)}</option>}
         {PARTS.map((part) => (
           <option key={part} value={part}>
             {formatWords(part)}

@@ -9,6 +9,7 @@ import { useDiagnosis, type DiagnosisState } from './use-diagnosis.ts'
 import {
   judge,
   judgeState,
+  findValueWarning,
   listProblems,
   WELL_FORMED,
   type JudgedState,
@@ -77,7 +78,8 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
     document,
     useShallow(({ bytes, spec, layout, opened }) => {
       const now = { bytes, spec, layout, opened }
-      return isUsed && (diagnoses === 'always' || isGuess === true || listProblems(now).length > 0) ? now : null
+      const isJudged = diagnoses === 'always' || isGuess === true
+      return isUsed && (isJudged || listProblems(now).length > 0 || findValueWarning(now)) ? now : null
     }),
   )
   const ofRules = useDocument(document, useRuleVerdict(isUsed))

@@ -74,6 +74,12 @@ export const listProblems = (state: JudgedState): Problem[] =>
     .flatMap(({ problems }) => problems.filter((problem) => !isValueProblem(problem)))
     .sort(bySeverity)
 
+/** What is wrong with a key or value that is shown by itself. */
+export const findValueWarning = ({ layout }: JudgedState): Problem | undefined =>
+  layout.subject.kind === 'value'
+    ? layout.problems.find((problem) => problem.severity === 'warning' && isValueProblem(problem))
+    : undefined
+
 export const afterFix = (bytes: Uint8Array, explanation: Explanation): NextStep => ({
   bytes: spliced(bytes, explanation.fix ? [explanation.fix] : []),
   spec: bareSpec(explanation.fixedSpec ?? explanation),
@@ -160,6 +166,8 @@ function judgeBytes(state: JudgedState, { diagnosis, repaired, isGuess }: Eviden
     return { ...verdict, fault: { ...verdict.fault, fix, change: undefined }, fix: { ...state, bytes: repaired } }
   }
   if (verdict) return verdict
+  const ofValue = findValueWarning(state)
+  if (ofValue) return { level: 'warning', title: TITLES[ofValue.code] ?? 'The value does not fit its schema.' }
   return isGuess ? { ...WELL_FORMED, note: `Could be ${specWords(state.spec)}.` } : WELL_FORMED
 }
 
@@ -267,6 +275,18 @@ const TITLES: Partial<Record<ProblemCode, string>> = {
   'stream-over-limit': 'The decompressed data is too large.',
   'stream-nonstandard': 'The compression is non-standard.',
   'left-out': 'The input omits some bytes.',
+  'prefix-missing': 'The registry prefix is missing.',
+  'prefix-not-skipped': 'The value has two prefixes.',
+  'id-width': 'The schema id has another width.',
+  'replacement-characters': 'Bytes were lost as text.',
+  'trailing-newline': 'A newline follows the data.',
+  'trailing-zeros': 'Zeros follow the data.',
+  'message-index-missing': 'The message index is missing.',
+  'message-index-form': 'The message index is malformed.',
+  'message-index-not-skipped': 'A message index precedes the data.',
+  'wrong-message-index': 'The message index does not fit.',
+  'json-encoding': 'The value is JSON, not binary.',
+  'avro-container': 'The value is a container file.',
   'not-recognised': 'Not recognised.',
   'needs-api': 'Choose the API of this response.',
 }

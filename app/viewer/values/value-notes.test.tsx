@@ -1,0 +1,38 @@
+/** What the paste page says and offers for bytes that are no frame. */
+import { screen, waitFor } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import { hexEncode, utf8Encode } from '../../../codec/index.ts'
+import { renderApp } from '../../testing/render-app.tsx'
+
+const expectVerdict = (words: string): Promise<void> =>
+  waitFor(() => expect(screen.getByRole('group', { name: 'Verdict' }).textContent).toContain(words))
+const chosenFormat = (): string => screen.getByRole<HTMLSelectElement>('combobox', { name: 'Decode as' }).value
+
+it('offers to decode unrecognised bytes as a key or value', async () => {
+  const user = await renderApp('?paste#hex=0c706965722d37b82180a0d5edee660216737072696e672074696465')
+  await expectVerdict('Not recognised')
+  expect(chosenFormat()).toBe('reading:unrecognised')
+  await user.click(screen.getByRole('button', { name: 'Decode as key or value' }))
+  expect(chosenFormat()).toBe('reading:record-value')
+})
+
+it('does not call a damaged value well-formed', async () => {
+  await renderApp('?paste#hex=00000000150c706965722d37efbfbd21')
+  await expectVerdict('Bytes were lost as text')
+  expect(screen.queryByRole('button', { name: /schema$/ })).toBeNull()
+})
+
+it('encodes Kafka JSON', async () => {
+  const json = '{"clientSoftwareName":"shop","clientSoftwareVersion":"1"}'
+  const user = await renderApp(`?paste#hex=${hexEncode(utf8Encode(json))}`)
+  await user.click(await screen.findByRole('button', { name: 'Encode as frame' }))
+  expect(await screen.findByRole('grid', { name: /ApiVersions v4 request/ })).toBeDefined()
+})
+
+it('fixes a missing size, and notes a skipped newline', async () => {
+  const user = await renderApp('?paste#hex=0012000000000001000568656c6c6f0a')
+  await expectVerdict('Size missing')
+  expect(screen.getByText(/A newline \(1 byte\) follows/)).toBeDefined()
+  await user.click(screen.getByRole('button', { name: 'Apply fix' }))
+  await expectVerdict('Well-formed')
+})
