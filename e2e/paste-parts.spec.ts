@@ -48,7 +48,7 @@ test('side, API and version of a frame are chosen by hand, and undo takes the ch
   await page.getByRole('button', { name: 'Undo' }).click()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(pastedGrid(page, 'OffsetDelete v0 request')).toBeVisible()
-  await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
+  await expect(verdict(page).getByRole('status')).toHaveText('Well-formed. Brokers reject its placeholders.')
 })
 
 test('a value that has no page of its own is edited where it is shown', async ({ page }) => {

@@ -5,6 +5,3 @@ export { allPaths, decodeAs, diagnose, diagnoseFound, formatRootCause, identifyF
 export type { Candidate, Diagnosis, IdentifiedFrame } from './compatibility.ts'
 export type { Meanings } from '../catalog/meaning-tables.ts'
 export type { StopSignal } from '../find-frames/found-frame.ts'
-export { judgeFrame, type Verdict } from '../diagnose/judge-frame.ts'
-export type { Reaction } from '../rules/reaction.ts'
-export type { Violation } from '../rules/violations.ts'

@@ -1,7 +1,8 @@
 /** The rules of the verdict that lead to an error code. */
-import { RULES } from '../../../codec/index.ts'
+import { RULES, shortenList } from '../../../codec/index.ts'
 
 const MAX_UNFOLDED = 12
+const MAX_APIS = 4
 
 /** Mistakes in a batch's bytes, which the decoder finds without a rule. */
 const MALFORMED_BATCHES: Readonly<Record<string, string>> = {
@@ -32,7 +33,7 @@ export function ErrorRules({ error }: { readonly error: string }) {
       <ul>
         {rules.map(([sentence, apis]) => (
           <li key={sentence}>
-            {sentence} <span className="reference-note">{[...apis].join(', ')}</span>
+            {sentence} <span className="reference-note">{shortenList([...apis], MAX_APIS)}</span>
           </li>
         ))}
       </ul>

@@ -3,7 +3,7 @@ import { withRowLabels } from '../../text/row-labels.ts'
 import {
   bareSpec,
   bySeverity,
-  decodeRequest,
+  decodeFrame,
   formatProblem,
   formatReaction,
   formatViolationFix,
@@ -130,7 +130,10 @@ function judgeViolations(state: JudgedState, violations: readonly Violation[]): 
   const note = reaction && formatReaction(reaction)
   if (VERSION_CODES.includes(code) && code !== 'future-version') return { level: 'ok', isCalm: true, title: rule, note }
   if (smallest && sameBytes(state.bytes, smallest.bytes)) return PLACEHOLDERS
-  const fault = { path, rule, cause: describeViolation(violation), fix: formatViolationFix(violation) }
+  // A release that is newer than the catalog may accept the version.
+  const newer = state.layout.problems.find((problem) => problem.code === 'newer-version')
+  const cause = newer ? `${formatProblem(newer)} ${note}` : describeViolation(violation)
+  const fault = { path, rule, cause, fix: formatViolationFix(violation) }
   return { level: 'warning', title: rule, note, fault, fix: fix && [fix] }
 }
 
@@ -149,7 +152,7 @@ function findSmallestInstance({ subject: { apiKey = -1, version = 0 } }: Layout)
   const key = `${apiKey} ${version}`
   if (!smallestInstances.has(key)) {
     const bytes = smallestFrame(api, 'request', version)
-    smallestInstances.set(key, { bytes, violations: judgeLayout(decodeRequest(bytes)).violations })
+    smallestInstances.set(key, { bytes, violations: judgeLayout(decodeFrame(bytes, { side: 'request' })).violations })
   }
   return smallestInstances.get(key)
 }
