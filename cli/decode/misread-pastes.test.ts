@@ -111,8 +111,9 @@ it.each(pastes)('$name', async ({ input, args, ...expected }) => {
   if (expected.status !== undefined) expect(result.status).toBe(expected.status)
 })
 
+const { read, chunks, filesIn } = processIo()
+
 it.each(files)('$file', async ({ file, args, ...expected }) => {
-  const { read, chunks, filesIn } = processIo()
   const options = args.map((arg, i) => (args[i - 1] === '--schemas' ? FOLDER + arg : arg))
   const format = expected.records ? 'jsonl' : 'json'
   const result = await runWith([...options, FOLDER + file, '--format', format], '', { read, chunks, filesIn })

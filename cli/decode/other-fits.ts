@@ -55,7 +55,10 @@ export function nameOf(
   if (format.startsWith('reading:'))
     return listFormats().find(({ name }) => format === `reading:${name}`)?.label ?? format
   if (!format.endsWith('body')) return format
-  if (!api) return apiKey === undefined ? format : `${side ?? 'frame'} with the unknown API key ${apiKey}`
+  if (!api)
+    return apiKey === undefined
+      ? `${side ?? 'frame'} of an unknown API`
+      : `${side ?? 'frame'} with the unknown API key ${apiKey}`
   const named = `${api.name} ${side ?? 'frame'} ${versions}`.trimEnd()
   return format === 'body' ? `body of ${named}` : named
 }

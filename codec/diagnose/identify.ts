@@ -14,11 +14,11 @@ import { SASL_FRAME } from '../payloads/sasl-frame.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import { decodePlain } from '../inside/decode.ts'
-import { hasHeader, hasSize, headerStart, isFrame, sameSpec } from '../inside/frame-spec.ts'
+import { hasHeader, hasSize, headerStart, sameSpec, UNRECOGNISED_FORMAT } from '../inside/frame-spec.ts'
 import type { Recognised } from './recognise.ts'
 import { recognise, startsSoundRecords } from './recognise.ts'
 import type { Piece } from './split-frames.ts'
-import { PROVEN_VALUE, readAsValue } from './value-reading.ts'
+import { PROVEN_VALUE, readAsValue, splitValues } from './value-reading.ts'
 import { NO_SCHEMAS } from '../values/types.ts'
 import { answersHandshake, HANDSHAKE, splitFrames } from './split-frames.ts'
 
@@ -86,7 +86,15 @@ export function partsOf(chunks: readonly Chunk[], chosen: Chosen, schemas = NO_S
     const whole = bytes.length > 0 && (format !== 'size+header+body' || startsSoundRecords(bytes))
     // What was sent over a connection is no key or value, and neither is a request with a client id.
     const mayBeValue = isOpen && !whole && direction === undefined && !connection && !startsRequest(bytes)
+    const values = mayBeValue ? splitValues(bytes, schemas) : []
+    // One complete value can hold such bytes too.
     const value = mayBeValue ? readAsValue(bytes, schemas) : undefined
+    if (values.length > 1 && value!.score <= PROVEN_VALUE)
+      return values.map(({ start, end }): Part => {
+        const one = bytes.subarray(start, end)
+        const place = { start, end, chunk, direction, connection: undefined }
+        return { ...place, sized: false, alone: true, value: readAsValue(one, schemas), bytes: one }
+      })
     const pieces: Piece[] = whole
       ? [{ start: 0, end: bytes.length, sized: false }]
       : splitFrames(bytes, chosen, previous, value)
@@ -220,7 +228,7 @@ function asResponseTo(
   alone: Recognised,
   meter: Meter,
 ): Recognised | undefined {
-  const [rival] = alone.candidates
+  const rival = alone.spec.format === UNRECOGNISED_FORMAT ? undefined : alone.candidates[0]
   const lacksSize = bytes.length >= 4 && int32At(bytes, 0) === asked.id && asked.id !== bytes.length - 4
   const { apiKey, version } = asked.spec
   const spec: FrameSpec = { format: lacksSize ? 'header+body' : 'size+header+body', side: 'response', apiKey, version }
@@ -233,17 +241,20 @@ function asResponseTo(
   const isLikely =
     lacksSize ||
     bytes.length <= 8 ||
-    (isWhole && (!rival || mayBeChance(rival, spec))) ||
+    (rival ? mayBeChance(rival, spec) : isWhole) ||
     (rival ? worth(own) + (isStated ? FOLLOWS_AS_RESPONSE : FOLLOWS) >= worth(rival) : isStated || own.score > 0)
   const others = alone.candidates.filter((other) => !sameSpec(other.spec, spec))
   return isLikely ? { spec, sure: lacksSize || isStated, candidates: [own, ...(isStated ? [] : others)] } : undefined
 }
 
 /** Whether another reading shows too little against the request: it has the same API, or fits as a few numbers always do. */
-const mayBeChance = (rival: Candidate, { apiKey }: FrameSpec): boolean =>
-  !rival.clean ||
-  rival.spec.apiKey === apiKey ||
-  (isFrame(rival.spec) ? mayBeOtherResponse(rival) : rival.score < LITTLE)
+function mayBeChance(rival: Candidate, { apiKey }: FrameSpec): boolean {
+  const { spec, score } = rival
+  if (!hasHeader(spec)) return score < LITTLE
+  return spec.side === 'request'
+    ? spec.apiKey === 0 && score < LITTLE
+    : spec.apiKey === apiKey || mayBeOtherResponse(rival)
+}
 
 /** Names one direction of one connection. */
 const senderOf = ({ connection, direction }: Pick<Part, 'connection' | 'direction'>): string =>

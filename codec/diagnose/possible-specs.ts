@@ -100,17 +100,14 @@ export function mayBeBrokenRequest(bytes: Uint8Array, spec: FrameSpec): boolean 
 /** Versions of APIs that are not known are believed up to this. */
 const MAX_VERSION = 30
 
-/** Whether a frame is a request of a newer API or a vendor's: its key is above all known ones, and its client id is readable. */
+/** Whether a frame is a request of a newer API or a vendor's: its key is above all known ones, and a client id follows. */
 export function isOfUnknownApi(bytes: Uint8Array): boolean {
-  if (bytes.length < 14 + LEAST_ID || int32At(bytes, 0) !== bytes.length - 4) return false
-  const length = int32At(bytes, 10) & 0xffff
-  const fits = length >= LEAST_ID && 14 + length <= bytes.length
-  return (
-    int32At(bytes, 4) >> 16 > listApis().at(-1)!.apiKey &&
-    mayBeKeyAndVersion(bytes, 4) &&
-    fits &&
-    isId(bytes, 14, length)
-  )
+  if (bytes.length < 14 || int32At(bytes, 0) !== bytes.length - 4 || swappedRequestAt(bytes, 4)) return false
+  if (int32At(bytes, 4) >> 16 <= listApis().at(-1)!.apiKey || !mayBeKeyAndVersion(bytes, 4)) return false
+  const length = (int32At(bytes, 10) << 16) >> 16
+  // A small little-endian correlation id looks like a key whose second byte is 0.
+  if (bytes[5] === 0 && length < LEAST_ID) return false
+  return length === -1 || (14 + length <= bytes.length && isId(bytes, 14, length))
 }
 
 /** Whether the four bytes at `at` could be some API's key and version. */

@@ -1,4 +1,6 @@
 /** Scores bytes as a record's key or value, so that this reading is ranked with frames and batches. */
+import { int32At } from '../bytes/numbers.ts'
+import type { Range } from '../bytes/range.ts'
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import { isProtobuf } from '../payloads/protobuf.ts'
 import { type Framing, listMessagePrefixes } from '../values/framing.ts'
@@ -41,14 +43,32 @@ export function readAsValue(bytes: Uint8Array, schemas: Schemas): Candidate {
   return { spec: VALUE_SPEC, clean: true, score: value ? scoreValue(bytes, value) : NO_EVIDENCE }
 }
 
+/** Magic byte and schema id. */
+const PREFIX_BYTES = 5
+
+/** Values as kcat prints them, each with its newline: the next one begins with the same prefix, or with the id of a schema. */
+export function splitValues(bytes: Uint8Array, { bound }: Schemas): Range[] {
+  const id = int32At(bytes, 1)
+  const starts = [0]
+  // Otherwise these are sizes of frames.
+  const isPrefix =
+    bytes[0] === 0 && id > 0 && (bound.has(`id:${id}`) || (id % 256 !== 0 && bytes[4 + (id >> 8)] !== 0x0a))
+  for (let at = isPrefix ? bytes.indexOf(0x0a, PREFIX_BYTES) : -1; at >= 0; at = bytes.indexOf(0x0a, at + 1)) {
+    if (bytes[at + 1] !== 0 || at + 1 + PREFIX_BYTES >= bytes.length) continue
+    const next = int32At(bytes, at + 2)
+    if (next === id || (bound.has(`id:${id}`) && bound.has(`id:${next}`))) starts.push(at + 1)
+  }
+  return starts.map((start, i) => ({ start, end: starts[i + 1] ?? bytes.length }))
+}
+
 function scoreValue(bytes: Uint8Array, { format, framing, match, type, problem }: ResolvedValue): number {
   if (format === 'json' || problem?.code === 'avro-container') return CONCLUSIVE
   const fits = type !== undefined && (!problem || INTACT.includes(problem.code))
   if (match === 'id') return fits ? CONCLUSIVE : PROVEN_VALUE
-  if (problem?.code === 'id-width') return PROVEN_VALUE
   // A few bytes fit some schema by chance, and zeros fit many.
-  const shown = fits ? 2 * bytes.subarray(0, MAX_SCANNED).filter((byte) => byte !== 0).length : 0
-  if (fits) return (framing ? PROVEN_VALUE : 16) + shown
+  const shown = 4 * bytes.subarray(0, MAX_SCANNED).filter((byte) => byte !== 0).length
+  if (fits) return shown + (framing ? 12 : -12)
+  if (problem?.code === 'id-width') return Math.min(PROVEN_VALUE, shown - 24)
   if (problem?.code === 'replacement-characters') return bytes[0] === 0 ? PROVEN_VALUE - 1 : 0
   if (framing) return Math.min(PROVEN_VALUE - 1, scoreId(framing) + scorePayload(bytes, framing))
   // The user gave schemas, and wants to know why the bytes do not fit them.

@@ -55,6 +55,12 @@ describe('a key or value', () => {
     expect(await framesOf(text, { schemas })).toMatchObject([value, value])
   })
 
+  it.each([schemas, undefined])('is found on each line of the output of kcat', async (given) => {
+    const value = { spec: { format: VALUE }, bytes: { length: 15 } }
+    const frames = await framesOf(`0000000015${AVRO}0a`.repeat(3), { schemas: given })
+    expect(frames.map(({ spec, bytes: { length } }) => ({ spec, bytes: { length } }))).toEqual([value, value, value])
+  })
+
   it('without a prefix is not recognised, until its schema is given', async () => {
     const [frame] = await framesOf(AVRO)
     expect(frame).toMatchObject({ spec: { format: 'reading:unrecognised' }, sure: false, worst: 'error' })
@@ -122,13 +128,21 @@ describe('a frame', () => {
     expect(frame).toMatchObject({ spec: { side: 'request', apiKey }, layout: { problems: [{ code: 'unknown-api' }] } })
   })
 
-  it.each(['00000004 00000000', '00000006 00000007 0000', '0000000c 00000000 0000 0001 0012 0000'])(
-    'is the response to the request before it, even as %s',
-    async (hex) => {
-      const [, frame] = await framesOf(`0000000f ${REQUEST} ${hex}`)
-      expect(frame).toMatchObject({ spec: { apiKey: 18, version: 0 }, partner: 0, expectedCorrelationId: 1 })
-    },
-  )
+  it.each([
+    '00000004 00000000',
+    '00000006 00000007 0000',
+    '0000000c 00000000 0000 0001 0012 0000',
+    '0000000a 00000000 0000',
+    '00000000 00000000 0000',
+    '06000000 00000000 0000',
+  ])('is the response to the request before it, even as %s', async (hex) => {
+    const [, frame] = await framesOf(`0000000f ${REQUEST} ${hex}`)
+    expect(frame).toMatchObject({ spec: { apiKey: 18, version: 0 }, partner: 0, expectedCorrelationId: 1 })
+  })
+
+  it("of a vendor's API may have no client id", async () => {
+    expect(await framesOf('0000000a 2710 0000 00000001 ffff')).toMatchObject([{ spec: { apiKey: 10_000 } }])
+  })
 
   it('with two nulls has no other mistake', async () => {
     const head = `00000013 0012 0003 00000001 0005 ${hexOf('hello')} 00`
