@@ -3,6 +3,7 @@ import {
   borrowSpec,
   compareOpened,
   decodeAs,
+  describeMistake,
   DIFFERENCE_LABELS,
   formatDeparture,
   InputError,
@@ -29,7 +30,7 @@ const HELP = `Usage: wirescope compare [OPTIONS] A B
 
 Compares two frames field by field, inside compressed batches and decoded values too. A and B are files in any format
 that "wirescope decode" reads; one may be - for standard input. Sizes, lengths, CRCs, correlation IDs and timestamps
-are incidental, and only counted.
+are incidental, and only counted, unless their encoding differs. A malformed frame gets its diagnosis.
 
 Options:
 ${columns([
@@ -80,7 +81,11 @@ async function compare(args: Arguments, io: Io): Promise<number> {
   const b = await decodeLike(await readInput(fileB, 'frame-b', args, io), first)
   const a = await decodeLike(first, b)
 
-  const { differences: all, departure } = compareOpened(a.layouts, b.layouts, {
+  const {
+    differences: all,
+    departure,
+    mistakes,
+  } = compareOpened(a.layouts, b.layouts, {
     bytesAsText: format === 'text',
     showSecrets: flagOption(args, 'show-secrets'),
   })
@@ -95,6 +100,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
         `${name}: ${sure ? '' : 'likely '}${specWords(spec)}, ${plural(bytes.length, 'byte')}`,
     ),
     ...(departure ? [formatDeparture(departure)] : []),
+    ...(mistakes ?? []).map((mistake) => `Cause in ${mistake.side.toUpperCase()}: ${describeMistake(mistake)}`),
     ...listed.map((difference, i) =>
       i < MAX_MEANINGS ? formatDifference(difference, a, b) : formatDifference(difference),
     ),
@@ -104,7 +110,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
   await io.write(
     `${
       format === 'json'
-        ? visibleJson({ version: 1, differences, departure }, 2)
+        ? visibleJson({ version: 1, differences, departure, mistakes }, 2)
         : lines()
             .map((line) => visibleText(line))
             .join('\n')

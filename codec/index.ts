@@ -2,15 +2,10 @@
 export * from './public/released.ts'
 export { changeVersion, type VersionChange } from './api/versions/change-version.ts'
 export { labelType, labelValue, type ValueLabel } from './output/labels.ts'
-export { alignFrames, type DifferenceKind, type Pair } from './compare/align.ts'
-export {
-  compareOpened,
-  DIFFERENCE_LABELS,
-  formatDeparture,
-  findDeparture,
-  borrowSpec,
-  type Difference,
-} from './compare/compare.ts'
+export type { DifferenceKind, Pair } from './compare/align.ts'
+export { compareOpened, DIFFERENCE_LABELS, borrowSpec, type Difference } from './compare/compare.ts'
+export { formatDeparture } from './compare/departure.ts'
+export { alignMalformed, describeMistake, findMistakes, offsetBeforeRepair, type Repair } from './compare/mistakes.ts'
 export type { Node as ComparedNode } from './compare/nodes.ts'
 export { compareClients, type ClientProfile } from './conversation/summary/client-profiles.ts'
 export { openAllCompressed } from './inside/open-compressed.ts'

@@ -12,6 +12,8 @@ import { returnBorrowedSchemas, takeLinkedSchemas } from './schemas/start-schema
 export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', Source>>> & {
   /** How the request was sent, if the response is a broker's. */
   readonly attempt?: Attempt | undefined
+  /** For a comparison of two versions: the responses if `a` and `b` are requests, and the reverse. */
+  readonly otherSide?: readonly Source[]
 }
 
 /** One arrival at a page. A page that changes its own query or fragment stays the same visit. */

@@ -11,6 +11,7 @@ import { beginVisits, editedDocuments, wholeAddress } from '../shell/router.ts'
 import { forgetKeys } from '../ui/keep-keys.ts'
 import { ContextMenu, MenuContent } from '../ui/menu.tsx'
 import { messageStore } from '../ui/messages.ts'
+import { setSplit } from '../ui/splitter.tsx'
 import { viewStore } from '../ui/view-store.ts'
 
 interface HappyWindow {
@@ -38,6 +39,7 @@ export async function renderApp(url: string, viewport: Viewport = { width: 1440,
 function reset(): void {
   cleanup()
   forgetKeys()
+  setSplit('inspector', undefined)
   localStorage.clear()
   sessionStorage.clear()
   editedDocuments.clear()
@@ -48,14 +50,14 @@ function reset(): void {
 }
 
 /** The pane of a side. */
-export const pane = (side: Side): HTMLElement => find(document.body, `.pane[data-side="${side}"]`)
+export const pane = (side: Side): HTMLElement => find(`.pane[data-side="${side}"]`)
 
-export const tree = (side: Side): HTMLElement => find(pane(side), '.tree')
+export const tree = (side: Side): HTMLElement => find('.tree', pane(side))
 
-export const grid = (side: Side): HTMLElement => find(pane(side), '[role="grid"]')
+export const grid = (side: Side): HTMLElement => find('[role="grid"]', pane(side))
 
 /** The row or table cell of a path. Throws if it is not shown. */
-export const row = (side: Side, path: string): HTMLElement => find(tree(side), `[data-path="${path}"]`)
+export const row = (side: Side, path: string): HTMLElement => find(`[data-path="${path}"]`, tree(side))
 
 /** The paths of all rows and cells. */
 export const paths = (side: Side): string[] =>
@@ -87,13 +89,59 @@ export async function choose(user: UserEvent, button: HTMLElement, ...items: (st
 /** Picks an item of each level of the open menu. */
 export async function pick(user: UserEvent, ...items: (string | RegExp)[]): Promise<void> {
   for (const item of items) {
-    const label = await screen.findByText(item, { selector: '.menu-item > span' })
+    // A submenu can repeat a label of its parent.
+    const label = (await screen.findAllByText(item, { selector: '.menu-item > span' })).at(-1)!
     act(() => label.parentElement!.focus())
     await user.keyboard('{Enter}')
   }
 }
 
-function find(parent: HTMLElement, selector: string): HTMLElement {
+/** Replaces the text of an input at once, as a paste does. */
+export async function fillIn(user: UserEvent, input: HTMLElement, text: string): Promise<void> {
+  await user.clear(input)
+  await user.paste(text)
+}
+
+/** Waits until a row has a value, also while its editor is in the place of the text. */
+export const expectValue = (side: Side, path: string, value: string): Promise<void> =>
+  waitFor(() => expect(row(side, path).getAttribute('aria-label')).toContain(value))
+
+/** Opens a folded row by its arrow, which leaves the selection alone. */
+export async function unfold(user: UserEvent, side: Side, path: string): Promise<void> {
+  expect(row(side, path).getAttribute('aria-expanded')).toBe('false')
+  await user.click(find('.row-twist', row(side, path)))
+}
+
+/** Picks from the menu of a row or a cell. */
+export async function rowMenu(user: UserEvent, side: Side, path: string, ...items: string[]): Promise<void> {
+  await user.pointer({ keys: '[MouseRight]', target: row(side, path) })
+  await pick(user, ...items)
+}
+
+export const valuesMenu = (): HTMLElement => screen.getByRole('button', { name: /^Values/ })
+
+/** Fills a side with the example. */
+export async function fill(user: UserEvent, side: Side): Promise<void> {
+  await user.click(screen.getByRole('tab', { name: side === 'request' ? /^Request/ : /^Response/ }))
+  await choose(user, valuesMenu(), 'Fill only this side', 'Example')
+}
+
+/** Picks a version from the stepper's menu. */
+export async function chooseVersion(user: UserEvent, version: number): Promise<void> {
+  await user.click(screen.getByRole('button', { name: /^Version: / }))
+  await user.click(await screen.findByRole('menuitemradio', { name: new RegExp(`^v${version}\\b`) }))
+  await screen.findByRole('button', { name: `Version: v${version}` })
+}
+
+/** With single spaces, as a browser shows it. */
+export const textOf = ({ textContent }: HTMLElement): string => textContent.replace(/\s+/g, ' ').trim()
+
+export const findAll = (selector: string, parent = document.body): HTMLElement[] => [
+  ...parent.querySelectorAll<HTMLElement>(selector),
+]
+
+/** Throws if nothing matches. */
+export function find(selector: string, parent = document.body): HTMLElement {
   const found = parent.querySelector<HTMLElement>(selector)
   if (!found) throw new Error(`Nothing matches ${selector}`)
   return found

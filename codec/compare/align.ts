@@ -4,7 +4,7 @@ import type { Layout } from '../layout/layout.ts'
 import { isIndexed } from '../layout/path.ts'
 import { isBroken } from '../layout/problem.ts'
 import { matchSiblings } from './match.ts'
-import { bytesOf, FrameTree, type Node } from './nodes.ts'
+import { bytesOf, FrameTree, isComputed, type Node } from './nodes.ts'
 
 /** `reencoded`: the same value in other bytes. */
 export type DifferenceKind = 'changed' | 'added' | 'removed' | 'reencoded'
@@ -37,7 +37,7 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
         !isWrong(node) &&
         (causePath === undefined || node.layout.path(node.row) !== causePath))
     pair.kind = kind
-    pair.incidental = isIncidental(treeA, pair.a) && isIncidental(treeB, pair.b)
+    pair.incidental = !changesEncoding(pair) && isIncidental(treeA, pair.a) && isIncidental(treeB, pair.b)
     differences++
   }
   const listOneSide = (side: 'a' | 'b', node: Node | undefined, depth: number): void => {
@@ -92,6 +92,10 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
   visit(treeA.root, treeB.root, 0)
   return pairs
 }
+
+/** A count, length or tag buffer that only one side has, or that is written in another way. Its author must know. */
+const changesEncoding = ({ a, b, kind }: Pair): boolean =>
+  isComputed((a ?? b)!.shape) && (kind === 'reencoded' || a?.shape.type !== b?.shape.type)
 
 /** The usual case, which needs no matching. */
 const haveSameFields = (a: readonly Node[], b: readonly Node[]): boolean =>

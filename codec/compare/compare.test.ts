@@ -98,11 +98,19 @@ test.each([
   expect(await realDifferences(metadata(a), metadata(b, 12, { correlationId: 9 }))).toEqual([expected])
 })
 
-test('a flexible version re-encodes a string', async () => {
+test('a flexible version re-encodes strings and counts, and adds tag buffers', async () => {
   expect(await realDifferences(metadata(['a'], 8), metadata(['a'], 9))).toEqual([
     'changed header.apiVersion',
+    'added header._tags',
+    'reencoded body.Topics.length',
     'reencoded body.Topics[0].Name',
+    'added body.Topics[0]._tags',
+    'added body._tags',
   ])
+})
+
+test('a count in another encoding is no incidental difference, even with another value', async () => {
+  expect(await realDifferences(metadata(['a'], 8), metadata(['a', 'b'], 9))).toContain('changed body.Topics.length')
 })
 
 test('unrelated long arrays pair by position', async () => {
@@ -166,6 +174,38 @@ test.each(['header._tags', 'body.Topics[0]._tags', 'body.Topics.length'])(
     expect(differences.filter((one) => one.path === path && one.incidental)).toEqual([])
   },
 )
+
+describe('a malformed frame', () => {
+  const sound = metadata(['orders', 'payments'], 12, { clientId: 'lab' })
+  const without = (path: string, layout = sound) => {
+    const offset = layout.start(layout.row(path))
+    return decodeFrame(layout.bytes.filter((_, i) => i !== offset).with(3, layout.bytes[3]! - 1))
+  }
+
+  test.each(['header._tags', 'body.Topics[0]._tags'])('without %s has that one difference', async (path) => {
+    expect(await realDifferences(sound, without(path))).toEqual([`removed ${path}`])
+    expect(await realDifferences(without(path), sound)).toEqual([`added ${path}`])
+    expect((await compareFrames(sound, without(path))).mistakes).toEqual([
+      { side: 'b', message: expect.stringMatching(/tag.*Insert/s), repaired: true },
+    ])
+  })
+
+  test('keeps its other differences', async () => {
+    const other = metadata(['orders', 'payments'], 12, { clientId: 'other' })
+    expect(await realDifferences(other, without('header._tags'))).toEqual([
+      'changed header.clientId',
+      'removed header._tags',
+    ])
+  })
+
+  test('is diagnosed beside another malformed one', async () => {
+    const { mistakes } = await compareFrames(without('header._tags'), without('body.Topics[0]._tags'))
+    expect(mistakes).toMatchObject([
+      { side: 'a', repaired: false },
+      { side: 'b', repaired: false },
+    ])
+  })
+})
 
 test('secrets differ without being shown', async () => {
   const login = (password: string) => frame('SaslAuthenticate', 2, { authBytes: utf8Encode(`\0alice\0${password}`) })

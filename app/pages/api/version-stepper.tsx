@@ -44,8 +44,10 @@ function useBrokerRange({ apiKey }: ApiInfo) {
 }
 
 function compare(exchange: Exchange): void {
-  const frame = exchange[exchange.store.getState().shownSide].store.getState()
-  if (isWhole(frame)) compareVersions(frame)
+  const { shownSide } = exchange.store.getState()
+  const frame = exchange[shownSide].store.getState()
+  if (isWhole(frame))
+    compareVersions(frame, exchange[shownSide === 'request' ? 'response' : 'request'].store.getState())
   else say('Only a whole frame can be converted to another version')
 }
 

@@ -3,12 +3,14 @@ import { useEffect, useRef, type KeyboardEvent, type ReactElement } from 'react'
 import { Virtualizer, type VirtualizerHandle } from 'virtua'
 import {
   DIFFERENCE_LABELS,
+  findSecrets,
   hexDigits,
   hexPairs,
   labelType,
   labelValue,
   meaningOf,
   type ComparedNode,
+  type Layout,
   type Pair,
 } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
@@ -37,9 +39,11 @@ interface AlignedTreeProps {
   readonly selected: Pair | undefined
   /** The side of the selection. */
   readonly slot: Slot
+  /** A malformed frame after its fix. Its rows are not in the document, so they cannot be edited. */
+  readonly repaired: Layout | undefined
 }
 
-export function AlignedTree({ pairs, shown, selected, slot }: AlignedTreeProps) {
+export function AlignedTree({ pairs, shown, selected, slot, repaired }: AlignedTreeProps) {
   const element = useRef<HTMLDivElement>(null)
   const scroller = useRef<VirtualizerHandle>(null)
   const wantsFocus = useRef(false)
@@ -73,7 +77,7 @@ export function AlignedTree({ pairs, shown, selected, slot }: AlignedTreeProps) 
     leaveEditor: focusTree,
     editNext: (_, by) =>
       select(
-        findFromActive(by, (pair) => isTypable(pair[slot])),
+        findFromActive(by, (pair) => isTypable(pair[slot]) && pair[slot]?.layout !== repaired),
         slot,
         true,
       ),
@@ -108,6 +112,7 @@ export function AlignedTree({ pairs, shown, selected, slot }: AlignedTreeProps) 
           <Side
             node={pair[own]}
             depth={pair.depth}
+            isEditable={pair[own].layout !== repaired}
             isSelected={isActive && own === slot}
             onSelect={(edits) => select(pair, own, edits)}
           />
@@ -160,11 +165,12 @@ export function AlignedTree({ pairs, shown, selected, slot }: AlignedTreeProps) 
 interface SideProps {
   readonly node: ComparedNode
   readonly depth: number
+  readonly isEditable: boolean
   readonly isSelected: boolean
   readonly onSelect: (edits: boolean) => void
 }
 
-function Side({ node, depth, isSelected, onSelect }: SideProps) {
+function Side({ node, depth, isEditable, isSelected, onSelect }: SideProps) {
   const { layout, row, shape } = node
   const { document } = useShownBytes()
   const host = useEditorHost()
@@ -172,11 +178,15 @@ function Side({ node, depth, isSelected, onSelect }: SideProps) {
   const path = pathOf(node)
   const name = shape.role === 'element' ? `[${layout.indexOf(row)}]` : layout.name(row)
   const { text, encoding } = labelValue(layout, row, secretsShown)
-  const kind = shape.secret === true && !secretsShown ? null : editKind(shape, path)
+  const kind = !isEditable || (shape.secret === true && !secretsShown) ? null : editKind(shape, path)
   const meaning = shape.secret === true ? undefined : meaningOf(layout, row)
   const isEditing = isSelected && kind !== null
   const [start, end] = [layout.start(row), layout.end(row)]
-  const secrets = secretsShown ? [] : documentSecrets(document.store.getState(), layout)
+  const secrets = secretsShown
+    ? []
+    : isEditable
+      ? documentSecrets(document.store.getState(), layout)
+      : findSecrets(layout)
   const setNull = async (isNull: boolean): Promise<void> =>
     host.edit(isNull ? { op: 'null', path } : { op: 'set', path, value: await valueInsteadOfNull(shape) })
   return (

@@ -103,7 +103,9 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
             <CompareInput key={slot} comparison={comparison} slot={slot} conversation={conversations[slot]} />
           ))}
         </div>
-        {hasFrames && <FrameComparison a={a} b={b} inspectorPlace={foot} />}
+        {hasFrames && (
+          <FrameComparison a={a} b={b} inspectorPlace={foot} onOtherSide={() => comparison.showOtherSide()} />
+        )}
         {clients && <ClientComparison a={clients} b={clientsB ?? clients} />}
         {!hasFrames && !clients && (
           <p className="compare-intro">

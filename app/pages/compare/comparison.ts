@@ -1,11 +1,12 @@
 /** The two sides of the compare page, and their URL. */
 import { createStore, type StoreApi } from 'zustand'
-import { bareSpec, SIDES, type Format, type FrameSpec } from '../../../codec/index.ts'
+import { bareSpec, exampleFrame, getApi, SIDES, type Format, type FrameSpec, type Side } from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import { createHistory } from '../../document/history.ts'
 import { decodeFragment, encodeFragment } from '../../document/link-fragment.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
-import type { Source } from '../../document/source.ts'
+import { NO_FORMATS, type Source } from '../../document/source.ts'
+import { isWhole } from '../../shell/open-exchange.ts'
 import type { Visit } from '../../shell/router.ts'
 
 export const SLOTS = ['a', 'b'] as const
@@ -15,14 +16,30 @@ export const otherSlot = (slot: Slot): Slot => (slot === 'a' ? 'b' : 'a')
 /** A link's fragment has two blocks, which it names as the editor does. */
 const BLOCKS = { a: 'request', b: 'response' } as const
 
+interface ComparedVersions extends Readonly<Record<Slot, number>> {
+  readonly apiKey: number
+  readonly side: Side
+}
+
+/** Undefined unless the frames are two versions of one request or response. */
+export function findComparedVersions(a: Source, b: Source): ComparedVersions | undefined {
+  if (!isWhole(a) || !isWhole(b)) return undefined
+  const { apiKey, side, version } = a.spec
+  const isPair = apiKey === b.spec.apiKey && side === b.spec.side && version !== b.spec.version
+  return isPair ? { apiKey, side, a: version, b: b.spec.version } : undefined
+}
+
 export class Comparison {
   readonly store: StoreApi<Partial<Record<Slot, ByteDocument>>> = createStore(() => ({}))
   readonly history = createHistory()
   /** Why the link could not be opened. */
   readonly problem: string | undefined
+  /** The frames of the side that is not shown. */
+  #otherSide: readonly Source[]
 
   constructor(handover: Visit['handover'], url: Pick<URL, 'search' | 'hash'>) {
     for (const slot of SLOTS) if (handover[slot]) this.show(slot, handover[slot])
+    this.#otherSide = handover.otherSide ?? []
     this.problem = url.hash.length > 1 ? this.#openLink(url) : undefined
   }
 
@@ -41,6 +58,29 @@ export class Comparison {
         this.show('a', b)
         this.show('b', a)
       })
+  }
+
+  /** From two versions of a request to those of its response, or back. Frames that the page does not have are examples. */
+  showOtherSide(): void {
+    const [a, b] = SLOTS.map((slot) => this.store.getState()[slot]?.store.getState())
+    const compared = a && b && findComparedVersions(a, b)
+    if (!compared) return
+    const { apiKey } = compared
+    const side = compared.side === 'request' ? 'response' : 'request'
+    const known = this.#otherSide.filter(({ spec }) => spec.apiKey === apiKey && spec.side === side)
+    this.#otherSide = [a, b]
+    this.history.group(() => {
+      for (const slot of SLOTS) {
+        const version = compared[slot]
+        const spec = { format: 'size+header+body', side, apiKey, version } as const
+        const example = (): Source => ({
+          bytes: exampleFrame(getApi(apiKey)!, side, version),
+          spec,
+          formats: NO_FORMATS,
+        })
+        this.show(slot, known.find((frame) => frame.spec.version === version) ?? example())
+      }
+    })
   }
 
   /** Undefined if the frames are too large for a link. */

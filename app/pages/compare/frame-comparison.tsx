@@ -2,16 +2,19 @@
 import { useMemo, useState } from 'react'
 import { createPortal } from 'react-dom'
 import {
-  alignFrames,
+  alignMalformed,
+  describeMistake,
   DIFFERENCE_LABELS,
-  findDeparture,
+  findMistakes,
   formatDeparture,
   getApi,
   isCompressed,
+  offsetBeforeRepair,
   plural,
   specWords,
   type Layout,
   type Pair,
+  type Repair,
 } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
@@ -26,7 +29,7 @@ import { FramePane } from '../../shell/pane/frame-pane.tsx'
 import { PaneView } from '../../shell/pane/pane-view.ts'
 import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
 import { AlignedTree } from './aligned-tree.tsx'
-import { SLOTS, type Slot } from './comparison.ts'
+import { findComparedVersions, SLOTS, type Slot } from './comparison.ts'
 
 const SPLIT = { name: 'compare-panes', label: 'Width of A' }
 
@@ -34,6 +37,11 @@ const VIEWS = [
   { value: 'differences', label: 'Differences' },
   { value: 'all', label: 'All fields' },
   { value: 'trees', label: 'Separate trees' },
+] as const
+
+const SIDE_OPTIONS = [
+  { value: 'request', label: 'Request' },
+  { value: 'response', label: 'Response' },
 ] as const
 
 /** The frame, then its decompressed content. */
@@ -46,9 +54,11 @@ function useLayouts(document: ByteDocument): readonly Layout[] {
 interface FrameComparisonProps extends Readonly<Record<Slot, ByteDocument>> {
   /** Where the inspector goes, at the foot of the page. */
   readonly inspectorPlace: HTMLElement | null
+  /** Shows the same two versions of the other side. */
+  readonly onOtherSide: () => void
 }
 
-export function FrameComparison({ inspectorPlace, ...documents }: FrameComparisonProps) {
+export function FrameComparison({ inspectorPlace, onOtherSide, ...documents }: FrameComparisonProps) {
   const { a: documentA, b: documentB } = documents
   const [paneView] = useState(() => new PaneView([documentA, documentB], { isBoth: true }))
   const [current, onCurrent] = useState(0)
@@ -56,21 +66,27 @@ export function FrameComparison({ inspectorPlace, ...documents }: FrameCompariso
   const [showsIncidental, showIncidental] = useState(false)
   const a = useLayouts(documents.a)
   const b = useLayouts(documents.b)
+  const side = findComparedVersions(documentA.store.getState(), documentB.store.getState())?.side
   const selection = useSelection((state) => state.selected)
   // The selected field stays listed even if it is equal, so that it can be edited.
   const listsAll = view === 'all' || selection !== null
-  const departure = useMemo(() => findDeparture(a[0]!, b[0]!), [a, b])
-  const pairs = useMemo(() => alignFrames(a, b, listsAll, departure?.path), [a, b, listsAll, departure])
+  const found = useMemo(() => findMistakes(a, b), [a, b])
+  const { departure, mistakes, repair } = found
+  const pairs = useMemo(() => alignMalformed(a, b, found, listsAll), [a, b, found, listsAll])
   const differences = useMemo(() => pairs.filter(({ kind }) => kind !== undefined), [pairs])
   const real = differences.filter(({ incidental }) => !incidental)
-  const isSame = useMemo(() => createSameTest(differences), [differences])
+  const isSame = useMemo(
+    () => createSameTest(differences, repair, (repair?.side === 'a' ? a : b)[0]!),
+    [differences, repair, a, b],
+  )
 
   const slot = selection?.document === 'b' ? 'b' : 'a'
   const selected = useMemo(() => {
-    const layout = selection && (slot === 'a' ? a : b).find((one) => one.row(selection.path) >= 0)
-    const row = selection && layout?.row(selection.path)
-    return layout ? pairs.find((pair) => pair[slot]?.layout === layout && pair[slot].row === row) : undefined
-  }, [selection, slot, pairs, a, b])
+    if (!selection) return undefined
+    const layouts = [...(slot === 'a' ? a : b), ...(repair?.side === slot ? [repair.layout] : [])]
+    const rows = new Map(layouts.map((layout) => [layout, layout.row(selection.path)]))
+    return pairs.find(({ [slot]: node }) => node && rows.get(node.layout) === node.row)
+  }, [selection, slot, pairs, a, b, repair])
   const listed = useMemo(
     () =>
       view === 'all'
@@ -110,7 +126,13 @@ export function FrameComparison({ inspectorPlace, ...documents }: FrameCompariso
       <div className="compare-bar">
         <p role="status">
           {real.length === 0 && (
-            <b>{differences.length === 0 ? 'The frames are identical' : 'Only incidental differences'}</b>
+            <b>
+              {repair
+                ? 'No other differences'
+                : differences.length === 0
+                  ? 'The frames are identical'
+                  : 'Only incidental differences'}
+            </b>
           )}
           {Object.entries(DIFFERENCE_LABELS).map(([kind, { mark, word }]) => {
             const { length } = real.filter((pair) => pair.kind === kind)
@@ -126,7 +148,7 @@ export function FrameComparison({ inspectorPlace, ...documents }: FrameCompariso
             )
           })}
         </p>
-        <label title="Sizes, lengths, CRCs, correlation IDs and timestamps">
+        <label title="Sizes, lengths and CRCs in the same encoding, correlation IDs and timestamps">
           <input type="checkbox" checked={showsIncidental} onChange={() => showIncidental(!showsIncidental)} /> Show{' '}
           {differences.length - real.length} incidental
         </label>
@@ -134,6 +156,14 @@ export function FrameComparison({ inspectorPlace, ...documents }: FrameCompariso
           <button type="button" className="text-button" onClick={() => closed.forEach((open) => void open())}>
             Decompress the large batches too
           </button>
+        )}
+        {side && (
+          <Segmented
+            label="Side"
+            options={SIDE_OPTIONS}
+            value={side}
+            onChange={(next) => next !== side && onOtherSide()}
+          />
         )}
         <Segmented label="View" options={VIEWS} value={view} onChange={setView} />
       </div>
@@ -143,7 +173,8 @@ export function FrameComparison({ inspectorPlace, ...documents }: FrameCompariso
           className="bad-news"
           onClick={() => selectionStore.getState().select(departure.side, departure.path, 'readout')}
         >
-          {withRowLabels(formatDeparture(departure))}
+          <b>{withRowLabels(formatDeparture(departure))}</b>{' '}
+          <span className="compare-mistake">{withRowLabels(describeMistake(mistakes[0]!))}</span>
         </button>
       )}
       <div className={view === 'trees' ? 'compare-panes' : 'compare-panes is-grids'}>
@@ -159,7 +190,7 @@ export function FrameComparison({ inspectorPlace, ...documents }: FrameCompariso
       {view !== 'trees' && (
         <>
           <Splitter name="compare-grids" label="Height of both grids" orientation="horizontal" />
-          <AlignedTree pairs={listed} shown={shown} selected={selected} slot={slot} />
+          <AlignedTree pairs={listed} shown={shown} selected={selected} slot={slot} repaired={repair?.layout} />
         </>
       )}
     </>
@@ -209,12 +240,20 @@ function withAncestors(pairs: readonly Pair[], isListed: (pair: Pair) => boolean
   return listed.reverse()
 }
 
-function createSameTest(differences: readonly Pair[]): NonNullable<ShownBytes['isSame']> {
+/** What differs in the repaired frame is marked in the malformed one, which the grid shows. */
+function createSameTest(
+  differences: readonly Pair[],
+  repair: Repair | undefined,
+  malformed: Layout,
+): NonNullable<ShownBytes['isSame']> {
   const differing = new Map<Layout, Uint8Array>()
-  for (const { layout, row } of differences.flatMap(({ a, b }) => [a ?? [], b ?? []].flat()))
-    differing.set(
-      layout,
-      (differing.get(layout) ?? new Uint8Array(layout.bytes.length)).fill(1, layout.start(row), layout.end(row)),
+  for (const { layout, row } of differences.flatMap(({ a, b }) => [a ?? [], b ?? []].flat())) {
+    const isRepaired = layout === repair?.layout
+    const shown = isRepaired ? malformed : layout
+    const [start, end] = [layout.start(row), layout.end(row)].map((at) =>
+      isRepaired ? offsetBeforeRepair(repair, at) : at,
     )
+    differing.set(shown, (differing.get(shown) ?? new Uint8Array(shown.bytes.length)).fill(1, start, end))
+  }
   return (layout, offset) => differing.get(layout)?.[offset] !== 1
 }

@@ -14,23 +14,32 @@ const markStore = createStore<{ readonly marked?: Source }>()(() => ({}))
 const conversions = new WeakMap<Uint8Array, VersionChange>()
 
 /** The same values at another version; undefined, after a warning, if they cannot be converted. */
-export function convertFrame({ bytes, spec, formats }: WholeFrame, version: number): Source | undefined {
+export function convertFrame(frame: WholeFrame, version: number): Source | undefined {
+  const converted = convert(frame, version)
+  if (!converted) warn(`This ${frame.spec.side} cannot be converted to v${version}. Fix its errors first.`)
+  return converted
+}
+
+function convert({ bytes, spec, formats }: WholeFrame, version: number): Source | undefined {
   const { format, side, apiKey } = spec
   const change = changeVersion(
     { bytes, version: spec.version },
     { api: getApi(apiKey)!, side, fallback: { bytes, version }, previous: conversions.get(bytes) },
   )
   if (!change.failed) conversions.set(change.bytes, change)
-  if (change.failed) warn(`This ${side} cannot be converted to v${version}. Fix its errors first.`)
   return change.failed ? undefined : { bytes: change.bytes, spec: { format, side, apiKey, version }, formats }
 }
 
-/** Shows a frame beside its previous version, or the first version beside the second. */
-export function compareVersions(frame: WholeFrame): void {
+/** Shows a frame beside its previous version, or the first version beside the second. `partner` is its response or request. */
+export function compareVersions(frame: WholeFrame, partner?: Source): void {
   const { apiKey, version } = frame.spec
   const isFirst = version === getApi(apiKey)!.versions.lo
-  const other = convertFrame(frame, isFirst ? version + 1 : version - 1)
-  if (other) navigate(COMPARE_HREF, isFirst ? { a: frame, b: other } : { a: other, b: frame })
+  const otherVersion = isFirst ? version + 1 : version - 1
+  const other = convertFrame(frame, otherVersion)
+  if (!other) return
+  const converted = partner && isWhole(partner) ? convert(partner, otherVersion) : undefined
+  const otherSide = partner && converted ? [partner, converted] : []
+  navigate(COMPARE_HREF, isFirst ? { a: frame, b: other, otherSide } : { a: other, b: frame, otherSide })
 }
 
 /** The submenu "Compare with". `original` is the frame before any edit. */

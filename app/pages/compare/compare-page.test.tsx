@@ -1,0 +1,35 @@
+import { screen, within } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { encodeFragment } from '../../document/link-fragment.ts'
+import { PAGES } from '../../page-table.tsx'
+import { find, renderApp, type } from '../../testing/render-app.tsx'
+
+const summary = () => document.querySelector('.compare-bar [role=status]')!.textContent
+const messages = () => [...document.querySelectorAll('.pane-message')].map(({ textContent }) => textContent)
+const bytesOfB = () => [...document.querySelectorAll('.pane:last-child .run')].map((run) => run.textContent).join(' ')
+
+test('two versions show their new encoding, and switch to the edited response and back', async () => {
+  await PAGES.compare.preload?.()
+  const user = await renderApp('api/Heartbeat/?v=4&values=example&tab=both')
+  await type(user, 'response', 'body.ThrottleTimeMs', '4660')
+  await type(user, 'request', 'body.GroupId', 'x')
+  await user.click(document.querySelector('.version-changes button')!)
+  const sides = within(await screen.findByRole('group', { name: 'Side' }))
+  expect(messages()).toEqual(['Heartbeat v3 request', 'Heartbeat v4 request'])
+  expect(summary()).toContain('+ 2 added')
+  const request = bytesOfB()
+  await user.click(sides.getByRole('button', { name: 'Response' }))
+  expect(messages()).toEqual(['Heartbeat v3 response', 'Heartbeat v4 response'])
+  expect(bytesOfB()).toContain('00 00 12 34')
+  await user.click(sides.getByRole('button', { name: 'Request' }))
+  expect(bytesOfB()).toBe(request)
+})
+
+test('a frame that lacks one byte has its diagnosis and one difference', async () => {
+  const request = Buffer.from('0000001d001200030000000100036c6162000a7769726573636f706504312e3000', 'hex')
+  const response = Buffer.from('0000001c001200030000000100036c61620a7769726573636f706504312e3000', 'hex')
+  const spec = 'size%2Bheader%2Bbody~request~18~3'
+  await renderApp(`compare/?a=${spec}&b=${spec}#${encodeFragment({ request, response })}`)
+  expect(find('.compare-mistake').textContent).toMatch(/Insert a byte 00 at 0x0011/)
+  expect(summary().trim()).toBe('− 1 removed')
+})

@@ -1,0 +1,132 @@
+/** The comparison of a malformed frame: its diagnosis, and its fields aligned as if the fix were applied. */
+import { spliced, type Splice } from '../bytes/byte-arrays.ts'
+import { diagnose } from '../diagnose/diagnose.ts'
+import type { Diagnosis } from '../diagnose/diagnosis.ts'
+import { formatRootCause } from '../diagnose/format-diagnosis.ts'
+import { bareSpec } from '../inside/frame-spec.ts'
+import { formatProblem } from '../layout/format-problem.ts'
+import type { Layout } from '../layout/layout.ts'
+import { alignFrames, type Pair } from './align.ts'
+import { findDeparture, findError, type Departure } from './departure.ts'
+import { nodeAt } from './nodes.ts'
+
+/** Why one of the two frames is malformed. */
+export interface Mistake {
+  readonly side: 'a' | 'b'
+  /** The cause, and the fix if one is known. */
+  readonly message: string
+  /** Whether the frame's other fields are compared as if the fix were applied. */
+  readonly repaired: boolean
+}
+
+/** A malformed frame after its fix. */
+export interface Repair {
+  readonly side: Mistake['side']
+  readonly layout: Layout
+  /** In the order of their offsets. */
+  readonly changes: readonly Splice[]
+  /** Where the mistake is, in the malformed frame. */
+  readonly offset: number
+}
+
+export interface Mistakes {
+  readonly mistakes: readonly Mistake[]
+  readonly departure: Departure | null
+  /** Only beside a sound frame, and if it leaves fewer differences. */
+  readonly repair: Repair | undefined
+}
+
+/** Each side is a frame followed by its decompressed content. */
+export function findMistakes(a: readonly Layout[], b: readonly Layout[]): Mistakes {
+  const broken = (['a', 'b'] as const).flatMap((side) => {
+    const layout = (side === 'a' ? a : b)[0]!
+    const error = findError(layout)
+    return error ? [{ side, layout, error, diagnosis: diagnoseFrame(layout) }] : []
+  })
+  const [first] = broken
+  const departure = findDeparture(a[0]!, b[0]!, first?.diagnosis?.rootCause)
+  const count = (repair?: Repair): number =>
+    alignMalformed(a, b, { departure, repair }).filter(({ kind, incidental }) => kind && !incidental).length
+  const possible = departure && first?.diagnosis ? applyFix(first.side, first.layout, first.diagnosis) : undefined
+  const repair = possible && count(possible) < count() ? possible : undefined
+  const mistakes = broken.map(({ side, error, diagnosis }) => ({
+    side,
+    message: diagnosis?.rootCause
+      ? formatRootCause(diagnosis.rootCause, diagnosis.explanations[0])
+      : formatProblem(error),
+    repaired: repair !== undefined,
+  }))
+  return { mistakes, departure, repair }
+}
+
+function diagnoseFrame({ bytes, subject }: Layout): Diagnosis | undefined {
+  if (subject.kind !== 'frame' || subject.hasSize === false) return undefined
+  const { side, apiKey, version } = subject
+  return diagnose(bytes, bareSpec({ format: 'size+header+body', side, apiKey, version }))
+}
+
+function applyFix(side: Mistake['side'], broken: Layout, { rootCause, explanations }: Diagnosis): Repair | undefined {
+  const [best] = explanations
+  if (!best?.fix || best.code !== rootCause?.code) return undefined
+  const changes = best.fix.changes.toSorted((x, y) => x.start - y.start || x.end - y.end)
+  const layout = broken.subject.read(spliced(broken.bytes, changes))
+  return findError(layout) ? undefined : { side, layout, changes, offset: best.at.offset }
+}
+
+/** Like `alignFrames`. With a repair it lists all pairs, and compressed batches stay closed. */
+export function alignMalformed(
+  a: readonly Layout[],
+  b: readonly Layout[],
+  { departure, repair }: Omit<Mistakes, 'mistakes'>,
+  listsAll = false,
+): Pair[] {
+  if (!repair) return alignFrames(a, b, listsAll, departure?.path)
+  const { side, layout } = repair
+  const broken = (side === 'a' ? a : b)[0]!
+  const pairs = side === 'a' ? alignFrames([layout], [b[0]!], true) : alignFrames([a[0]!], [layout], true)
+  const fixedRows = findFixedRows(repair)
+  return pairs.flatMap((pair): Pair | [] => {
+    const node = pair[side]
+    const change = node && fixedRows.get(node.row)
+    if (!node || !change) return pair
+    const isMissing =
+      change.start === change.end && change.bytes.length >= layout.end(node.row) - layout.start(node.row)
+    if (isMissing && !(pair.a && pair.b)) return []
+    if (isMissing) return { ...pair, [side]: undefined, kind: side === 'a' ? 'added' : 'removed', incidental: false }
+    // Up to its first mistake, the malformed frame shows what a broker would read.
+    const row = layout.start(node.row) <= repair.offset ? broken.row(layout.path(node.row)) : -1
+    return row >= 0 && pair.a && pair.b
+      ? { ...pair, [side]: nodeAt(broken, row), kind: 'changed', incidental: false }
+      : { ...pair, kind: pair.kind ?? 'reencoded', incidental: false }
+  })
+}
+
+/** The rows that the fix writes, without the sizes and checksums that only follow from it. */
+function findFixedRows({ layout, changes, offset }: Repair): ReadonlyMap<number, Splice> {
+  const rows = new Map<number, Splice>()
+  let shift = 0
+  for (const change of changes) {
+    const start = change.start + shift
+    shift += change.bytes.length - (change.end - change.start)
+    for (let at = start; at < start + change.bytes.length; at++) {
+      const row = layout.at(at)
+      const isFollowing = /measure$|^checksum$/i.test(layout.shape(row).role) && change.start !== offset
+      if (!isFollowing) rows.set(row, change)
+    }
+  }
+  return rows
+}
+
+/** Where a byte of the repaired frame is in the malformed one. */
+export function offsetBeforeRepair({ changes }: Repair, offset: number): number {
+  let shift = 0
+  for (const { start, end, bytes } of changes) {
+    if (offset < start + shift + bytes.length) return Math.min(offset - shift, end)
+    shift += bytes.length - (end - start)
+  }
+  return offset - shift
+}
+
+export function describeMistake({ message, repaired }: Mistake): string {
+  return `${message}${repaired ? ' The other fields are compared as if this were fixed.' : ''}`
+}
