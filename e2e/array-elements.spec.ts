@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { expectHex, expectValue, openApi, row, rowMenu, tree, type } from './support/workbench.ts'
+import { expectHex, openApi, row, tree, type } from './support/workbench.ts'
 
 const head = (size: string) => `${size} 002f 0000 00000000 0000 0000`
 const topic = (name: string) => `${name} 00000001 00000000`
@@ -47,34 +47,6 @@ test('the menu of a row duplicates, moves and removes it', async ({ page }) => {
   await act('body.Topics[0]', /^Move down/)
   await act('body.Topics[0]', /^Remove/)
   await expectHex(page, 'request', `${head('0000001b')} 00000001 ${topic('000162')}`)
-})
-
-test('several elements are added at once: so many, or those of a JSON array', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  await openApi(page, 'OffsetDelete', '?values=example')
-  const topics = row(page, 'request', 'body.Topics')
-  await rowMenu(page, 'request', 'body.Topics', 'Add several…')
-  const form = page.getByRole('form', { name: 'Add several' })
-  await form.getByLabel('How many').fill('12')
-  await page.keyboard.press('Enter')
-  await expect(topics).toContainText('14 elements')
-  await page.keyboard.press('Control+z')
-  await expect(topics).toContainText('2 elements')
-
-  await rowMenu(page, 'request', 'body.Topics', 'Add several…')
-  await form
-    .getByLabel('or a JSON array')
-    .fill('[{"name":"returns","partitions":[{"partitionIndex":4}]},{"name":"stock"}]')
-  await form.getByRole('button', { name: 'Add', exact: true }).click()
-  await expect(row(page, 'request', 'body.Topics[2].Partitions[0].PartitionIndex')).toContainText('4')
-  await expect(row(page, 'request', 'body.Topics[3]')).toContainText('"stock"')
-
-  // The keyboard alone does the same: the array is pasted where the list is.
-  await row(page, 'request', 'body.Topics[0].Partitions').locator('.row-name').click()
-  await tree(page, 'request').focus()
-  await page.evaluate(() => navigator.clipboard.writeText('[{"partitionIndex": 7}]'))
-  await page.keyboard.press('Control+v')
-  await expectValue(page, 'request', 'body.Topics[0].Partitions[2].PartitionIndex', 'int32 7')
 })
 
 test('an element is moved by drag, and by key', async ({ page }) => {

@@ -114,21 +114,6 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
   await expect(inside(page, value)).toContainText('kettle')
 })
 
-test('records are added, duplicated and removed inside', async ({ page }) => {
-  await openCompressed(page, 'gzip')
-  await unfold(page, 'request', BATCH)
-  await inside(page, `${BATCH}.records[1]`).click()
-  await page.keyboard.press('Control+d')
-  await expect(inside(page, `${BATCH}.records[2].value`)).toContainText('teapot')
-  await expect(inside(page, `${BATCH}.records[2]`)).toHaveAttribute('aria-selected', 'true')
-  await expect(row(page, 'request', `${BATCH}.recordCount`)).toContainText('3')
-  await inside(page, `${BATCH}.records[0]`).click()
-  await page.keyboard.press('Delete')
-  await expect(row(page, 'request', `${BATCH}.recordCount`)).toContainText('2')
-  await expect(inside(page, `${BATCH}.records[0].value`)).toContainText('teapot')
-  await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
-})
-
 test('decompressed records fold by key, and go with their batch', async ({ page }) => {
   await openCompressed(page, 'snappy')
   await more(page, 'Every field')
@@ -143,25 +128,6 @@ test('decompressed records fold by key, and go with their batch', async ({ page 
   await choose(page, valuesMenu(page), 'Reset my edits')
   await expect(compressed(page)).toHaveCount(0)
   await expect(caption(page)).toHaveCount(0)
-})
-
-test('compression and magic are chosen by name, and the records go along', async ({ page }) => {
-  await openCompressed(page, 'lz4')
-  const plain = `${BATCH}.records[0].value`
-  await unfold(page, 'request', BATCH)
-  await row(page, 'request', `${BATCH}.attributes`).click()
-  await row(page, 'request', `${BATCH}.attributes`).getByRole('combobox', { name: 'Compression' }).selectOption('none')
-  await expect(row(page, 'request', plain)).toContainText('kettle')
-  await unfold(page, 'request', `${BATCH}.records[0].headerCount`)
-  await row(page, 'request', `${BATCH}.records[0].headers[0]`).click()
-  await page.keyboard.press('Delete')
-  await row(page, 'request', `${BATCH}.magic`).click()
-  await row(page, 'request', `${BATCH}.magic`).getByRole('combobox').selectOption('1')
-  const message = 'body.TopicData[0].PartitionData[0].Records.message'
-  await expect(row(page, 'request', `${message}[0].value`)).toContainText('kettle')
-  await unfold(page, 'request', `${message}[1]`)
-  await expect(row(page, 'request', `${message}[1].value`)).toContainText('teapot')
-  await expect(row(page, 'request', `${message}[1].crc`)).toContainText('matches')
 })
 
 test('in a low window, a byte inside and its row are in view together', async ({ page }) => {

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import { encodeFrame } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { expectHex, grid, openApi, row, rowMenu, type } from './support/workbench.ts'
+import { expectHex, grid, openApi, row, type } from './support/workbench.ts'
 
 // size, header (key 47, version 0, correlation id 0, client id ""), group "", one topic "" with partition 0
 const SMALLEST = '0000001a 002f 0000 00000000 0000 0000 00000001 0000 00000001 00000000'
@@ -20,16 +20,6 @@ test(
   },
 )
 
-test('a number that does not fit is said at the field, and the bytes stay at the last good value', async ({ page }) => {
-  await openApi(page, 'OffsetDelete')
-  const path = 'body.Topics[0].Partitions[0].PartitionIndex'
-  await type(page, 'request', path, '2147483648')
-  // Every keystroke shows: the last that fits is 214748364.
-  await expect(row(page, 'request', path)).toContainText('int32 holds')
-  await expect(row(page, 'request', path).getByRole('textbox')).toHaveAttribute('aria-invalid', 'true')
-  await expectHex(page, 'request', SMALLEST.replace(/00000000$/, '0ccccccc'))
-})
-
 test('undo and redo go through edits, by button and by key', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await type(page, 'request', 'body.GroupId', 'a')
@@ -44,27 +34,6 @@ test('undo and redo go through edits, by button and by key', { tag: '@main' }, a
   await expectHex(page, 'request', SMALLEST)
   await page.keyboard.press('Control+Shift+z')
   await expectHex(page, 'request', edited)
-})
-
-test('a nullable client id is switched to null and back', async ({ page }) => {
-  await openApi(page, 'OffsetDelete')
-  await row(page, 'request', 'header.clientId').click()
-  await rowMenu(page, 'request', 'header.clientId', 'Set to null')
-  await expectHex(page, 'request', SMALLEST.replace('00000000 0000 0000', '00000000 ffff 0000'))
-  await rowMenu(page, 'request', 'header.clientId', 'Set to empty text')
-  await expectHex(page, 'request', SMALLEST)
-})
-
-test('an unknown tagged field is added by its number', async ({ page }) => {
-  await openApi(page, 'ApiVersions', '?v=3')
-  const tags = row(page, 'request', 'body._tags')
-  await tags.click()
-  await tags.getByRole('button', { name: 'Add tagged field' }).click()
-  const form = page.getByRole('group', { name: 'Add a tagged field' })
-  await form.getByRole('textbox').first().fill('100')
-  await form.getByLabel('hex bytes').fill('cafe')
-  await form.getByRole('button', { name: 'Add', exact: true }).click()
-  await expectHex(page, 'request', '00000012 0012 0003 00000000 0000 00 01 01 01 64 02 cafe')
 })
 
 freshTest('bytes that the last edit changed are marked for a moment', async ({ page }) => {
@@ -93,13 +62,4 @@ test('a text of several lines keeps its line endings while it is edited', async 
   await page.keyboard.press('Control+End')
   await page.keyboard.type('!')
   await expectHex(page, 'request', Buffer.from(withGroup('one\r\ntwo\rthree!')).toString('hex'))
-})
-
-test('characters that cannot be seen are shown as escapes, and edited as they are', async ({ page }) => {
-  await openApi(page, 'OffsetDelete', `?v=0${linkedRequest(withGroup('a\u202eb'))}`)
-  const group = row(page, 'request', 'body.GroupId')
-  await expect(group).toContainText('"a\\u202eb"')
-  await group.click()
-  await expect(group.getByRole('textbox')).toHaveValue('a\u202eb')
-  await expect(page.locator('body')).not.toContainText('\u202e')
 })

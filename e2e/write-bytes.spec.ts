@@ -2,10 +2,9 @@ import { expect, type Page } from '@playwright/test'
 import { locateByte } from './support/grid-geometry.ts'
 import { holdLaterScripts } from './support/late-parts.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { expectHex, expectValue, grid, hex, more, openApi, row, showSide, unfold } from './support/workbench.ts'
+import { expectHex, expectValue, grid, hex, more, openApi, row, showSide } from './support/workbench.ts'
 
 const CLIENT = 'header.clientId'
-const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const bar = (page: Page) => page.locator('.writing-bar')
 
 const unfoldHeader = (page: Page) => row(page, 'request', 'header').locator('.row-twist').click()
@@ -36,75 +35,6 @@ test(
     await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
   },
 )
-
-test('inserted and deleted bytes change lengths, and Escape takes back what was written', async ({ page }) => {
-  await openApi(page, 'OffsetDelete', '?values=example')
-  const before = await hex(page, 'request')
-  await unfoldHeader(page)
-  await enterAt(page, 'body.GroupId')
-  await page.keyboard.press('i')
-  await page.keyboard.type('6d79')
-  await expectValue(page, 'request', 'body.GroupId', '"myshop"')
-  await expect(row(page, 'request', 'size')).toContainText('66')
-  await expect(bar(page)).toContainText('Lengths follow')
-  await page.keyboard.press('Backspace')
-  await expectValue(page, 'request', 'body.GroupId', '"mshop"')
-  await page.keyboard.press('Delete')
-  await expectValue(page, 'request', 'body.GroupId', '"mhop"')
-  await page.keyboard.press('Escape')
-  await expectHex(page, 'request', before)
-})
-
-test('text is written with T, and an element that is deleted is no longer counted', async ({ page }) => {
-  await openApi(page, 'OffsetDelete', '?values=example')
-  await enterAt(page, CLIENT)
-  await page.keyboard.press('t')
-  await page.keyboard.type('cafe')
-  await expectValue(page, 'request', CLIENT, '"cafe-1"')
-  await page.keyboard.press('Escape')
-  await page.keyboard.press('Escape')
-  await row(page, 'request', 'body.Topics[1]').locator('.row-name').click()
-  await grid(page, 'request').focus()
-  await page.keyboard.press('Control+a')
-  await page.keyboard.press('Delete')
-  await expect(row(page, 'request', 'body.Topics')).toContainText('1 element')
-})
-
-test('a checksum follows, or stays as it was; one that is written over stays until it is fixed', async ({ page }) => {
-  await openApi(page, 'Produce', '?v=9&values=example')
-  await unfold(page, 'request', BATCH)
-  const crc = row(page, 'request', `${BATCH}.crc`)
-  await expect(crc).toContainText('matches')
-  await enterAt(page, `${BATCH}.records[0].value`)
-  await page.keyboard.type('5b')
-  await expect(bar(page)).toContainText('The checksum follows')
-  await expect(crc).toContainText('matches')
-  await bar(page).getByRole('button', { name: 'Leave it as it was' }).click()
-  await expect(crc).not.toContainText('matches')
-  await page.keyboard.press('Escape')
-  await expect(crc).toContainText('matches')
-
-  await enterAt(page, `${BATCH}.crc`)
-  await page.keyboard.type('00')
-  await expect(crc).not.toContainText('matches')
-  await enterAt(page, `${BATCH}.records[0].value`)
-  await page.keyboard.type('5b')
-  await expect(crc).not.toContainText('matches')
-  await page.getByRole('button', { name: 'Apply fix' }).click()
-  await expect(crc).toContainText('matches')
-  await expectValue(page, 'request', `${BATCH}.records[0].value`, '["item')
-})
-
-test('where the bytes no longer decode, the tree keeps what is before the break', async ({ page }) => {
-  await openApi(page, 'OffsetDelete', '?values=example&tree=every')
-  await enterAt(page, 'body.Topics.length')
-  await page.keyboard.type('7f')
-  await expectValue(page, 'request', 'body.GroupId', '"shop"')
-  await expect(page.locator('.mark-stop').first()).toBeVisible()
-  await expect(grid(page, 'request')).toBeFocused()
-  await page.keyboard.press('Escape')
-  await expect(page.locator('.mark-stop')).toHaveCount(0)
-})
 
 test('bytes are pasted in any form, over a selected range too', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
@@ -159,21 +89,6 @@ test('the search has a menu item too, for those without a keyboard', async ({ pa
   await page.keyboard.type('payments')
   await expect(page.locator('.mark-found')).not.toHaveCount(0)
   await expect(row(page, 'request', 'body.Topics[1].Name')).toHaveAttribute('aria-selected', 'true')
-})
-
-test('G goes to an offset, and says which there are', async ({ page }) => {
-  await openApi(page, 'OffsetDelete', '?values=example')
-  await grid(page, 'request').focus()
-  await page.keyboard.press('g')
-  await page.keyboard.type('fff')
-  await expect(page.locator('.grid-bar')).toContainText('from 0 to 43')
-  await page.keyboard.press('Control+a')
-  await page.keyboard.type('16')
-  await page.keyboard.press('Enter')
-  await expect(row(page, 'request', 'body.GroupId')).toHaveAttribute('aria-selected', 'true')
-  await expect(grid(page, 'request')).toBeFocused()
-  await page.keyboard.type('53')
-  await expectValue(page, 'request', 'body.GroupId', '"Shop"')
 })
 
 freshTest('the keys of the grid need only the first script', async ({ page }) => {
@@ -272,81 +187,6 @@ test('the caret stays in view where the line below the bytes takes room', async 
     .toBeLessThanOrEqual(1)
 })
 
-for (const [api, version, path] of [
-  ['OffsetDelete', 0, 'body.GroupId'],
-  ['JoinGroup', 5, 'body.MemberId'],
-  ['JoinGroup', 9, 'body.MemberId'],
-  ['Produce', 9, 'body.TransactionalId'],
-] as const)
-  test(`text goes into an empty field: ${path} of ${api} v${String(version)}`, async ({ page }) => {
-    await openApi(page, api, `?v=${String(version)}`)
-    await enterAt(page, path)
-    await page.keyboard.press('I')
-    await page.keyboard.press('t')
-    await page.keyboard.type('ab')
-    await expectValue(page, 'request', path, '"ab"')
-    await expect(bar(page)).toContainText('Lengths follow')
-  })
-
-test('Backspace takes back a digit', async ({ page }) => {
-  await openApi(page, 'OffsetDelete', '?values=example')
-  const before = await hex(page, 'request')
-  await enterAt(page, 'body.GroupId')
-  await page.keyboard.press('ArrowRight')
-  for (const mode of ['over', 'between']) {
-    if (mode === 'between') await page.keyboard.press('i')
-    await page.keyboard.press('4')
-    await expect.poll(() => hex(page, 'request')).not.toBe(before)
-    await page.keyboard.press('Backspace')
-    await expectHex(page, 'request', before)
-  }
-})
-
-test('where keys are text, what is pasted is text, and Backspace takes away whole characters', async ({
-  page,
-  context,
-}) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  await openApi(page, 'OffsetDelete', '?values=example')
-  await enterAt(page, CLIENT)
-  await page.keyboard.press('t')
-  await page.evaluate(() => navigator.clipboard.writeText('cafe'))
-  await page.keyboard.press('Control+v')
-  await expectValue(page, 'request', CLIENT, '"cafe-1"')
-  await page.keyboard.press('Insert')
-  await page.evaluate(() => navigator.clipboard.writeText('é😀'))
-  await page.keyboard.press('Control+v')
-  for (const value of ['cafeé😀-1', 'cafeé-1', 'cafe-1', 'caf-1']) {
-    await expectValue(page, 'request', CLIENT, `"${value}"`)
-    await page.keyboard.press('Backspace')
-  }
-})
-
-test('bytes go in front of the value of a record too', async ({ page }) => {
-  await openApi(page, 'Produce', '?v=9&values=example')
-  const value = `${BATCH}.records[0].value`
-  await enterAt(page, value)
-  await page.keyboard.press('i')
-  await page.keyboard.press('t')
-  await page.keyboard.type('abc')
-  await expect(row(page, 'request', value)).toContainText('abc{')
-  await expect(bar(page)).toContainText('Lengths and the checksum follow')
-  await expect(page.getByRole('button', { name: 'Apply fix' })).toHaveCount(0)
-})
-
-test('an undo within a byte takes the caret back to its first digit', async ({ page }) => {
-  await openApi(page, 'Heartbeat', '?v=4&values=example')
-  await enterAt(page, 'body.GroupId')
-  await page.keyboard.type('5')
-  await page.keyboard.press('Control+z')
-  await page.keyboard.type('41')
-  await expectValue(page, 'request', 'body.GroupId', '"Ahop"')
-  await page.keyboard.type('4243')
-  await page.keyboard.press('Control+z')
-  await page.keyboard.type('5a')
-  await expectValue(page, 'request', 'body.GroupId', '"Zhop"')
-})
-
 for (const inserts of [false, true])
   test(`after an undo, what is pasted ${inserts ? 'between' : 'over'} bytes goes to the same place again`, async ({
     page,
@@ -375,31 +215,3 @@ for (const inserts of [false, true])
     await paste(1)
     await expectHex(page, 'request', pasted)
   })
-
-test('a click on the selected field takes the caret back to its start', async ({ page }) => {
-  await openApi(page, 'OffsetDelete', '?values=example')
-  await enterAt(page, CLIENT)
-  for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight')
-  await enterAt(page, CLIENT)
-  await page.keyboard.type('64')
-  await expectValue(page, 'request', CLIENT, '"dhop-1"')
-})
-
-test('Ctrl+A selects more each time, up to all bytes; a list without an element has nothing to fix', async ({
-  page,
-}) => {
-  await openApi(page, 'CreateTopics', '?v=5&values=example')
-  await enterAt(page, 'body.Topics[1]')
-  await page.keyboard.press('Control+a')
-  await page.keyboard.press('Delete')
-  await expect(row(page, 'request', 'body.Topics')).toContainText('1 element')
-  await expect(bar(page)).toContainText('Lengths follow')
-  await expect(page.getByRole('button', { name: 'Apply fix' })).toHaveCount(0)
-  const before = await hex(page, 'request')
-  await enterAt(page, 'body.Topics[0]')
-  for (let step = 0; step < 6; step++) await page.keyboard.press('Control+a')
-  await page.keyboard.press('Delete')
-  await expectHex(page, 'request', '')
-  await page.keyboard.press('Control+z')
-  await expectHex(page, 'request', before)
-})

@@ -1,0 +1,27 @@
+import { screen, waitFor } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { choose, expectHex, hex, renderApp, row, textOf, valuesMenu } from '../../testing/render-app.tsx'
+
+test('presets fill a side: nulls, believable values, and the smallest again', async () => {
+  const user = await renderApp('api/Metadata/?v=1')
+  const smallest = hex('request')
+  const fill = (name: string) => choose(user, valuesMenu(), 'Fill only this side', name)
+  await fill('Nulls')
+  // No topics at all: the array is null.
+  await expectHex('request', '0000000e 0003 0001 00000000 0000 ffffffff')
+  await fill('Example')
+  await waitFor(() => expect(textOf(row('request', 'body.Topics[0].Name'))).toContain('"orders"'))
+  await fill('Smallest')
+  await expectHex('request', smallest)
+})
+
+test("Kafka's defaults are a preset, and undo brings back what was there", async () => {
+  const user = await renderApp('api/Fetch/?v=7')
+  const smallest = hex('request')
+  await choose(user, valuesMenu(), 'Kafka’s defaults')
+  await waitFor(() => expect(textOf(row('request', 'body.ReplicaId'))).toContain('-1'))
+  await waitFor(() => expect(textOf(row('request', 'body.MaxBytes'))).toContain('2147483647'))
+  await waitFor(() => expect(textOf(row('request', 'body.SessionEpoch'))).toContain('-1'))
+  await user.click(screen.getByRole('button', { name: 'Undo' }))
+  await expectHex('request', smallest)
+})

@@ -1,0 +1,42 @@
+import { waitFor } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { chooseVersion, find, findAll, inspector, renderApp, row, textOf, type } from '../../testing/render-app.tsx'
+
+const mark = (path: string) => find('.row-step', row('request', path))
+
+const expectSelected = (path: string) =>
+  waitFor(() => {
+    expect(row('request', path).getAttribute('aria-selected')).toBe('true')
+    expect(new URLSearchParams(location.search).get('at')).toBe(path)
+  })
+
+test('rows that are new, gone or written in another way are marked until the next edit', async () => {
+  const user = await renderApp('api/Fetch/?v=12')
+  await chooseVersion(user, 13)
+  await waitFor(() => expect(textOf(mark('body.Topics[0].TopicId'))).toBe('new in v13'))
+  await waitFor(() => expect(textOf(mark('body.Topics[0]'))).toBe('without Topic'))
+  await waitFor(() => expect(findAll('.row-step', row('request', 'body.MaxWaitMs'))).toHaveLength(0))
+  await type(user, 'request', 'body.MaxWaitMs', '500')
+  await waitFor(() => expect(findAll('[data-side=request] .row-step')).toHaveLength(0))
+
+  await renderApp('api/Fetch/?v=11')
+  await chooseVersion(user, 12)
+  await waitFor(() => expect(textOf(mark('body.Topics'))).toBe('encoded differently in v12'))
+  await waitFor(() => expect(textOf(mark('body.Topics[0].Topic'))).toBe('encoded differently in v12'))
+})
+
+test('where the selected field is gone, what came in its place is selected, and the readout says so', async () => {
+  const user = await renderApp('api/Fetch/?v=12')
+  await user.click(find('.row-name', row('request', 'body.Topics[0].Topic')))
+  await chooseVersion(user, 13)
+  await expectSelected('body.Topics[0].TopicId')
+  await waitFor(() => expect(textOf(find('.readout-note', inspector()))).toBe('v13 has TopicId in place of Topic.'))
+  await chooseVersion(user, 12)
+  await expectSelected('body.Topics[0].Topic')
+  await waitFor(() => expect(textOf(find('.readout-note', inspector()))).toBe('v12 has Topic in place of TopicId.'))
+  // Without a successor: what contained it.
+  await user.click(find('.row-name', row('request', 'body.Topics[0].Partitions[0].LastFetchedEpoch')))
+  await chooseVersion(user, 11)
+  await expectSelected('body.Topics[0].Partitions[0]')
+  await waitFor(() => expect(textOf(find('.readout-note', inspector()))).toBe('v11 does not have LastFetchedEpoch.'))
+})

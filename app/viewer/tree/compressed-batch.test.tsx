@@ -1,0 +1,52 @@
+import { waitFor, within } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { renderApp, row, textOf, unfold } from '../../testing/render-app.tsx'
+
+const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
+const compressed = () => row('request', `${BATCH}.compressedRecords`)
+const inside = (path: string) => row('request', path)
+
+/** A Produce request of two records, compressed by choosing so in the batch's row. */
+async function openCompressed(codec: string) {
+  const user = await renderApp('api/Produce/?v=9&values=example')
+  await user.selectOptions(within(row('request', BATCH)).getByRole('combobox', { name: /^Compression of/ }), codec)
+  await waitFor(() => expect(textOf(compressed())).toContain('→ 138 bytes'))
+  return user
+}
+
+test('records are added, duplicated and removed inside', async () => {
+  const user = await openCompressed('gzip')
+  await unfold(user, 'request', BATCH)
+  await user.click(inside(`${BATCH}.records[1]`))
+  await user.keyboard('{Control>}d{/Control}')
+  await waitFor(() => expect(textOf(inside(`${BATCH}.records[2].value`))).toContain('teapot'))
+  await waitFor(() => expect(inside(`${BATCH}.records[2]`).getAttribute('aria-selected')).toBe('true'))
+  await waitFor(() => expect(textOf(row('request', `${BATCH}.recordCount`))).toContain('3'))
+  await user.click(inside(`${BATCH}.records[0]`))
+  await user.keyboard('{Delete}')
+  await waitFor(() => expect(textOf(row('request', `${BATCH}.recordCount`))).toContain('2'))
+  await waitFor(() => expect(textOf(inside(`${BATCH}.records[0].value`))).toContain('teapot'))
+  await waitFor(() => expect(textOf(row('request', BATCH))).toContain('CRC matches'))
+})
+
+test('compression and magic are chosen by name, and the records go along', async () => {
+  const user = await openCompressed('lz4')
+  const plain = `${BATCH}.records[0].value`
+  await unfold(user, 'request', BATCH)
+  await user.click(row('request', `${BATCH}.attributes`))
+  await user.selectOptions(
+    within(row('request', `${BATCH}.attributes`)).getByRole('combobox', { name: 'Compression' }),
+    'none',
+  )
+  await waitFor(() => expect(textOf(row('request', plain))).toContain('kettle'))
+  await unfold(user, 'request', `${BATCH}.records[0].headerCount`)
+  await user.click(row('request', `${BATCH}.records[0].headers[0]`))
+  await user.keyboard('{Delete}')
+  await user.click(row('request', `${BATCH}.magic`))
+  await user.selectOptions(within(row('request', `${BATCH}.magic`)).getByRole('combobox'), '1')
+  const message = 'body.TopicData[0].PartitionData[0].Records.message'
+  await waitFor(() => expect(textOf(row('request', `${message}[0].value`))).toContain('kettle'))
+  await unfold(user, 'request', `${message}[1]`)
+  await waitFor(() => expect(textOf(row('request', `${message}[1].value`))).toContain('teapot'))
+  await waitFor(() => expect(textOf(row('request', `${message}[1].crc`))).toContain('matches'))
+})
