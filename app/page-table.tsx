@@ -3,7 +3,7 @@ import { type ComponentType } from 'react'
 import { ApiPage } from './pages/api/api-page.tsx'
 import { UnknownPage } from './pages/unknown/unknown-page.tsx'
 import { asPage, lazyPart, type LazyPart } from './ui/lazy-part.tsx'
-import type { Visit } from './shell/router.ts'
+import { pageLoaders, type Visit } from './shell/router.ts'
 
 interface PageProps {
   readonly visit: Visit
@@ -45,3 +45,5 @@ export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PagePr
     ),
     unknown: UnknownPage,
   }
+
+for (const [name, Page] of Object.entries(PAGES)) pageLoaders.set(name, Page.preload)

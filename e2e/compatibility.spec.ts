@@ -135,7 +135,7 @@ test.describe('since fea7e06', () => {
   freshTest('a stored paste opens with its edited frame and its untouched one', async ({ page }) => {
     await openStored(page, /^Pasted bytes/)
     await expectBytes(pastedGrid(page, /Metadata/), '00000015 0003 0001 00000007 0007 636c69656e7473 00000000')
-    await page.getByRole('main').getByText('ApiVersions').first().click()
+    await page.getByRole('listbox', { name: 'Exchanges' }).getByText('ApiVersions').click()
     await expectBytes(pastedGrid(page, /ApiVersions/), '0000000f 0012 0000 00000001 0005 68656c6c6f')
   })
 
@@ -153,9 +153,10 @@ test.describe('since fea7e06', () => {
   for (const name of ['frames.jsonl', 'page.jsonl'])
     test(`${name} opens with all its frames`, async ({ page }) => {
       await paste(page, readFixture('fea7e06', name).toString())
-      const frames = page.getByRole('region', { name: 'Frames' }).getByRole('button')
-      await expect(frames).toHaveCount(14)
-      await frames.last().click()
+      const frames = page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')
+      await expect(page.getByText('14 frames')).toBeVisible()
+      await expect(frames.first()).toHaveAttribute('aria-setsize', '7')
+      await page.getByRole('listbox', { name: 'Exchanges' }).press('End')
       await expect(page.getByRole('main')).toContainText('"ping"')
     })
 })

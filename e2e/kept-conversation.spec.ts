@@ -10,7 +10,7 @@ const EDITED = '00000015 0003 0001 00000007 0007 636c69656e7473 00000000'
 const REQUEST = /^Bytes of Metadata v1 request/
 const RESPONSE = /^Bytes of ApiVersions v5 response/
 
-const frames = (page: Page) => page.getByRole('region', { name: 'Frames' }).getByRole('button')
+const frames = (page: Page) => page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')
 
 async function editClient(page: Page): Promise<void> {
   const row = page.locator('[data-path="header.clientId"]')
@@ -20,15 +20,16 @@ async function editClient(page: Page): Promise<void> {
 }
 
 test('frames, the chosen one and its edits are there again after a reload', { tag: '@main' }, async ({ page }) => {
-  await paste(page, `${METADATA}\n${MENDED}`)
+  await paste(page, `${MENDED}\n${METADATA}`)
   await expect(frames(page)).toHaveCount(2)
+  await frames(page).last().click()
   await editClient(page)
-  await frames(page).nth(1).click()
+  await frames(page).first().click()
   await expectBytes(pastedGrid(page, RESPONSE), MENDED)
-  await expectKept(page, [/^Pasted bytes, Metadata v1 request and 1 more: .*00000014.*636c69656e7473/s])
+  await expectKept(page, [/^Pasted bytes, ApiVersions v5 response and 1 more: .*00000014.*636c69656e7473/s])
   await page.reload()
   await expectBytes(pastedGrid(page, RESPONSE), MENDED)
-  await frames(page).first().click()
+  await frames(page).last().click()
   await expectBytes(pastedGrid(page, REQUEST), EDITED)
 })
 
@@ -75,11 +76,10 @@ test('a file that is too large for a text is there again after a reload', async 
     mimeType: 'application/octet-stream',
     buffer: Buffer.concat(Array<Uint8Array>(40).fill(frame)),
   })
-  await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
-  await expect(frames(page)).toHaveCount(40)
+  await expect(frames(page).first()).toHaveAttribute('aria-setsize', '40')
   await expectKept(page, [/^Pasted bytes, Metadata v1 request and 39 more/])
   await page.reload()
-  await expect(frames(page)).toHaveCount(40)
+  await expect(frames(page).first()).toHaveAttribute('aria-setsize', '40')
   await expect(pastedGrid(page, REQUEST)).toBeVisible()
   await expect(page.locator('.exchange-notes')).toContainText(/client "c{255}…"/)
 })

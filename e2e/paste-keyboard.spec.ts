@@ -39,6 +39,18 @@ test('bytes are pasted, read and fixed from the front page by keyboard only', as
   await expect(verdict(page).getByRole('status')).toBeFocused()
 })
 
+for (const url of ['', 'api/OffsetDelete/'])
+  test(`typing in the box of /${url} goes on in the paste page`, async ({ page }) => {
+    await page.goto(url)
+    await page.getByRole('navigation').getByRole('button', { name: 'Decode' }).click()
+    await expect(box(page)).toBeFocused()
+    await page.keyboard.type(MENDED, { delay: 5 })
+    await expect(page).toHaveURL(/\?paste/)
+    await expect(box(page)).toHaveValue(MENDED)
+    await expect(box(page)).toBeFocused()
+    await expectBytes(pastedGrid(page, 'ApiVersions v5 response'), MENDED)
+  })
+
 test('pasting outside a field decodes at once, and Back returns', { tag: '@main' }, async ({ page }) => {
   await page.goto('api/OffsetDelete/')
   const grid = page.getByRole('grid', { name: 'Bytes of the request' })

@@ -67,7 +67,6 @@ test('a request log becomes frames, and says where an empty batch replaces what 
     '[2026-02-03] DEBUG Completed request:{"requestHeader":{"requestApiKey":0,"requestApiVersion":9,"correlationId":7,"clientId":"app"},"request":{"transactionalId":null,"acks":-1,"timeoutMs":30000,"topicData":[{"name":"orders","partitionData":[{"index":0,"recordsSizeInBytes":78}]}]},"response":{"responses":[],"throttleTimeMs":0}}',
   )
   await expect(page.locator('#paste-found')).toContainText('an empty batch of 61 bytes')
-  await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
   await page.getByRole('button', { name: 'body.TopicData[0].PartitionData[0].Records' }).click()
   await expect(
     page.getByRole('tree').first().locator('[data-path="body.TopicData[0].PartitionData[0].Records"]'),
@@ -110,7 +109,6 @@ test('a file is read, be it a dump or bytes as they are', async ({ page }) => {
   for (const buffer of [frame, Buffer.from(frame.toString('hex'))]) {
     await page.goto('')
     await page.getByLabel('A file with bytes').setInputFiles({ name: 'frame', mimeType: '', buffer })
-    await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
     await expect(page.getByText('22 bytes, 1 frame')).toBeVisible()
     await expect(page.getByRole('grid', { name: /ApiVersions/ })).toBeVisible()
   }
@@ -126,7 +124,6 @@ test('binary data that is too large for the box is read as well', async ({ page 
   const buffer = Buffer.concat([size, rest])
   await page.getByLabel('A file with bytes').setInputFiles({ name: 'large.bin', mimeType: '', buffer })
   await expect(page.getByPlaceholder('large.bin: binary data, 1,280,098 bytes')).toBeVisible()
-  await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
   await expect(page.getByText('1,280,098 bytes, 1 frame')).toBeVisible()
   await expect(page.getByRole('grid', { name: /Metadata/ })).toBeVisible()
 })

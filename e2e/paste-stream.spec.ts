@@ -24,21 +24,17 @@ Node 1: 127.0.0.1:9092
 `
 
 test(
-  'a followed stream shows requests beside their responses, with the direction of each',
+  'a followed stream shows requests beside their responses',
   { tag: '@main' },
   async ({ page }) => {
     await paste(page, STREAM)
     await expect(page.getByText('3 frames, both directions')).toBeVisible()
-    const frames = page.getByRole('region', { name: 'Frames' })
-    const exchange = frames.getByRole('listitem').filter({ hasText: '7' }).first()
-    await expect(exchange.getByRole('button')).toHaveText([
-      /from the client.*ApiVersions v0.*request.*22 bytes/,
-      /from the server.*ApiVersions v0.*response.*20 bytes/,
-    ])
+    const rows = page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')
+    await expect(rows).toHaveText([/ApiVersions v0.*22 B.*20 B/, /OffsetDelete v0.*request.*30 B/])
     await expectBytes(pastedGrid(page, 'ApiVersions v0 request'), REQUEST)
     await expectBytes(pastedGrid(page, 'ApiVersions v0 response'), RESPONSE)
 
-    await frames.getByRole('button', { name: /OffsetDelete v0/ }).click()
+    await rows.last().click()
     await expectBytes(pastedGrid(page, 'OffsetDelete v0 request'), LATER)
     await expect(page.getByRole('grid')).toHaveCount(1)
   },
@@ -54,15 +50,15 @@ test('request and response of a stream open side by side in the workbench, and t
   await expectBytes(page.getByRole('grid', { name: 'Bytes of the response' }), RESPONSE)
   await expect(page).toHaveURL(/api\/ApiVersions\/\?v=0.*#1\./)
   await page.goBack()
-  await expect(page.getByRole('region', { name: 'Frames' }).getByRole('button')).toHaveCount(3)
+  await expect(page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')).toHaveCount(2)
 })
 
 test('a paste has the filter, the notes and the Save menu of a capture', async ({ page }) => {
   const refused = RESPONSE.replace('00000007 0000', '00000007 002a')
   await paste(page, [LATER, REQUEST, refused].join('\n'))
-  const frames = page.getByRole('region', { name: 'Frames' }).getByRole('button')
+  const frames = page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')
   await page.getByRole('button', { name: 'Errors 1' }).click()
-  await expect(frames).toHaveText([/ApiVersions.*request/, /ApiVersions.*response/])
+  await expect(frames).toHaveText([/ApiVersions.*INVALID_REQUEST/])
   await frames.last().click()
   await expect(page.getByRole('group', { name: 'Notes on the exchange' })).toContainText('INVALID_REQUEST')
 

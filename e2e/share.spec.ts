@@ -210,7 +210,6 @@ test('bytes that are too large for a link are offered as a file, and an embed sa
   await page
     .getByLabel('A file with bytes')
     .setInputFiles({ name: 'frame.bin', mimeType: '', buffer: Buffer.from(frame) })
-  await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
   await expect(page.getByRole('heading', { level: 1, name: 'Pasted bytes' })).toBeVisible()
   const check = async (): Promise<void> => {
     await share(page)

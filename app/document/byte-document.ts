@@ -1,6 +1,6 @@
 /** One run of bytes that is open: its rows, its edits with undo and redo, and its compressed rows that are open. */
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { applyEdit, sameBytes, sameSpec, type Edit, type Layout, type Range, formatValue } from '../../codec/index.ts'
+import { applyEdit, sameBytes, sameSpec, type Edit, type Layout, type PrintedPart, type Range, formatValue } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
 import type { KnownTopics } from '../workers/paste-types.ts'
 import { changedRanges } from './changed-ranges.ts'
@@ -76,7 +76,9 @@ export interface ByteDocument {
 
 /** What a document begins with; formats may be left out. */
 export type NewDocument = Omit<Source, 'formats'> &
-  Partial<Pick<Source, 'formats'>> & { readonly id: string; readonly topics?: KnownTopics | undefined }
+  Partial<Pick<Source, 'formats'>> & { readonly id: string; readonly topics?: KnownTopics | undefined
+ /** The record that a tool printed around a key or value. */
+ readonly printed?: PrintedPart | undefined }
 
 interface DocumentParts {
   /** A history to share. The default is a new one. */
@@ -101,7 +103,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   const begin: Source = { bytes: first.bytes, spec: first.spec, formats: first.formats ?? NO_FORMATS }
   const store = createStore<DocumentState>()(() => ({
     ...begin,
-    layout: layoutOf(begin, first.topics?.names),
+    layout: layoutOf(begin, first.topics?.names, first.printed),
     ...UNMARKED,
     opened: [],
   }))
@@ -127,7 +129,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     edit: Pick<DocumentState, 'was' | 'lastEdit'> | null,
     mostMarked = Infinity,
   ): void => {
-    const layout = layoutOf(next, first.topics?.names)
+    const layout = layoutOf(next, first.topics?.names, first.printed)
     const comparable = next.bytes !== before.bytes && sameSpec(next.spec, before.spec)
     const changed = comparable ? changedRanges(before.layout, layout) : []
     store.setState({
@@ -240,7 +242,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     applySchemas() {
       if (schemas === schemaStore.getState().schemas) return
       schemas = schemaStore.getState().schemas
-      store.setState({ layout: layoutOf(source(), first.topics?.names) })
+      store.setState({ layout: layoutOf(source(), first.topics?.names, first.printed) })
       rows.follow()
     },
     open: rows.open,

@@ -1,5 +1,5 @@
 /** What a document is made from: bytes, how they are read, and the formats that somebody chose for bytes inside. */
-import { decodeAs, openedAs, openValues, type FrameSpec, type Layout } from '../../codec/index.ts'
+import { decodeAs, openedAs, openValues, type FrameSpec, type Layout, type PrintedPart } from '../../codec/index.ts'
 import { schemaStore } from './schema-store.ts'
 
 /** Nested formats chosen by hand, by path. */
@@ -19,8 +19,8 @@ export interface Source {
 const MAX_VALUE_ROWS = 2 ** 20
 
 /** The rows over the bytes of a source, with its nested formats, keys and values open. */
-export function layoutOf({ bytes, spec, formats }: Source, topicNames?: ReadonlyMap<string, string>): Layout {
+export function layoutOf({ bytes, spec, formats }: Source, topicNames?: ReadonlyMap<string, string>, printed?: PrintedPart): Layout {
   const layout = decodeAs(bytes, spec)
-  const options = { schemas: schemaStore.getState().schemas, topicNames, maxRows: MAX_VALUE_ROWS }
+  const options = { schemas: schemaStore.getState().schemas, topicNames, printed, maxRows: MAX_VALUE_ROWS }
   return openValues(formats.size === 0 ? layout : openedAs(layout, formats), options)
 }

@@ -125,6 +125,12 @@ function arrive(handover: Handover = {}): void {
   for (const listener of listeners) listener()
 }
 
+/** The page table fills it, because pages are a layer above. */
+export const pageLoaders = new Map<string, (() => Promise<unknown>) | undefined>()
+
+/** Resolves when going to a page shows it at once, or shows why it cannot be loaded. */
+export const loadPage = async (page: Visit['route']['page']): Promise<void> => void (await pageLoaders.get(page)?.())
+
 /** Goes to an address of this site, and hands frames to the page there. */
 export function navigate(to: string, handover?: Handover): void {
   const href = handover ? wholeAddress(to) : withValues(wholeAddress(to))

@@ -29,7 +29,7 @@ export function SiteDialog({ name, current, onClose }: SiteDialogProps) {
     case 'paste':
       return (
         <Dialog title="Paste bytes" onClose={onClose}>
-          <PasteBox autoFocus onRead={onClose} />
+          <PasteBox autoFocus />
           <p className="paste-line">
             <a href={COMPARE_HREF} onClick={onClose}>
               Compare two frames

@@ -20,9 +20,10 @@ import {
   type FoundFrame as FrameWithRows,
   type FrameSpec,
   type InputForm,
+  type Region,
   type SchemaSources,
 } from '../../codec/index.ts'
-import { type Finding, type FoundFrame, MAX_MARKED_TEXT, type ReadText, type ToldDiagnosis } from './paste-types.ts'
+import { type Finding, type FoundFrame, MAX_COLOURED_TEXT, MAX_MARKED_TEXT, type ReadText, type ToldDiagnosis } from './paste-types.ts'
 
 /** How many specs that fit are offered. */
 const MOST_CANDIDATES = 12
@@ -49,7 +50,7 @@ export async function readText(
   let hasSecrets = isSecretText
   for await (const frame of found) {
     hasSecrets ||= frame.hasSecrets
-    frames.push(asMessage(frame))
+    frames.push({ ...asMessage(frame), ...(input.length <= MAX_COLOURED_TEXT && { regions: listRegions(frame) }) })
   }
   return {
     // The frames have the bytes.
@@ -89,6 +90,19 @@ function asMessage(found: FrameWithRows): FoundFrame {
     spec: namedSpec(found),
     candidates: frame.candidates.slice(0, MOST_CANDIDATES),
   }
+}
+
+function listRegions({ layout, foreign }: FrameWithRows): FoundFrame['regions'] {
+  const runs: { start: number; end: number; region: Region }[] = []
+  for (let row = 0; row < layout.rowCount && !foreign; row++) {
+    const { region, role } = layout.shape(row)
+    const [start, end] = [layout.start(row), layout.end(row)]
+    if (!layout.isLeaf(row) || role === 'undecoded' || start === end) continue
+    const last = runs.at(-1)
+    if (last?.region === region && last.end === start) last.end = end
+    else runs.push({ start, end, region })
+  }
+  return runs
 }
 
 /** How a frame was read. What a broken request says of itself is a better name for it than none. */

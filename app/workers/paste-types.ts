@@ -5,10 +5,15 @@ import type {
   InputChunk,
   InputProblem,
   ParsedInput,
+  Range,
+  Region,
 } from '../../codec/index.ts'
 
 /** In longer texts, the page neither highlights nor dims characters. */
 export const MAX_MARKED_TEXT = 200_000
+
+/** Longer texts are not coloured by region. */
+export const MAX_COLOURED_TEXT = 20_000
 
 /** What other frames, or the folder of a segment, say about the topics of a frame. */
 export interface KnownTopics {
@@ -20,7 +25,14 @@ export interface KnownTopics {
 }
 
 /** A frame as the worker found it; its rows stay there. */
-export type FoundFrame = Omit<FrameWithRows, 'layout'> & { readonly topics?: KnownTopics }
+export type FoundFrame = Omit<FrameWithRows, 'layout'> & {
+  readonly topics?: KnownTopics
+  /** Its bytes as runs of one region, if its text is short enough to be coloured. */
+  readonly regions?: readonly (Range & { readonly region: Region })[]
+}
+
+/** The records in a tool's output. */
+export const countRecords = (frames: readonly FoundFrame[]): number => new Set(frames.map(({ printed }) => printed?.record)).size
 
 /** What an input was recognised as. Its bytes are in the frames. */
 export interface RecognisedInput extends Omit<ParsedInput, 'chunks'> {

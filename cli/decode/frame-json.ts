@@ -49,7 +49,7 @@ export function frameJson(frame: DecodedFrame, showSecrets: boolean): Record<str
     ...(found.printed && { record: printedToJson(found.printed) }),
     hex: maskHex(bytes, secretsIn(layout)),
     ...parts(layout, secretsIn(layout)),
-    nodes: nodesOf(spaces, secretsIn),
+    nodes: found.printed?.record[found.printed.part] === null ? [] : nodesOf(spaces, secretsIn),
     problems: problemsOf(frame),
     rootCause: rootCause
       ? {

@@ -9,7 +9,7 @@ import type { SkippedCounts, SkippedReason } from '../net/skipped.ts'
 
 export type { Connection, Peer } from '../net/byte-stream.ts'
 
-/** What a frame is: a request or response, a token without a header, a part of a broker's file, or a record in a tool's output. */
+/** What a frame is: a request or response, a token without a header, a part of a broker's file, a record in a tool's output, or anything else in a paste. */
 export const FRAME_KINDS = [
   'message',
   'sasl-token',
@@ -20,6 +20,7 @@ export const FRAME_KINDS = [
   'producer-snapshot',
   'text-file',
   'printed-record',
+  'other-bytes',
 ] as const
 export type FrameKind = (typeof FRAME_KINDS)[number]
 

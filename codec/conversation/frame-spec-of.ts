@@ -20,6 +20,7 @@ export const KIND_FORMATS: Readonly<Record<Exclude<FrameKind, 'message'>, Format
   'producer-snapshot': 'value:ProducerSnapshot',
   'text-file': 'reading:text',
   'printed-record': 'reading:record-value',
+  'other-bytes': 'reading:text',
 }
 
 /** The kind of the frames that have this format; undefined for messages and for formats that no list holds. */

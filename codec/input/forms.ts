@@ -12,7 +12,7 @@ import { LIST_FORMS, readNumberLists } from './literals/number-lists.ts'
 import type { InputForm } from './parsed-input.ts'
 import { readBase64, readBase64InText, readBrokenBase64, readFramesInBase64, readOnlyWord } from './plain/base64.ts'
 import { readHexInText } from './plain/hex-in-text.ts'
-import { readDamagedHexLines, readPlainHex } from './plain/plain-hex.ts'
+import { readDamagedHexLines, readFramesInHex, readPlainHex } from './plain/plain-hex.ts'
 import { type FormReader, problemAt } from './recovery.ts'
 import { behindSize } from './size-apart.ts'
 import { readFollowStream } from './streams/follow-stream.ts'
@@ -133,6 +133,7 @@ export const DETECTION_ORDER: readonly FormReader[] = [
   readNodeBufferJson,
   readNodeBuffer,
   readBareFrames,
+  readFramesInHex,
   readHexDump,
   (source) => (mayHoldBitString(source.text) ? readBitStrings(source) : undefined),
   readBareRows,

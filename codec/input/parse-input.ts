@@ -74,7 +74,7 @@ export function parseInput(
 ): ParsedInput | InputProblem {
   const pasted = new Source(text, spans)
   // What looks like a mark, a comment or a quotation elsewhere is data in a record.
-  const records = form === undefined || TOOL_FORMS.includes(form) ? readToolOutput(pasted, form) : undefined
+  const records = (form === undefined ? !FRAME_IN_JSON.test(text) : TOOL_FORMS.includes(form)) ? readToolOutput(pasted, form) : undefined
   if (records && !isInputProblem(records) && !text.includes('\x1b['))
     return { ...records, alternatives: alternativesTo(pasted, records) }
   return readChanged(pasted, withoutMarks(pasted), (source) => {
@@ -88,6 +88,9 @@ export function parseInput(
     return whole.form === 'hex-in-text' || 'problem' in whole ? literal : whole
   })
 }
+
+/** A frame can have records in it too, so its readers come first. */
+const FRAME_IN_JSON = /"(?:apiKey|requestHeader)"\s?:/
 
 /** Longer texts are not parsed twice. The readers of lists and of hex still skip their comments. */
 const MAX_COMMENTED = 1 << 19

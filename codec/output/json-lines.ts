@@ -25,6 +25,7 @@ const NAMES: Readonly<Record<Exclude<FrameKind, 'message'>, string>> = {
   'producer-snapshot': 'ProducerSnapshot',
   'text-file': 'TextFile',
   'printed-record': 'PrintedRecord',
+  'other-bytes': 'OtherBytes',
 }
 
 /** What a line says that depends on earlier frames. */

@@ -47,12 +47,11 @@ export class StoredConversation {
     sequence.end()
   }
 
-  /** Lists frames that were found already, as those of a paste. The `place` of each is its index in `frames`. */
+  /** Lists all frames that were found already, as those of a paste, under the same indexes. */
   addFrames(frames: readonly Omit<FoundFrame, 'layout'>[]): void {
     const { buffered } = this.#addPart(TEXT)
-    const lister = new FrameLister(this.list, {
-      sink: (index, bytes, gaps) => void buffered.set(index, { bytes, gaps }),
-    })
+    const sink: FrameSink = (index, bytes, gaps) => void buffered.set(index, { bytes, gaps })
+    const lister = new FrameLister(this.list, { sink }, true)
     for (const [chunk, frame] of frames.entries()) lister.add({ ...frame, chunk })
   }
 

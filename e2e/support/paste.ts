@@ -3,11 +3,10 @@ import { expect, type Locator, type Page } from '@playwright/test'
 
 export const box = (page: Page): Locator => page.getByRole('textbox', { name: 'Bytes in any form' })
 
-/** Puts a text into the box of the front page and goes on to its frames. */
+/** Puts a text into the box of the front page, which hands it over to the paste page. */
 export async function paste(page: Page, text: string): Promise<void> {
   await page.goto('')
   await box(page).fill(text)
-  await page.getByRole('main').getByRole('button', { name: 'Decode', exact: true }).click()
   await expect(page.getByRole('heading', { level: 1, name: 'Pasted bytes' })).toBeVisible()
 }
 

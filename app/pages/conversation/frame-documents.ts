@@ -6,6 +6,9 @@ import type { FoundFrame } from '../../workers/paste-types.ts'
 const documents = new WeakMap<FoundFrame, ByteDocument>()
 const listeners = new Set<(document: ByteDocument) => void>()
 let opened = 0
+let edits = 0
+
+export const countFrameEdits = (): number => edits
 
 /** Calls `listener` after each edit of a frame. Returns the way to stop. */
 export function onFrameEdit(listener: (document: ByteDocument) => void): () => void {
@@ -33,11 +36,12 @@ export function documentOf(frame: FoundFrame): ByteDocument {
   const { bytes, spec } = frame
   // A log segment's folder names the topic, by which the secrets of Kafka's own topics are known.
   const formats = 'topic' in spec ? new Map([['', `topic:${String(spec.topic)}`]]) : NO_FORMATS
-  const made = createByteDocument({ id: `frame-${String(++opened)}`, bytes, spec, formats, topics: frame.topics })
+  const made = createByteDocument({ id: `frame-${String(++opened)}`, bytes, spec, formats, topics: frame.topics, printed: frame.printed })
   documents.set(frame, made)
   made.store.subscribe((now, before) => {
-    if (now.bytes !== before.bytes || now.spec !== before.spec || now.formats !== before.formats)
-      for (const listener of listeners) listener(made)
+    if (now.bytes === before.bytes && now.spec === before.spec && now.formats === before.formats) return
+    edits++
+    for (const listener of listeners) listener(made)
   })
   return made
 }

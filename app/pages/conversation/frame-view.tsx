@@ -8,13 +8,14 @@ import { pasteStore } from '../../shell/paste/paste-store.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { documentOf } from './frame-documents.ts'
 import { FramesPane } from './frames-pane.tsx'
+import { showFaults } from './paste/live-paste.ts'
 
 const SPLIT = { name: 'paste-panes', label: 'Width of the request' }
 
 interface FrameViewProps {
   readonly frames: readonly FoundFrame[]
   readonly selected: number
-  /** The request of a response, or the response of a request. */
+  /** The other frame of its exchange, or the other part of its record. */
   readonly partner: number | undefined
   /** Where the inspector goes, at the foot of the page. */
   readonly place: HTMLElement | null
@@ -40,6 +41,7 @@ export function FrameView({ frames, selected, partner = selected, place }: Frame
       current={selected === left ? 0 : 1}
       onCurrent={onCurrent}
       split={SPLIT}
+      onJudged={showFaults}
       placeInspector={(inspector) => place && createPortal(inspector, place)}
     />
   )

@@ -1,6 +1,6 @@
 /** A pasted or captured frame and its partner in the frame pane, with the inspector and the Share dialog. */
-import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
-import { formatNumber, formatForeign, isBroken, isFramed, specTitle, type Layout } from '../../../codec/index.ts'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import { describePrinted, formatNumber, formatForeign, isBroken, isFramed, specTitle, type Layout } from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
@@ -30,11 +30,13 @@ interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' |
   readonly shown: readonly ShownBytes[]
   /** Whether they are of a capture, whose page has its own button that opens them in the editor. */
   readonly isListed?: boolean
+  /** Gets the frames whenever their faults may have changed. */
+  readonly onJudged?: (shown: readonly ShownBytes[]) => void
   /** Puts the inspector in its place. */
   readonly placeInspector?: (inspector: ReactNode) => ReactNode
 }
 
-export function FramesPane({ frames, shown, isListed = false, placeInspector, ...pane }: FramesPaneProps) {
+export function FramesPane({ frames, shown, isListed = false, placeInspector, onJudged, ...pane }: FramesPaneProps) {
   const first = usePaneFrame(frames[0]!, shown[0]!, shown[1], isListed)
   const second = usePaneFrame(frames.at(-1)!, shown.at(-1)!, shown[0], isListed)
   const judged = useVerdicts(frames.length > 1 ? [first, second] : [first])
@@ -45,6 +47,7 @@ export function FramesPane({ frames, shown, isListed = false, placeInspector, ..
     () => [current, ...judged.filter((one) => one !== current)].map((one) => one.shown),
     [current, judged],
   )
+  useEffect(() => onJudged?.(inspected), [onJudged, inspected])
   const { document } = current.shown
   const canOpen = useDocument(document, isWhole) && !isListed
   const open = (): void => {
@@ -109,12 +112,13 @@ function usePaneFrame(
     const isAsFound = spec === frame.spec
     // A value alone is no frame, and the notes below it name its problems.
     const isValue = spec.format === 'reading:record-value'
+    const part = frame.printed?.part
     return {
       shown,
-      partner,
-      name: isFramed(spec) ? (spec.side === 'response' ? 'Response' : 'Request') : 'Bytes',
+      partner: part ? undefined : partner,
+      name: isFramed(spec) ? (spec.side === 'response' ? 'Response' : 'Request') : part === 'key' ? 'Key' : part ? 'Value' : 'Bytes',
       heading: <Heading />,
-      notes: frame.leftOut.length > 0 && <LeftOut paths={frame.leftOut} />,
+      notes: frame.printed ? <p className="pane-record">{describePrinted(frame.printed)}</p> : frame.leftOut.length > 0 && <LeftOut paths={frame.leftOut} />,
       diagnoses: !isValue && (!isListed || isBroken(frame.worst)) ? 'always' : undefined,
       expectedCorrelationId: frame.expectedCorrelationId,
       isGuess: !frame.sure && isAsFound,

@@ -1,6 +1,6 @@
 /** Keeps what was pasted: in this tab when the reader goes to another page, and in the browser's storage. */
 import { bytesInAddress } from '../../shell/link/bytes-in-address.ts'
-import { formatNumber, crc32c, specWords } from '../../../codec/index.ts'
+import { formatNumber, crc32c, plural, specWords, visibleText } from '../../../codec/index.ts'
 import { createKeeper, type Draft } from '../../document/keeper.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { NO_FORMATS, type Source } from '../../document/source.ts'
@@ -9,7 +9,7 @@ import { renameDocument } from '../../shell/open-documents.ts'
 import { NOTHING, pasteStore, type Pasted } from '../../shell/paste/paste-store.ts'
 import type { Visit } from '../../shell/router.ts'
 import { foreignWords } from '../../text/spec-words.ts'
-import type { FoundFrame } from '../../workers/paste-types.ts'
+import { countRecords, type FoundFrame } from '../../workers/paste-types.ts'
 import { documentOf, knownDocument, onFrameEdit } from './frame-documents.ts'
 
 /** A frame that was edited. */
@@ -118,16 +118,21 @@ function draftOf(one: Conversation): Draft | null | 'secret' {
   })
   const input = file ?? (text === '' ? first : new Blob([text]))
   const content: KeptConversation = { input, form, selected, edited }
-  const name = first.foreign ? foreignWords(first.foreign) : specWords(first.spec)
+  const name = first.printed ? describeRecords(frames) : first.foreign ? foreignWords(first.foreign) : specWords(first.spec)
   return {
     href: '?paste',
     title: 'Pasted bytes',
-    about: frames.length === 1 ? name : `${name} and ${formatNumber(frames.length - 1)} more`,
+    about: frames.length === 1 || first.printed ? name : `${name} and ${formatNumber(frames.length - 1)} more`,
     size: [input instanceof Blob ? input.size : first.bytes.length, ...edited.map(({ bytes }) => bytes.length)].reduce(
       (sum, size) => sum + size,
     ),
     content,
   }
+}
+
+function describeRecords(frames: readonly FoundFrame[]): string {
+  const topic = frames[0]!.printed?.record.topic
+  return plural(countRecords(frames), 'record') + (topic ? ` of ${visibleText(topic)}` : '')
 }
 
 /** Reads again what is kept of a page that was there before. Resolves to when that was last changed. */

@@ -1,57 +1,168 @@
-/** A paste with several frames is a conversation, with the filter, the notes and the Save menu of a capture. */
-import { useEffect, useState } from 'react'
+/** A paste with several frames or with records is a conversation, shown with the lists, filter and notes of a capture. */
+import { type ReactNode, useCallback, useEffect, useState, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
+import { isBroken, isFramed, specTitle, worstOf } from '../../../codec/index.ts'
 import { Conversation, ConversationProvider } from '../../shell/conversation/conversation-store.ts'
-import { usePaste } from '../../shell/paste/paste-store.ts'
-import { Chips } from './capture/conversation-list.tsx'
+import { pasteStore, usePaste } from '../../shell/paste/paste-store.ts'
+import { RecordFilter, RecordsView } from '../../shell/records/records-view.tsx'
+import { foreignWords } from '../../text/spec-words.ts'
+import type { RecordRow } from '../../workers/conversation/record-list.ts'
+import type { ConversationState, ExchangeRow } from '../../workers/conversation/types.ts'
+import type { FoundFrame } from '../../workers/paste-types.ts'
+import { Chips, Nothing } from './capture/conversation-list.tsx'
+import { ConversationRows } from './capture/conversation-rows.tsx'
 import { ExchangeNotes } from './capture/exchange-view.tsx'
 import { FilterField } from './capture/filter-field.tsx'
 import { SaveMenu } from './capture/head-parts.tsx'
-import { ExchangeList, type ExchangeListProps } from './exchange-list.tsx'
+import { countFrameEdits, knownDocument, onFrameEdit } from './frame-documents.ts'
 
-/** The list also has what no conversation holds, such as bytes of another protocol. A filter leaves those out. */
-export function PastedConversation({ frames, pairs }: ExchangeListProps) {
+interface PastedProps {
+  readonly frames: readonly FoundFrame[]
+  /** The index of the other frame of each exchange or record, from both sides. */
+  readonly pairs: ReadonlyMap<number, number>
+  readonly selected: number
+  /** How the selected frame is decoded. */
+  readonly children: ReactNode
+}
+
+/** Whether they are all keys and values. */
+export const areRecords = (frames: readonly FoundFrame[]): boolean =>
+  frames[0]?.printed !== undefined ||
+  (frames.length > 1 && frames.every(({ spec }) => spec.format === 'reading:record-value'))
+
+/** The conversation numbers its frames as the paste does. */
+export function PastedConversation(props: PastedProps) {
+  const { frames, pairs } = props
   const [conversation] = useState(() => new Conversation())
-  const { state, exchange, failure } = useStore(conversation.store)
-  const [matching, setMatching] = useState<ReadonlyMap<number, number>>()
-  const isEdited = usePaste((paste) => paste.isEdited)
-  const selected = usePaste((paste) => paste.selected)
+  const failure = useStore(conversation.store, (open) => open.failure)
+  useEffect(() => () => conversation.close(), [conversation])
+  useEffect(() => conversation.openPaste(frames), [conversation, frames])
+  const isSingle = frames.length - pairs.size / 2 === 1
+  const hasRecords = areRecords(frames)
+  // A filter must not outlive its field.
   useEffect(() => {
-    conversation.openPaste(frames)
-    return () => {
-      conversation.close()
-      setMatching(undefined)
-    }
-  }, [conversation, frames])
-  useEffect(() => {
-    // It rejects only when the conversation has ended.
-    if (state?.phase === 'done') conversation.matchingFrames().then(setMatching, () => undefined)
-  }, [conversation, state])
-  // Notes on misread fields would mislead.
-  const hasBrokenFrame = [selected, pairs.get(selected) ?? selected].some((index) => frames[index]?.worst === 'error')
-  const first = matching?.get(selected)
-  useEffect(() => {
-    if (first === undefined) conversation.store.setState({ selected: null, exchange: null })
-    else void conversation.select(first)
-  }, [conversation, first])
+    if (conversation.store.getState().filter !== '') conversation.filter('')
+  }, [conversation, isSingle, hasRecords])
   return (
     <ConversationProvider value={conversation}>
+      {failure !== '' && <p className="bad-news">{failure}</p>}
+      {hasRecords ? (
+        <PastedRecords {...props} isSingle={isSingle} />
+      ) : (
+        <PastedExchanges {...props} {...{ conversation, isSingle }} />
+      )}
+    </ConversationProvider>
+  )
+}
+
+const showRecord = ({ exchange }: RecordRow): void => pasteStore.getState().select(exchange)
+
+function PastedRecords({ pairs, selected, isSingle, children }: PastedProps & { readonly isSingle: boolean }) {
+  const shown = Math.max(selected, pairs.get(selected) ?? selected)
+  return (
+    <RecordsView isPasted shown={shown} onPreview={showRecord} onOpen={showRecord}>
+      {!isSingle && <RecordFilter placeholder="Filter" />}
+      {children}
+    </RecordsView>
+  )
+}
+
+interface PastedExchangesProps extends PastedProps {
+  readonly conversation: Conversation
+  readonly isSingle: boolean
+}
+
+function PastedExchanges({ frames, pairs, selected, conversation, isSingle, children }: PastedExchangesProps) {
+  const state = useStore(conversation.store, (open) => open.state)
+  const exchange = useStore(conversation.store, (open) => open.exchange)
+  const isEdited = usePaste((paste) => paste.isEdited)
+  const first = Math.min(selected, pairs.get(selected) ?? selected)
+  const isRead = state?.phase === 'done'
+  // The state is a new object after each reading, whose notes can differ.
+  useEffect(() => {
+    if (!isRead) return
+    void conversation.select(first)
+    conversation.showSelected(true)
+  }, [conversation, first, isRead, state])
+  useEffect(
+    () =>
+      conversation.store.subscribe(({ selected: chosen }, before) => {
+        if (chosen === null || chosen === before.selected) return
+        const sides = [chosen, pairs.get(chosen) ?? chosen]
+        const paste = pasteStore.getState()
+        if (!sides.includes(paste.selected))
+          paste.select(sides.find((index) => isBroken(frames[index]?.worst ?? 'none')) ?? chosen)
+      }),
+    [conversation, frames, pairs],
+  )
+  // Notes on misread fields would mislead.
+  const hasBrokenFrame = [first, pairs.get(first) ?? first].some((index) => frames[index]?.worst === 'error')
+  const notes = (
+    <div className="paste-notes" role="group" aria-label="Notes on the exchange" tabIndex={0}>
+      {isEdited
+        ? `${isSingle ? 'Save uses' : 'Filter and Save use'} the bytes as pasted, without your edits.`
+        : exchange?.frame === first && !hasBrokenFrame && <ExchangeNotes row={exchange.row} />}
+    </div>
+  )
+  return (
+    <>
+      {isSingle && children}
       <div className="paste-tools">
-        {failure !== '' && <p className="bad-news">{failure}</p>}
         {state && (
           <>
-            <FilterField state={state} />
-            <div className="paste-notes" role="group" aria-label="Notes on the exchange" tabIndex={0}>
-              {isEdited
-                ? 'Filter and Save use the bytes as pasted, without your edits.'
-                : exchange && !hasBrokenFrame && <ExchangeNotes row={exchange.row} />}
-            </div>
-            <Chips state={state} />
+            {!isSingle && <FilterField state={state} placeholder="Filter" />}
+            {notes}
+            {!isSingle && <Chips state={state} />}
             <SaveMenu />
           </>
         )}
       </div>
-      <ExchangeList frames={frames} pairs={pairs} matching={state?.filter ? matching : undefined} />
-    </ConversationProvider>
+      {!isSingle && (
+        <>
+          <div className="exchange-body">{state && <PastedRows {...{ frames, pairs, state }} />}</div>
+          {children}
+        </>
+      )}
+    </>
   )
+}
+
+const ignore = (): void => undefined
+
+function PastedRows({ frames, pairs, state }: Pick<PastedProps, 'frames' | 'pairs'> & { readonly state: ConversationState }) {
+  const edits = useSyncExternalStore(onFrameEdit, countFrameEdits)
+  const revise = useCallback(
+    (row: ExchangeRow) => reviseRow(row, [row.frame, pairs.get(row.frame) ?? -1].flatMap((index) => frames[index] ?? [])),
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- an edit changes what the documents of the same frames say
+    [frames, pairs, edits],
+  )
+  return (
+    <>
+      <ConversationRows {...{ revise }} filter={state.filter} moved={state.moved} count={state.rows} onOpen={ignore} />
+      {state.rows === 0 && <Nothing state={state} />}
+    </>
+  )
+}
+
+/** Adds what only a paste knows of its frames: guesses, other protocols, and what the user has changed. */
+function reviseRow(row: ExchangeRow, frames: readonly FoundFrame[]): ExchangeRow {
+  const states = frames.map((frame) => {
+    const now = knownDocument(frame)?.store.getState()
+    return { ...frame, ...(now && { spec: now.spec, worst: worstOf(now.layout.problems) }) }
+  })
+  const [first] = states
+  if (!first) return row
+  const isAsFound = first.spec === frames[0]!.spec
+  if (first.foreign && isAsFound) return { ...row, name: foreignWords(first.foreign).replace(/^an? /, ''), fault: 'not Kafka' }
+  const broken = states.find(({ worst }) => isBroken(worst))
+  const side = states.length === 1 && isFramed(first.spec) ? (first.spec.side ?? []) : []
+  return {
+    ...row,
+    name: specTitle(first.spec),
+    version: -1,
+    about: [side, !first.sure && isAsFound && !broken ? 'best guess' : [], broken ? [] : row.about || []].flat().join(' · '),
+    // A paste need not have the responses.
+    answer: row.answer === 'answered' ? row.answer : 'alone',
+    fault: broken && `malformed${states.length > 1 ? ` ${broken.spec.side ?? ''}` : ''}`,
+  }
 }

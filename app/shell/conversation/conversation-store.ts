@@ -8,6 +8,7 @@ import { schemaStore } from '../../document/schema-store.ts'
 import { warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
 import type { TapAddress } from '../../workers/conversation/live-reading.ts'
+import type { ReaderHost } from '../../workers/conversation/reader-host.ts'
 import type { RecordList, RecordPlace, RecordsState } from '../../workers/conversation/record-list.ts'
 import type {
   ConversationReply,
@@ -71,7 +72,7 @@ export interface FirstView {
 /** The TLS key logs of this tab. They are apart from a conversation's files, which can be stored. */
 export const keyLogStore = createStore<{ readonly keyLogs: readonly File[] }>()(() => ({ keyLogs: [] }))
 
-type Client = WorkerClient<ConversationReader, ConversationReply>
+type Client = WorkerClient<ReaderHost, ConversationReply>
 type Call<T> = (reader: Remote<ConversationReader>) => Promise<T>
 
 const startWorker = (): Worker =>
@@ -112,15 +113,11 @@ export class Conversation {
     })
   }
 
-  /** Takes the frames of a paste in place of what is open. */
+  /** Takes the frames of a paste. Those of an earlier one are replaced in the same worker, and the filter stays. */
   openPaste(frames: readonly FoundFrame[]): void {
-    this.#begin({}, null)
-    this.#send((reader) => reader.openPaste(frames))
-  }
-
-  /** The frames of a paste that pass the filter, by their index: the first frame of each one's exchange. */
-  matchingFrames(): Promise<ReadonlyMap<number, number>> {
-    return this.#call((reader) => reader.matchingFrames())
+    if (!this.#isOpen || this.#client?.isClosed === true) this.#begin({}, null)
+    this.#seen.clear()
+    this.#client!.call((host) => host.openPaste(frames, this.store.getState().filter)).catch(this.#fail)
   }
 
   /** Shows the frames of a tap in place of what is open. If they are open already, it reconnects and keeps them. */
@@ -252,12 +249,13 @@ export class Conversation {
   }
 
   callRecords<T>(call: (records: Remote<RecordList>) => Promise<T>): Promise<T> {
-    // Comlink forwards calls on a property too, though its types say that the property is copied.
     return this.#call((reader) => call(reader.records as unknown as Remote<RecordList>))
   }
 
+  /** Comlink forwards calls on a property too, though its types say that the property is copied. */
   #call<T>(call: Call<T>): Promise<T> {
-    return this.#client && this.#isOpen ? this.#client.call(call) : Promise.reject(new Stopped('Nothing is open'))
+    if (!this.#client || !this.#isOpen) return Promise.reject(new Stopped('Nothing is open'))
+    return this.#client.call((host) => call(host.reader as unknown as Remote<ConversationReader>))
   }
 
   #send(call: Call<unknown>): void {

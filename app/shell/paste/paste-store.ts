@@ -33,6 +33,8 @@ export interface PasteState extends Pasted {
   readonly hasSecrets: boolean
   /** Whether the bytes of a frame differ from those in the text. */
   readonly isEdited: boolean
+  /** Whether the user is typing in another page's box, and goes on in that of the paste page. */
+  readonly isTyping: boolean
   /** Takes a text and reads it. One that `isNew` does not keep the chosen form and frame of the text before. */
   readonly setText: (text: string, isNew?: boolean) => void
   /** Takes binary data, and reads it at once. */
@@ -62,11 +64,12 @@ export const NOTHING: Pasted = {
   selected: 0,
 }
 
-const firstFaulty = (frames: readonly FoundFrame[]): number =>
-  Math.max(
-    0,
-    frames.findIndex(({ worst, expectedCorrelationId }) => isBroken(worst) || expectedCorrelationId !== undefined),
-  )
+/** The first faulty frame, or else the first one. A record opens at its value. */
+function findFirstShown(frames: readonly FoundFrame[]): number {
+  const faulty = frames.findIndex(({ worst, expectedCorrelationId }) => isBroken(worst) || expectedCorrelationId !== undefined)
+  const printed = frames[0]?.printed
+  return faulty >= 0 ? faulty : printed?.part === 'key' && printed.record.value ? 1 : 0
+}
 
 /** The page's one paste store. */
 export const pasteStore = createStore<PasteState>()((set, get) => {
@@ -99,7 +102,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
           return
         }
         const { length } = found.frames
-        const selected = length === 0 || length === frameCount ? get().selected : firstFaulty(found.frames)
+        const selected = length === 0 || length === frameCount ? get().selected : findFirstShown(found.frames)
         frameCount = length || frameCount
         set({ status: 'read', found, selected, hasSecrets: found.hasSecrets })
       } catch (error) {
@@ -137,6 +140,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     step: '',
     hasSecrets: false,
     isEdited: false,
+    isTyping: false,
     setText: (text, isNew = false) => {
       const isEmpty = text.trim() === ''
       if (isBriefRead && !isNew && !isEmpty) return set({ text })

@@ -1,6 +1,7 @@
 /** What a pasted text was recognised as: its form to overrule, what was skipped, the token that does not fit, and what a text without bytes says. */
 import { useEffect, useState } from 'react'
 import {
+  describeCaveats,
   formatNumber,
   formatInputProblem,
   formatNewline,
@@ -10,7 +11,6 @@ import {
   isInputProblem,
   listInputForms,
   MASK,
-  specWords,
   visibleText,
   type InputForm,
   type InputProblem,
@@ -18,8 +18,7 @@ import {
 import { Button } from '../../ui/button.tsx'
 import { usePaste } from './paste-store.ts'
 import { PASTE_FIELD } from './show-paste-box.ts'
-import { foreignWords } from '../../text/spec-words.ts'
-import type { ReadText, RecognisedInput } from '../../workers/paste-types.ts'
+import { countRecords, type ReadText, type RecognisedInput } from '../../workers/paste-types.ts'
 
 /** How many skipped parts are listed. A log can have thousands. */
 const LISTED = 100
@@ -98,6 +97,7 @@ function amount(
   { answer, frames }: ReadText,
   bytes = frames.reduce((sum, frame) => sum + frame.bytes.length, 0),
 ): string {
+  if (frames[0]?.printed) return plural(countRecords(frames), 'record')
   const sides = isInputProblem(answer) ? 0 : new Set(answer.chunks.map(({ direction }) => direction)).size
   return `${plural(bytes, 'byte')}, ${plural(frames.length, 'frame')}${sides > 1 ? ', both directions' : ''}`
 }
@@ -158,24 +158,6 @@ function Problem({ problem }: { readonly problem: InputProblem }) {
   )
 }
 
-/** The first frames, in a few words. */
-export function FrameNames() {
-  const frames = usePaste(({ found }) => found?.frames) ?? []
-  if (frames.length === 0) return null
-  const names = frames
-    .slice(0, 4)
-    .map(({ spec, foreign, sure }) =>
-      foreign ? foreignWords(foreign) : `${sure ? '' : 'could be '}${specWords(spec)}`,
-    )
-  const more = frames.length - names.length
-  return (
-    <p className="paste-say">
-      {names.join(', ')}
-      {more > 0 && ` and ${formatNumber(more)} more`}
-    </p>
-  )
-}
-
 /** What a text without bytes says, missing bytes, and records that a request log leaves out. */
 function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly found: ReadText }) {
   const all = answer.chunks.flatMap((chunk) => chunk.holes)
@@ -199,6 +181,8 @@ function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly
           {answer.form === 'strace' ? 'Run strace with -s 65536 to get whole buffers.' : 'Later offsets are shifted.'}
         </p>
       )}
+      {describeCaveats(answer.form, answer.chunks).map((sentence) => (
+<p key={sentence} className="paste-say">{sentence}</p>))}
       {answer.form === 'request-log' && (
         <p className="paste-say">
           The bytes were re-encoded from the logged values.

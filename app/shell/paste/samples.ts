@@ -1,5 +1,27 @@
 /** Texts to try in place of one's own, each in another input format. */
-export const PASTE_SAMPLES = [
+import type { SchemaFile } from '../../../codec/index.ts'
+import { loadSchemaLibrary } from '../schemas/start-schemas.ts'
+import { pasteStore } from './paste-store.ts'
+
+export interface PasteSample {
+  readonly title: string
+  readonly about: string
+  readonly text: string
+  readonly schema?: SchemaFile
+}
+
+const TIDE = {
+  type: 'record',
+  name: 'Tide',
+  fields: [
+    { name: 'gauge', type: 'string' },
+    { name: 'millimetres', type: 'int' },
+    { name: 'takenAt', type: { type: 'long', logicalType: 'timestamp-millis' } },
+    { name: 'note', type: ['null', 'string'], default: null },
+  ],
+}
+
+export const PASTE_SAMPLES: readonly PasteSample[] = [
   {
     title: 'A request and its response',
     about: 'FindCoordinator, as xxd prints it. Select a field to see its characters.',
@@ -22,4 +44,28 @@ export const PASTE_SAMPLES = [
     about: 'One record with its batch header and CRC, in base64.',
     text: 'AAAAAAAAAAAAAAA+AAAAAALK7ZFNAAAAAAAAAAABmcgswAAAAAGZyCzAAP//////////////////AAAAARgAAAABDGtldHRsZQA=',
   },
-] as const
+  {
+    title: 'Avro records',
+    about: 'Three records as the REST proxy returns them, with their schema.',
+    text: `[{"topic":"tides","key":"cGllci03","value":"AAAAABUMcGllci03uCGAoNXt7mYCFnNwcmluZyB0aWRl","partition":0,"offset":40},
+{"topic":"tides","key":"bG9jay0y","value":"AAAAABUMbG9jay0yRcDJ3O3uZgA=","partition":0,"offset":41},
+{"topic":"tides","key":"d2Vpci0xMQ==","value":"AAAAABUOd2Vpci0xMZIOgPPj7e5mAgZyaXA=","partition":0,"offset":42}]`,
+    schema: { name: '21.avsc', text: JSON.stringify(TIDE, null, 2) },
+  },
+]
+
+/** A text that still starts with this much of a sample is that sample. */
+const SAME_START = 18
+
+/** Resolves to the sample's text. Its schema is lent until another text replaces it, whose ids mean other schemas. */
+export async function loadSample({ text, schema }: PasteSample): Promise<string> {
+  if (!schema) return text
+  const library = await loadSchemaLibrary()
+  await library.borrow({ files: [schema], bindings: [], origin: 'sample' })
+  const stop = pasteStore.subscribe((now, before) => {
+    if (now.text === before.text || now.text.startsWith(text.slice(0, SAME_START))) return
+    stop()
+    if (library.originOf(schema.name) === 'sample') void library.returnBorrowed()
+  })
+  return text
+}

@@ -3,10 +3,10 @@ import { tryToLoad } from '../../ui/load-code.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { captureConversation } from '../conversation/conversation-store.ts'
 import { warn } from '../../ui/messages.ts'
+import { viewStore } from '../../ui/view-store.ts'
 import { navigate, PASTE_HREF } from '../router.ts'
 import { listDroppedFiles } from './dropped-files.ts'
 import { pasteStore } from './paste-store.ts'
-import { showPasteBox } from './show-paste-box.ts'
 import { take } from './take.ts'
 
 /** Listens until `signal` is given; `isTyping` tells whether a paste belongs to a field. */
@@ -53,13 +53,11 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
   document.addEventListener('drop', onDrop, { signal })
 }
 
-/** Text opens as a new paste. A file waits in the box, unless the paste page is open. */
+/** Opens text or files as a new paste. On the paste page, a file replaces the text. */
 export async function takeAndShow(from: string | readonly File[]): Promise<void> {
   if (!(await take(from))) return
-  if (isOverlayOpen() || (typeof from !== 'string' && !/[?&]paste\b/.test(location.search))) {
-    showPasteBox()
-    return
-  }
+  viewStore.getState().openDialog(null)
+  if (typeof from !== 'string' && /[?&]paste\b/.test(location.search)) return
   pasteStore.setState({ found: null })
   navigate(PASTE_HREF)
 }

@@ -6,7 +6,7 @@ import { Dialog } from '../../ui/dialog.tsx'
 import { revealRecord } from '../../viewer/values/reveal-record.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { Conversation, ConversationProvider } from '../conversation/conversation-store.ts'
-import { RecordsView } from './records-view.tsx'
+import { RecordFilter, RecordsView } from './records-view.tsx'
 
 export interface FrameRecordsProps {
   readonly document: ByteDocument
@@ -40,22 +40,12 @@ export function FrameRecords({ document, partner, onClose }: FrameRecordsProps &
     conversation.openPaste(toFrames(partner ? [document, partner] : [document]))
     return () => conversation.close()
   }, [conversation, document, partner])
-  const { state, filter, failure } = useStore(conversation.store)
+  const { state, failure } = useStore(conversation.store)
   return (
     <Dialog title="Records" shape="wide" onClose={onClose}>
-      <input
-        className="records-filter"
-        type="search"
-        aria-label="Filter records"
-        placeholder="key:1042 value:PAID offset:10..20"
-        spellCheck={false}
-        value={filter}
-        onChange={(event) => conversation.filter(event.target.value)}
-      />
-      <p className="records-note" role="alert">
-        {state?.problem ?? failure}
-      </p>
       <ConversationProvider value={conversation}>
+        <RecordFilter />
+        {failure !== '' && <p className="records-note bad-news">{failure}</p>}
         {state && (
           <RecordsView
             onOpen={(row) => {

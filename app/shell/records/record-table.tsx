@@ -1,7 +1,7 @@
 /** The table of records. Only the rows in view are drawn, and the worker reads them as they come into view. */
-import { type KeyboardEvent, memo, useEffect, useEffectEvent, useId, useLayoutEffect, useRef, useState } from 'react'
+import { memo, useEffect, useEffectEvent, useId, useState } from 'react'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
-import { useRowScroller } from '../../ui/use-row-scroller.ts'
+import { VirtualList } from '../../ui/virtual-list.tsx'
 import type { RecordCell, RecordRow, RecordsState } from '../../workers/conversation/record-list.ts'
 
 const ROW_HEIGHT = { wide: 28, narrow: 48 }
@@ -12,81 +12,61 @@ const COLUMNS = ['API', 'Topic', 'Partition', 'Offset', 'Timestamp (UTC)', 'Key'
 interface RecordTableProps {
   readonly state: RecordsState
   readonly rows: readonly RecordRow[]
+  readonly filter: string
   /** Whether a table that is scrolled to its end stays there as it grows. */
   readonly isLive: boolean
+  /** The exchange of the one record that the page shows. Without it, the table keeps its own selection. */
+  readonly shown?: number | undefined
   readonly onView: (from: number, to: number) => void
   /** When the arrow keys reach a row. */
   readonly onPreview?: ((row: RecordRow) => void) | undefined
   readonly onOpen: (row: RecordRow) => void
 }
 
-export function RecordTable({ state: { first, count }, rows, isLive, onView, onPreview, onOpen }: RecordTableProps) {
+export function RecordTable(props: RecordTableProps) {
+  const { state, rows, filter, isLive, shown, onView, onPreview, onOpen } = props
+  const { first, count } = state
   const id = useId()
-  const scroller = useRef<HTMLDivElement>(null)
   const rowHeight = useMedia(NARROW) ? ROW_HEIGHT.narrow : ROW_HEIGHT.wide
-  const [active, setActive] = useState<number>()
-  const view = useRef({ visible: 0, isAtEnd: true, first })
-  const { height, shift, show, moveBy } = useRowScroller(scroller, count, rowHeight, (top, visible, isScrolled) => {
-    view.current.visible = Math.floor(visible)
-    if (isScrolled) view.current.isAtEnd = top + visible > count - 1
-    const from = (Math.floor((first + top) / STEP) - 1) * STEP
-    onView(from, from + Math.ceil(visible) + 3 * STEP)
-  })
-
-  const keepPlace = useEffectEvent(() => {
-    if (first !== view.current.first) moveBy(view.current.first - first)
-    view.current.first = first
-    if (isLive && view.current.isAtEnd && active === undefined && count > 0) show(count - 1)
-  })
-  useLayoutEffect(() => keepPlace(), [first, count])
-
-  // The row that a key went to can still be on its way.
+  const [chosen, setChosen] = useState<number | null>(null)
+  /** The row that a key went to, until it has arrived from the worker. */
+  const [wanted, setWanted] = useState<{ readonly row: number } | null>(null)
+  const shownRow = wanted ? undefined : rows.find(({ exchange }) => exchange === shown)
+  const active = shownRow?.row ?? chosen
   const activeRow = rows.find(({ row }) => row === active)
-  const preview = useEffectEvent(() => activeRow && onPreview?.(activeRow))
-  const wantsPreview = useRef(false)
+  const preview = useEffectEvent((row: RecordRow) => {
+    setWanted(null)
+    onPreview?.(row)
+  })
   useEffect(() => {
-    if (!activeRow || !wantsPreview.current) return
-    wantsPreview.current = false
-    preview()
-  }, [activeRow])
+    if (activeRow && wanted) preview(activeRow)
+  }, [activeRow, wanted])
 
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const page = view.current.visible
-    const by = { ArrowDown: 1, j: 1, ArrowUp: -1, k: -1, PageDown: page, PageUp: -page, Home: -count, End: count }[
-      event.key
-    ]
-    if (event.altKey || count === 0) return
-    if (event.key === 'Enter' && activeRow) onOpen(activeRow)
-    else if (by === undefined) return
-    else {
-      const next = Math.max(0, Math.min(count - 1, (active === undefined ? -1 : active - first) + by))
-      wantsPreview.current = true
-      setActive(first + next)
-      show(next)
-    }
-    event.preventDefault()
+  const step = (by: number): void => {
+    const row = Math.max(0, Math.min(count - 1, (active === null ? -1 : active - first) + by))
+    setChosen(first + row)
+    setWanted({ row })
   }
-
   return (
-    <div
-      ref={scroller}
+    <VirtualList
+      {...{ count, rowHeight, isLive, wanted, filter }}
       className="record-table"
       role="grid"
       aria-label="Records"
       aria-rowcount={count + 1}
       aria-activedescendant={activeRow && `${id}-${activeRow.row}`}
-      tabIndex={0}
-      onKeyDown={onKeyDown}
+      moved={-first}
+      selected={active}
+      head={HEAD}
+      onView={(top, visible) => {
+        const from = (Math.floor((first + top) / STEP) - 1) * STEP
+        onView(from, from + Math.ceil(visible) + 3 * STEP)
+      }}
+      onStep={step}
+      onOpen={() => activeRow && onOpen(activeRow)}
     >
-      <div className="record-row is-head" role="row" aria-rowindex={1}>
-        {COLUMNS.map((title) => (
-          <span key={title} role="columnheader">
-            {title}
-          </span>
-        ))}
-      </div>
-      <div className="record-rows" role="presentation" style={{ height }}>
-        {rows.map((row) => (
+      {(topOf) =>
+        rows.map((row) => (
           <div
             key={row.row}
             id={`${id}-${row.row}`}
@@ -94,19 +74,29 @@ export function RecordTable({ state: { first, count }, rows, isLive, onView, onP
             role="row"
             aria-rowindex={row.row - first + 2}
             aria-selected={row.row === active}
-            style={{ top: (row.row - first) * rowHeight + shift, height: rowHeight }}
+            style={{ top: topOf(row.row - first), height: rowHeight }}
             onClick={() => {
-              setActive(row.row)
+              setChosen(row.row)
               onOpen(row)
             }}
           >
             <Cells row={row} />
           </div>
-        ))}
-      </div>
-    </div>
+        ))
+      }
+    </VirtualList>
   )
 }
+
+const HEAD = (
+  <div className="record-row is-head" role="row" aria-rowindex={1}>
+    {COLUMNS.map((title) => (
+      <span key={title} role="columnheader">
+        {title}
+      </span>
+    ))}
+  </div>
+)
 
 const Cells = memo(function Cells({ row }: { readonly row: RecordRow }) {
   return (
@@ -116,7 +106,7 @@ const Cells = memo(function Cells({ row }: { readonly row: RecordRow }) {
         {row.topic}
       </span>
       <span role="gridcell">{row.partition}</span>
-      <span role="gridcell" title={row.offset || 'No response assigned an offset'}>
+      <span role="gridcell" title={row.offset || (row.api === '' ? 'Not printed' : 'No response assigned an offset')}>
         {row.offset || '?'}
       </span>
       <span role="gridcell">{row.timestamp.replace('T', ' ').replace('Z', '')}</span>
@@ -135,7 +125,7 @@ interface PartCellProps {
   readonly showsSchema?: boolean
 }
 
-function PartCell({ cell: { text, schema, problem, missingId }, marks = [], showsSchema = false }: PartCellProps) {
+function PartCell({ cell: { text, isUnknown, schema, problem, missingId }, marks = [], showsSchema = false }: PartCellProps) {
   const isBad = problem !== undefined && missingId === undefined
   // A GUID is recognised by its start.
   const label = schema.replace(/schema id (\w{8})[\w-]{8,}/, 'id $1…').replace('schema id', 'id')
@@ -146,7 +136,7 @@ function PartCell({ cell: { text, schema, problem, missingId }, marks = [], show
           {mark}
         </b>
       ))}
-      {text ? <span>{text}</span> : <i>{text === null ? 'null' : 'empty'}</i>}
+      {text ? <span>{text}</span> : <i>{isUnknown ? 'not printed' : text === null ? 'null' : 'empty'}</i>}
       {(showsSchema || isBad) && label !== '' && <small className={isBad ? 'is-bad' : undefined}>{label}</small>}
     </span>
   )

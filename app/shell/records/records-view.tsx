@@ -1,5 +1,5 @@
 /** The records of the conversation around it: their table, progress, what could not be read, and the exports. */
-import { useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { formatNumber } from '../../../codec/index.ts'
 import type { RecordFormat } from '../../../codec/index.ts'
 import { showSchemaDialog } from '../../document/schema-store.ts'
@@ -25,6 +25,11 @@ const NOT_STARTED: RecordsState = {
 const EXPORT_ROWS = 20_000
 
 interface RecordsViewProps {
+  /** The page shows one of the records below, and has its own count and advice on schemas. */
+  readonly isPasted?: boolean
+  readonly shown?: number
+  /** At the start of the bar. */
+  readonly children?: ReactNode
   readonly onPreview?: ((row: RecordRow) => void) | undefined
   readonly onOpen: (row: RecordRow) => void
 }
@@ -33,30 +38,35 @@ function report(error: unknown): void {
   if (!(error instanceof Stopped)) warn(`The records cannot be read: ${(error as Error).message}`)
 }
 
-export function RecordsView(props: RecordsViewProps) {
+export function RecordsView({ isPasted = false, children, ...props }: RecordsViewProps) {
   const conversation = useConversation()
   const state = useConversationState(({ records }) => records) ?? NOT_STARTED
   const isLive = useConversationState((open) => open.isLive)
   const filter = useConversationState((open) => open.state?.filter ?? '')
   const [rows, onView] = useRows(state)
+  const isOpen = useConversationState((open) => open.state !== null)
   useEffect(() => {
+    if (!isOpen) return undefined
     conversation.callRecords((records) => records.watch(true)).catch(report)
     return () => void conversation.callRecords((records) => records.watch(false)).catch(report)
-  }, [conversation])
+  }, [conversation, isOpen])
 
   const { count, status, notes } = state
   const cells = rows.flatMap(({ key, value }) => [key, value])
-  const missing = [...new Set(cells.flatMap(({ missingId }) => missingId ?? []))]
+  const missing = isPasted ? [] : [...new Set(cells.flatMap(({ missingId }) => missingId ?? []))]
   const isListing = status === 'listing'
+  // A paste is listed within a moment.
+  const showsProgress = status !== 'done' && (!isPasted || count > 0)
   return (
     <div className="records">
       <div className="records-bar">
-        <p role="status" aria-busy={isListing}>
+        {children}
+        <p role="status" aria-busy={isListing} hidden={isPasted && filter === '' && !showsProgress}>
           <b>{formatNumber(count)}</b> {count === 1 ? 'record' : 'records'}
           {isListing ? ' so far' : status === 'cancelled' && ', cancelled'}
         </p>
-        {isListing && <progress value={state.progress} aria-label="Listing records" />}
-        {status !== 'done' && (
+        {isListing && showsProgress && <progress value={state.progress} aria-label="Listing records" />}
+        {showsProgress && (
           <Button
             onClick={() =>
               conversation.callRecords((records) => (isListing ? records.cancel() : records.restart())).catch(report)
@@ -77,12 +87,12 @@ export function RecordsView(props: RecordsViewProps) {
         </Button>
         <Menu label="Export" name="Export records" Open={ExportMenu} />
       </div>
-      {notes.map((note) => (
+      {!isPasted && notes.map((note) => (
         <p key={note} className="records-note">
           {note}
         </p>
       ))}
-      <RecordTable key={filter} {...props} {...{ state, rows, isLive, onView }} />
+      <RecordTable key={filter} {...props} {...{ state, rows, filter, isLive, onView }} />
       {count === 0 && status === 'done' && (
         <p className="records-empty">
           {filter === ''
@@ -91,6 +101,29 @@ export function RecordsView(props: RecordsViewProps) {
         </p>
       )}
     </div>
+  )
+}
+
+export function RecordFilter({ placeholder = 'key:1042 value:PAID offset:10..20' }) {
+  const conversation = useConversation()
+  const filter = useConversationState((open) => open.filter)
+  const problem = useConversationState((open) => open.state?.problem)
+  return (
+    <>
+      <input
+        className="records-filter"
+        type="search"
+        aria-label="Filter records"
+        aria-invalid={problem !== undefined}
+        placeholder={placeholder}
+        spellCheck={false}
+        value={filter}
+        onChange={(event) => conversation.filter(event.target.value)}
+      />
+      <p className="records-note" role="alert" title={problem}>
+        {problem}
+      </p>
+    </>
   )
 }
 

@@ -1,5 +1,5 @@
 /** Above the bytes: the schema that keys and values lack, or what is wrong with them. */
-import { useEffect } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import {
   bySeverity,
@@ -43,13 +43,53 @@ export function ValueNotes() {
   const layout = useDocument(document, (state) => state.layout)
   const opened = useDocument(document, (state) => state.opened)
   const isUnrecognised = useDocument(document, ({ spec }) => spec.format === UNRECOGNISED_FORMAT)
-  if (isUnrecognised) return <ValueOffer document={document} />
-  const problems = listLayouts({ layout, opened })
+  // Adding a schema makes the page look at them again.
+  if (isUnrecognised)
+    return (
+      <SchemaDrop title="A key or value without a schema id needs its schema." onAdd={() => showSchemaDialog([])}>
+        <Button look="line" onClick={() => document.replace({ spec: { format: 'reading:record-value' } })}>
+          Decode as key or value
+        </Button>
+      </SchemaDrop>
+    )
+  const all = listLayouts({ layout, opened })
     .flatMap((one) => one.problems.filter(isValueProblem))
     .sort(bySeverity)
-  if (problems.length === 0) return null
-  const codes = [...new Set(problems.map(({ code }) => code))].slice(0, MAX_NOTES)
   const listTargets = () => [...new Set(listSchemaUses({ layout, opened }).map(({ target }) => target))]
+  const lacksSchema =
+    layout.subject.format === 'record-value' &&
+    !all.some(({ severity }) => severity !== 'info') &&
+    layout.tape.shapes.some(({ schemaUse, carries }) => schemaUse?.files.length === 0 && carries?.startsWith('JSON') !== true)
+  const missing = all.find(({ code }) => code === 'schema-missing')
+  const problems = lacksSchema ? all.filter((problem) => problem !== missing) : all
+  return (
+    <>
+      {lacksSchema && <SchemaDrop title={missing ? `No schema for id ${missing.actual}.` : 'No schema for these bytes.'} onAdd={() => showSchemaDialog(listTargets())} />}
+      {problems.length > 0 && <ProblemList problems={problems} onChoose={lacksSchema ? undefined : () => showSchemaDialog(listTargets())} />}
+    </>
+  )
+}
+
+/** The whole page takes a dropped file. This shows that it does, where the fields would be. */
+function SchemaDrop({ title, onAdd, children }: { readonly title: string; readonly onAdd: () => void; readonly children?: ReactNode }) {
+  const [isOver, setOver] = useState(false)
+  const leave = (): void => setOver(false)
+  return (
+    <div className={isOver ? 'schema-drop is-over' : 'schema-drop'} role="group" aria-label="Missing schema" onDragOver={() => setOver(true)} onDragLeave={leave} onDrop={leave}>
+      <p>
+        <b>{title}</b> Drop the .avsc or .proto file here, or paste it.
+      </p>
+      <Button look="line" aria-haspopup="dialog" onClick={onAdd}>
+        Add schema
+      </Button>
+      {children}
+    </div>
+  )
+}
+
+function ProblemList({ problems, onChoose }: { readonly problems: readonly Problem[]; readonly onChoose: (() => void) | undefined }) {
+  const { document } = useShownBytes()
+  const codes = [...new Set(problems.map(({ code }) => code))].slice(0, MAX_NOTES)
   return (
     <ul className="problems" aria-label="Problems of keys and values">
       {codes.map((code, i) => {
@@ -67,31 +107,14 @@ export function ValueNotes() {
                 Encode as frame
               </Button>
             )}
-            {i === 0 && SCHEMA_CODES.includes(code) && (
-              <Button look="line" aria-haspopup="dialog" onClick={() => showSchemaDialog(listTargets())}>
+            {i === 0 && onChoose && SCHEMA_CODES.includes(code) && (
+              <Button look="line" aria-haspopup="dialog" onClick={onChoose}>
                 {code === 'schema-missing' ? 'Add schema' : 'Choose schema'}
               </Button>
             )}
           </li>
         )
       })}
-    </ul>
-  )
-}
-
-/** For bytes that fit nothing. Adding a schema makes the page look at them again. */
-function ValueOffer({ document }: { readonly document: ByteDocument }) {
-  return (
-    <ul className="problems" aria-label="Problems of keys and values">
-      <li>
-        <span>A key or value without a schema id can only be recognised with its schema.</span>
-        <Button look="line" aria-haspopup="dialog" onClick={() => showSchemaDialog([])}>
-          Add schema
-        </Button>
-        <Button look="line" onClick={() => document.replace({ spec: { format: 'reading:record-value' } })}>
-          Decode as key or value
-        </Button>
-      </li>
     </ul>
   )
 }

@@ -44,7 +44,7 @@ export class ConversationReader {
   readonly #remarks: string[] = []
   #reading: Reading | undefined
   #live: LiveReading | undefined
-  #sources: SchemaSources | undefined
+  #loadingSources: SchemaSources | undefined
   /** What takes long for many exchanges is done less often. */
   #nextRebuild = 0
   #nextMap = 0
@@ -93,21 +93,20 @@ export class ConversationReader {
   }
 
   /** Takes the frames of a paste. Resolves when all is known. */
-  async openPaste(frames: readonly FoundFrame[]): Promise<void> {
+  async openPaste(frames: readonly FoundFrame[], filter = ''): Promise<void> {
     this.#stored.addFrames(frames)
     const reading = (this.#reading = new FileReading(this.#parts, [], 'paste'))
-    this.filter('')
+    this.filter(filter)
     await reading.run()
   }
 
-  /** For each frame of a paste that passes the filter, by its index in the paste: the first frame of its exchange. */
-  matchingFrames(): Map<number, number> {
-    const { list } = this.#stored
-    return new Map(
-      this.#shown.rows
-        .firstFrames()
-        .flatMap((first) => framesOf(list, first).map((frame) => [list.place(frame), first])),
-    )
+  /** Ends the work of the reader that this one replaces, and continues with its schemas and what the page looks at. */
+  succeed(previous: ConversationReader): void {
+    this.#shown.view = previous.#shown.view
+    this.#contents.records.schemas = previous.#contents.records.schemas
+    this.records.succeed(previous.records)
+    previous.#shown.setFilter('')
+    if (previous.#loadingSources) void this.setSchemas(previous.#loadingSources)
   }
 
   /** Follows live traffic; again, if it has ended. Resolves when it ends. */
@@ -148,9 +147,10 @@ export class ConversationReader {
 
   /** Decodes keys and values with these schemas from now on. */
   async setSchemas(sources: SchemaSources): Promise<void> {
-    this.#sources = sources
+    this.#loadingSources = sources
     const schemas = await loadSchemas(sources)
-    if (this.#sources !== sources) return
+    if (this.#loadingSources !== sources) return
+    this.#loadingSources = undefined
     this.#contents.records.schemas = schemas
     if (this.#shown.filter.terms.length > 0) this.filter(this.#shown.filter.text)
     else this.records.update()
@@ -198,7 +198,7 @@ export class ConversationReader {
     const blob = await exportFrames(
       this.#stored,
       { format, showSecrets, saved, factsOf: (index) => this.#contents.factsOf(index) },
-      exchanges.flatMap((first) => framesOf(list, first)),
+      exchanges.flatMap((first) => framesOf(list, first)).filter((index) => list.kind(index) !== 'other-bytes'),
       failures.filter(({ failure }) => failure !== undefined),
     )
     for (const warning of describeLostTopicNames(this.#contents.records, saved)) this.#tell({ warning })

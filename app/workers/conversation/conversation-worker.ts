@@ -1,7 +1,7 @@
 /** Runs a `ConversationReader` away from the page. */
 import { expose, wrap, type Endpoint } from 'comlink'
-import { ConversationReader } from './conversation-reader.ts'
+import { ReaderHost } from './reader-host.ts'
 import type { ConversationReply } from './types.ts'
 
 const emit = wrap<(reply: ConversationReply) => void>(self as Endpoint)
-expose(new ConversationReader((reply) => void emit(reply)), self as Endpoint)
+expose(new ReaderHost((reply) => void emit(reply)), self as Endpoint)

@@ -27,6 +27,7 @@ const KINDS: Readonly<Partial<Record<ReturnType<FrameList['kind']>, string>>> = 
   'producer-snapshot': 'Producers',
   'text-file': 'Text',
   'printed-record': 'Record',
+  'other-bytes': 'Bytes',
 }
 
 /** Rebalances have a row of their own, and fetch sessions are nothing unusual. */

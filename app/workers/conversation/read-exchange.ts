@@ -52,6 +52,7 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
   const layout = decodeAs(bytes, spec)
   return {
     ...{ bytes, spec, start: 0, chunk: 0 },
+    printed: list.printed.get(index),
     direction: list.isResponse(index) ? 'server' : 'client',
     ...{ sure: !isMessage || spec.apiKey !== undefined, candidates: [], leftOut: [], holes: gaps.map(({ at }) => at) },
     ...(isMessage && { correlationId: list.correlationId(index) }),

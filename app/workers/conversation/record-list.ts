@@ -38,6 +38,8 @@ export interface RecordsState {
 export interface RecordCell {
   /** Null for a missing key or value. */
   readonly text: string | null
+  /** Whether a tool printed the record without it. */
+  readonly isUnknown?: boolean
   readonly schema: string
   readonly problem?: string | undefined
   readonly missingId?: string | number | undefined
@@ -107,6 +109,18 @@ export class RecordList {
   watch(isWatched: boolean): void {
     this.#isWatched = isWatched
     this.update()
+  }
+
+  get isWatched(): boolean {
+    return this.#isWatched
+  }
+
+  /** Continues the numbers of a list that this one replaces, so that the page notices the change. */
+  succeed(previous: RecordList): void {
+    this.#isWatched = previous.#isWatched
+    this.#runs = previous.#runs
+    this.#revision = previous.#revision
+    previous.cancel()
   }
 
   cancel(): void {
@@ -191,7 +205,7 @@ export class RecordList {
       isResponse: list.isResponse(frame),
       batchStart: start,
       index: record.index,
-      api: getApi(list.apiKey(frame))?.name ?? 'Log',
+      api: getApi(list.apiKey(frame))?.name ?? (record.batch.caveats ? '' : 'Log'),
       topic: shorten(name),
       partition,
       offset: String(record.offset ?? ''),
@@ -212,6 +226,7 @@ const shorten = (text: string): string =>
 function toCell(part: RecordPart, decoded: DecodedPart | null, topic: string): RecordCell {
   if (!decoded) return { text: null, schema: '', targets: [] }
   const { format, text, framing, problem, type } = decoded
+  if (format === 'unknown') return { text: null, isUnknown: true, schema: '', targets: [] }
   return {
     text: shorten(format === 'bytes' ? `0x${text}` : text),
     schema: describeSchema(decoded),

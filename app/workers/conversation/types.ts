@@ -123,6 +123,8 @@ export interface ExchangeRow {
   /** What it is about, in a few words. */
   readonly about: string
   readonly errors: readonly FrameError[]
+  /** What is wrong with its bytes, in a word or two. Shown in place of the errors. */
+  readonly fault?: string | undefined
   /** What deserves attention, a sentence each. */
   readonly notes: readonly string[]
   /** The same in a word or two. */

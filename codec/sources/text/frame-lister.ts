@@ -28,6 +28,7 @@ const toLoneValue = (value: Uint8Array): PrintedPart => ({
 export class FrameLister {
   readonly #list: FrameList
   readonly #options: ReadOptions
+  readonly #listsAll: boolean
   readonly #firstConnection: number
   readonly #connections = new Map<number | undefined, Connection>()
   /** Connections that only keep a number free. */
@@ -35,7 +36,9 @@ export class FrameLister {
   /** The index in the list of each found frame; -1 if it is not listed. */
   readonly #indexes: number[] = []
 
-  constructor(list: FrameList, options: ReadOptions) {
+  /** With `listsAll`, bytes that are no frame are listed too, so the indexes of the list are those of the found frames. */
+  constructor(list: FrameList, options: ReadOptions, listsAll = false) {
+    this.#listsAll = listsAll
     this.#list = list
     this.#options = options
     this.#firstConnection = list.connections.length
@@ -49,18 +52,19 @@ export class FrameLister {
     const connection = this.connect(frame.connection)
     const printed = frame.printed ?? (kindOfFormat(spec.format) === 'printed-record' ? toLoneValue(bytes) : undefined)
     // A record is listed once, with its value.
-    if (printed?.part === 'key' && printed.record.value) return void this.#indexes.push(-1)
-    const isMessage = spec.format.endsWith('body') && spec.side
-    const kind = printed ? 'printed-record' : isMessage ? 'message' : kindOfFormat(spec.format)
-    const isListed = (kind !== undefined && ALWAYS_LISTED.includes(kind)) || frame.connection !== undefined
-    if (frame.foreign || kind === undefined || !isListed) {
+    const isExtraKey = printed?.part === 'key' && printed.record.value !== null
+    const ownKind = printed ? 'printed-record' : spec.format.endsWith('body') && spec.side ? 'message' : kindOfFormat(spec.format)
+    const isListed = ownKind !== undefined && !frame.foreign && !isExtraKey && (ALWAYS_LISTED.includes(ownKind) || frame.connection !== undefined)
+    if (!isListed && !this.#listsAll) {
       this.#indexes.push(-1)
+      if (isExtraKey) return
       list.skip('unframed-bytes', bytes.length)
       onRemark?.(`${String(bytes.length)} bytes are not a complete frame. "wirescope decode" shows them.`)
       return
     }
     if (frame.newline !== undefined) list.skip('unframed-bytes', frame.newline)
-    const { apiKey = -1, version = -1 } = spec
+    const kind = isListed ? ownKind : 'other-bytes'
+    const { apiKey = -1, version = -1 } = isListed ? spec : {}
     const gaps =
       frame.incomplete?.holes.flatMap(({ at, length }) => (length === undefined ? [] : [{ at, length }])) ??
       frame.holes.map((at) => ({ at, length: 0 }))

@@ -1,11 +1,10 @@
 /** The list of exchanges: only the rows in view are drawn, however many there are. One tab stop; arrows go from one to the next. */
-import { memo, useEffect, useEffectEvent, useLayoutEffect, useRef, type KeyboardEvent } from 'react'
+import { memo, useEffect, useRef } from 'react'
 import { formatDuration, formatSize, OUTCOME_LABELS, visibleText } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
-import { useRowScroller } from '../../../ui/use-row-scroller.ts'
+import { VirtualList } from '../../../ui/virtual-list.tsx'
 import type { ConversationRow, ExchangeRow, TapState } from '../../../workers/conversation/types.ts'
 import { NewRows } from '../live/new-rows.tsx'
-import { useFollowing } from '../live/use-following.ts'
 import { timeText } from './row-words.ts'
 
 export const ROW_HEIGHT = 26
@@ -19,26 +18,23 @@ interface ConversationRowsProps {
   /** How many rows came before those in view. */
   readonly moved: number
   /** Where live traffic comes from. */
-  readonly tap: TapState | undefined
-  /** Where the list of rows is told when it scrolls. */
-  readonly onScroll: (first: number, visible: number) => void
+  readonly tap?: TapState | undefined
+  readonly onScroll?: (first: number, visible: number) => void
   /** Opens the exchange itself, where the list covers it. */
   readonly onOpen: () => void
+  /** Adds what the page knows of an exchange and the worker does not. */
+  readonly revise?: (row: ExchangeRow) => ExchangeRow
 }
 
-/** The list. */
-export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen }: ConversationRowsProps) {
+export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, revise }: ConversationRowsProps) {
   const conversation = useConversation()
   const from = useConversationState((state) => state.from)
   const rows = useConversationState((state) => state.rows)
   const selected = useConversationState((state) => state.selected)
   const wanted = useConversationState((state) => state.wanted)
-  const scroller = useRef<HTMLDivElement>(null)
   const looked = useRef({ from: 0, to: 0, isEnd: false })
-  const { isFollowing, newRows, follow, onReach } = useFollowing(tap !== undefined, count, moved, selected)
-  const onView = (first: number, visible: number, isScrolled: boolean): void => {
-    onScroll(first, visible)
-    const isEnd = isScrolled ? onReach(first + visible) : isFollowing()
+  const onView = (first: number, visible: number, isEnd: boolean): void => {
+    onScroll?.(first, visible)
     const { from: start, to: end } = looked.current
     const isThere = start <= Math.max(0, first - AROUND / 3) && end >= first + visible + AROUND / 3
     if (isEnd === looked.current.isEnd && (isEnd ? end >= visible : isThere)) return
@@ -47,66 +43,34 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen }
       : { from: Math.max(0, Math.floor(first) - AROUND), to: Math.ceil(first + visible) + AROUND, isEnd }
     conversation.look(looked.current.from, looked.current.to, isEnd)
   }
-  const { height, shift, show, moveBy } = useRowScroller(scroller, count, ROW_HEIGHT, onView)
-  const before = useRef(moved)
-  const keepPlace = useEffectEvent(() => {
-    if (moved !== before.current) moveBy(moved - before.current)
-    before.current = moved
-  })
-  useLayoutEffect(() => keepPlace(), [moved])
-  const showEnd = useEffectEvent(() => {
-    if (isFollowing()) show(count - 1)
-  })
-  useLayoutEffect(() => showEnd(), [count, newRows])
-  const goToEnd = (): void => {
-    follow()
-    scroller.current?.focus()
-  }
-  const showTop = useEffectEvent(() => {
-    if (!isFollowing()) show(0)
-  })
-  useLayoutEffect(() => showTop(), [filter])
-  const showWanted = useEffectEvent(() => {
-    if (wanted) show(wanted.row)
-  })
-  useLayoutEffect(() => showWanted(), [wanted])
   useEffect(() => () => conversation.look(0, 0), [conversation])
   const isDrawn = rows.some((row) => row.kind === 'exchange' && row.frame === selected)
-  const page = (): number => Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / ROW_HEIGHT) - 1)
-  const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.altKey || event.ctrlKey || event.metaKey) return
-    const by = { ArrowDown: 1, ArrowUp: -1, PageDown: page(), PageUp: -page(), Home: -count, End: count }[event.key]
-    if (by !== undefined) conversation.step(by)
-    else if (event.key === 'Enter') onOpen()
-    else return
-    event.preventDefault()
-  }
   return (
-    <>
-      <div
-        ref={scroller}
-        className="exchange-rows"
-        role="listbox"
-        aria-label="Exchanges"
-        tabIndex={0}
-        aria-activedescendant={isDrawn ? idOf(selected!) : undefined}
-        onKeyDown={onKeyDown}
-      >
-        <div className="exchange-space" style={{ height }}>
-          {rows.map((row, i) => (
-            <Row
-              key={from + i}
-              {...{ row, count }}
-              index={from + i}
-              top={(from + i) * ROW_HEIGHT + shift}
-              isSelected={row.kind === 'exchange' && row.frame === selected}
-              onOpen={onOpen}
-            />
-          ))}
-        </div>
-      </div>
-      {tap && <NewRows tap={tap} count={newRows} onFollow={goToEnd} />}
-    </>
+    <VirtualList
+      {...{ count, moved, selected, wanted, filter, onView, onOpen }}
+      className="exchange-rows"
+      role="listbox"
+      aria-label="Exchanges"
+      aria-activedescendant={isDrawn ? idOf(selected!) : undefined}
+      rowHeight={ROW_HEIGHT}
+      isLive={tap !== undefined}
+      onStep={(by) => conversation.step(by)}
+      renderNewRows={tap && ((newRows, follow) => <NewRows tap={tap} count={newRows} onFollow={follow} />)}
+    >
+      {(topOf) =>
+        rows.map((row, i) => (
+          <Row
+            key={from + i}
+            row={revise && row.kind === 'exchange' ? revise(row) : row}
+            count={count}
+            index={from + i}
+            top={topOf(from + i)}
+            isSelected={row.kind === 'exchange' && row.frame === selected}
+            onOpen={onOpen}
+          />
+        ))
+      }
+    </VirtualList>
   )
 }
 
@@ -144,7 +108,8 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
       </div>
     )
   const { frame, client, broker, version, about, errors, notes, marks, sizes, answer } = row
-  const error = FAILURES.includes(answer) ? OUTCOME_LABELS[answer] : errors.map(({ name }) => name).join(', ')
+  const isUsual = row.isUsual && row.fault === undefined
+  const error = row.fault ?? (FAILURES.includes(answer) ? OUTCOME_LABELS[answer] : errors.map(({ name }) => name).join(', '))
   return (
     <div
       {...common}
@@ -162,7 +127,7 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
       }}
     >
       <span className="exchange-time">{timeText(row.time)}</span>
-      <span>{visibleText(client)}</span>
+      <span className="exchange-client">{visibleText(client)}</span>
       <span className="exchange-broker">{visibleText(broker)}</span>
       <span className="exchange-api">
         <b>{row.name}</b> {version >= 0 && <small>v{version}</small>}
@@ -179,9 +144,9 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
       <Latency {...row} />
       <span className="exchange-error">
         {error !== '' && (
-          <em className={row.isUsual ? 'is-usual' : undefined}>
+          <em className={isUsual ? 'is-usual' : undefined}>
             {error}
-            {row.isUsual && ' (routine)'}
+            {isUsual && ' (routine)'}
           </em>
         )}
       </span>

@@ -16,7 +16,7 @@ function resultOf({ filter, matches, failures, isFiltering, filtered, hint }: Co
   return `${formatCount(matches, 'exchange')}${failed}${progress}${hint === undefined ? '' : `. ${hint}`}`
 }
 
-export function FilterField({ state }: { readonly state: ConversationState }) {
+export function FilterField({ state, placeholder }: { readonly state: ConversationState; readonly placeholder?: string }) {
   const conversation = useConversation()
   const text = useConversationState(({ filter }) => filter)
   const [names, setNames] = useState<FilterNames>({})
@@ -77,7 +77,7 @@ export function FilterField({ state }: { readonly state: ConversationState }) {
         aria-describedby="filter-result"
         aria-keyshortcuts="f"
         aria-invalid={state.problem !== undefined}
-        placeholder="Filter by API, client, topic or any field"
+        placeholder={placeholder ?? 'Filter by API, client, topic or any field'}
         spellCheck={false}
       />
       <kbd aria-hidden="true">F</kbd>

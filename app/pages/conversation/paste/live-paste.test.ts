@@ -46,12 +46,13 @@ it('dims the offsets and characters of a dump', async () => {
   ])
 })
 
-it('has samples of a sound exchange, a mistake and a batch', async () => {
+it('has samples of a sound exchange, a mistake, a batch and records', async () => {
   const found = await Promise.all(PASTE_SAMPLES.map(({ text }) => read(text)))
   expect(found.map(({ frames }) => frames.map(({ worst, spec }) => `${spec.side ?? spec.format} ${worst}`))).toEqual([
     ['request none', 'response none'],
     ['request none', 'response error'],
     ['recordset none'],
+    Array<string>(3).fill('reading:record-value info'),
   ])
 })
 

@@ -1,6 +1,7 @@
 /** What the page shows while its text changes. Frames keep their edits where they can, and edits that are lost can be restored. */
 import { createStore } from 'zustand/vanilla'
 import { sameBytes, sameSpec } from '../../../../codec/index.ts'
+import type { ShownBytes } from '../../../document/shown-bytes.ts'
 import { type Pasted, pasteStore } from '../../../shell/paste/paste-store.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, knownDocument, shareDocument } from '../frame-documents.ts'
@@ -13,6 +14,14 @@ interface LiveState {
 }
 
 export const liveStore = createStore<LiveState>()(() => ({ shown: null, discarded: [] }))
+
+/** The frames on screen that have a fault. */
+export const faultStore = createStore<{ readonly faulty: readonly ShownBytes[] }>()(() => ({ faulty: [] }))
+
+export function showFaults(shown: readonly ShownBytes[]): void {
+  const faulty = shown.filter(({ fault }) => fault)
+  if (faulty.length + faultStore.getState().faulty.length > 0) faultStore.setState({ faulty })
+}
 
 /** A frame that differs by at most this many bytes from the one before was typed in, not replaced. */
 const MAX_TYPED_BYTES = 8
@@ -52,7 +61,7 @@ function carryOver(before: readonly FoundFrame[], after: readonly FoundFrame[]):
     const { bytes, spec } = document.store.getState()
     const retyped = after[index]
     const candidates = [...(retyped ? [retyped] : []), ...after].filter((other) => !knownDocument(other))
-    const same = candidates.find((other) => sameBytes(other.bytes, frame.bytes) && sameSpec(other.spec, frame.spec))
+    const same = candidates.find((other) => sameBytes(other.bytes, frame.bytes) && sameSpec(other.spec, frame.spec) && other.printed?.record.topic === frame.printed?.record.topic)
     if (same) shareDocument(frame, same)
     else if (retyped && !knownDocument(retyped) && !sameSpec(spec, frame.spec) && isRetyped(bytes, retyped.bytes))
       documentOf(retyped).replace({ spec })

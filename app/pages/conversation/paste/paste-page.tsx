@@ -1,12 +1,13 @@
 /** The pasted text and its frames on one screen. The frames follow as the text is typed. */
-import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import { type CSSProperties, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
+import { describePrinted } from '../../../../codec/index.ts'
 import { openFiles } from '../../../shell/conversation/open-files.ts'
 import { usePageCommands } from '../../../shell/page-commands.ts'
 import { NOTHING, pasteStore, usePaste } from '../../../shell/paste/paste-store.ts'
 import { InputNotes, InputSummary } from '../../../shell/paste/recognised.tsx'
-import { PASTE_SAMPLES } from '../../../shell/paste/samples.ts'
-import { showPasteBox } from '../../../shell/paste/show-paste-box.ts'
+import { loadSample, PASTE_SAMPLES, type PasteSample } from '../../../shell/paste/samples.ts'
+import { PASTE_FIELD, showPasteBox } from '../../../shell/paste/show-paste-box.ts'
 import { take, takeFrames } from '../../../shell/paste/take.ts'
 import { navigate, PASTE_HREF, type Visit } from '../../../shell/router.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -16,7 +17,7 @@ import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, onFrameEdit } from '../frame-documents.ts'
 import { FrameView } from '../frame-view.tsx'
 import { followConversation } from '../keep-conversation.ts'
-import { PastedConversation } from '../pasted-conversation.tsx'
+import { areRecords, PastedConversation } from '../pasted-conversation.tsx'
 import { SpecChoice } from '../../../shell/paste/spec-choice.tsx'
 import { followText, liveStore, restoreEdits } from './live-paste.ts'
 import { TextEditor } from './text-editor.tsx'
@@ -46,6 +47,10 @@ function LivePaste() {
   const [foot, setFoot] = useState<HTMLElement | null>(null)
   const frame = frames[selected]
   const current = frame && documentOf(frame)
+  const hasRecords = areRecords(frames)
+  const isAbsent = frame?.printed?.record[frame.printed.part] === null
+  const choice = current && !isAbsent && <SpecChoice document={current} />
+  const rowCount = frames.length - pairs.size / 2
   usePageCommands(
     useMemo(
       () => ({
@@ -58,17 +63,16 @@ function LivePaste() {
     <div className="column is-fixed">
       <main id="main" className={`paste-page live-paste ${isStale ? 'is-stale' : ''}`} tabIndex={-1} data-page="paste">
         <Head frames={frames} />
-        <div className={`paste-input ${frames.length - pairs.size / 2 > 1 ? 'has-many' : ''}`}>
+        <div className="paste-input" data-list={hasRecords ? 'records' : rowCount > 1 ? 'exchanges' : undefined} style={{ '--rows': rowCount } as CSSProperties}>
           <TextEditor shown={shown} />
           <Splitter name="paste-text" label="Width of the text" orientation="vertical" />
           <div className="paste-side">
             <Notes />
-            {frames.length > 1 && <PastedConversation frames={frames} pairs={pairs} />}
-            {current && <SpecChoice document={current} />}
+            {frames.length > 1 || hasRecords ? <PastedConversation {...{ frames, pairs, selected }}>{choice}</PastedConversation> : choice}
           </div>
         </div>
         <Splitter name="paste-input" label="Height of the text" orientation="horizontal" />
-        {frame ? (
+        {isAbsent ? <p className="paste-samples paste-note">{describePrinted(frame.printed!)}</p> : frame ? (
           <FrameView frames={frames} selected={selected} partner={pairs.get(selected)} place={foot} />
         ) : (
           <Samples />
@@ -87,10 +91,16 @@ function Head({ frames }: { readonly frames: readonly FoundFrame[] }) {
   const isEdited = useSyncExternalStore(onFrameEdit, () => frames.some((frame) => bytesNow(frame) !== frame.bytes))
   useEffect(() => pasteStore.setState({ isEdited }), [isEdited, frames])
   // The code of this page can be loaded after the router has looked for its heading.
-  useEffect(() => {
-    if (pasteStore.getState().status === 'empty') showPasteBox()
+  useLayoutEffect(() => {
+    const { status, isTyping, text } = pasteStore.getState()
+    const box = document.getElementById(PASTE_FIELD)
+    if (box instanceof HTMLTextAreaElement && isTyping) box.setSelectionRange(text.length, text.length)
+    if (status === 'empty' || isTyping) box?.focus()
     else title.current?.focus({ preventScroll: true })
+    pasteStore.setState({ isTyping: false })
   }, [])
+  // Hex would lose the records around the keys and values.
+  const hasPrinted = frames[0]?.printed !== undefined
   const writeBack = (): void => {
     takeFrames(frames.map(bytesNow))
     showPasteBox()
@@ -102,12 +112,12 @@ function Head({ frames }: { readonly frames: readonly FoundFrame[] }) {
       </h1>
       {hasInput && <InputSummary size={size} />}
       <div className="paste-actions">
-        {isEdited && (
+        {isEdited && !hasPrinted && (
           <Button look="line" title="Replaces the text with the edited bytes, as hex" onClick={writeBack}>
             Update text
           </Button>
         )}
-        {frames.length > FEW_FRAMES && (
+        {frames.length > FEW_FRAMES && !areRecords(frames) && (
           <Button look="line" onClick={showTimeline}>
             Show timeline
           </Button>
@@ -170,8 +180,8 @@ function Notes() {
 
 function Samples() {
   const isEmpty = usePaste((state) => state.status === 'empty')
-  const load = (text: string): void => {
-    pasteStore.getState().setText(text, true)
+  const load = async (sample: PasteSample): Promise<void> => {
+    pasteStore.getState().setText(await loadSample(sample), true)
     showPasteBox()
   }
   if (!isEmpty) return <p className="paste-samples paste-note">No frame to show yet.</p>
@@ -179,10 +189,10 @@ function Samples() {
     <section className="paste-samples" aria-labelledby="paste-samples">
       <h2 id="paste-samples">Or try a sample</h2>
       <div>
-        {PASTE_SAMPLES.map(({ title, about, text }) => (
-          <button key={title} type="button" onClick={() => load(text)}>
-            <b>{title}</b>
-            <span>{about}</span>
+        {PASTE_SAMPLES.map((sample) => (
+          <button key={sample.title} type="button" onClick={() => void load(sample)}>
+            <b>{sample.title}</b>
+            <span>{sample.about}</span>
           </button>
         ))}
       </div>
@@ -190,10 +200,12 @@ function Samples() {
   )
 }
 
-/** The index of the other frame of each exchange, from both sides. */
+/** The index of the other frame of each exchange, or the other part of each record, from both sides. */
 function partnersOf(frames: readonly FoundFrame[]): ReadonlyMap<number, number> {
   const partners = new Map<number, number>()
-  for (const [index, { partner }] of frames.entries())
+  for (const [index, frame] of frames.entries()) {
+    const partner = frame.printed && frame.printed.record === frames[index - 1]?.printed?.record ? index - 1 : frame.partner
     if (partner !== undefined) partners.set(index, partner).set(partner, index)
+  }
   return partners
 }

@@ -36,6 +36,20 @@ function nearestRow(layout: Layout, path: string): number {
   return row >= 0 ? row : parent === path ? 0 : nearestRow(layout, parent)
 }
 
+/** Longer fields are marked at one byte. */
+const MAX_FAULT_BYTES = 8
+
+/** A short field as a whole. Otherwise the byte at which its problem begins, or the last one if bytes are missing. */
+export function findFaultyBytes(layout: Layout, path: string): Range {
+  const row = nearestRow(layout, path)
+  const [start, end] = [layout.start(row), layout.end(row)]
+  const isField = layout.isLeaf(row) && layout.shape(row).role !== 'undecoded'
+  if (isField && end > start && end - start <= MAX_FAULT_BYTES) return { start, end }
+  const problem = layout.problems.find((one) => one.severity !== 'info' && one.start >= start && one.start <= end)
+  const at = Math.min(problem?.start ?? start, layout.bytes.length - 1)
+  return { start: at, end: at + 1 }
+}
+
 /** A log prints fields by name and in wire order, so the nth row with a name is its nth occurrence. */
 function rangesInLog(text: string, entry: Range, layout: Layout, row: number): Range[] {
   const field = layout.lineage(row).findLast((at) => layout.shape(at).role === 'field')

@@ -1,0 +1,113 @@
+import { readFileSync } from 'node:fs'
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { pasteStore } from '../../../shell/paste/paste-store.ts'
+import { take } from '../../../shell/paste/take.ts'
+import { loadSchemaLibrary } from '../../../shell/schemas/start-schemas.ts'
+import { renderApp } from '../../../testing/render-app.tsx'
+
+const REQUEST = '00000012 0012 0000 00000007 0008 64656d6f2d617070'
+const RESPONSE = '00000010 00000007 0000 00000001 0012 0000 0004'
+const LATER = '0000001a 002f 0000 00000008 0000 0000 00000001 0000 00000001 00000000'
+const FOLDER = 'codec/testdata/misread-records'
+
+const box = (): HTMLTextAreaElement => screen.getByRole('textbox', { name: 'Bytes in any form' })
+const texts = (selector: string): string[] => [...document.querySelectorAll(selector)].map((one) => one.textContent)
+const shownHex = (): string => texts('.pane.is-current .run').join('').replace(/\s/g, '')
+const findRecords = async (count: number): Promise<HTMLElement[]> => {
+  const table = await screen.findByRole('grid', { name: 'Records' })
+  await waitFor(() => expect(within(table).getAllByRole('row')).toHaveLength(count + 1))
+  return within(table).getAllByRole('row').slice(1)
+}
+
+async function paste(text: string) {
+  const user = await renderApp('?paste')
+  fireEvent.change(box(), { target: { value: text } })
+  return user
+}
+
+const drop = (...paths: string[]) =>
+  act(() => take(paths.map((path) => new File([readFileSync(path)], path.split('/').at(-1)!))))
+
+it('colours the text by region and marks the faulty byte', async () => {
+  const user = await renderApp('?paste')
+  await user.click(screen.getByRole('button', { name: /A typical mistake/ }))
+  await waitFor(() => expect(texts('.text-editor u')).toEqual(['00']))
+  expect(document.querySelector('.text-editor u')!.previousElementSibling!.textContent).toBe('00000007')
+  expect(texts('.text-editor [data-region="frame"]')).toEqual(['0000001b', '00000014'])
+  await user.click(screen.getByRole('button', { name: 'Apply fix' }))
+  await waitFor(() => expect(texts('.text-editor u')).toEqual([]))
+})
+
+it('shows no list, filter or counts for a single exchange', async () => {
+  await paste(`${REQUEST}\n${RESPONSE}`)
+  await screen.findByRole('button', { name: 'Save exchanges' })
+  expect(document.querySelector('.list-filter, .list-chips, .exchange-rows')).toBeNull()
+})
+
+it('keeps its worker and its filter while the text is typed in', async () => {
+  const user = await paste([REQUEST, RESPONSE, LATER].join('\n'))
+  await user.type(await screen.findByLabelText('Filter exchanges'), 'OffsetDelete')
+  await waitFor(() => expect(texts('.exchange-api b')).toEqual(['OffsetDelete v0']))
+  const terminate = vi.spyOn(Worker.prototype, 'terminate')
+  onTestFinished(() => terminate.mockRestore())
+  for (const text of [' ', '  ', `\n${LATER}`]) {
+    fireEvent.change(box(), { target: { value: box().value + text } })
+    await act(() => pasteStore.getState().settled())
+  }
+  await waitFor(() => expect(texts('.exchange-api b')).toEqual(['OffsetDelete v0', 'OffsetDelete v0']))
+  expect(terminate).not.toHaveBeenCalled()
+})
+
+it('lists bytes that are no frame, and moves through the list by keyboard', async () => {
+  const user = await paste([REQUEST, RESPONSE, LATER, '474554202f20485454502f312e310d0a0d0a'].join('\n'))
+  await waitFor(() => expect(texts('.exchange-error')).toEqual(['', '', 'not Kafka']))
+  await user.click(document.querySelector('.exchange-row')!)
+  await waitFor(() => expect(shownHex()).toBe(REQUEST.replaceAll(' ', '')))
+  act(() => screen.getByRole('listbox', { name: 'Exchanges' }).focus())
+  await user.keyboard('j')
+  await waitFor(() => expect(shownHex()).toBe(LATER.replaceAll(' ', '')))
+})
+
+it('opens the sample of tool output as a table, whose rows lead to their bytes', async () => {
+  const user = await renderApp('?paste')
+  await user.click(screen.getByRole('button', { name: /Avro records/ }))
+  const rows = await findRecords(3)
+  await waitFor(() => expect(rows[1]!.textContent).toContain('"millimetres":-35'))
+  await user.click(rows[1]!)
+  await waitFor(() => expect(shownHex()).toBe('00000000150c6c6f636b2d3245c0c9dcedee6600'))
+  await user.keyboard('{ArrowDown}')
+  await waitFor(() => expect(texts('.pane-record')[0]).toContain('offset 42, key "weir-11"'))
+  await user.type(screen.getByLabelText('Filter records'), 'key:pier')
+  await findRecords(1)
+  // The sample's schema does not decode the user's own records.
+  fireEvent.change(box(), { target: { value: String.raw`k	\x00\x00\x00\x00\x15\x02a` } })
+  await screen.findByText('No schema for id 21.')
+})
+
+it('keeps the raw bytes of a kcat file, and offers a place for its schema', async () => {
+  await renderApp('?paste')
+  await drop(`${FOLDER}/01-kcat-json-protobuf.json`)
+  await screen.findByText('No schema for id 22.')
+  expect(shownHex()).toBe('000000001602020a07736f7574682d35109601')
+  expect(screen.queryByLabelText('Filter records')).toBeNull()
+  onTestFinished(async () => (await loadSchemaLibrary()).removeFiles(['crate.proto']))
+  await drop(`${FOLDER}/schemas/crate.proto`)
+  await waitFor(async () => expect((await findRecords(1))[0]!.textContent).toContain('"metres":150'))
+  expect(screen.queryByRole('group', { name: 'Missing schema' })).toBeNull()
+})
+
+it('shows a binary key beside its value', async () => {
+  const user = await paste(String.raw`Offset:1	\x01\x02	tide`)
+  await user.click(await screen.findByRole('tab', { name: 'Key' }))
+  await waitFor(() => expect(shownHex()).toBe('0102'))
+  expect((await findRecords(1))[0]!.textContent).toContain('0x0102tide')
+})
+
+it('shows no bytes where Java printed none', async () => {
+  await renderApp('?paste')
+  await drop('codec/testdata/tool-output/java-ByteArray.txt')
+  await screen.findByText(/Java printed a reference/)
+  expect((await findRecords(6))[0]!.textContent).toContain('not printed')
+  expect(document.querySelector('.pane')).toBeNull()
+})

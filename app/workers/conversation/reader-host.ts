@@ -1,0 +1,55 @@
+/** What the conversation worker exposes: its reader, which a changed paste replaces without a new worker. */
+import type { FoundFrame } from '../paste-types.ts'
+import { ConversationReader } from './conversation-reader.ts'
+import type { ConversationReply } from './types.ts'
+
+/** The page keeps its old rows for at most this long, so that typing does not make the list flicker. */
+const MAX_HOLD_MS = 300
+
+type Emit = (reply: ConversationReply) => void
+
+export class ReaderHost {
+  reader: ConversationReader
+
+  constructor(
+    private readonly emit: Emit,
+    private readonly Reader = ConversationReader,
+  ) {
+    this.reader = this.#createReader(emit)
+  }
+
+  /** Resolves when all is known. */
+  async openPaste(frames: readonly FoundFrame[], filter: string): Promise<void> {
+    let held: ConversationReply[] | undefined = []
+    let isRead = false
+    const release = (): void => {
+      clearTimeout(timer)
+      if (held?.length && this.reader === reader) this.emit(Object.assign({}, ...held) as ConversationReply)
+      held = undefined
+    }
+    const releaseIfComplete = (): void => {
+      const records = held?.findLast((reply) => 'records' in reply)?.records
+      if (isRead && (!reader.records.isWatched || records?.status === 'done')) release()
+    }
+    const timer = setTimeout(release, MAX_HOLD_MS)
+    const reader = this.#createReader((reply) => {
+      if (!held || 'warning' in reply) return this.emit(reply)
+      held.push(reply)
+      releaseIfComplete()
+    })
+    const previous = this.reader
+    this.reader = reader
+    reader.succeed(previous)
+    await reader.openPaste(frames, filter)
+    isRead = true
+    releaseIfComplete()
+  }
+
+  /** A reader that was replaced is not heard. */
+  #createReader(emit: Emit): ConversationReader {
+    const reader: ConversationReader = new this.Reader((reply) => {
+      if (this.reader === reader) emit(reply)
+    })
+    return reader
+  }
+}
