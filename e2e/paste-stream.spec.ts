@@ -23,22 +23,18 @@ Node 1: 127.0.0.1:9092
 ===================================================================
 `
 
-test(
-  'a followed stream shows requests beside their responses',
-  { tag: '@main' },
-  async ({ page }) => {
-    await paste(page, STREAM)
-    await expect(page.getByText('3 frames, both directions')).toBeVisible()
-    const rows = page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')
-    await expect(rows).toHaveText([/ApiVersions v0.*22 B.*20 B/, /OffsetDelete v0.*request.*30 B/])
-    await expectBytes(pastedGrid(page, 'ApiVersions v0 request'), REQUEST)
-    await expectBytes(pastedGrid(page, 'ApiVersions v0 response'), RESPONSE)
+test('a followed stream shows requests beside their responses', { tag: '@main' }, async ({ page }) => {
+  await paste(page, STREAM)
+  await expect(page.getByText('3 frames, both directions')).toBeVisible()
+  const rows = page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')
+  await expect(rows).toHaveText([/ApiVersions v0.*22 B.*20 B/, /OffsetDelete v0.*request.*30 B/])
+  await expectBytes(pastedGrid(page, 'ApiVersions v0 request'), REQUEST)
+  await expectBytes(pastedGrid(page, 'ApiVersions v0 response'), RESPONSE)
 
-    await rows.last().click()
-    await expectBytes(pastedGrid(page, 'OffsetDelete v0 request'), LATER)
-    await expect(page.getByRole('grid')).toHaveCount(1)
-  },
-)
+  await rows.last().click()
+  await expectBytes(pastedGrid(page, 'OffsetDelete v0 request'), LATER)
+  await expect(page.getByRole('grid')).toHaveCount(1)
+})
 
 test('request and response of a stream open side by side in the workbench, and the way back leads to the stream', async ({
   page,

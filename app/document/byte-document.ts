@@ -1,6 +1,15 @@
 /** One run of bytes that is open: its rows, its edits with undo and redo, and its compressed rows that are open. */
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { applyEdit, sameBytes, sameSpec, type Edit, type Layout, type PrintedPart, type Range, formatValue } from '../../codec/index.ts'
+import {
+  applyEdit,
+  sameBytes,
+  sameSpec,
+  type Edit,
+  type Layout,
+  type PrintedPart,
+  type Range,
+  formatValue,
+} from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
 import type { KnownTopics } from '../workers/paste-types.ts'
 import { changedRanges } from './changed-ranges.ts'
@@ -76,9 +85,12 @@ export interface ByteDocument {
 
 /** What a document begins with; formats may be left out. */
 export type NewDocument = Omit<Source, 'formats'> &
-  Partial<Pick<Source, 'formats'>> & { readonly id: string; readonly topics?: KnownTopics | undefined
- /** The record that a tool printed around a key or value. */
- readonly printed?: PrintedPart | undefined }
+  Partial<Pick<Source, 'formats'>> & {
+    readonly id: string
+    readonly topics?: KnownTopics | undefined
+    /** The record that a tool printed around a key or value. */
+    readonly printed?: PrintedPart | undefined
+  }
 
 interface DocumentParts {
   /** A history to share. The default is a new one. */

@@ -19,7 +19,11 @@ export interface Source {
 const MAX_VALUE_ROWS = 2 ** 20
 
 /** The rows over the bytes of a source, with its nested formats, keys and values open. */
-export function layoutOf({ bytes, spec, formats }: Source, topicNames?: ReadonlyMap<string, string>, printed?: PrintedPart): Layout {
+export function layoutOf(
+  { bytes, spec, formats }: Source,
+  topicNames?: ReadonlyMap<string, string>,
+  printed?: PrintedPart,
+): Layout {
   const layout = decodeAs(bytes, spec)
   const options = { schemas: schemaStore.getState().schemas, topicNames, printed, maxRows: MAX_VALUE_ROWS }
   return openValues(formats.size === 0 ? layout : openedAs(layout, formats), options)

@@ -23,7 +23,14 @@ import {
   type Region,
   type SchemaSources,
 } from '../../codec/index.ts'
-import { type Finding, type FoundFrame, MAX_COLOURED_TEXT, MAX_MARKED_TEXT, type ReadText, type ToldDiagnosis } from './paste-types.ts'
+import {
+  type Finding,
+  type FoundFrame,
+  MAX_COLOURED_TEXT,
+  MAX_MARKED_TEXT,
+  type ReadText,
+  type ToldDiagnosis,
+} from './paste-types.ts'
 
 /** How many specs that fit are offered. */
 const MOST_CANDIDATES = 12

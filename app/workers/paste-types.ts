@@ -32,7 +32,8 @@ export type FoundFrame = Omit<FrameWithRows, 'layout'> & {
 }
 
 /** The records in a tool's output. */
-export const countRecords = (frames: readonly FoundFrame[]): number => new Set(frames.map(({ printed }) => printed?.record)).size
+export const countRecords = (frames: readonly FoundFrame[]): number =>
+  new Set(frames.map(({ printed }) => printed?.record)).size
 
 /** What an input was recognised as. Its bytes are in the frames. */
 export interface RecognisedInput extends Omit<ParsedInput, 'chunks'> {

@@ -142,6 +142,17 @@ it.each(['records', 'decode'])('%s reports a truncated record and keeps the othe
   expect(status).toBe(1)
 })
 
+it('reports a line of the console consumer that lacks a column', async () => {
+  const { records, notes } = await listRecords('Offset:1\ta\tb\nOffset:2\tc\td\nOffset:3\te')
+  expect(records).toMatchObject([{ key: 'a' }, { key: 'c' }])
+  expect(notes).toContain('The record at line 3 is truncated')
+})
+
+it('reads a Java record with no-break spaces', async () => {
+  const { records } = await listRecords(read('java-Bytes.txt').toString().replaceAll(' ', '\xa0'))
+  expect(records).toMatchObject(PARTS)
+})
+
 it('filters printed records', async () => {
   const { records } = await listRecords(read('kcat.json'), '--filter', 'topic:tides offset:>0 value:null')
   expect(records).toMatchObject([{ key: 'gone' }])

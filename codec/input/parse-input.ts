@@ -74,7 +74,9 @@ export function parseInput(
 ): ParsedInput | InputProblem {
   const pasted = new Source(text, spans)
   // What looks like a mark, a comment or a quotation elsewhere is data in a record.
-  const records = (form === undefined ? !FRAME_IN_JSON.test(text) : TOOL_FORMS.includes(form)) ? readToolOutput(pasted, form) : undefined
+  const records = (form === undefined ? !FRAME_IN_JSON.test(text) : TOOL_FORMS.includes(form))
+    ? readToolOutput(pasted, form)
+    : undefined
   if (records && !isInputProblem(records) && !text.includes('\x1b['))
     return { ...records, alternatives: alternativesTo(pasted, records) }
   return readChanged(pasted, withoutMarks(pasted), (source) => {

@@ -36,7 +36,14 @@ export function documentOf(frame: FoundFrame): ByteDocument {
   const { bytes, spec } = frame
   // A log segment's folder names the topic, by which the secrets of Kafka's own topics are known.
   const formats = 'topic' in spec ? new Map([['', `topic:${String(spec.topic)}`]]) : NO_FORMATS
-  const made = createByteDocument({ id: `frame-${String(++opened)}`, bytes, spec, formats, topics: frame.topics, printed: frame.printed })
+  const made = createByteDocument({
+    id: `frame-${String(++opened)}`,
+    bytes,
+    spec,
+    formats,
+    topics: frame.topics,
+    printed: frame.printed,
+  })
   documents.set(frame, made)
   made.store.subscribe((now, before) => {
     if (now.bytes === before.bytes && now.spec === before.spec && now.formats === before.formats) return

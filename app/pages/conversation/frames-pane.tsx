@@ -1,6 +1,14 @@
 /** A pasted or captured frame and its partner in the frame pane, with the inspector and the Share dialog. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
-import { describePrinted, formatNumber, formatForeign, isBroken, isFramed, specTitle, type Layout } from '../../../codec/index.ts'
+import {
+  describePrinted,
+  formatNumber,
+  formatForeign,
+  isBroken,
+  isFramed,
+  specTitle,
+  type Layout,
+} from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
@@ -116,9 +124,21 @@ function usePaneFrame(
     return {
       shown,
       partner: part ? undefined : partner,
-      name: isFramed(spec) ? (spec.side === 'response' ? 'Response' : 'Request') : part === 'key' ? 'Key' : part ? 'Value' : 'Bytes',
+      name: isFramed(spec)
+        ? spec.side === 'response'
+          ? 'Response'
+          : 'Request'
+        : part === 'key'
+          ? 'Key'
+          : part
+            ? 'Value'
+            : 'Bytes',
       heading: <Heading />,
-      notes: frame.printed ? <p className="pane-record">{describePrinted(frame.printed)}</p> : frame.leftOut.length > 0 && <LeftOut paths={frame.leftOut} />,
+      notes: frame.printed ? (
+        <p className="pane-record">{describePrinted(frame.printed)}</p>
+      ) : (
+        frame.leftOut.length > 0 && <LeftOut paths={frame.leftOut} />
+      ),
       diagnoses: !isValue && (!isListed || isBroken(frame.worst)) ? 'always' : undefined,
       expectedCorrelationId: frame.expectedCorrelationId,
       isGuess: !frame.sure && isAsFound,

@@ -118,7 +118,11 @@ function draftOf(one: Conversation): Draft | null | 'secret' {
   })
   const input = file ?? (text === '' ? first : new Blob([text]))
   const content: KeptConversation = { input, form, selected, edited }
-  const name = first.printed ? describeRecords(frames) : first.foreign ? foreignWords(first.foreign) : specWords(first.spec)
+  const name = first.printed
+    ? describeRecords(frames)
+    : first.foreign
+      ? foreignWords(first.foreign)
+      : specWords(first.spec)
   return {
     href: '?paste',
     title: 'Pasted bytes',

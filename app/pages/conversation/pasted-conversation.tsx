@@ -129,10 +129,18 @@ function PastedExchanges({ frames, pairs, selected, conversation, isSingle, chil
 
 const ignore = (): void => undefined
 
-function PastedRows({ frames, pairs, state }: Pick<PastedProps, 'frames' | 'pairs'> & { readonly state: ConversationState }) {
+function PastedRows({
+  frames,
+  pairs,
+  state,
+}: Pick<PastedProps, 'frames' | 'pairs'> & { readonly state: ConversationState }) {
   const edits = useSyncExternalStore(onFrameEdit, countFrameEdits)
   const revise = useCallback(
-    (row: ExchangeRow) => reviseRow(row, [row.frame, pairs.get(row.frame) ?? -1].flatMap((index) => frames[index] ?? [])),
+    (row: ExchangeRow) =>
+      reviseRow(
+        row,
+        [row.frame, pairs.get(row.frame) ?? -1].flatMap((index) => frames[index] ?? []),
+      ),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- an edit changes what the documents of the same frames say
     [frames, pairs, edits],
   )
@@ -153,14 +161,17 @@ function reviseRow(row: ExchangeRow, frames: readonly FoundFrame[]): ExchangeRow
   const [first] = states
   if (!first) return row
   const isAsFound = first.spec === frames[0]!.spec
-  if (first.foreign && isAsFound) return { ...row, name: foreignWords(first.foreign).replace(/^an? /, ''), fault: 'not Kafka' }
+  if (first.foreign && isAsFound)
+    return { ...row, name: foreignWords(first.foreign).replace(/^an? /, ''), fault: 'not Kafka' }
   const broken = states.find(({ worst }) => isBroken(worst))
   const side = states.length === 1 && isFramed(first.spec) ? (first.spec.side ?? []) : []
   return {
     ...row,
     name: specTitle(first.spec),
     version: -1,
-    about: [side, !first.sure && isAsFound && !broken ? 'best guess' : [], broken ? [] : row.about || []].flat().join(' · '),
+    about: [side, !first.sure && isAsFound && !broken ? 'best guess' : [], broken ? [] : row.about || []]
+      .flat()
+      .join(' · '),
     // A paste need not have the responses.
     answer: row.answer === 'answered' ? row.answer : 'alone',
     fault: broken && `malformed${states.length > 1 ? ` ${broken.spec.side ?? ''}` : ''}`,

@@ -30,12 +30,15 @@ export function addressedView(search = new URLSearchParams(location.search)): Re
 }
 
 /** Shows files on the page of conversations. */
-export function openFiles(files: readonly File[]): void {
+export function openFiles(files: readonly File[], tab?: CaptureTab): void {
   const { name } = files[0]!
   // The address can wait for this very file, with a filter and a selected exchange.
   const isAwaited = new URLSearchParams(location.search).get('capture') === name
   // The worker reads while the page is being drawn.
-  captureConversation.open(files, addressedView(isAwaited ? undefined : new URLSearchParams({ capture: name })))
+  captureConversation.open(
+    files,
+    addressedView(isAwaited ? undefined : new URLSearchParams({ capture: name, ...(tab && { tab }) })),
+  )
   coming = files
-  navigate(isAwaited ? `./${location.search}` : captureHref(name))
+  navigate(isAwaited ? `./${location.search}` : captureHref(name) + (tab ? `&tab=${tab}` : ''))
 }

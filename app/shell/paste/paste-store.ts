@@ -66,7 +66,9 @@ export const NOTHING: Pasted = {
 
 /** The first faulty frame, or else the first one. A record opens at its value. */
 function findFirstShown(frames: readonly FoundFrame[]): number {
-  const faulty = frames.findIndex(({ worst, expectedCorrelationId }) => isBroken(worst) || expectedCorrelationId !== undefined)
+  const faulty = frames.findIndex(
+    ({ worst, expectedCorrelationId }) => isBroken(worst) || expectedCorrelationId !== undefined,
+  )
   const printed = frames[0]?.printed
   return faulty >= 0 ? faulty : printed?.part === 'key' && printed.record.value ? 1 : 0
 }

@@ -182,7 +182,10 @@ function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly
         </p>
       )}
       {describeCaveats(answer.form, answer.chunks).map((sentence) => (
-<p key={sentence} className="paste-say">{sentence}</p>))}
+        <p key={sentence} className="paste-say">
+          {sentence}
+        </p>
+      ))}
       {answer.form === 'request-log' && (
         <p className="paste-say">
           The bytes were re-encoded from the logged values.

@@ -30,6 +30,7 @@ const HEAD = 1 << 16
 const MAX_LOG_IN_BOX = 1 << 20
 const LINE_BASED =
   /"(?:requestHeader|hex|payload)"\s*:|RequestHeader\(|^\s+0x0000: |\b(?:read|write|recv|send)\w*\(\d+[,<]|(?:^00 ?00 ?[\da-f]{2} ?[\da-f]{2}[\da-f ]+\r?\n){16}/im
+const TOOL_OUTPUT = /^\{"topic":|ConsumerRecord\(topic|^(?:CreateTime|LogAppendTime|Partition|Offset):\d+\t/m
 
 interface FileTarget extends Pick<PasteState, 'setText' | 'setFile'> {
   /** Larger binary files go to `setFile`. */
@@ -87,7 +88,7 @@ async function openOrPaste(
   }
   if (files.length > 1 || (await isConversation(file))) {
     viewStore.getState().openDialog(null)
-    open(files)
+    open(files, TOOL_OUTPUT.test(textInBytes(await readHead(file)) ?? '') ? 'records' : undefined)
     return false
   }
   if (file.size > MOST_BYTES) {
@@ -114,7 +115,7 @@ async function isConversation(file: File): Promise<boolean> {
   const head = await readHead(file)
   if (captureForm(head) !== undefined || storedKind(file.name) !== undefined) return true
   const text = file.size > MAX_LOG_IN_BOX ? textInBytes(head) : undefined
-  return text !== undefined && (file.size > MOST_BYTES || LINE_BASED.test(text))
+  return text !== undefined && (file.size > MOST_BYTES || LINE_BASED.test(text) || TOOL_OUTPUT.test(text))
 }
 
 /** The file itself unless it is compressed. Undefined after a warning. Rejects with Stopped if the user cancels. */

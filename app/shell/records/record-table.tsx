@@ -125,7 +125,11 @@ interface PartCellProps {
   readonly showsSchema?: boolean
 }
 
-function PartCell({ cell: { text, isUnknown, schema, problem, missingId }, marks = [], showsSchema = false }: PartCellProps) {
+function PartCell({
+  cell: { text, isUnknown, schema, problem, missingId },
+  marks = [],
+  showsSchema = false,
+}: PartCellProps) {
   const isBad = problem !== undefined && missingId === undefined
   // A GUID is recognised by its start.
   const label = schema.replace(/schema id (\w{8})[\w-]{8,}/, 'id $1…').replace('schema id', 'id')

@@ -87,11 +87,12 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
         </Button>
         <Menu label="Export" name="Export records" Open={ExportMenu} />
       </div>
-      {!isPasted && notes.map((note) => (
-        <p key={note} className="records-note">
-          {note}
-        </p>
-      ))}
+      {!isPasted &&
+        notes.map((note) => (
+          <p key={note} className="records-note">
+            {note}
+          </p>
+        ))}
       <RecordTable key={filter} {...props} {...{ state, rows, filter, isLive, onView }} />
       {count === 0 && status === 'done' && (
         <p className="records-empty">

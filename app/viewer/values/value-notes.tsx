@@ -59,23 +59,47 @@ export function ValueNotes() {
   const lacksSchema =
     layout.subject.format === 'record-value' &&
     !all.some(({ severity }) => severity !== 'info') &&
-    layout.tape.shapes.some(({ schemaUse, carries }) => schemaUse?.files.length === 0 && carries?.startsWith('JSON') !== true)
+    layout.tape.shapes.some(
+      ({ schemaUse, carries }) => schemaUse?.files.length === 0 && carries?.startsWith('JSON') !== true,
+    )
   const missing = all.find(({ code }) => code === 'schema-missing')
   const problems = lacksSchema ? all.filter((problem) => problem !== missing) : all
   return (
     <>
-      {lacksSchema && <SchemaDrop title={missing ? `No schema for id ${missing.actual}.` : 'No schema for these bytes.'} onAdd={() => showSchemaDialog(listTargets())} />}
-      {problems.length > 0 && <ProblemList problems={problems} onChoose={lacksSchema ? undefined : () => showSchemaDialog(listTargets())} />}
+      {lacksSchema && (
+        <SchemaDrop
+          title={missing ? `No schema for id ${missing.actual}.` : 'No schema for these bytes.'}
+          onAdd={() => showSchemaDialog(listTargets())}
+        />
+      )}
+      {problems.length > 0 && (
+        <ProblemList problems={problems} onChoose={lacksSchema ? undefined : () => showSchemaDialog(listTargets())} />
+      )}
     </>
   )
 }
 
 /** The whole page takes a dropped file. This shows that it does, where the fields would be. */
-function SchemaDrop({ title, onAdd, children }: { readonly title: string; readonly onAdd: () => void; readonly children?: ReactNode }) {
+function SchemaDrop({
+  title,
+  onAdd,
+  children,
+}: {
+  readonly title: string
+  readonly onAdd: () => void
+  readonly children?: ReactNode
+}) {
   const [isOver, setOver] = useState(false)
   const leave = (): void => setOver(false)
   return (
-    <div className={isOver ? 'schema-drop is-over' : 'schema-drop'} role="group" aria-label="Missing schema" onDragOver={() => setOver(true)} onDragLeave={leave} onDrop={leave}>
+    <div
+      className={isOver ? 'schema-drop is-over' : 'schema-drop'}
+      role="group"
+      aria-label="Missing schema"
+      onDragOver={() => setOver(true)}
+      onDragLeave={leave}
+      onDrop={leave}
+    >
       <p>
         <b>{title}</b> Drop the .avsc or .proto file here, or paste it.
       </p>
@@ -87,7 +111,13 @@ function SchemaDrop({ title, onAdd, children }: { readonly title: string; readon
   )
 }
 
-function ProblemList({ problems, onChoose }: { readonly problems: readonly Problem[]; readonly onChoose: (() => void) | undefined }) {
+function ProblemList({
+  problems,
+  onChoose,
+}: {
+  readonly problems: readonly Problem[]
+  readonly onChoose: (() => void) | undefined
+}) {
   const { document } = useShownBytes()
   const codes = [...new Set(problems.map(({ code }) => code))].slice(0, MAX_NOTES)
   return (

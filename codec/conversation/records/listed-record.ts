@@ -41,7 +41,7 @@ export interface BatchContext {
   /** The parts that had a schema id in earlier records of the topic. */
   readonly framedParts: Set<RecordPart>
   /** Only for a record that a tool printed. */
-  readonly caveats?: PrintedRecord['caveats']
+  readonly caveats?: PrintedRecord['caveats'] | undefined
 }
 
 export interface DecodedPart extends Omit<ResolvedValue, 'format' | 'text'> {

@@ -71,6 +71,11 @@ export interface RecordReaderOptions {
   readonly ignoresTransactions?: boolean
 }
 
+interface BatchPlace extends Pick<BatchContext, 'frame' | 'start' | 'partition' | 'caveats'> {
+  readonly name: string | undefined
+  readonly id: string | undefined
+}
+
 export class RecordReader {
   /** Whether `read` has met records that are truncated, malformed or over a limit. */
   hasLostRecords = false
@@ -141,31 +146,8 @@ export class RecordReader {
   #readPrinted(frame: number, record: PrintedRecord): ListedRecord {
     const { topic, partition, offset, timestamp, caveats } = record
     this.hasLostRecords ||= caveats.key === 'reference' || caveats.value === 'reference'
-    const context: BatchContext = {
-      ...this.#describeTopic(topic ?? undefined, undefined),
-      frame,
-      start: 0,
-      partition,
-      isControl: false,
-      isAborted: false,
-      error: undefined,
-      caveats,
-    }
-    return new ListedRecord(context, 0, record, offset, timestamp)
-  }
-
-  #describeTopic(name: string | undefined, id: string | undefined) {
-    const framedParts = this.#framedParts.get(name ?? id) ?? new Set()
-    remember(this.#framedParts, name ?? id, framedParts)
-    return {
-      topic: name ?? null,
-      topicId: id,
-      formats: name?.startsWith('__') === true ? recordFormats(name) : undefined,
-      isSecretTopic: isSecretTopic(name),
-      showSecrets: this.options.showSecrets === true,
-      schemas: this.schemas,
-      framedParts,
-    }
+    const place = { frame, start: 0, name: topic ?? undefined, id: undefined, partition, caveats }
+    return new ListedRecord(this.#createContext(place, false, false, 0), 0, record, offset, timestamp)
   }
 
   *#readPartition(
@@ -197,18 +179,34 @@ export class RecordReader {
     errorCode: number,
   ): BatchContext {
     const { id, name = this.topicNames.get(id ?? '') } = data.topic
+    const start = batch.bytes.byteOffset - frame.bytes.byteOffset
+    const isAborted = this.#isAborted(frame, data, batch, offset) === true
+    const place = { frame: frame.index, start, name, id, partition: data.partition, caveats: undefined }
+    return this.#createContext(place, batch.isControl, isAborted, errorCode)
+  }
+
+  #createContext(place: BatchPlace, isControl: boolean, isAborted: boolean, errorCode: number): BatchContext {
+    const { frame, start, name, id, partition, caveats } = place
+    const framedParts = this.#framedParts.get(name ?? id) ?? new Set()
+    remember(this.#framedParts, name ?? id, framedParts)
     return {
-      ...this.#describeTopic(name, id),
-      ...(batch.isControl && { formats: recordFormats('control') }),
-      frame: frame.index,
-      start: batch.bytes.byteOffset - frame.bytes.byteOffset,
-      partition: data.partition,
-      isControl: batch.isControl,
-      isAborted: this.#isAborted(frame, data, batch, offset) === true,
+      frame,
+      start,
+      topic: name ?? null,
+      topicId: id,
+      partition,
+      isControl,
+      isAborted,
       error:
         errorCode === 0
           ? undefined
           : (MEANINGS.table('errors')?.values[String(errorCode)]?.name ?? `error ${errorCode}`),
+      formats: isControl ? recordFormats('control') : name?.startsWith('__') === true ? recordFormats(name) : undefined,
+      isSecretTopic: isSecretTopic(name),
+      showSecrets: this.options.showSecrets === true,
+      schemas: this.schemas,
+      framedParts,
+      caveats,
     }
   }
 

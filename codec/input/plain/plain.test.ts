@@ -167,3 +167,12 @@ describe('base64', () => {
     },
   )
 })
+
+it('does not take the sizes of frames for the offsets of a dump', () => {
+  const lines = [
+    '00000012 0012 0000 00000007 0008 64656d6f2d617070',
+    '00000010 00000007 0000 00000001 0012 0000 0004',
+    '0000001a 002f 0000 00000008 0000 0000 00000001 0000 00000001 00000000',
+  ]
+  expect(read(lines.join('\n')).replace(/^hex|[^\da-f]/g, '')).toBe(lines.join('').replaceAll(' ', ''))
+})

@@ -106,10 +106,13 @@ function findSeparators(line: string, from: number, separator: string | RegExp):
   return found
 }
 
-/** All lines have the same columns, so further separators are part of a value. */
+/** All lines have the same columns, so further separators are part of a value, and a line with fewer is truncated. */
 function nameColumns(text: string, lines: readonly Line[]): readonly string[] {
-  const count = lines.reduce((min, { fields }) => Math.min(min, fields.length), 3)
-  const firsts = lines.map(({ fields: [first] }) => text.slice(first!.start, first!.end))
+  const counts = lines.map(({ fields }) => fields.length).sort((a, b) => a - b)
+  const count = counts[(counts.length - 1) >> 1]
+  const firsts = lines.flatMap(({ fields }) =>
+    fields.length < count! ? [] : text.slice(fields[0]!.start, fields[0]!.end),
+  )
   const mayBeHeaders = firsts.every((first) => first === 'NO_HEADERS' || first.includes(':'))
   if (count === 3 && mayBeHeaders) return ['headers', 'key', 'value']
   if (count === 1) return ['value']
@@ -117,6 +120,7 @@ function nameColumns(text: string, lines: readonly Line[]): readonly string[] {
 }
 
 function toLiteral(text: string, line: Line, columns: readonly string[]): Literal {
+  if (line.fields.length < columns.length) return { ...createLeaf('object', line.start, line.end), isBroken: true }
   const end = extendOverJson(text, line)
   const members = columns.map((name, i): Member => {
     const field = { start: line.fields[i]!.start, end: name === 'value' ? end : line.fields[i]!.end }

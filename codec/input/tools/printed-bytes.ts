@@ -142,7 +142,10 @@ function pushString(
     const unicode = matchAt(UNICODE_ESCAPE, text, at)?.[0]
     if (unicode !== undefined) {
       // pushEscape would drop U+FFFD, which the value's diagnosis looks for.
-      const char = JSON.parse(`"${unicode}"`) as string
+      const char =
+        unicode.length === 6
+          ? String.fromCharCode(parseInt(unicode.slice(2), 16))
+          : (JSON.parse(`"${unicode}"`) as string)
       if (char < (encoding === 'latin1' ? '\u0100' : '\x80')) sink.push(char.charCodeAt(0))
       else sink.append(utf8Encode(char))
       sink.locate(at, (next = at + unicode.length))

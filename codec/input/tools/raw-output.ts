@@ -22,10 +22,13 @@ export const startsWithConsoleLabel = (bytes: Uint8Array): boolean => CONSOLE_LA
 export function escapeKcatLine(line: Uint8Array): string {
   const text = utf8Decode(line)
   if (isUtf8(line, 0, line.length) && !/\\u00[01]|\x7f/.test(text)) return text
-  let escaped = ''
-  for (const byte of text.startsWith('\ufeff') && hasKcatLine(text) ? line.subarray(3) : line)
-    escaped += byte < 0x7f ? String.fromCharCode(byte) : ESCAPES[byte]!
-  return escaped
+  const bytes = text.startsWith('\ufeff') && hasKcatLine(text) ? line.subarray(3) : line
+  const escaped = new Uint8Array(4 * bytes.length)
+  let length = 0
+  for (const byte of bytes)
+    if (byte < 0x7f) escaped[length++] = byte
+    else for (let i = 0; i < 4; i++) escaped[length++] = ESCAPES[byte]!.charCodeAt(i)
+  return utf8Decode(escaped.subarray(0, length))
 }
 
 /**

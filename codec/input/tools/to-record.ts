@@ -57,7 +57,7 @@ function readScalar(text: string, literal: Literal | undefined): string | null {
 
 /** Tools print -1 for an unknown number. */
 function readCount(text: string, literal: Literal | undefined): number | bigint | null {
-  const digits = readScalar(text, literal) ?? ''
+  const digits = readScalar(text, literal)?.replace(/\.0$/, '') ?? ''
   if (!/^\d{1,19}$/.test(digits)) return null
   return Number.isSafeInteger(Number(digits)) ? Number(digits) : BigInt(digits)
 }

@@ -2,7 +2,7 @@
 import { changed, type ChangedText, readChanged, type TextChange } from '../changed-text.ts'
 import type { InputChunk, InputForm } from '../parsed-input.ts'
 import { type FormReader, Skips } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import { Source } from '../source.ts'
 import { parseConsoleLines } from './console-lines.ts'
 import { JAVA_START, parseJavaRecord } from './java-record.ts'
 import { findMember, isNull, type Literal, parseLiteral } from './literal.ts'
@@ -24,7 +24,12 @@ interface Found {
 }
 
 export const readToolOutput: FormReader = (source, forced) => {
-  const found = readRecords(source, forced)
+  // A web page can turn all spaces into no-break spaces.
+  const isFromWeb = source.text.includes('ConsumerRecord(topic\xa0=')
+  const found = readRecords(
+    isFromWeb ? new Source(source.text.replaceAll('\xa0', ' '), source.tracksSpans) : source,
+    forced,
+  )
   const nested = found ? undefined : unquoteRecords(source.text)
   return nested ? readChanged(source, nested, (inner) => readRecords(inner, forced)) : found
 }
@@ -70,9 +75,8 @@ const readRecords: FormReader = (source, forced) => {
     } else skips.addWords(literal.start, literal.end, 'damaged-record')
   }
   skipTo(source.text.length)
-  // The start of a JSON document can look like a record.
-  form ??=
-    found.length > 0 ? (forced ?? found.find(({ shape }) => shape?.form === 'kcat-json')?.shape?.form) : undefined
+  // Damaged records alone are no proof: any truncated JSON can look like one.
+  if (found.length > 0) form ??= forced
   return form && { form, chunks, skipped: skips.list() }
 }
 
@@ -83,7 +87,12 @@ function findRecords(source: Source, forced: InputForm | undefined): Found[] {
   // A value on such a line can itself look like a record.
   const lines =
     consoleShape && (forced ?? MAY_HAVE_LINES.test(text)) ? parseConsoleLines(source, forced !== undefined) : []
-  if (lines.length > 0) return lines.map((literal) => ({ literal, shape: consoleShape, outer: literal }))
+  if (lines.length > 0)
+    return lines.map((literal) => ({
+      literal,
+      shape: literal.isBroken === true ? undefined : consoleShape,
+      outer: literal,
+    }))
   if (!MAY_HAVE_OBJECTS.test(text)) return []
   const outers = parseObjects(text)
   const match = (shapes: readonly Shape[]): Found[] =>

@@ -53,8 +53,16 @@ export class FrameLister {
     const printed = frame.printed ?? (kindOfFormat(spec.format) === 'printed-record' ? toLoneValue(bytes) : undefined)
     // A record is listed once, with its value.
     const isExtraKey = printed?.part === 'key' && printed.record.value !== null
-    const ownKind = printed ? 'printed-record' : spec.format.endsWith('body') && spec.side ? 'message' : kindOfFormat(spec.format)
-    const isListed = ownKind !== undefined && !frame.foreign && !isExtraKey && (ALWAYS_LISTED.includes(ownKind) || frame.connection !== undefined)
+    const ownKind = printed
+      ? 'printed-record'
+      : spec.format.endsWith('body') && spec.side
+        ? 'message'
+        : kindOfFormat(spec.format)
+    const isListed =
+      ownKind !== undefined &&
+      !frame.foreign &&
+      !isExtraKey &&
+      (ALWAYS_LISTED.includes(ownKind) || frame.connection !== undefined)
     if (!isListed && !this.#listsAll) {
       this.#indexes.push(-1)
       if (isExtraKey) return

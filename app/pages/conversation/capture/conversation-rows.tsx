@@ -109,7 +109,8 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
     )
   const { frame, client, broker, version, about, errors, notes, marks, sizes, answer } = row
   const isUsual = row.isUsual && row.fault === undefined
-  const error = row.fault ?? (FAILURES.includes(answer) ? OUTCOME_LABELS[answer] : errors.map(({ name }) => name).join(', '))
+  const error =
+    row.fault ?? (FAILURES.includes(answer) ? OUTCOME_LABELS[answer] : errors.map(({ name }) => name).join(', '))
   return (
     <div
       {...common}

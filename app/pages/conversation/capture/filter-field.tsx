@@ -16,7 +16,13 @@ function resultOf({ filter, matches, failures, isFiltering, filtered, hint }: Co
   return `${formatCount(matches, 'exchange')}${failed}${progress}${hint === undefined ? '' : `. ${hint}`}`
 }
 
-export function FilterField({ state, placeholder }: { readonly state: ConversationState; readonly placeholder?: string }) {
+export function FilterField({
+  state,
+  placeholder,
+}: {
+  readonly state: ConversationState
+  readonly placeholder?: string
+}) {
   const conversation = useConversation()
   const text = useConversationState(({ filter }) => filter)
   const [names, setNames] = useState<FilterNames>({})

@@ -61,7 +61,12 @@ function carryOver(before: readonly FoundFrame[], after: readonly FoundFrame[]):
     const { bytes, spec } = document.store.getState()
     const retyped = after[index]
     const candidates = [...(retyped ? [retyped] : []), ...after].filter((other) => !knownDocument(other))
-    const same = candidates.find((other) => sameBytes(other.bytes, frame.bytes) && sameSpec(other.spec, frame.spec) && other.printed?.record.topic === frame.printed?.record.topic)
+    const same = candidates.find(
+      (other) =>
+        sameBytes(other.bytes, frame.bytes) &&
+        sameSpec(other.spec, frame.spec) &&
+        other.printed?.record.topic === frame.printed?.record.topic,
+    )
     if (same) shareDocument(frame, same)
     else if (retyped && !knownDocument(retyped) && !sameSpec(spec, frame.spec) && isRetyped(bytes, retyped.bytes))
       documentOf(retyped).replace({ spec })

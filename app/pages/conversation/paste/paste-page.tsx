@@ -63,16 +63,26 @@ function LivePaste() {
     <div className="column is-fixed">
       <main id="main" className={`paste-page live-paste ${isStale ? 'is-stale' : ''}`} tabIndex={-1} data-page="paste">
         <Head frames={frames} />
-        <div className="paste-input" data-list={hasRecords ? 'records' : rowCount > 1 ? 'exchanges' : undefined} style={{ '--rows': rowCount } as CSSProperties}>
+        <div
+          className="paste-input"
+          data-list={hasRecords ? 'records' : rowCount > 1 ? 'exchanges' : undefined}
+          style={{ '--rows': rowCount } as CSSProperties}
+        >
           <TextEditor shown={shown} />
           <Splitter name="paste-text" label="Width of the text" orientation="vertical" />
           <div className="paste-side">
             <Notes />
-            {frames.length > 1 || hasRecords ? <PastedConversation {...{ frames, pairs, selected }}>{choice}</PastedConversation> : choice}
+            {frames.length > 1 || hasRecords ? (
+              <PastedConversation {...{ frames, pairs, selected }}>{choice}</PastedConversation>
+            ) : (
+              choice
+            )}
           </div>
         </div>
         <Splitter name="paste-input" label="Height of the text" orientation="horizontal" />
-        {isAbsent ? <p className="paste-samples paste-note">{describePrinted(frame.printed!)}</p> : frame ? (
+        {isAbsent ? (
+          <p className="paste-samples paste-note">{describePrinted(frame.printed!)}</p>
+        ) : frame ? (
           <FrameView frames={frames} selected={selected} partner={pairs.get(selected)} place={foot} />
         ) : (
           <Samples />
@@ -204,7 +214,8 @@ function Samples() {
 function partnersOf(frames: readonly FoundFrame[]): ReadonlyMap<number, number> {
   const partners = new Map<number, number>()
   for (const [index, frame] of frames.entries()) {
-    const partner = frame.printed && frame.printed.record === frames[index - 1]?.printed?.record ? index - 1 : frame.partner
+    const partner =
+      frame.printed && frame.printed.record === frames[index - 1]?.printed?.record ? index - 1 : frame.partner
     if (partner !== undefined) partners.set(index, partner).set(partner, index)
   }
   return partners

@@ -1,7 +1,15 @@
 /** The pasted text, always editable. Bytes have the colours of their regions, ignored text is dimmed, and the selected field and a fault are marked. */
 import { type ComponentProps, type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
-import { decodeAs, formatNumber, isInputProblem, type Layout, type Range, type Region, visibleText } from '../../../../codec/index.ts'
+import {
+  decodeAs,
+  formatNumber,
+  isInputProblem,
+  type Layout,
+  type Range,
+  type Region,
+  visibleText,
+} from '../../../../codec/index.ts'
 import { selectionStore, useSelection } from '../../../document/selection.ts'
 import { PASTE_FIELD_PROPS } from '../../../shell/paste/paste-box.tsx'
 import { type Pasted, pasteStore, usePaste } from '../../../shell/paste/paste-store.ts'
@@ -11,7 +19,14 @@ import { useView } from '../../../ui/view-store.ts'
 import { type FoundFrame, MAX_MARKED_TEXT } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, knownDocument } from '../frame-documents.ts'
 import { faultStore } from './live-paste.ts'
-import { byteAtCharacter, findFaultyBytes, ignoredRanges, moveRanges, rangesOfBytes, rangesOfField } from './text-ranges.ts'
+import {
+  byteAtCharacter,
+  findFaultyBytes,
+  ignoredRanges,
+  moveRanges,
+  rangesOfBytes,
+  rangesOfField,
+} from './text-ranges.ts'
 
 export function TextEditor({ shown }: { readonly shown: Pasted | null }) {
   const text = usePaste((state) => state.text)
@@ -123,7 +138,8 @@ function MarkedText({ text, shown }: { readonly text: string; readonly shown: Pa
   const selected = useSelectedRanges(shown)
   const faults = useFaultRanges(shown)
   const colours = useMemo(
-    (): Layer[] => (shown?.found ? [{ Tag: 'span', ranges: ignoredRanges(shown.text, shown.found) }, ...listRegionLayers(shown)] : []),
+    (): Layer[] =>
+      shown?.found ? [{ Tag: 'span', ranges: ignoredRanges(shown.text, shown.found) }, ...listRegionLayers(shown)] : [],
     [shown],
   )
   useEffect(() => {
@@ -138,7 +154,10 @@ function MarkedText({ text, shown }: { readonly text: string; readonly shown: Pa
       : []
   return (
     <pre ref={copy} aria-hidden="true">
-      {markUp(text, [...layers.map((layer) => ({ ...layer, ranges: moveRanges(layer.ranges, before, text) })), { Tag: 'u', ranges: invalid }])}
+      {markUp(text, [
+        ...layers.map((layer) => ({ ...layer, ranges: moveRanges(layer.ranges, before, text) })),
+        { Tag: 'u', ranges: invalid },
+      ])}
       {'\n'}
     </pre>
   )
@@ -160,7 +179,15 @@ function markUp(text: string, layers: readonly Layer[]): ReactNode[] {
     while (marks[end] === marks[start]) end++
     const layer = layers[marks[start]!]
     const part = text.slice(start, end)
-    parts.push(layer ? <layer.Tag key={parts.length} data-region={layer.region}>{part}</layer.Tag> : part)
+    parts.push(
+      layer ? (
+        <layer.Tag key={parts.length} data-region={layer.region}>
+          {part}
+        </layer.Tag>
+      ) : (
+        part
+      ),
+    )
   }
   return parts
 }
