@@ -28,13 +28,6 @@ export function strictBreaks(layout: Layout, foreign: Foreign | undefined): Brea
   }
 }
 
-/** Where the rows end, which can be after the first error, because the decoder goes on where it can. -1 if they do not. */
-export function findStop(layout: Layout): number {
-  for (let row = layout.rowCount - 1; row >= 0; row--)
-    if (layout.shape(row).role === 'undecoded') return layout.start(row)
-  return layout.problems.some(({ severity }) => severity === 'incomplete') ? layout.bytes.length : -1
-}
-
 /** The int32 that a broker would read as the size; with fewer than four bytes, those that are there. */
 const sizeOf = (bytes: Uint8Array): number =>
   bytes.length < 4 ? bytes.length : new DataView(bytes.buffer, bytes.byteOffset).getInt32(0)

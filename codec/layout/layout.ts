@@ -205,3 +205,10 @@ export class Layout {
     }
   }
 }
+
+/** Where the rows end, which can be after the first error, because the decoder goes on where it can. -1 if they do not. */
+export function findStop(layout: Layout): number {
+  for (let row = layout.rowCount - 1; row >= 0; row--)
+    if (layout.shape(row).role === 'undecoded') return layout.start(row)
+  return layout.problems.some(({ severity }) => severity === 'incomplete') ? layout.bytes.length : -1
+}
