@@ -185,9 +185,9 @@ describe('a malformed frame', () => {
   test.each(['header._tags', 'body.Topics[0]._tags'])('without %s has that one difference', async (path) => {
     expect(await realDifferences(sound, without(path))).toEqual([`removed ${path}`])
     expect(await realDifferences(without(path), sound)).toEqual([`added ${path}`])
-    expect((await compareFrames(sound, without(path))).mistakes).toEqual([
-      { side: 'b', message: expect.stringMatching(/tag.*Insert/s), repaired: true },
-    ])
+    const { mistakes } = await compareFrames(sound, without(path))
+    expect(mistakes).toMatchObject([{ side: 'b', repaired: true }])
+    expect(mistakes![0]!.message).toMatch(/tag.*Insert/s)
   })
 
   test('keeps its other differences', async () => {

@@ -20,7 +20,7 @@ export function consequence({ layout, row }: Subject, value: bigint): Step | und
       return { about, text: value === 0n ? 'No tagged field follows.' : follows(value, 'tagged field') }
     case 'prefix': {
       const next = layout.shape(row + 1)
-      return { about, text: `${next.label ?? next.name} takes the next ${count(value, 'byte')}.` }
+      return { about, text: `The next field, ${next.label ?? next.name}, has ${count(value, 'byte')}.` }
     }
     case 'measure':
     case 'compactMeasure':
