@@ -142,6 +142,14 @@ export const PARTITION_RULES: readonly Rule[] = [
     sentence: 'IsolationLevel must be 0 or 1.',
   },
   {
+    code: 'acquire-mode',
+    fields: ['ShareFetch.ShareAcquireMode'],
+    isBroken: (mode) =>
+      mode.number !== 0 && mode.number !== 1 && !isIgnored(mode) && mode.sibling('Topics').elements.some(hasPartitions),
+    reaction: 'UNKNOWN_SERVER_ERROR',
+    sentence: 'ShareAcquireMode must be 0 or 1.',
+  },
+  {
     code: 'negative-offset',
     fields: ['Fetch.Topics[].Partitions[].FetchOffset'],
     isBroken: isNegative,

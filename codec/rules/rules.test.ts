@@ -83,7 +83,7 @@ it('warns of an enum value out of range once, and claims no reaction that is not
   expect((await judge('Produce', 9, { acks: 2 })).violations).toMatchObject([{ code: 'acks' }])
   for (const [api, version, body] of [
     ['Produce', 9, { acks: 2, topicData: [] }],
-    ['ShareFetch', 2, { shareAcquireMode: 2 }],
+    ['ShareFetch', 2, { shareAcquireMode: 2, topics: [] }],
     ['DescribeAcls', 3, { operation: 99 }],
     ['PushTelemetry', 0, { compressionType: 7 }],
     ['UpdateFeatures', 1, { featureUpdates: [{ feature: 'a', upgradeType: 4 }] }],

@@ -79,6 +79,7 @@ const BREACHES: readonly Breach[] = [
   ['fetch-session', ALL, 1],
   ['fetch-session', ALL, -2, { broken: { SessionId: 5 } }],
   ['isolation-level', ALL, 2],
+  ['acquire-mode', ALL, 2],
   ['negative-offset', ALL, -2],
   ['negative-fetch-size', ALL, -1],
   ['negative-leader-epoch', ALL, -2],
