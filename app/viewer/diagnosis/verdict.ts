@@ -198,13 +198,18 @@ function judgeDiagnosis(state: JudgedState, diagnosis: ToldDiagnosis, worst: Pro
   if (!finding || (worst && !rootCause)) return undefined
   const [best] = explanations
   const fixable = best?.fix && best.code === rootCause?.code ? best : undefined
+  const hasOtherId = worst && diagnosis.remarks.some(({ code }) => code === 'correlation-id')
   const isEarlier = rootCause && breaksAt && rootCause.offset < breaksAt.offset
   const { layout, bytes } = state
   const change = fixable?.fix?.changes.find(({ start }) => start > 0) ?? fixable?.fix?.changes[0]
   return {
     level: isBroken(severity) || isBroken(worst?.severity) ? 'error' : severity === 'warning' ? 'warning' : 'ok',
     title: finding.title ?? (problem ? describeBriefly(layout, problem) : 'The bytes do not decode.'),
-    note: best?.doubt && fixable ? 'This is one possible cause.' : undefined,
+    note: hasOtherId
+      ? 'The correlation id does not match either.'
+      : best?.doubt && fixable
+        ? 'This is one possible cause.'
+        : undefined,
     fault: {
       path: findPath(layout, finding.path, finding.offset),
       cause: withRowLabels(finding.text),

@@ -36,3 +36,8 @@ it('fixes a missing size, and notes a skipped newline', async () => {
   await user.click(screen.getByRole('button', { name: 'Apply fix' }))
   await expectVerdict('Well-formed')
 })
+
+it('names a wrong correlation id beside another mistake', async () => {
+  await renderApp('?paste#hex=000000140003000400000002000570726f6265ffffffff0000000006000000000000')
+  await expectVerdict('The correlation id does not match either')
+})
