@@ -129,7 +129,8 @@ function arrive(handover: Handover = {}): void {
 export const pageLoaders = new Map<string, (() => Promise<unknown>) | undefined>()
 
 /** Resolves when going to a page shows it at once, or shows why it cannot be loaded. */
-export const loadPage = async (page: Visit['route']['page']): Promise<void> => void (await pageLoaders.get(page)?.())
+export const loadPage = (page: Visit['route']['page']): Promise<unknown> =>
+  pageLoaders.get(page)?.() ?? Promise.resolve()
 
 /** Goes to an address of this site, and hands frames to the page there. */
 export function navigate(to: string, handover?: Handover): void {

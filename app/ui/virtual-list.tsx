@@ -4,6 +4,7 @@
  */
 import {
   type ComponentProps,
+  type ComponentType,
   type KeyboardEvent,
   type ReactNode,
   useEffect,
@@ -34,12 +35,12 @@ interface VirtualListProps extends Omit<ComponentProps<'div'>, 'children' | 'ref
   /** The rows in view. `topOf` gives the position of a row in pixels. */
   readonly children: (topOf: (row: number) => number) => ReactNode
   /** After the list: how many rows came since it stopped following, and the way to them. */
-  readonly renderNewRows?: ((count: number, follow: () => void) => ReactNode) | undefined
+  readonly NewRows?: ComponentType<{ readonly count: number; readonly onFollow: () => void }>
 }
 
 export function VirtualList(props: VirtualListProps) {
   const { count, rowHeight, moved, isLive, selected, wanted, filter, ...rest } = props
-  const { onView, onStep, onOpen, head, children, renderNewRows, ...attributes } = rest
+  const { onView, onStep, onOpen, head, children, NewRows, ...attributes } = rest
   const scroller = useRef<HTMLDivElement>(null)
   const visibleRows = useRef(0)
   const { isFollowing, newRows, setFollowing } = useFollowing(isLive, count, moved, selected)
@@ -90,7 +91,7 @@ export function VirtualList(props: VirtualListProps) {
           {children((row) => row * rowHeight + shift)}
         </div>
       </div>
-      {renderNewRows?.(newRows, follow)}
+      {NewRows && <NewRows count={newRows} onFollow={follow} />}
     </>
   )
 }

@@ -38,7 +38,7 @@ interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' |
   readonly shown: readonly ShownBytes[]
   /** Whether they are of a capture, whose page has its own button that opens them in the editor. */
   readonly isListed?: boolean
-  /** Gets the frames whenever their faults may have changed. */
+  /** Gets the frames whose verdict is final, whenever that may have changed. */
   readonly onJudged?: (shown: readonly ShownBytes[]) => void
   /** Puts the inspector in its place. */
   readonly placeInspector?: (inspector: ReactNode) => ReactNode
@@ -55,7 +55,7 @@ export function FramesPane({ frames, shown, isListed = false, placeInspector, on
     () => [current, ...judged.filter((one) => one !== current)].map((one) => one.shown),
     [current, judged],
   )
-  useEffect(() => onJudged?.(inspected), [onJudged, inspected])
+  useEffect(() => onJudged?.(judged.flatMap((one) => (one.isPending ? [] : one.shown))), [onJudged, judged])
   const { document } = current.shown
   const canOpen = useDocument(document, isWhole) && !isListed
   const open = (): void => {

@@ -1,5 +1,5 @@
 /** The table of records. Only the rows in view are drawn, and the worker reads them as they come into view. */
-import { memo, useEffect, useEffectEvent, useId, useState } from 'react'
+import { memo, useEffect, useEffectEvent, useId, useRef, useState } from 'react'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { VirtualList } from '../../ui/virtual-list.tsx'
 import type { RecordCell, RecordRow, RecordsState } from '../../workers/conversation/record-list.ts'
@@ -28,23 +28,26 @@ export function RecordTable(props: RecordTableProps) {
   const { first, count } = state
   const id = useId()
   const rowHeight = useMedia(NARROW) ? ROW_HEIGHT.narrow : ROW_HEIGHT.wide
-  const [chosen, setChosen] = useState<number | null>(null)
-  /** The row that a key went to, until it has arrived from the worker. */
+  /** The row that a key or click went to. It counts until the page shows another record. */
+  const [choice, setChoice] = useState<{ readonly row: number; readonly shown: number | undefined }>()
   const [wanted, setWanted] = useState<{ readonly row: number } | null>(null)
-  const shownRow = wanted ? undefined : rows.find(({ exchange }) => exchange === shown)
-  const active = shownRow?.row ?? chosen
+  const shownRow = rows.find(({ exchange }) => exchange === shown)?.row
+  const active = (choice && choice.shown === shown ? choice.row : (shownRow ?? choice?.row)) ?? null
+  // The row that a key went to can still be on its way.
   const activeRow = rows.find(({ row }) => row === active)
-  const preview = useEffectEvent((row: RecordRow) => {
-    setWanted(null)
-    onPreview?.(row)
-  })
+  const preview = useEffectEvent(() => activeRow && onPreview?.(activeRow))
+  const previewed = useRef(wanted)
   useEffect(() => {
-    if (activeRow && wanted) preview(activeRow)
+    if (!activeRow || previewed.current === wanted) return
+    previewed.current = wanted
+    preview()
   }, [activeRow, wanted])
+  // The page has followed the choice, so coming back to the record before it is a change too.
+  if (choice && choice.shown !== shown && shownRow !== undefined) setChoice({ row: shownRow, shown })
 
   const step = (by: number): void => {
     const row = Math.max(0, Math.min(count - 1, (active === null ? -1 : active - first) + by))
-    setChosen(first + row)
+    setChoice({ row: first + row, shown })
     setWanted({ row })
   }
   return (
@@ -76,7 +79,7 @@ export function RecordTable(props: RecordTableProps) {
             aria-selected={row.row === active}
             style={{ top: topOf(row.row - first), height: rowHeight }}
             onClick={() => {
-              setChosen(row.row)
+              setChoice({ row: row.row, shown })
               onOpen(row)
             }}
           >

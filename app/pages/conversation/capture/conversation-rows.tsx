@@ -55,7 +55,7 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, 
       rowHeight={ROW_HEIGHT}
       isLive={tap !== undefined}
       onStep={(by) => conversation.step(by)}
-      renderNewRows={tap && ((newRows, follow) => <NewRows tap={tap} count={newRows} onFollow={follow} />)}
+      NewRows={NewRows}
     >
       {(topOf) =>
         rows.map((row, i) => (

@@ -81,7 +81,7 @@ function LivePaste() {
         </div>
         <Splitter name="paste-input" label="Height of the text" orientation="horizontal" />
         {isAbsent ? (
-          <p className="paste-samples paste-note">{describePrinted(frame.printed!)}</p>
+          <p className="paste-samples paste-note">{describePrinted(frame.printed)}</p>
         ) : frame ? (
           <FrameView frames={frames} selected={selected} partner={pairs.get(selected)} place={foot} />
         ) : (
