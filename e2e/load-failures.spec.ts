@@ -95,7 +95,7 @@ test('a worker whose script could not be loaded reads the text when it is tried 
   await expect(message(page)).toContainText('The text parser could not be loaded.')
   await bringBack()
   await message(page).getByRole('button', { name: 'Try again' }).click()
-  await expect(page.locator('#paste-found')).toContainText('34 bytes')
+  await expect(page.locator('.paste-head')).toContainText('34 bytes')
 })
 
 test('after a new release the page offers to reload, and the edits are there again', async ({ page }) => {

@@ -128,6 +128,13 @@ it.each<[string, string | Uint8Array, object[]]>([
     Buffer.from(`Offset:1\tk\t${RAW_TIDE}\nOffset:2\tk\t\x01\n\t\\\xff\n`, 'latin1'),
     [{ key: 'k', value: TIDE }, { value: '010a095cff' }],
   ],
+  ['a value after a key and a dash', `pier7-${TIDE_ESCAPED}`, [{ value: TIDE }]],
+  ['values alone', `${TIDE_ESCAPED}\nnull\n${TIDE_ESCAPED}\n`, [{ value: TIDE }, { tombstone: true }, { value: TIDE }]],
+  [
+    'values without a prefix',
+    '\\x02a\\x80\n\\x04b c\nProcessed a total of 2 messages',
+    [{ value: '026180' }, { value: '04622063' }],
+  ],
   ['a value after a label', `value: ${TIDE_ESCAPED}`, [{ value: TIDE }]],
 ])('reads %s', async (name, input, expected) => {
   const isPaste = name.startsWith('kcat copied')
@@ -151,6 +158,11 @@ it('reports a line of the console consumer that lacks a column', async () => {
 it('reads a Java record with no-break spaces', async () => {
   const { records } = await listRecords(read('java-Bytes.txt').toString().replaceAll(' ', '\xa0'))
   expect(records).toMatchObject(PARTS)
+})
+
+it('counts printed records in the list of frames', async () => {
+  const { out } = await runWith(['frames', '--filter', 'records topic:tides'], read('kcat.json'))
+  expect(out.match(/1 record/g)).toHaveLength(6)
 })
 
 it('filters printed records', async () => {

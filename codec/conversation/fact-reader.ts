@@ -108,6 +108,7 @@ export class FactReader {
     const end = gaps[0]?.at ?? bytes.length
     this.#reset(bytes)
     if (list.kind(index) === 'record-batch') return this.#ofBatches(index, bytes.subarray(0, end))
+    if (list.kind(index) === 'printed-record') return this.#ofPrinted(list.printed.get(index)?.record.topic ?? null)
     const spec = specOf(list, index, bytes)
     const { side = 'request', apiKey, version = 0 } = spec
     if (apiKey === undefined) return NO_FACTS
@@ -153,6 +154,13 @@ export class FactReader {
     const id = this.#texts.idOf(name, 0, name.length)
     this.#add('topic', id)
     this.details.recordSets.push({ topic: id, partition: -1, start: 0, end: bytes.length })
+    return this.#facts()
+  }
+
+  #ofPrinted(topic: string | null): FrameFacts {
+    this.#records = 1
+    const name = topic === null ? undefined : utf8Encode(topic)
+    if (name) this.#add('topic', this.#texts.idOf(name, 0, name.length))
     return this.#facts()
   }
 

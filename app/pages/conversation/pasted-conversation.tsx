@@ -1,5 +1,5 @@
 /** A paste with several frames or with records is a conversation, shown with the lists, filter and notes of a capture. */
-import { type ReactNode, useCallback, useEffect, useState, useSyncExternalStore } from 'react'
+import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import { isBroken, isFramed, specTitle, worstOf } from '../../../codec/index.ts'
 import { Conversation, ConversationProvider } from '../../shell/conversation/conversation-store.ts'
@@ -134,16 +134,13 @@ function PastedRows({
   pairs,
   state,
 }: Pick<PastedProps, 'frames' | 'pairs'> & { readonly state: ConversationState }) {
-  const edits = useSyncExternalStore(onFrameEdit, countFrameEdits)
-  const revise = useCallback(
-    (row: ExchangeRow) =>
-      reviseRow(
-        row,
-        [row.frame, pairs.get(row.frame) ?? -1].flatMap((index) => frames[index] ?? []),
-      ),
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- an edit changes what the documents of the same frames say
-    [frames, pairs, edits],
-  )
+  // An edit changes what the documents of the same frames say.
+  useSyncExternalStore(onFrameEdit, countFrameEdits)
+  const revise = (row: ExchangeRow): ExchangeRow =>
+    reviseRow(
+      row,
+      [row.frame, pairs.get(row.frame) ?? -1].flatMap((index) => frames[index] ?? []),
+    )
   return (
     <>
       <ConversationRows {...{ revise }} filter={state.filter} moved={state.moved} count={state.rows} onOpen={ignore} />

@@ -149,6 +149,8 @@ export class Traffic {
   /** Adds the exchange that begins with this frame. */
   add(first: number): void {
     const { list, cluster } = this.inspection
+    // A tool's output says nothing about traffic.
+    if (list.kind(first) === 'printed-record') return
     const exchange = this.inspection.exchangeAt(first)
     const measured = this.#measure(exchange)
     const facts = exchange.facts()

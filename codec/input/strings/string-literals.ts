@@ -174,8 +174,15 @@ export const readBareEscapes: FormReader = (source, forced) => {
   return problemAt(source, 'not-this-form', { start: 0, end: 0 }, { expected: '\\x', actual: '', form: 'escapes' })
 }
 
-const isBytesText = (text: string): boolean =>
-  isEscapedBytes(text) && /\\x(?:[A-F].|.[A-F])/.test(text) && !/\\x(?:[a-f].|.[a-f])/.test(text)
+/** Bytes has upper-case escapes, and text as it is. A frame in a sentence is not meant. */
+function isPrintedValue(before: string, printed: string): boolean {
+  if (!isEscapedBytes(printed) || /\\x(?:[a-f].|.[a-f])/.test(printed)) return false
+  const hasPrefix = /^\\x00\\x00(?:\\x00\\x00|\\x01\\x8)/.test(printed)
+  return (
+    hasPrefix ||
+    (/[:=>|]\s*$|\s\s$|\t$/.test(before) && /\\x(?:[A-F].|.[A-F])/.test(printed) && !/^(?:\\x00){3}/.test(printed))
+  )
+}
 
 /**
  * From the first backslash of the line to the last escape if letters are escaped too; else also the words after it, if the
@@ -187,12 +194,8 @@ function escapesIn(source: Source, line: number): { start: number; end: number }
   if (first < 0) return undefined
   const start = source.lineStart(line)
   const last = endOfEscapes(text)
-  // Kafka's Bytes prints upper-case escapes, and text as it is. After a label, such a value lasts to the end of the line.
-  if (
-    /^\\x00\\x00/.test(text.slice(first)) &&
-    /[:=>|]\s*$|\s\s$|\t$/.test(text.slice(0, first)) &&
-    isBytesText(text.slice(first))
-  )
+  // After a label or key, a value that Kafka's Bytes printed lasts to the end of the line.
+  if (isPrintedValue(text.slice(0, first), text.slice(first)))
     return { start: start + first, end: start + text.trimEnd().length }
   if (last !== undefined) return { start: start + first, end: start + last }
   if (text.slice(0, first).trim() === '') return { start: start + first, end: start + text.trimEnd().length }

@@ -41,9 +41,33 @@ export function parseConsoleLines(source: Source, isForced: boolean): Literal[] 
       ? labelled.some(({ labels, start, end }) => labels.length > 1 || text.slice(start, end).includes('\t')) ||
         values.some((value) => ESCAPE.test(value))
       : records.some(({ start, end }) => hasBareEscape(text.slice(start, end))) && !values.every(isFrame)
-  if (!isLikely && !isForced) return []
+  if (!isLikely && !isForced) return parseValueLines(source)
   const columns = nameColumns(text, records)
   return records.map((line) => toLiteral(text, line, columns))
+}
+
+const TOTAL = 'Processed a total of '
+const REGISTRY_PREFIX = /^\\x00\\x00\\x0[01]/
+
+/** Values without labels or keys. They start alike, or the consumer's last line says that each line is one. */
+function parseValueLines(source: Source): Literal[] {
+  const lines: Range[] = []
+  for (let line = 0; line < source.lineCount; line++) {
+    const printed = source.line(line)
+    if (printed === '' || printed.startsWith(TOTAL) || /^\S{0,80}[$%] /.test(printed)) continue
+    if (!isEscapedBytes(printed) || isFrame(printed)) return []
+    lines.push({ start: source.lineStart(line), end: source.lineEnd(line) })
+  }
+  const values = lines.map(({ start, end }) => source.text.slice(start, end)).filter((value) => value !== 'null')
+  const first = values[0]?.slice(0, 4) ?? ''
+  const startAlike = values.every((value) =>
+    first === '\\x00' ? REGISTRY_PREFIX.test(value) : value.startsWith(first),
+  )
+  const areValues = source.text.includes(TOTAL)
+    ? values.some((value) => ESCAPE.test(value))
+    : ESCAPE.test(first) && startAlike
+  if (lines.length < 2 || !areValues || isFrame(values.join(''))) return []
+  return lines.map((line) => toLiteral(source.text, { ...line, labels: [], fields: [line] }, ['value']))
 }
 
 /** Not in an indented line, a comment or a string literal. */

@@ -11,7 +11,7 @@ import { type Shape, SHAPES } from './shapes.ts'
 import { toRecordChunks } from './to-record.ts'
 
 const MAY_HAVE_OBJECTS = /\b(?:value|payload|timestampType|data)["']?\s?[:=]|ConsumerRecord\(/
-const MAY_HAVE_LINES = /\t|^(?:CreateTime|LogAppendTime|Partition|Offset):|^NO_TIMESTAMP/m
+const MAY_HAVE_LINES = /\t|^(?:CreateTime|LogAppendTime|Partition|Offset):|^NO_TIMESTAMP|^Processed a total|^\\x/m
 /** What is left of a record that cannot be parsed. */
 const RECORD_START = /^(?:ConsumerRecord\(topic|\{\s*["'](?:topic|key|value)["']\s*:)/
 
