@@ -8,6 +8,8 @@ import { isScalarKind } from '../../payloads/protobuf-shapes.ts'
 import { readProtobuf } from '../../payloads/protobuf.ts'
 import { failAt, findByPath, InvalidSchema, lineAt, type SchemaDocument } from '../schemas/document.ts'
 import type { MessageSelector, SchemaProblem, ValueSchema, ValueType } from '../types.ts'
+import { isBuiltInImport, parseBuiltIns } from './built-in.ts'
+import { rewriteGroups } from './groups.ts'
 import { decodeMessage } from './to-json.ts'
 
 type Declaration = protobuf.ReflectionObject
@@ -32,13 +34,14 @@ const isMessage = (declaration: Declaration | null | undefined): declaration is 
 const listDeclarations = (parent: Declaration): Declaration[] =>
   parent instanceof protobuf.Namespace ? parent.nestedArray.flatMap((child) => [child, ...listDeclarations(child)]) : []
 
-const WELL_KNOWN = ['any', 'duration', 'empty', 'field_mask', 'struct', 'timestamp', 'wrappers'].flatMap((name) =>
-  listDeclarations(new protobuf.Root().addJSON(protobuf.common.get(`google/protobuf/${name}.proto`)!.nested!)),
-)
+const BUILT_IN = parseBuiltIns().flatMap(listDeclarations)
 
 function parseFile({ name, text }: SchemaDocument): ProtoFile {
   const parse = (source: string) =>
-    protobuf.parse(source.replace(/\b__proto__\b/g, PROTO_ALIAS), { keepCase: true, alternateCommentMode: true })
+    protobuf.parse(rewriteGroups(source).replace(/\b__proto__\b/g, PROTO_ALIAS), {
+      keepCase: true,
+      alternateCommentMode: true,
+    })
   try {
     const { root, imports = [], weakImports = [] } = parse(text)
     return { imports: [...imports, ...weakImports], declarations: listDeclarations(root) }
@@ -112,19 +115,23 @@ export class ProtoParser {
         const others = this.documents.filter((other) => other !== importer)
         const found =
           others.find((other) => version !== undefined && other.version === version) ??
-          findByPath(others, importer.name.replace(/[^/]*$/, '') + path)
+          // Any money.proto is not that of google/type.
+          findByPath(
+            isBuiltInImport(path) ? others.filter(({ name }) => `/${name}`.endsWith(`/${path}`)) : others,
+            importer.name.replace(/[^/]*$/, '') + path,
+          )
         if (found) linked.add(found)
-        else if (!protobuf.common.get(path)) missing.push(path)
+        else missing.push(path)
       }
     // A pasted file has no name by which an import could find it, so it is found by a type that is used.
     const used = this.#file(document)
       .declarations.filter(isMessage)
       .flatMap(({ fieldsArray }) => fieldsArray.map(({ type }) => type.split('.').at(-1)))
-    for (const other of missing.length > 0 ? this.documents : [])
+    for (const other of missing.some((path) => !isBuiltInImport(path)) ? this.documents : [])
       if (other.name.startsWith('pasted-') && this.#file(other).declarations.some(({ name }) => used.includes(name)))
         linked.add(other)
     const own = [...linked].reverse().flatMap((one) => this.#file(one).declarations)
-    return { declarations: [...WELL_KNOWN, ...own], files: [...linked].map(({ name }) => name), missing }
+    return { declarations: [...BUILT_IN, ...own], files: [...linked].map(({ name }) => name), missing }
   }
 
   #check(document: SchemaDocument, messages: readonly protobuf.Type[], table: MessageTable, missing: string[]): void {
@@ -137,13 +144,16 @@ export class ProtoParser {
     if (misnumbered) failAt(document, locate(misnumbered), `Field numbers range from 1 to ${MAX_FIELD_NUMBER}.`)
     const unknown = fields.find((field) => !isScalarKind(field.type) && !table.resolve(field.type, field))
     if (!unknown) return
-    if (missing.length === 0)
+    // A newer release can have a type or a file that is not built in here.
+    const isBuiltInType = /^\.?(?:confluent|google)\./.test(unknown.type)
+    const lacking = missing.filter((path) => isBuiltInType || !isBuiltInImport(path))
+    if (lacking.length === 0)
       failAt(
         document,
         locate(unknown),
         `Unknown type ${unknown.type}. Check its spelling, or import the file that defines it.`,
       )
-    const message = `The fields of ${unknown.type} have no names, because ${missing.join(' or ')} is missing.`
+    const message = `The fields of ${unknown.type} have no names, because ${lacking.join(' or ')} is missing.`
     this.problems.push({ file, line: lineAt(text, locate(unknown).offset), severity: 'warning', message })
   }
 }
@@ -196,11 +206,8 @@ class MessageTable {
 
   #field(field: protobuf.Field): ProtobufField {
     const type = this.resolve(field.type, field)
-    const isGroup = isMessage(type) && 'group' in type && type.group === true
     const common = {
-      name: restoreName(
-        isGroup && field.name.toLowerCase() === type.name.toLowerCase() ? field.name.toLowerCase() : field.name,
-      ),
+      name: restoreName(field.name),
       repeated: field.repeated,
       about: field.comment ?? undefined,
       oneof: field.options?.proto3_optional === true ? undefined : field.partOf?.name,

@@ -207,3 +207,37 @@ it('leaves the fields of a missing import unnamed', async () => {
   expect(schemas.problems).toMatchObject([{ severity: 'warning', line: 3 }])
   expect(decode(framed('0a020807'), schemas)).toEqual({ a: { 1: '7' } })
 })
+
+it.each([
+  ['google/type/money.proto', 'google.type.Money', '0a07 0a03455552 1005', { currency_code: 'EUR', units: '5' }],
+  ['google/type/dayofweek.proto', 'google.type.DayOfWeek', '0807', 'SUNDAY'],
+  ['confluent/type/decimal.proto', 'confluent.type.Decimal', '0a04 1004 1802', { precision: 4, scale: 2 }],
+  ['google/protobuf/descriptor.proto', 'google.protobuf.EnumDescriptorProto', '0a03 0a0145', { name: 'E' }],
+])('knows %s, also beside another file of that name', async (path, type, hex, value) => {
+  const schemas = await schemasOf({
+    '1.proto': `syntax = "proto3"; import "${path}"; message M { ${type} a = 1; }`,
+    [`shop/${path.split('/').at(-1)!}`]: 'syntax = "proto3"; package shop; message Money { int32 cents = 1; }',
+  })
+  expect([schemas.problems, decode(framed(hex), schemas)]).toEqual([[], { a: value }])
+})
+
+it('reads groups in a oneof, in an extension and in each other, and leaves comments and strings alone', async () => {
+  const schemas = await schemasOf({
+    '1.proto': `syntax = "proto2";
+      message M {
+        // group Old = 9 {
+        optional string note = 1 [default = "group X = 1 { }"];
+        oneof place {
+          group Anchorage = 2 [deprecated = true] { oneof by { group Buoy = 1 { optional int32 id = 1; } } extensions 5 to 9; }
+          string quay = 3;
+        }
+        extensions 10 to 20;
+      }
+      extend M { optional group Extra = 10 { optional int32 n = 1; } }`,
+  })
+  expect(schemas.problems).toEqual([])
+  expect(decode(framed('13 0b 0807 0c 14 53 0801 54'), schemas)).toEqual({
+    anchorage: { buoy: { id: 7 } },
+    '[extra]': { n: 1 },
+  })
+})
