@@ -44,15 +44,10 @@ const pastes = readFileSync(`${TESTDATA}misread-pastes.jsonl`, 'utf8')
   .split('\n')
   .map((line) => JSON.parse(line) as Expected & { name: string; input: string; args: string[] })
 
-/** Kinds that are not read correctly yet, by the number in front of their files. */
-const OPEN_KINDS = [
-  // Further formats
-  ...[14, 15, 16],
-]
-
-const files = (
-  JSON.parse(readFileSync(`${FOLDER}expected.json`, 'utf8')) as (Expected & { file: string; args: string[] })[]
-).filter(({ file }) => !OPEN_KINDS.includes(parseInt(file)))
+const files = JSON.parse(readFileSync(`${FOLDER}expected.json`, 'utf8')) as (Expected & {
+  file: string
+  args: string[]
+})[]
 
 function expectFrame(frame: Frame, { values = {}, noError, causeAt, readOrFixed, ...identity }: ExpectedFrame): void {
   expect(frame).toMatchObject(identity)

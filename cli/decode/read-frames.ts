@@ -15,6 +15,7 @@ import {
   formatNewline,
   formatOfStoredFile,
   isInputProblem,
+  hasOwnFormats,
   KNOWN_TOPICS,
   listFormats,
   listInputForms,
@@ -87,8 +88,9 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
   const chosen = stored ? { format: stored } : stated
   const limit = sizeOption(args, 'limit')
   const supply = await openSchemas(args, io)
+  const named = textOption(args, 'topic')
   // Other topics matter only for choosing a schema.
-  const topic = supply.isGiven ? textOption(args, 'topic') : choiceOption(args, 'topic', KNOWN_TOPICS)
+  const topic = supply.isGiven || hasOwnFormats(named) ? named : choiceOption(args, 'topic', KNOWN_TOPICS)
 
   const progress = new Progress(io)
   const content = await openFrames(args, io, progress, form === 'binary')

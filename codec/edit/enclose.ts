@@ -53,6 +53,7 @@ function measureIn(layout: Layout, parent: number): number {
 /** A count or length row with another value, in the encoding of the row. */
 export function writeCount(layout: Layout, row: number, value: number): Uint8Array {
   const shape = layout.shape(row)
+  if (shape.code === 'msgpack') return shape.encode!(value)
   const stored = shape.role === 'compactCount' || shape.role === 'compactMeasure' ? value + 1 : value
   return encodeScalar(shape.code as 'int32' | 'uvarint' | 'varint', stored, layout.path(row))
 }

@@ -6,14 +6,14 @@ import type { FrameSpec } from '../inside/frame-spec.ts'
 import { formatNamed, opened } from '../inside/nested-formats.ts'
 import { worstOf } from '../layout/problem.ts'
 import { hasSecrets } from '../layout/secrets.ts'
-import { recordFormats } from '../payloads/carriers.ts'
+import { topicFormats } from '../payloads/carriers.ts'
 import { RECORD_VALUE } from '../values/value-rows.ts'
 import type { FoundFrame } from './found-frame.ts'
 
-/** Kafka's own topics have their own formats. */
+/** The topics of Kafka and MirrorMaker have their own formats. */
 export function specOfPrinted({ record: { topic, key, value }, part }: PrintedPart): FrameSpec {
-  const formats = topic?.startsWith('__') === true ? recordFormats(topic) : undefined
-  const format = part === 'key' ? formats?.key : formats?.value(key ? uint16At(key, 0) : -1)
+  const formats = topicFormats(topic)
+  const format = part === 'key' ? formats?.key : formats?.value(key ? uint16At(key, 0) : -1, key)
   const bytes = part === 'key' ? key : value
   const isOwn = format && bytes && format.fits(bytes) && formatNamed(format.name)
   return { format: `reading:${isOwn ? format.name : RECORD_VALUE}` }

@@ -9,6 +9,7 @@ import type { Layout } from '../layout/layout.ts'
 import type { ChosenFormats, Readers } from '../payloads/annotate.ts'
 import { annotate } from '../payloads/annotate.ts'
 import { carriedFields, KNOWN_TOPICS, userData } from '../payloads/carriers.ts'
+import { CONNECT_ASSIGNMENT, FRAMEWORK_FORMATS, STREAMS_ASSIGNMENT } from '../payloads/framework-formats.ts'
 import { OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX } from '../payloads/index-files.ts'
 import type { NestedFormat } from '../payloads/nested-format.ts'
 import { JSON_TEXT, NUMBERS, TEXT } from '../payloads/plain-formats.ts'
@@ -24,6 +25,7 @@ import { SASL_SCRAM } from '../payloads/sasl-scram.ts'
 import { UNRECOGNISED } from '../payloads/unrecognised.ts'
 import { keyFormat, METADATA_RECORD, REMOTE_LOG_RECORD, schemaFormat } from '../payloads/versioned.ts'
 import { JSON_MEMBERS } from '../values/json.ts'
+import { SELF_DESCRIBING } from '../values/self-describing.ts'
 import { NO_SCHEMAS } from '../values/types.ts'
 import { createValueFormat } from '../values/value-rows.ts'
 
@@ -33,6 +35,7 @@ const GENERAL: readonly NestedFormat[] = [
   JSON_TEXT,
   JSON_MEMBERS,
   ...NUMBERS,
+  ...SELF_DESCRIBING,
   SCHEMA_REGISTRY,
   SCHEMA_REGISTRY_PROTOBUF,
   createValueFormat(NO_SCHEMAS),
@@ -70,6 +73,8 @@ const theReaders = (): Readers =>
         sticky: STICKY_USER_DATA,
         'cooperative-sticky': COOPERATIVE_USER_DATA,
       }),
+      'ConsumerProtocolAssignment.UserData': userData({ stream: STREAMS_ASSIGNMENT }),
+      'ConnectWorkerMetadata.Allocation': always(CONNECT_ASSIGNMENT),
       // Compressed metrics are opened as a separate layout.
       'PushTelemetryRequest.Metrics': (around) =>
         around.get('CompressionType') === 0 ? { format: TELEMETRY, sure: true } : undefined,
@@ -104,6 +109,7 @@ function knownFormats(): ReadonlyMap<string, NestedFormat> {
     ...KNOWN_TOPICS.filter((topic) => types.some(({ place }) => place.topic === topic)).map(keyFormat),
     ...types.filter(({ kind }) => kind !== 'embedded').map(({ name }) => schemaFormat(name)),
     REMOTE_LOG_RECORD,
+    ...FRAMEWORK_FORMATS,
   ]
   return (known = new Map(all.map((format) => [format.name, format])))
 }

@@ -2,6 +2,7 @@
  * Opens the keys and values of applications in a layout. It runs after nested formats and secrets are known, and only for
  * layouts that people look at: diagnosis and filters decode without it.
  */
+import { uint16At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 import { Graft, shapeIndex } from '../layout/graft.ts'
 import { Layout } from '../layout/layout.ts'
@@ -9,10 +10,14 @@ import type { NodeShape } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
 import { childRows } from '../message/value.ts'
 import { decodeNested } from '../payloads/decode-value.ts'
+import { findNumberHeader } from '../payloads/plain-formats.ts'
 import { chosenTopic, surroundings } from '../payloads/topic-around.ts'
 import type { RecordHeader } from '../records/value.ts'
+import { isAvroContainer } from '../values/avro/container.ts'
 import { isSchemaHeader, readPrefix } from '../values/framing.ts'
+import { startsLikeMsgpackMap } from '../values/msgpack.ts'
 import { type ResolvedValue, resolveValue, type ValueContext } from '../values/resolve.ts'
+import { findStoreKeyType } from '../values/self-describing.ts'
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../values/types.ts'
 import {
   addHeaderRows,
@@ -114,17 +119,17 @@ class ValuePass {
     const { maxRows = MAX_ROWS, topicNames } = this.options
     const parts = tape.shapes.map(recordPartOf)
     if (parts.every((part) => part === undefined)) return tape
-    const needsTopic = !this.origin && this.#schemas.all.length > 0
+    const needsTopic = this.#schemas.all.length > 0
     for (let row = 0; row < tape.length; row++) {
       const { role } = tape.shape(row)
       if (role === 'batch' || role === 'message') {
         this.#framed.clear()
-        if (needsTopic) this.#topic = findTopic(layout, row, topicNames)
+        if (!this.origin) this.#topic = needsTopic ? findTopic(layout, row, topicNames) : undefined
       }
       if (role !== 'record' && role !== 'message') continue
       if (this.#addedRows > maxRows) return this.#finishEarly(row)
       const end = tape.subtreeEnd(row)
-      const headers = this.#mayHaveSchemaHeader(row, end) ? readHeaders(layout, row) : undefined
+      const headers = this.#mayHaveKnownHeader(row, end) ? readHeaders(layout, row) : undefined
       for (let child = row + 1; child < end; child = tape.subtreeEnd(child)) {
         const part = parts[shapeIndex(tape, child)]
         if (part) this.#openPart(child, part, headers)
@@ -151,15 +156,16 @@ class ValuePass {
     return tape
   }
 
-  /** Whether a header's name starts with `__` or `ap`. This runs for each record on each keystroke. */
-  #mayHaveSchemaHeader(record: number, end: number): boolean {
+  /** Whether a header's name starts with `__`, `ap` or `ka`. This runs for each record on each keystroke. */
+  #mayHaveKnownHeader(record: number, end: number): boolean {
     const { tape } = this.layout
     for (let row = end - 1; tape.depthOf(row) > tape.depthOf(record); row--) {
       const { words } = tape.shape(row)
       if (words === 'record.headerCount') break
       if (words !== 'header.key') continue
       const at = tape.start(row)
-      if (tape.bytes[at] === 0x5f || (tape.bytes[at] === 0x61 && tape.bytes[at + 1] === 0x70)) return true
+      const start = uint16At(tape.bytes, at)
+      if (tape.bytes[at] === 0x5f || start === 0x6170 || start === 0x6b61) return true
     }
     return false
   }
@@ -176,8 +182,12 @@ class ValuePass {
     const first = layout.bytes[start]!
     const expectsPrefix = this.#framed.has(part)
     const isPlain = first > 3 && first !== 0xc3 && !headers && !expectsPrefix && schemas.all.length === 0
-    if (isPlain || !this.#isClosed(row)) return
     const end = layout.end(row)
+    const mayBeWindowed = part === 'key' && findStoreKeyType(layout.bytes, start, end) !== undefined
+    const isKnown =
+      mayBeWindowed || isAvroContainer(layout.bytes, start) || startsLikeMsgpackMap(layout.bytes, start, end)
+    if ((isPlain && !isKnown) || !this.#isClosed(row)) return
+    if (mayBeWindowed) this.#topic ??= findTopic(layout, row, this.options.topicNames)
     const context: ValueContext = { schemas, part, topic: this.#topic, headers, expectsPrefix }
     const value = resolveValue(layout.bytes.subarray(start, end), context)
     // One binary value in 256 starts like a prefix, so only a decoded one says what the topic holds.
@@ -202,8 +212,15 @@ class ValuePass {
   #openHeader(header: number): void {
     const { layout } = this
     const [, key, , row] = childRows(layout.tape, header)
-    if (row === undefined || !isSchemaHeader(layout.value(key!) as string) || !this.#isClosed(row)) return
-    const framing = readPrefix(layout.content(row)!)
+    const content = row !== undefined && this.#isClosed(row) ? layout.content(row) : undefined
+    if (row === undefined || !content) return
+    const name = layout.value(key!) as string
+    const number = findNumberHeader(name, content.length)
+    if (number)
+      return this.#open(row, number.name, (tape) =>
+        number.read(tape, layout.start(row), layout.end(row), 'record', new Map()),
+      )
+    const framing = isSchemaHeader(name) ? readPrefix(content) : undefined
     if (!framing) return
     this.#open(row, `schema id ${framing.id}`, (tape) =>
       addHeaderRows(tape, layout.start(row), layout.end(row), framing),

@@ -129,8 +129,9 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
     `has a message index that names ${e}${a === '' ? '' : `, but its fields fit ${a}`}. Check the index, and whether the .proto file is the registered version`,
   'json-encoding': (e, a) =>
     `is JSON, although its schema id names ${e} (${a}). A deserializer that expects the binary encoding fails. Use the same encoding in producer and consumer`,
-  'avro-container': () =>
-    'is an Avro container file ("Obj" 01), with its own schema and blocks of records. Kafka deserializers expect a single record. Read it with a file reader such as DataFileReader, or produce it without the container',
+  'avro-container': (_, a) =>
+    `is an Avro container file ("Obj" 01), with its own schema and blocks of records. ${a === '' ? '' : `They cannot be read: ${String(a).replace(/\.$/, '')}. `}Kafka deserializers expect a single record. Read it with a file reader such as DataFileReader, or produce it without the container`,
+  'invalid-value': (e, a) => `cannot be read as ${e}: ${String(a).replace(/\.$/, '')}`,
   'kafka-json': (e, a) =>
     `is JSON with the fields of ${e}${a === 0 ? '' : ` and of ${a} more ${a === 1 ? 'message' : 'messages'}`}. To get its bytes, encode it on the page or with wirescope encode`,
   'not-recognised': () =>

@@ -89,7 +89,8 @@ export type ProblemCode =
   | 'message-index-not-skipped' // the message that fits; bytes of the indexes
   | 'wrong-message-index' // the message that they name; the one that fits, if any
   | 'json-encoding' // the kind of its schema; the schema's file
-  | 'avro-container' // none; none
+  | 'avro-container' // none; why its records cannot be read, or nothing
+  | 'invalid-value' // the format; the reason
   | 'kafka-json' // the first message and version that it fits; how many others it fits
   | 'not-recognised' // none; none
   | 'values-closed' // rows of keys and values that are shown; none

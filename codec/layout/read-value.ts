@@ -2,6 +2,7 @@
  * Reads the value of one row from its bytes. A decoder has checked the bytes of all rows, so a read here cannot go past
  * their end.
  */
+import { readMsgpackHead } from '../bytes/msgpack.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 import { uuidText } from '../bytes/uuid.ts'
 import { unzigzag32, unzigzag64, uvarintAt, uvarlongAt } from '../bytes/varint.ts'
@@ -39,6 +40,8 @@ function scalarAt(shape: NodeShape, bytes: Uint8Array, start: number, end: numbe
       return bytes[start] !== 0
     case 'int8':
       return (bytes[start]! << 24) >> 24
+    case 'msgpack':
+      return readMsgpackHead(bytes, start, end)!.value
     case 'uuid':
       return uuidText(bytes.subarray(start, end))
     case 'uvarint':

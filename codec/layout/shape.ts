@@ -19,7 +19,7 @@ export const REGION_NAMES: Readonly<Record<Region, string>> = {
 /**
  * How the bytes of a row become a value; `none` for groups and for bytes that were not read. `uvarlong` to `double` are
  * the encodings of Protocol Buffers: varints of 64 bits without a sign and in two's complement, and little-endian
- * numbers.
+ * numbers. `msgpack` is a type byte with its number, boolean, nil, length or count.
  */
 export type ValueCode =
   | 'bool'
@@ -46,6 +46,7 @@ export type ValueCode =
   | 'sfixed64'
   | 'float'
   | 'double'
+  | 'msgpack'
   | 'rawBytes'
   | 'rawText'
   | 'struct'
@@ -146,6 +147,8 @@ export interface NodeShape {
     readonly message?: string | undefined
     readonly isChosen: boolean
   }
-  /** For zlib data: adds the rows of the inflated bytes. */
+  /** For compressed data in a key or value: adds the rows of the decompressed bytes. */
   readonly readInflated?: (tape: Tape) => void
+  /** The codec of that data. */
+  readonly codec?: 'zlib' | 'deflate' | 'snappy' | 'zstd'
 }

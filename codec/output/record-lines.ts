@@ -72,7 +72,7 @@ export function describeSchema(part: DecodedPart | null): string {
 }
 
 export const headersToText = ({ raw }: ListedRecord): string =>
-  raw.headers.map(({ key, value }) => `${key}=${partToText(decodeHeaderValue(value))}`).join(' ')
+  raw.headers.map(({ key, value }) => `${key}=${partToText(decodeHeaderValue(value, key))}`).join(' ')
 
 function withSchema(part: DecodedPart | null): string {
   const schema = describeSchema(part)
@@ -102,7 +102,7 @@ const longToJson = (value: Long | null): string => (typeof value === 'bigint' ? 
 function headersToJson({ raw }: ListedRecord): string {
   if (raw.headers.length === 0) return '[]'
   const headers = raw.headers.map(({ key, value }) => {
-    const decoded = decodeHeaderValue(value)
+    const decoded = decodeHeaderValue(value, key)
     return { key, value: decoded?.text ?? null, format: decoded?.format ?? null }
   })
   return JSON.stringify(headers)

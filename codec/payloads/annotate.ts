@@ -5,12 +5,13 @@ import { messageOf } from '../layout/message-of.ts'
 import { rowOf } from '../layout/path.ts'
 import { readValue } from '../layout/read-value.ts'
 import { BYTES, type NodeShape } from '../layout/shape.ts'
-import { Tape } from '../layout/tape.ts'
+import type { Tape } from '../layout/tape.ts'
 import { layOut } from '../records/later-records.ts'
 import type { FieldFormats, RecordFormats } from './carriers.ts'
 import { recordFormats, REMEMBERED, topicOf } from './carriers.ts'
 import { contentOf, hasContent, leadOf } from './carrying-rows.ts'
 import { markSecrets } from './mark-secrets.ts'
+import { readsToEnd } from './payload-rows.ts'
 import { isSecretTopic } from './secret-records.ts'
 import type { ShownTopic } from './shown-topic.ts'
 import { shownTopic } from './shown-topic.ts'
@@ -96,6 +97,7 @@ class Pass {
   #records: RecordFormats | undefined
   #recordsEnd = 0
   #keyType = -1
+  #key: Uint8Array | null = null
   #surroundings: Surroundings | undefined
   #topic: string | undefined
   #topicEnd = 0
@@ -194,6 +196,7 @@ class Pass {
 
   #openKey(row: number): void {
     this.#keyType = -1
+    this.#key = null
     if (row >= this.#recordsEnd || !this.#records) return
     const { tape } = this
     const start = tape.start(row)
@@ -202,20 +205,22 @@ class Pass {
     // The first int16 is the type; in a control key the version comes before it.
     const at = this.#records.key?.name === 'ControlRecordTypeSchema' ? start + 2 : start
     if (end - at >= 2) this.#keyType = ((tape.bytes[at]! << 24) >> 16) | tape.bytes[at + 1]!
-    this.#open(row, this.#records.key, true)
+    this.#key = tape.bytes.subarray(start, end)
+    this.#open(row, this.#records.key, this.#records.isGuess !== true)
   }
 
   #openValue(row: number): void {
     if (row >= this.#recordsEnd || !this.#records) return
-    this.#open(row, this.#records.value(this.#keyType), true)
+    this.#open(row, this.#records.value(this.#keyType, this.#key), this.#records.isGuess !== true)
   }
 
   #openCarrier(row: number): void {
     const path = this.#schemaPath(row)
     const choose = path === undefined ? undefined : this.readers.fields[path]
-    const carried = choose?.(this.#around())
-    if (carried && (carried.sure || this.#parses(row, carried.format)))
-      this.#open(row, carried.format, carried.certain === true && hasContent(this.tape, row))
+    const carried = [choose?.(this.#around()) ?? []]
+      .flat()
+      .find(({ sure, format }) => sure || this.#parses(row, format))
+    if (carried) this.#open(row, carried.format, carried.certain === true && hasContent(this.tape, row))
   }
 
   #openChosen(row: number, name: string): void {
@@ -237,11 +242,7 @@ class Pass {
   /** Whether the content can be read to its end without an error. */
   #parses(row: number, format: NestedFormat): boolean {
     const content = contentOf(this.tape, row)
-    if (content < 0) return false
-    const scratch = new Tape(this.tape.bytes.subarray(content, this.tape.end(row)))
-    scratch.open(0, 0)
-    format.read(scratch, 0, scratch.bytes.length, 'frame', new Map())
-    return scratch.problems.every(({ severity }) => severity === 'info')
+    return content >= 0 && readsToEnd(format, this.tape.bytes.subarray(content, this.tape.end(row)))
   }
 
   #put(row: number, format: NestedFormat): void {

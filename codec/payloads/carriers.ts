@@ -1,6 +1,8 @@
 /** Says which nested formats are in which fields and records. It depends on the fields around them. */
 import { listRecordTypes } from '../catalog/record-types.ts'
+import { CONNECT_ASSIGNMENT, CONNECT_METADATA, MIRROR_TOPICS } from './framework-formats.ts'
 import type { NestedFormat, Surroundings } from './nested-format.ts'
+import { readsToEnd } from './payload-rows.ts'
 import { keyFormat, METADATA_RECORD, REMOTE_LOG_RECORD, schemaFormat } from './versioned.ts'
 
 /** Fields whose values are remembered, because the format of later fields depends on them. */
@@ -24,17 +26,18 @@ export interface Carried {
   readonly certain?: boolean
 }
 
-/** The nested formats of fields, by the field's path in its schema. */
-export type FieldFormats = Readonly<Record<string, (around: Surroundings) => Carried | undefined>>
+/** The nested formats of fields, by the field's path in its schema. Of several, the first that fits is opened. */
+export type FieldFormats = Readonly<Record<string, (around: Surroundings) => Carried | readonly Carried[] | undefined>>
 
-/** The fields of records.json, by path. Groups that are not consumer groups use other formats in them. */
+/** The fields of records.json, by path. The protocol type of a group says which format its fields have. */
 export function carriedFields(more: FieldFormats): FieldFormats {
-  const fields: Record<string, (around: Surroundings) => Carried | undefined> = {}
+  const fields: Record<string, FieldFormats[string]> = {}
   for (const type of listRecordTypes().filter(({ name }) => name !== 'SubscriptionInfoData'))
     for (const path of type.place.fields ?? []) {
       const format = schemaFormat(type.name)
+      const connect = type.name.endsWith('Assignment') ? CONNECT_ASSIGNMENT : CONNECT_METADATA
       fields[path] = type.name.startsWith('ConsumerProtocol')
-        ? (around) => ofConsumers(format, around)
+        ? (around) => ofGroup({ consumer: format, connect }, around)
         : () => ({ format, sure: true })
     }
   return { ...fields, ...more }
@@ -62,11 +65,12 @@ export function userData(byAssignor: Readonly<Record<string, NestedFormat>>): Fi
 }
 
 /** Old versions do not have the protocol type; then the format is recognized from the bytes. */
-function ofConsumers(format: NestedFormat, around: Surroundings): Carried | undefined {
+function ofGroup(byType: Readonly<Record<string, NestedFormat>>, around: Surroundings): Carried[] {
   const type = around.get('ProtocolType') ?? around.get('protocolType') ?? undefined
-  return type === undefined || type === 'consumer'
-    ? { format, sure: type !== undefined, certain: type !== undefined }
-    : undefined
+  const sure = type !== undefined
+  return Object.entries(byType).flatMap(([name, format]) =>
+    sure && name !== type ? [] : { format, sure, certain: sure },
+  )
 }
 
 /** The topic of KRaft's metadata log has this id in every cluster (Kafka class Uuid, METADATA_TOPIC_ID). */
@@ -76,7 +80,9 @@ export const METADATA_TOPIC_ID = 'AAAAAAAAAAAAAAAAAAAAAQ'
 export interface RecordFormats {
   readonly key?: NestedFormat
   /** By the first int16 of the key; -1 if there is none. */
-  readonly value: (keyType: number) => NestedFormat | undefined
+  readonly value: (keyType: number, key?: Uint8Array | null) => NestedFormat | undefined
+  /** Whether applications can have a topic of this name too. Then only what fits is opened. */
+  readonly isGuess?: boolean
 }
 
 const COORDINATED = ['__consumer_offsets', '__transaction_state', '__share_group_state']
@@ -87,11 +93,27 @@ export const KNOWN_TOPICS: readonly string[] = [...COORDINATED, '__cluster_metad
 /** The topic of records, from the fields before them. */
 export function topicOf(around: Surroundings): string | undefined {
   const name = around.get('Topic') ?? around.get('Name')
-  if (typeof name === 'string' && KNOWN_TOPICS.includes(name)) return name
+  if (typeof name === 'string' && topicFormats(name)) return name
   return around.get('TopicId') === METADATA_TOPIC_ID ? '__cluster_metadata' : undefined
 }
 
-/** `place` is a known topic, or `control` for the records of a control batch. */
+const onlyWhole = (format: NestedFormat): NestedFormat => ({ ...format, fits: (bytes) => readsToEnd(format, bytes) })
+
+const MIRRORED = MIRROR_TOPICS.map(({ name, key, value }) => {
+  const [ofKey, ofValue] = [onlyWhole(key), onlyWhole(value)]
+  const formats: RecordFormats = {
+    key: ofKey,
+    value: (_, bytes) => (bytes && ofKey.fits(bytes) ? ofValue : undefined),
+    isGuess: true,
+  }
+  return { name, formats }
+})
+
+/** The formats of a topic of Kafka or MirrorMaker; undefined for that of an application. */
+export const topicFormats = (topic: string | null | undefined): RecordFormats | undefined =>
+  typeof topic === 'string' && topic !== 'control' ? recordFormats(topic) : undefined
+
+/** `place` is a topic, or `control` for the records of a control batch. */
 export function recordFormats(place: string): RecordFormats | undefined {
   if (place === '__cluster_metadata') return { value: () => METADATA_RECORD }
   if (place === '__remote_log_metadata') return { value: () => REMOTE_LOG_RECORD }
@@ -105,7 +127,7 @@ export function recordFormats(place: string): RecordFormats | undefined {
       },
     }
   }
-  if (!COORDINATED.includes(place)) return undefined
+  if (!COORDINATED.includes(place)) return MIRRORED.find(({ name }) => name.test(place))?.formats
   return {
     key: keyFormat(place),
     value: (keyType) => {

@@ -21,7 +21,8 @@ export interface CompressedField {
 /** The compressed content of the row, or undefined. */
 export function compressedField(layout: Layout, row: number): CompressedField | undefined {
   if (row < 1 || row >= layout.rowCount) return undefined
-  if (layout.shape(row).readInflated) return { row, codec: 'zlib', start: layout.start(row), end: layout.end(row) }
+  const own = layout.shape(row).codec
+  if (own) return { row, codec: own, start: layout.start(row), end: layout.end(row) }
   if (layout.shape(row).name !== 'Metrics' || !layout.isLeaf(row)) return undefined
   const parent = layout.parent(row)
   if (messageOf(layout.shape(parent))?.schema.name !== 'PushTelemetryRequest') return undefined

@@ -19,7 +19,9 @@ export async function openCompressedField(
   const { codec } = field
   const { readInflated } = layout.shape(field.row)
   const options = limit === undefined ? {} : { limit }
-  const content = await (codec === 'zlib' ? decompress(codec, compressed, options) : open(codec, compressed, options))
+  const content = await (codec === 'zlib' || codec === 'deflate'
+    ? decompress(codec, compressed, options)
+    : open(codec, compressed, options))
   const read = (bytes: Uint8Array, first: boolean): Layout => {
     const tape = new Tape(bytes)
     const shape: NodeShape = {

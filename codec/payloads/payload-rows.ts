@@ -4,8 +4,9 @@ import { describe } from '../bytes/scalars.ts'
 import { isUtf8, utf8Encode } from '../bytes/utf8.ts'
 import type { ProblemCode, Severity } from '../layout/problem.ts'
 import type { NodeShape, Region } from '../layout/shape.ts'
-import type { Tape } from '../layout/tape.ts'
+import { Tape } from '../layout/tape.ts'
 import type { Value } from '../schema/types.ts'
+import type { NestedFormat } from './nested-format.ts'
 
 const known = new WeakMap<Tape, Map<object, Map<string, number>>>()
 
@@ -67,6 +68,14 @@ export function note(
   row = tape.openRow(),
 ): void {
   tape.note({ code, severity, start, end, row, expected, actual })
+}
+
+/** Whether the bytes can be read in a format to their end, without a warning or an error. */
+export function readsToEnd(format: NestedFormat, bytes: Uint8Array): boolean {
+  const scratch = new Tape(bytes)
+  scratch.open(0, 0)
+  format.read(scratch, 0, bytes.length, 'frame', new Map())
+  return scratch.problems.every(({ severity }) => severity === 'info')
 }
 
 /** Whether the bytes are UTF-8 text without control characters other than tabs and line ends. */

@@ -116,3 +116,17 @@ export const NUMBERS: readonly NestedFormat[] = [
   fixed('float64', 8, 'Floating-point number, 64 bits'),
   fixed('uuid', 16, 'UUID'),
 ]
+
+/** Spring's headers of dead letters and retries, as in its class KafkaHeaders, with their sizes. */
+const NUMBER_HEADERS = new Map([
+  ...['kafka_dlt-original', 'kafka_original'].flatMap((prefix) => [
+    [`${prefix}-partition`, 4] as const,
+    [`${prefix}-offset`, 8] as const,
+    [`${prefix}-timestamp`, 8] as const,
+  ]),
+  ['kafka_deliveryAttempt', 4],
+])
+
+/** The format of a header that holds a binary number. Applications write text under similar names. */
+export const findNumberHeader = (name: string, size: number): NestedFormat | undefined =>
+  NUMBER_HEADERS.get(name) === size ? NUMBERS.find((format) => format.name === `int${8 * size}`) : undefined

@@ -124,18 +124,18 @@ export function schemaFormat(name: string): NestedFormat {
           : { code: 'unknown-record-type', expected: String(schema.apiKey), actual: id! },
       least: () => 2 + leastBody(schema),
     })
-  if (type?.leading === 'inBody')
-    return formatOf(name, name, group, {
-      leads: [],
-      choose: (_, body) => atVersion(schema, versionInside(schema, body)),
-      least: () => leastBody(schema),
-    })
-  return formatOf(name, name, group, {
-    leads: VERSION,
-    choose: ([version]) => atVersion(schema, version!),
-    least: () => 2 + leastBody(schema),
-  })
+  return structureFormat(schema, group, type?.leading === 'inBody' ? 'inBody' : 'version')
 }
+
+/** Where a structure has its version: in an int16 before it, in its first field, or nowhere. */
+export type Leading = 'version' | 'inBody' | 'none'
+
+export const structureFormat = (schema: MessageSchema, group: NestedFormat['group'], leading: Leading): NestedFormat =>
+  formatOf(schema.name, schema.name, group, {
+    leads: leading === 'version' ? VERSION : [],
+    choose: ([version = 0], body) => atVersion(schema, leading === 'inBody' ? versionInside(schema, body) : version),
+    least: () => (leading === 'version' ? 2 : 0) + leastBody(schema),
+  })
 
 /** The version in the first field of a structure. */
 function versionInside(schema: MessageSchema, body: Uint8Array): number {

@@ -30,20 +30,23 @@ export interface DecompressOptions {
   readonly magic?: number
 }
 
-/** The codecs of batches, and that of AWS Glue's values. */
-export type AnyCodec = Codec | 'zlib'
+/** The codecs of batches, and those of AWS Glue's values and Avro's container files. */
+export type AnyCodec = Codec | 'zlib' | 'deflate'
 
 const loaded = new Map<AnyCodec, StreamCodec>()
 
 async function loadCodec(name: AnyCodec): Promise<StreamCodec> {
-  if (!loaded.has(name))
-    loaded.set(name, name === 'zlib' ? (await import('./compression/gzip.ts')).ZLIB : await codecNamed(name).load())
+  if (loaded.has(name)) return loaded.get(name)!
+  if (name === 'zlib' || name === 'deflate') {
+    const { ZLIB, DEFLATE } = await import('./compression/gzip.ts')
+    loaded.set(name, name === 'zlib' ? ZLIB : DEFLATE)
+  } else loaded.set(name, await codecNamed(name).load())
   return loaded.get(name)!
 }
 
 /** Loads the code that `decompressLoaded` needs. */
 export async function loadCodecs(): Promise<void> {
-  await Promise.all([...CODEC_NAMES, 'zlib' as const].map(loadCodec))
+  await Promise.all([...CODEC_NAMES, ...(['zlib', 'deflate'] as const)].map(loadCodec))
 }
 
 /** Never rejects because of the bytes. Memory use is at most a small multiple of the result. */

@@ -89,10 +89,3 @@ export function areReplacementsContent(bytes: Uint8Array, start: number, type: V
   }
   return at < 0
 }
-
-/** `Obj` and version 1. */
-const CONTAINER_MAGIC = 0x4f626a01
-
-/** Whether an Avro object container file begins at `start`. */
-export const isAvroContainer = (bytes: Uint8Array, start: number): boolean =>
-  bytes.length > start + 4 && int32At(bytes, start) === CONTAINER_MAGIC

@@ -12,7 +12,7 @@ import { isJson, isJsonDocument } from './is-json.ts'
 import { MAX_VALUE_DEPTH, ValueError, type ValueType } from './types.ts'
 
 /** A longer document is one row. */
-const MAX_BYTES_WITH_ROWS = 1 << 18
+export const MAX_BYTES_WITH_ROWS = 1 << 18
 
 /** Valid JSON in one line; undefined if it is not UTF-8. A line break can only be between tokens. */
 function readJson(bytes: Uint8Array): string | undefined {
@@ -70,6 +70,13 @@ const encodeStringContent = (value: Value): Uint8Array => {
   throw new EncodeError('value', 'text with its quotes and backslashes escaped', describe(value))
 }
 
+/** The name of a member's row, which is added to `used`. A key that would make paths ambiguous is only in the row before. */
+export function toMemberName(key: string, used: Set<string>): string {
+  const name = /^[\p{L}\p{N}_$@ -]{1,80}$/u.test(key) && !used.has(key) ? key : `member#${used.size}`
+  used.add(name)
+  return name
+}
+
 /** Walks a valid document. Names and punctuation between two values form one row. */
 class JsonRows {
   #covered: number
@@ -111,10 +118,7 @@ class JsonRows {
         continue
       }
       const key = utf8Decode(this.tape.bytes.subarray(this.at + 1, this.#skip() - 1))
-      // Other names would make paths ambiguous. The row before shows them.
-      const name = /^[\p{L}\p{N}_$@ -]{1,80}$/u.test(key) && !used.has(key) ? key : `member#${used.size}`
-      used.add(name)
-      this.#value(name, depth)
+      this.#value(toMemberName(key, used), depth)
     }
     this.at++
   }

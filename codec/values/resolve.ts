@@ -3,14 +3,8 @@ import type { Problem } from '../layout/problem.ts'
 import { decompressLoaded } from '../records/decompress.ts'
 import type { RecordHeader } from '../records/value.ts'
 import { type Attempt, findFit, findNearest, isComplete, readsMost, tryDecode, tryPrefixes } from './attempts.ts'
-import {
-  areReplacementsContent,
-  findFieldsEnd,
-  findReplacement,
-  findSuffix,
-  isAvroContainer,
-  type Suffix,
-} from './damage.ts'
+import { isAvroContainer } from './avro/container.ts'
+import { areReplacementsContent, findFieldsEnd, findReplacement, findSuffix, type Suffix } from './damage.ts'
 import {
   declaresJson,
   detectHeader,
@@ -21,12 +15,13 @@ import {
 } from './framing.ts'
 import { JSON_TYPE, readJsonDocument, readText } from './json.ts'
 import { findKafkaJsonFits } from './kafka-json.ts'
+import { resolveContainer, resolveMsgpack, resolveStoreKey } from './self-describing.ts'
 import {
   KIND_NAMES,
   type RecordPart,
-  type SchemaKind,
   type Schemas,
   ValueError,
+  type ValueKind,
   type ValueSchema,
   type ValueType,
 } from './types.ts'
@@ -46,7 +41,7 @@ export type ValueProblem = Pick<Problem, 'code' | 'severity' | 'expected' | 'act
 
 export interface ResolvedValue {
   /** `bytes` unless it was decoded. */
-  readonly format: SchemaKind | 'text' | 'bytes'
+  readonly format: ValueKind | 'text' | 'bytes'
   /** The text itself, or JSON. */
   readonly text?: string
   readonly framing?: Framing
@@ -69,6 +64,8 @@ export const describeType = ({ kind, name }: ValueType): string => `${KIND_NAMES
 export function resolveValue(bytes: Uint8Array, context: ValueContext): ResolvedValue {
   const value = resolveAsIs(bytes, context)
   if (value.format === 'json' || value.format === 'text') return value
+  // Lengths inside these would no longer fit if bytes had been replaced.
+  if (value.type?.files.length === 0 && value.text !== undefined) return value
   const lost = findReplacement(bytes)
   return lost < 0 ? value : resolveReplaced(bytes, lost, value, context)
 }
@@ -115,7 +112,7 @@ export function resolvePayload(
   const chosen = byId ?? findTopicSchema(context)
   const attempt = chosen && tryDecode(bytes, start, chosen, framing)
   if (attempt?.isExact === true) return toResolved(attempt, framing, byId ? 'id' : 'fits')
-  if (isAvroContainer(bytes, start)) return { format: 'bytes', framing, problem: warn('avro-container', '', '', start) }
+  if (isAvroContainer(bytes, start)) return { ...explainContainer(bytes, start, true), framing }
   const json = resolveJson(bytes, start)
   if (json) {
     const isUndeclared = byId && byId.kind !== 'json' && !declaresJson(headers, part)
@@ -178,8 +175,7 @@ function resolveMisnamed(
 function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValue {
   const { schemas, isAlone = false, expectsPrefix = false } = context
   const chosen = findTopicSchema(context)
-  if (isAvroContainer(bytes, 0))
-    return { format: 'bytes', problem: (chosen || expectsPrefix ? warn : remark)('avro-container', '', '') }
+  if (isAvroContainer(bytes, 0)) return explainContainer(bytes, 0, chosen !== undefined || expectsPrefix)
   const json = resolveJson(bytes, 0)
   if (json?.suffix) return json
   if (json) {
@@ -203,12 +199,32 @@ function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValu
     const value = toResolved(fit, undefined, 'fits')
     return { ...value, problem: value.problem ?? lacksPrefix(KIND_NAMES[fit.type.kind]) }
   }
+  const own = resolveMsgpack(bytes) ?? (context.part === 'key' ? resolveStoreKey(bytes, context.topic) : undefined)
+  if (own) {
+    const name = describeType(own.type!)
+    return {
+      ...own,
+      problem: own.suffix ? explainSuffix(bytes, own.suffix, name) : expectsPrefix ? lacksPrefix(name) : undefined,
+    }
+  }
   const nearest = attempt ?? (isAlone ? findNearest(bytes, 0, schemas.all) : undefined)
   // Protobuf that consists of strings is still text with a newline after it.
   if (text !== undefined && !(nearest?.suffix && bytes[0] === 0x0a))
     return { format: 'text', text, problem: lacksPrefix('text') }
   if (nearest) return resolveMisfit(bytes, 0, nearest, undefined, schemas)
   return { format: 'bytes', problem: lacksPrefix('binary data') }
+}
+
+/** `isUnexpected`: whether the topic or the prefix promises a single record. */
+function explainContainer(bytes: Uint8Array, start: number, isUnexpected: boolean): ResolvedValue {
+  const { error, ...value } = resolveContainer(bytes, start)
+  const problem = (isUnexpected || error ? warn : remark)(
+    'avro-container',
+    '',
+    error?.message ?? '',
+    error?.offset ?? start,
+  )
+  return { ...value, problem }
 }
 
 const findTopicSchema = ({ schemas: { bound }, part, topic }: ValueContext): ValueSchema | undefined =>

@@ -3,9 +3,17 @@ import type { Region } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
 
 export type SchemaKind = 'avro' | 'protobuf' | 'json'
+/** The others need no schema. */
+export type ValueKind = SchemaKind | 'msgpack' | 'streams'
 export type RecordPart = 'key' | 'value'
 
-export const KIND_NAMES = { avro: 'Avro', protobuf: 'Protobuf', json: 'JSON' } as const
+export const KIND_NAMES = {
+  avro: 'Avro',
+  protobuf: 'Protobuf',
+  json: 'JSON',
+  msgpack: 'MessagePack',
+  streams: 'Streams',
+} as const
 
 /** Levels of nesting in a value. A tape has 255 levels, and the frame and unions need some of them. */
 export const MAX_VALUE_DEPTH = 100
@@ -32,9 +40,9 @@ export interface Decoded {
   readonly unknownFields?: readonly number[]
 }
 
-/** An Avro schema, a Protobuf message, or JSON. */
+/** An Avro schema, a Protobuf message, or a format without a schema. */
 export interface ValueType {
-  readonly kind: SchemaKind
+  readonly kind: ValueKind
   readonly name: string
   /** The file that defines it, then those that it refers to. */
   readonly files: readonly string[]

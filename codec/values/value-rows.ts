@@ -10,7 +10,6 @@ import { TEXT } from '../payloads/plain-formats.ts'
 import { isProtobuf, readProtobuf } from '../payloads/protobuf.ts'
 import { addIndexRows } from '../payloads/schema-registry.ts'
 import { isSecretValue } from '../payloads/secret-records.ts'
-import type { Suffix, SuffixKind } from './damage.ts'
 import {
   detectPrefix,
   formatGuid,
@@ -30,21 +29,10 @@ import {
   type ValueContext,
   type ValueProblem,
 } from './resolve.ts'
+import { addLeaf, addSuffixRows, field, type Sized } from './suffix-rows.ts'
 import type { Schemas } from './types.ts'
 
 const region = 'record'
-
-const field = (name: string, code: NodeShape['code'], words: string, more?: Partial<NodeShape>): NodeShape => ({
-  name,
-  type: code === 'rawBytes' ? 'bytes' : code,
-  region,
-  role: 'field',
-  code,
-  words,
-  ...more,
-})
-
-type Sized = readonly [shape: NodeShape, size: number]
 
 function fixedBytes(name: string, size: number, words: string, more?: Partial<NodeShape>): Sized {
   const encode: NodeShape['encode'] = (value) => {
@@ -80,29 +68,6 @@ const TYPE_NAME = field('messageType', 'none', 'framing.typeName', { type: 'Ref'
 const TYPE_NAME_LENGTH = field('length', 'uvarint', 'protobuf.length', { role: 'measure' })
 const FAULTY_INDEXES = field('messageIndexes', 'rawBytes', 'framing.faultyIndexes')
 const TYPE_NAME_FIELDS = { 1: { name: 'name', kind: 'string', repeated: false } } as const
-
-const NEWLINE = field('newline', 'rawBytes', 'suffix.newline')
-const time = (name: string): Sized => [field(name, 'int64', `suffix.${name}`), 8]
-/** The parts of each suffix. The last shape takes the bytes that remain. */
-const SUFFIXES: Record<SuffixKind, readonly [...Sized[], NodeShape]> = {
-  newline: [NEWLINE],
-  padding: [field('padding', 'rawBytes', 'suffix.padding')],
-  window: [time('windowStart'), NEWLINE],
-  'window-sequence': [time('windowStart'), [field('sequence', 'int32', 'suffix.sequence'), 4], NEWLINE],
-  session: [time('windowEnd'), time('windowStart'), NEWLINE],
-  replaced: [field('damaged', 'rawBytes', 'suffix.replaced', { role: 'undecoded' })],
-}
-
-function addSuffixRows(tape: Tape, base: number, end: number, { kind, start }: Suffix): void {
-  let at = base + start
-  for (const part of SUFFIXES[kind])
-    if (!('name' in part)) addLeaf(tape, part[0], at, (at += part[1]))
-    else if (at < end) addLeaf(tape, part, at, end)
-}
-
-function addLeaf(tape: Tape, shape: NodeShape, start: number, end: number): void {
-  tape.reshape(tape.leaf(0, start, end), shape)
-}
 
 function addPrefixRows(tape: Tape, start: number, { name }: Framing): void {
   let at = start
@@ -171,7 +136,12 @@ export function addValueRows(
     noteValueProblem(inner, 0, inner.bytes.length, content.problem)
     addPayloadRows(inner, 0, 0, inner.bytes.length, content, context)
   }
-  addLeaf(tape, { ...PAYLOAD, type: 'zlib', role: 'opaque', meaning: () => 'zlib', readInflated }, payload, end)
+  addLeaf(
+    tape,
+    { ...PAYLOAD, type: 'zlib', role: 'opaque', meaning: () => 'zlib', readInflated, codec: 'zlib' },
+    payload,
+    end,
+  )
 }
 
 function addPayloadRows(

@@ -1,5 +1,5 @@
 /** How the bytes of a row become its value, step by step, for every kind of row; computed only from the bytes. */
-import { meaningOf, utf8Decode, type Layout } from '../../../codec/index.ts'
+import { hexDigits, meaningOf, utf8Decode, type Layout } from '../../../codec/index.ts'
 import { bitSteps, protobufTagSteps } from './derive/bits.ts'
 import { checksumSteps, checksumStored } from './derive/checksum.ts'
 import { bytesSteps, extentStep, textSteps, uuidSteps } from './derive/content.ts'
@@ -45,6 +45,11 @@ function scalar(subject: Subject): Derivation {
   switch (subject.layout.shape(subject.row).code) {
     case 'bool':
       return { steps: [boolStep(bytes)], result: bytes[0] !== 0 }
+    case 'msgpack': {
+      const text = `${hexDigits(bytes[0]!, 2)} is MessagePack's ${subject.layout.shape(subject.row).type}.`
+      const rest = bytes.length > 1 ? ' The bytes after it are big-endian.' : ''
+      return { steps: [{ about: 'Type byte', text: text + rest }], result: subject.layout.value(subject.row) }
+    }
     case 'uuid': {
       const { steps, value } = uuidSteps(bytes)
       return { steps, result: value }

@@ -12,6 +12,7 @@ import { toKafkaJson } from '../../message/kafka-json.ts'
 import type { RecordFormats } from '../../payloads/carriers.ts'
 import { decodeNested } from '../../payloads/decode-value.ts'
 import type { NestedFormat } from '../../payloads/nested-format.ts'
+import { findNumberHeader } from '../../payloads/plain-formats.ts'
 import { hasSecretProperty } from '../../payloads/secret-records.ts'
 import { METADATA_RECORD } from '../../payloads/versioned.ts'
 import type { Long, PlainRecord } from '../../records/walk-records.ts'
@@ -111,7 +112,7 @@ export class ListedRecord {
     // A segment of the metadata log can be given without the folder that names its topic.
     const mayBeMetadata = topic === null && !key && bytes[0] === 1
     const format = formats
-      ? formats.value(key ? uint16At(key, isControl ? 2 : 0) : -1)
+      ? formats.value(key ? uint16At(key, isControl ? 2 : 0) : -1, key)
       : mayBeMetadata
         ? METADATA_RECORD
         : undefined
@@ -150,8 +151,10 @@ export class ListedRecord {
   }
 }
 
-export function decodeHeaderValue(bytes: Uint8Array | null): DecodedPart | null {
+export function decodeHeaderValue(bytes: Uint8Array | null, name = ''): DecodedPart | null {
   if (!bytes) return null
+  if (findNumberHeader(name, bytes.length))
+    return { format: 'json', text: String(BigInt.asIntN(8 * bytes.length, BigInt(`0x${hexEncode(bytes)}`))) }
   const text = readText(bytes)
   return text === undefined ? { format: 'bytes', text: hexEncode(bytes) } : { format: 'text', text }
 }

@@ -3,7 +3,7 @@ import { int32At } from '../../bytes/numbers.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import type { PrintedRecord } from '../../input/parsed-input.ts'
 import type { FrameSpec } from '../../inside/frame-spec.ts'
-import { METADATA_TOPIC_ID, recordFormats } from '../../payloads/carriers.ts'
+import { METADATA_TOPIC_ID, recordFormats, topicFormats } from '../../payloads/carriers.ts'
 import { isSecretTopic, RECORD_MESSAGES } from '../../payloads/secret-records.ts'
 import {
   addToLong,
@@ -201,7 +201,7 @@ export class RecordReader {
         errorCode === 0
           ? undefined
           : (MEANINGS.table('errors')?.values[String(errorCode)]?.name ?? `error ${errorCode}`),
-      formats: isControl ? recordFormats('control') : name?.startsWith('__') === true ? recordFormats(name) : undefined,
+      formats: isControl ? recordFormats('control') : topicFormats(name),
       isSecretTopic: isSecretTopic(name),
       showSecrets: this.options.showSecrets === true,
       schemas: this.schemas,

@@ -72,7 +72,7 @@ function hasHeader(text: string): RecordTest {
       ({ key, value }) =>
         key.includes(text) ||
         includes(value, wanted) ||
-        (key === name && (decodeHeaderValue(value)?.text ?? 'null').includes(part)),
+        (key === name && (decodeHeaderValue(value, key)?.text ?? 'null').includes(part)),
     )
 }
 

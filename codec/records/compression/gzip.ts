@@ -147,3 +147,9 @@ export const ZLIB: StreamCodec = {
   decompress: (bytes, output) => void inflate(bytes, 0, output, false),
   compress: (bytes) => deflate(bytes),
 }
+
+/** RFC 1951, without a header or checksum, as in Avro's container files. */
+export const DEFLATE: StreamCodec = {
+  decompress: (bytes, output) => void inflate(bytes, 0, output),
+  compress: (bytes) => deflate(bytes, { raw: true }),
+}
