@@ -9,9 +9,25 @@ const SOFTWARE = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/
 const ACL_FILTER = ['ResourceTypeFilter', 'PatternTypeFilter', 'Operation', 'PermissionType']
 const EXACT_MATCH = 0
 
+const IP_QUOTAS = ['connection_creation_rate']
+const CLIENT_QUOTAS = ['producer_byte_rate', 'consumer_byte_rate', 'request_percentage', 'controller_mutation_rate']
+/** The largest value of each quota that is an integer. */
+const MAX_QUOTAS: ReadonlyMap<unknown, number> = new Map([
+  ['producer_byte_rate', 2 ** 63],
+  ['consumer_byte_rate', 2 ** 63],
+  ['connection_creation_rate', 2 ** 31 - 1],
+])
+
 const isUnknownEntity = isNotIn('user', 'client-id', 'ip')
 const mixesIp = ({ elements }: Field): boolean =>
   elements.length > 1 && elements.some((entity) => entity.get('EntityType').value === 'ip')
+
+const isSet = (field: Field): boolean => field.sibling('Remove').value === false
+
+function isUnknownQuota(key: Field): boolean {
+  const isIp = key.parent.sibling('Entity').elements.some((entity) => entity.get('EntityType').value === 'ip')
+  return !(isIp ? IP_QUOTAS : CLIENT_QUOTAS).includes(key.value as string)
+}
 
 export const CLUSTER_RULES: readonly Rule[] = [
   {
@@ -94,10 +110,34 @@ export const CLUSTER_RULES: readonly Rule[] = [
   {
     code: 'quota-value',
     fields: ['AlterClientQuotas.Entries[].Ops[].Value'],
-    isBroken: (value) => value.number <= 0 && value.sibling('Remove').value === false,
+    isBroken: (value) => value.number <= 0 && isSet(value),
     reaction: 'INVALID_REQUEST',
     releases: '4.0 and later',
     sentence: 'A quota must be positive.',
+  },
+  {
+    code: 'quota-value',
+    fields: ['AlterClientQuotas.Entries[].Ops[].Value'],
+    isBroken: (value) => !Number.isFinite(value.number) && isSet(value),
+    reaction: 'INVALID_REQUEST',
+    releases: '4.4 and later',
+    sentence: 'A quota must be a finite number.',
+  },
+  {
+    code: 'quota-value',
+    fields: ['AlterClientQuotas.Entries[].Ops[].Value'],
+    // Apache Kafka also rejects a fraction, but another broker in our recordings accepted one.
+    isBroken: (value) => value.number > (MAX_QUOTAS.get(value.sibling('Key').value) ?? Infinity) && isSet(value),
+    reaction: 'INVALID_REQUEST',
+    sentence: 'A byte rate must fit an int64, and a connection rate an int32.',
+  },
+  {
+    code: 'quota-key',
+    fields: ['AlterClientQuotas.Entries[].Ops[].Key'],
+    isBroken: (key) => isUnknownQuota(key) && isSet(key),
+    reaction: 'INVALID_REQUEST',
+    releases: '4.0 to 4.4',
+    sentence: 'Key must name a quota that the entity type has.',
   },
   {
     code: 'duplicate-entity',

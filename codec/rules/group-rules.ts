@@ -1,12 +1,9 @@
 /** Rules of classic, consumer, share and streams groups: `GroupCoordinatorService`, `GroupMetadataManager`, `ClassicGroup`. */
 import type { Field } from './field.ts'
-import { hasNoElements, inApis, isEmpty, isNegative, isNull, isUnset, type Rule } from './rule.ts'
+import { hasNoElements, inApis, isBlank, isEmpty, isNegative, isNull, isUnset, type Rule } from './rule.ts'
 import { MAX_SHARE_MEMBER_ID } from './share-rules.ts'
 
 const HEARTBEATS = 'ConsumerGroupHeartbeat ShareGroupHeartbeat StreamsGroupHeartbeat'
-
-/** As Java's `trim` sees it. */
-const isBlank = ({ value }: Field): boolean => typeof value === 'string' && !/[^\0- ]/.test(value)
 
 const epochOf = ({ body }: Field): number => body.get('MemberEpoch').number
 const isJoining = (field: Field): boolean => epochOf(field) === 0
@@ -14,6 +11,13 @@ const isAnonymous = (memberId: Field): boolean => isEmpty(memberId) && isUnset(m
 /** A commit without partitions never reaches the coordinator. */
 const hasOffsets = ({ body }: Field): boolean =>
   body.get('Topics').elements.some((topic) => topic.get('Partitions').number > 0)
+
+/** `ClassicGroup` counts a repeated protocol as two members' support, and so never chooses it. */
+function repeatsEveryProtocol({ elements }: Field): boolean {
+  const isRepeated = new Map<unknown, boolean>()
+  for (const { value } of elements.map((protocol) => protocol.get('Name'))) isRepeated.set(value, isRepeated.has(value))
+  return isRepeated.size > 0 && [...isRepeated.values()].every(Boolean)
+}
 
 /** Only certain mistakes: unbalanced brackets, a repetition of nothing, lookaround and backreferences. */
 function isInvalidRe2({ value }: Field): boolean {
@@ -98,6 +102,15 @@ export const GROUP_RULES: readonly Rule[] = [
   { ...anonymousCommit('OffsetCommit', '9+', 'GROUP_ID_NOT_FOUND'), releases: '4.0 and later' },
   anonymousCommit('TxnOffsetCommit', '0-5', 'ILLEGAL_GENERATION'),
   anonymousCommit('TxnOffsetCommit', '6+', 'GROUP_ID_NOT_FOUND'),
+  {
+    code: 'duplicate-protocol',
+    fields: ['JoinGroup.Protocols'],
+    // From v4 on, a member without an id only gets one, and does not join yet.
+    isBroken: (list) => repeatsEveryProtocol(list) && (list.version < 4 || !isAnonymous(list.sibling('MemberId'))),
+    reaction: 'silent',
+    releases: '4.0 to 4.4',
+    sentence: 'At least one protocol must be listed only once.',
+  },
   {
     code: 'negative-generation',
     fields: inApis('Heartbeat SyncGroup', 'GenerationId'),

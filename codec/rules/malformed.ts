@@ -45,11 +45,33 @@ function judgeMessageProblem(layout: Layout, { code, start, expected, actual }: 
   // Kafka reads any negative length as null. Our decoder stops there, so the rest is read with -1 in its place.
   const end = start + (int32At(layout.bytes, start) === actual ? 4 : 2)
   const asNull = layout.subject.read(Uint8Array.from(layout.bytes).fill(0xff, start, end))
+  if (asNull.problems.some((own) => UNREADABLE.includes(own.code) && !isInRecords(own))) return 'closed'
   const isSound = asNull.problems.every(({ severity }) => !isBroken(severity)) && checkFields(asNull).size === 0
   return isSound ? 'tolerated' : 'unknown'
 }
 
-function judgeRecordsProblem({ bytes }: Layout, { code, path, start, end, actual }: Problem): Outcome {
+const isNullToKafka = ({ code, expected }: Problem): boolean => code === 'negative-length' && expected === -1
+
+/** Kafka reads a key or value of any negative length as null. The rest is read with -1 in a varint of the same size. */
+function judgeNegativeLength(layout: Layout, problem: Problem): Outcome {
+  // The offset of a problem in a compressed batch is not one of the frame.
+  if (!layout.problems.includes(problem)) return 'unknown'
+  const bytes = Uint8Array.from(layout.bytes)
+  let last = problem.start
+  while (bytes[last]! >= 0x80) bytes[last++] = 0x80
+  bytes[last] = 0
+  bytes[problem.start]! |= 1
+  const rest = layout.subject
+    .read(bytes)
+    .problems.filter(({ severity, code }) => isBroken(severity) && code !== 'crc-mismatch')
+  if (rest.some(isNullToKafka)) return 'unknown'
+  return rest.length === 0 ? 'tolerated' : 'INVALID_RECORD'
+}
+
+function judgeRecordsProblem(layout: Layout, problem: Problem): Outcome {
+  const { bytes } = layout
+  const { code, path, start, end, actual } = problem
+  if (isNullToKafka(problem) && !path.endsWith('.Records')) return judgeNegativeLength(layout, problem)
   if (code === 'crc-mismatch' || code === 'unknown-magic' || code === 'zero-padding') return 'CORRUPT_MESSAGE'
   if (code === 'record-length' && path.endsWith('.Records')) return Number(actual) < 49 ? 'CORRUPT_MESSAGE' : 'unknown'
   if (code === 'not-opened') return 'UNKNOWN_SERVER_ERROR'

@@ -3,10 +3,23 @@
  * `ReplicaManager`, `DescribeTopicPartitionsRequestHandler`.
  */
 import type { Field } from './field.ts'
-import { inApis, isIllegalTopic, isNegative, isNull, TOPIC_NAME_SENTENCE, ZERO_UUID, type Rule } from './rule.ts'
+import {
+  inApis,
+  isBlank,
+  isIllegalTopic,
+  isNegative,
+  isNull,
+  TOPIC_NAME_SENTENCE,
+  ZERO_UUID,
+  type Rule,
+} from './rule.ts'
 
 const INTERNAL_TOPICS: readonly unknown[] = ['__consumer_offsets', '__transaction_state', '__share_group_state']
 const ADMIN_CLIENT_ID = '__admin_client'
+
+/** `FetchSessionCache` divides the positive ids among its shards, and fails on an id outside them. */
+const SESSION_SHARDS = 8
+const SESSIONS_PER_SHARD = Math.floor(0x7fffffff / SESSION_SHARDS)
 
 /** The first version of ListOffsets for each special timestamp. */
 const TIMESTAMP_VERSIONS: Readonly<Record<number, number>> = { 1: 0, 2: 0, 3: 7, 4: 8, 5: 9, 6: 11 }
@@ -23,6 +36,9 @@ const isIgnored = ({ body }: Field): boolean =>
 /** With one topic id, Metadata ignores all names. */
 const asksById = ({ body }: Field): boolean =>
   body.version >= 12 && body.get('Topics').elements.some((topic) => topic.get('TopicId').value !== ZERO_UUID)
+
+const opensShareSession = (field: Field): boolean =>
+  field.body.get('ShareSessionEpoch').value === 0 && !isIgnored(field)
 
 const isInternal = (name: Field): boolean => INTERNAL_TOPICS.includes(name.value) && hasPartitions(name.parent)
 
@@ -94,6 +110,21 @@ export const PARTITION_RULES: readonly Rule[] = [
     sentence: 'Partitions are numbered from 0.',
   },
   {
+    code: 'negative-partition',
+    fields: ['AlterShareGroupOffsets.Topics[].Partitions[].PartitionIndex'],
+    isBroken: isNegative,
+    reaction: 'UNKNOWN_SERVER_ERROR',
+    otherError: 'UNKNOWN_TOPIC_OR_PARTITION',
+    sentence: 'Partitions are numbered from 0.',
+  },
+  {
+    code: 'negative-partition',
+    fields: ['DescribeShareGroupOffsets.Groups[].Topics[].Partitions[]'],
+    isBroken: isNegative,
+    reaction: undefined,
+    sentence: 'Brokers may reject a negative partition: they fail if the topic exists.',
+  },
+  {
     code: 'internal-topic',
     fields: ['Produce.TopicData[].Name'],
     isBroken: (name) => {
@@ -134,6 +165,21 @@ export const PARTITION_RULES: readonly Rule[] = [
     sentence: 'SessionEpoch must be -1 or more.',
   },
   {
+    code: 'fetch-session',
+    fields: ['Fetch.SessionId'],
+    isBroken: ({ number }) => number <= -SESSIONS_PER_SHARD || number >= SESSION_SHARDS * SESSIONS_PER_SHARD,
+    reaction: 'UNKNOWN_SERVER_ERROR',
+    releases: '4.0 to 4.4',
+    sentence: 'SessionId must be 0, or the id that the broker returned.',
+  },
+  {
+    code: 'fetch-session',
+    fields: ['Fetch.SessionId'],
+    isBroken: (id) => isNegative(id) && id.sibling('SessionEpoch').number > 0,
+    reaction: 'FETCH_SESSION_ID_NOT_FOUND',
+    sentence: 'No session has a negative id.',
+  },
+  {
     code: 'isolation-level',
     fields: inApis('Fetch ListOffsets', 'IsolationLevel'),
     isBroken: (level) =>
@@ -165,8 +211,8 @@ export const PARTITION_RULES: readonly Rule[] = [
   },
   {
     code: 'negative-fetch-size',
-    fields: inApis('Fetch', 'MaxBytes', 'Topics[].Partitions[].PartitionMaxBytes'),
-    isBroken: isNegative,
+    fields: [...inApis('Fetch ShareFetch', 'MaxBytes'), 'Fetch.Topics[].Partitions[].PartitionMaxBytes'],
+    isBroken: (size) => isNegative(size) && !isIgnored(size),
     reaction: undefined,
     sentence: 'Brokers may reject a negative $: they fail as soon as there are records to return.',
   },
@@ -185,6 +231,22 @@ export const PARTITION_RULES: readonly Rule[] = [
       isRepeated(index.body, `${index.number} ${index.parent.sibling('Name').value as string}`),
     reaction: 'INVALID_REQUEST',
     sentence: 'A partition may be listed only once.',
+  },
+  {
+    code: 'duplicate-partition',
+    fields: ['ShareFetch.Topics[].Partitions[].PartitionIndex'],
+    isBroken: (index, isRepeated) =>
+      opensShareSession(index) &&
+      isRepeated(index.body, `${index.number} ${index.parent.sibling('TopicId').value as string}`),
+    reaction: 'UNKNOWN_SERVER_ERROR',
+    sentence: 'A partition may be listed only once.',
+  },
+  {
+    code: 'share-id',
+    fields: ['ShareFetch.GroupId'],
+    isBroken: (id) => isBlank(id) && opensShareSession(id) && id.sibling('Topics').elements.some(hasPartitions),
+    reaction: 'UNKNOWN_SERVER_ERROR',
+    sentence: 'GroupId must not be empty or blank.',
   },
   {
     code: 'special-timestamp',

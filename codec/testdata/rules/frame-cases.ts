@@ -66,6 +66,11 @@ const manyTags = Array.from({ length: 10_001 }, (_, i) => Buffer.of((i & 0x7f) |
 const compressed = (attributes: number): Body => ({
   topicData: [{ name: 'orders', partitionData: [{ index: 0, records: [batch({ attributes })] }] }],
 })
+const TOMBSTONE: Body = {
+  topicData: [
+    { name: 'orders', partitionData: [{ index: 0, records: [batch({ records: [{ key: null, value: null }] })] }] },
+  ],
+}
 
 const DAMAGES: readonly (readonly [code: string, api: string, version: number, damage: Damage, body?: Body])[] = [
   [
@@ -92,6 +97,10 @@ const DAMAGES: readonly (readonly [code: string, api: string, version: number, d
   ['negative-length', 'Metadata', 4, replace('header.clientId', 'fffe')],
   ['negative-length', 'FindCoordinator', 2, replace('body.Key', 'fffe')],
   ['negative-length', 'ListOffsets', 2, replace('body.Topics', 'fffffffe')],
+  ['negative-length', 'Metadata', 4, replace('header.clientId', 'fffe616263')],
+  ['negative-length', 'Produce', 8, inBatch('records[0].key', '03'), TOMBSTONE],
+  ['negative-length', 'Produce', 8, inBatch('records[0].value', '7f'), TOMBSTONE],
+  ['negative-length', 'Produce', 8, inBatch('records[0].valueLength', '03')],
   ['crc-mismatch', 'Produce', 8, inBatch('crc', '00000000')],
   ['unknown-magic', 'Produce', 8, inBatch('magic', '03')],
   ['not-opened', 'Produce', 8, inBatch('attributes', '0005')],

@@ -40,7 +40,11 @@ const ASSIGNED = {
 }
 const UNEVEN = [[1], [1, 2]].map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }))
 const RENEWAL = { IsRenewAck: true, MaxWaitMs: 0, MinBytes: 0, MaxBytes: 0, MaxRecords: 0 }
+const NEW_SESSION = { ShareSessionEpoch: 0, 'Topics[].Partitions[].AcknowledgementBatches': [] }
+/** The sound ShareFetch has acquired no record of it. */
+const OTHER_PARTITION = 'Topics[].Partitions[].PartitionIndex'
 const acknowledge = (firstOffset: number): Body => ({ firstOffset, lastOffset: firstOffset, acknowledgeTypes: [1] })
+const protocol = (name: string): Body => ({ name, metadata: new Uint8Array(0) })
 const resource = (type: number): Changes => ({ 'Resources[].ResourceType': type })
 const LOGGER = {
   ...resource(8),
@@ -76,14 +80,18 @@ const BREACHES: readonly Breach[] = [
   ['negative-partition', ALL, -1],
   ['internal-topic', /^(?!CreateTopics)/, '__consumer_offsets'],
   ['internal-topic', /^CreateTopics/, '__cluster_metadata'],
-  ['fetch-session', ALL, 1],
-  ['fetch-session', ALL, -2, { broken: { SessionId: 5 } }],
+  ['fetch-session', /Id/, -1, { broken: { SessionEpoch: 1 } }],
+  ['fetch-session', /Id/, 2_147_483_640, { both: { SessionId: 2_147_483_639 } }],
+  ['fetch-session', /Id/, -268_435_455, { both: { SessionId: -268_435_454 } }],
+  ['fetch-session', /Epoch/, 1],
+  ['fetch-session', /Epoch/, -2, { broken: { SessionId: 5 } }],
   ['isolation-level', ALL, 2],
   ['acquire-mode', ALL, 2],
   ['negative-offset', ALL, -2],
-  ['negative-fetch-size', ALL, -1],
+  ['negative-fetch-size', /^Fetch/, -1],
+  ['negative-fetch-size', /^Share/, -1, { both: { ...NEW_SESSION, [OTHER_PARTITION]: 1, MaxWaitMs: 5000 } }],
   ['negative-leader-epoch', ALL, -2],
-  ['duplicate-partition', ALL, TWICE],
+  ['duplicate-partition', ALL, TWICE, { both: NEW_SESSION }],
   ['special-timestamp', ALL, -7],
   ...[6, 7, 8, 10].map((version, i): Breach => ['special-timestamp', ALL, -3 - i, { version }]),
   ['metadata-topic-id', /Name/, null, { version: 10 }],
@@ -98,6 +106,12 @@ const BREACHES: readonly Breach[] = [
   ['no-protocol', /^JoinGroup.Protocols/, [], { version: 3 }],
   ['no-protocol', /^SyncGroup/, null],
   ['no-protocol', /^SyncGroup.ProtocolType/, ''],
+  [
+    'duplicate-protocol',
+    ALL,
+    ['a', 'a'].map(protocol),
+    { version: 3, both: { Protocols: ['a', 'b', 'a'].map(protocol) } },
+  ],
   ['session-timeout', ALL, 0, { version: 3 }],
   ['empty-member-id', /^(?!.*Commit)/, ''],
   ['empty-member-id', /Commit/, '', { broken: { GenerationIdOrMemberEpoch: 1 } }],
@@ -120,6 +134,7 @@ const BREACHES: readonly Breach[] = [
   ['share-id', /^Share(?:Fetch|Ack)/, null],
   ['share-id', /MemberId/, 'm'.repeat(37)],
   ['share-id', /Heartbeat/, 'm'.repeat(37), { both: { MemberId: 'm'.repeat(36) } }],
+  ['share-id', /^ShareFetch.GroupId/, '', { both: NEW_SESSION }],
   ['renewal-fetches', ALL, 1, { both: RENEWAL }],
   ['share-epoch', /Batches/, [acknowledge(0)], { broken: { ShareSessionEpoch: 0 } }],
   ['share-epoch', /^ShareAcknowledge/, 0],
@@ -179,7 +194,15 @@ const BREACHES: readonly Breach[] = [
   ['quota-entity', /(?:Entity|Components)$/, ['user', 'ip'].map(entity)],
   ['quota-match', ALL, 1],
   ['quota-match', ALL, 3],
-  ['quota-value', ALL, 0],
+  ...[0, 1e19, NaN].map((value): Breach => ['quota-value', ALL, value]),
+  ['quota-value', ALL, Infinity, { both: { 'Entries[].Ops[]': { key: 'request_percentage', value: 0.5 } } }],
+  ['quota-key', ALL, 'connection_creation_rate'],
+  [
+    'quota-key',
+    ALL,
+    'producer_byte_rate',
+    { both: { 'Entries[].Entity[]': entity('ip'), 'Entries[].Ops[].Key': 'connection_creation_rate' } },
+  ],
   ['duplicate-entity', ALL, TWICE],
   ['duplicate-quota', ALL, TWICE],
   ['duplicate-user', ALL, TWICE],

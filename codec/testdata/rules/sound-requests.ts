@@ -120,7 +120,9 @@ const heartbeat = ({ name }: Cluster): Body => ({
 async function acquireRecords(cluster: Cluster): Promise<Body> {
   const { name: groupId } = cluster
   const memberId = 'member-1'
-  const starts = [{ topicName: TOPIC, partitions: [{ partitionIndex: 0, startOffset: 0 }] }]
+  const starts = [
+    { topicName: TOPIC, partitions: [0, 1].map((partitionIndex) => ({ partitionIndex, startOffset: 0 })) },
+  ]
   await cluster.ask('AlterShareGroupOffsets', 0, { groupId, topics: starts })
   const limits = { maxWaitMs: 20, minBytes: 1, maxBytes: 1000, maxRecords: 2, batchSize: 2 }
   for (let epoch = 0; epoch < MAX_FETCHES; epoch++) {
@@ -175,6 +177,9 @@ export const SOUND_REQUESTS: Readonly<Record<string, (cluster: Cluster, version:
   ShareFetch: acquireRecords,
   ShareAcknowledge: acquireRecords,
   AlterShareGroupOffsets: (cluster) => ({ groupId: cluster.name, topics: topics(cluster) }),
+  DescribeShareGroupOffsets: ({ name }) => ({
+    groups: [{ groupId: name, topics: [{ topicName: TOPIC, partitions: [0] }] }],
+  }),
   DeleteShareGroupOffsets: async (cluster) => {
     await prepare(cluster, 'AlterShareGroupOffsets', 0)
     return { groupId: cluster.name, topics: topics(cluster) }
