@@ -39,6 +39,9 @@ async function query(): Promise<string> {
 
 beforeAll(() => MenuContent.preload())
 
+/** What a phone shows in place of the sentence. */
+const shortTitle = () => verdict().querySelector<HTMLElement>('.verdict-short')?.dataset['text']
+
 describe('the first HTML of a frame pane', () => {
   it('has all bytes and rows, and nothing that was measured, for APIs of every kind', () => {
     for (const api of listApis().filter((_, i) => i % 8 === 0))
@@ -164,6 +167,7 @@ describe('the verdict', () => {
     await act(() => request.edit({ op: 'set', path: 'body.Acks', value: 2 }))
     await expectVerdict('Acks must be -1, 0 or 1. Brokers reject this with INVALID_REQUIRED_ACKS.')
     expect(verdict().dataset['level']).toBe('warning')
+    expect(shortTitle()).toBe('Rejected')
     expect(row('request', 'body.Acks').textContent).toContain('Acks must be -1, 0 or 1.')
     // The panel's code is loaded first.
     await act(() => Promise.resolve(button('Details').click()))
@@ -182,11 +186,12 @@ describe('the verdict', () => {
   })
 
   it.each([
-    ['api/JoinGroup/', 'Brokers reject its placeholders.', 'The group id must not be empty.'],
-    ['api/Fetch/?v=0&values=example', 'Fetch v0 was removed.', 'Kafka 4.0 and later close the connection.'],
-  ])('is calm about %s', async (url, note, detail) => {
+    ['api/JoinGroup/', 'Brokers reject its placeholders.', 'The group id must not be empty.', 'Well-formed'],
+    ['api/Fetch/?v=0&values=example', 'Fetch v0 was removed.', 'Kafka 4.0 and later close the connection.', 'Removed'],
+  ])('is calm about %s', async (url, note, detail, short) => {
     const user = await renderApp(url)
     await expectVerdict(note)
+    expect(shortTitle()).toBe(short)
     expect(verdict().dataset['level']).toBe('ok')
     expect(screen.queryByRole('button', { name: 'Apply fix' })).toBeNull()
     await user.click(button('Details'))

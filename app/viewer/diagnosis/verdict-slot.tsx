@@ -50,7 +50,7 @@ export function VerdictSlot({ frame, namesFrame, isOpen, onToggle }: VerdictSlot
         {namesFrame && (!isOk || verdict.isCalm) && `${frame.name}: `}
         <b>{title}</b> {note}
       </p>
-      <b className="verdict-short" aria-hidden="true" data-text={SHORT_TITLES[level]} />
+      <b className="verdict-short" aria-hidden="true" data-text={verdict.shortTitle ?? SHORT_TITLES[level]} />
       {(hasDetails || isOpen) && (
         <Button className="verdict-details" aria-expanded={isOpen} onClick={onToggle}>
           {isOk && isGuess && alternatives ? 'Alternatives' : 'Details'}

@@ -46,6 +46,8 @@ export interface Verdict {
   readonly isCalm?: true
   /** A few words. */
   readonly title: string
+  /** One word for a narrow screen, if that of the level would say too little. */
+  readonly shortTitle?: string | undefined
   /** A second sentence, shown if there is room. */
   readonly note?: string | undefined
   readonly fault?: Fault | undefined
@@ -128,13 +130,14 @@ function judgeViolations(state: JudgedState, violations: readonly Violation[]): 
   const violation = violations.find(isOwn) ?? violations[0]!
   const { code, path, rule, reaction, fix } = violation
   const note = reaction && formatReaction(reaction)
-  if (VERSION_CODES.includes(code) && code !== 'future-version') return { level: 'ok', isCalm: true, title: rule, note }
+  if (VERSION_CODES.includes(code) && code !== 'future-version')
+    return { level: 'ok', isCalm: true, title: rule, shortTitle: reaction ? 'Removed' : 'Unstable', note }
   if (smallest && sameBytes(state.bytes, smallest.bytes)) return PLACEHOLDERS
   // A release that is newer than the catalog may accept the version.
   const newer = state.layout.problems.find((problem) => problem.code === 'newer-version')
   const cause = newer ? `${formatProblem(newer)} ${note}` : describeViolation(violation)
   const fault = { path, rule, cause, fix: formatViolationFix(violation) }
-  return { level: 'warning', title: rule, note, fault, fix: fix && [fix] }
+  return { level: 'warning', title: rule, shortTitle: reaction && 'Rejected', note, fault, fix: fix && [fix] }
 }
 
 const PLACEHOLDERS: Verdict = {
