@@ -1,9 +1,12 @@
 /** Rules of classic, consumer, share and streams groups: `GroupCoordinatorService`, `GroupMetadataManager`, `ClassicGroup`. */
 import type { Field } from './field.ts'
-import { hasNoElements, inApis, isBlank, isEmpty, isNegative, isNull, isUnset, type Rule } from './rule.ts'
+import { hasNoElements, inApis, isEmpty, isNegative, isNull, isUnset, type Rule } from './rule.ts'
 import { MAX_SHARE_MEMBER_ID } from './share-rules.ts'
 
 const HEARTBEATS = 'ConsumerGroupHeartbeat ShareGroupHeartbeat StreamsGroupHeartbeat'
+
+/** As Java's `trim` sees it. */
+const isBlank = ({ value }: Field): boolean => typeof value === 'string' && !/[^\0- ]/.test(value)
 
 const epochOf = ({ body }: Field): number => body.get('MemberEpoch').number
 const isJoining = (field: Field): boolean => epochOf(field) === 0

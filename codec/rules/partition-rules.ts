@@ -5,7 +5,7 @@
 import type { Field } from './field.ts'
 import {
   inApis,
-  isBlank,
+  isEmpty,
   isIllegalTopic,
   isNegative,
   isNull,
@@ -244,9 +244,9 @@ export const PARTITION_RULES: readonly Rule[] = [
   {
     code: 'share-id',
     fields: ['ShareFetch.GroupId'],
-    isBroken: (id) => isBlank(id) && opensShareSession(id) && id.sibling('Topics').elements.some(hasPartitions),
+    isBroken: (id) => isEmpty(id) && opensShareSession(id) && id.sibling('Topics').elements.some(hasPartitions),
     reaction: 'UNKNOWN_SERVER_ERROR',
-    sentence: 'GroupId must not be empty or blank.',
+    sentence: 'GroupId must not be empty.',
   },
   {
     code: 'special-timestamp',

@@ -42,8 +42,6 @@ export const isIllegalTopic = ({ value }: Field): boolean => typeof value === 's
 
 export const isNull = ({ value }: Field): boolean => value === null
 export const isEmpty = ({ value }: Field): boolean => value === ''
-/** As Java's `trim` sees it. */
-export const isBlank = ({ value }: Field): boolean => typeof value === 'string' && !/[^\0- ]/.test(value)
 export const hasNoElements = ({ value }: Field): boolean => value === 0
 export const isNegative = ({ number }: Field): boolean => number < 0
 /** Null, or not in this version. */

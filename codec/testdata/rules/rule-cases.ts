@@ -134,7 +134,7 @@ const BREACHES: readonly Breach[] = [
   ['share-id', /^Share(?:Fetch|Ack)/, null],
   ['share-id', /MemberId/, 'm'.repeat(37)],
   ['share-id', /Heartbeat/, 'm'.repeat(37), { both: { MemberId: 'm'.repeat(36) } }],
-  ['share-id', /^ShareFetch.GroupId/, '', { both: NEW_SESSION }],
+  ['share-id', /^ShareFetch.GroupId/, '', { both: { ...NEW_SESSION, MaxWaitMs: 0 } }],
   ['renewal-fetches', ALL, 1, { both: RENEWAL }],
   ['share-epoch', /Batches/, [acknowledge(0)], { broken: { ShareSessionEpoch: 0 } }],
   ['share-epoch', /^ShareAcknowledge/, 0],
