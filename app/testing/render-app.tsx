@@ -80,6 +80,10 @@ export async function type(user: UserEvent, side: Side, path: string, text: stri
   if (text !== '') await user.type(input, text.replace(/[{[]/g, '$&$&'))
 }
 
+/** Clicks a button that loads a lazy part. React resumes a suspended render only after an awaited `act`. */
+export const clickAndLoad = (button: HTMLElement): Promise<void> =>
+  act(() => Promise.resolve().then(() => button.click()))
+
 /** Clicks a menu's button, and then an item of each level. */
 export async function choose(user: UserEvent, button: HTMLElement, ...items: (string | RegExp)[]): Promise<void> {
   await user.click(button)

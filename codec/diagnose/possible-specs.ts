@@ -82,7 +82,9 @@ export function requestAt(bytes: Uint8Array, at: number): Named | undefined {
   const length = ((bytes[at + 8]! << 24) >> 16) | bytes[at + 9]!
   const signed = isId(bytes, start, length) || (isKnown && apiKey > 0 && hasIdInOtherForm(bytes, at + 8))
   if (signed) return { apiKey, version, signed }
-  return isKnown && length >= -1 && length <= bytes.length - start ? { apiKey, version, signed } : undefined
+  // Text after a length that cannot be right is a client id all the same.
+  const hasId = (length >= -1 && length <= bytes.length - start) || (apiKey > 0 && isId(bytes, start, LEAST_ID))
+  return isKnown && hasId ? { apiKey, version, signed } : undefined
 }
 
 /**

@@ -118,6 +118,13 @@ describe('a frame', () => {
     expect(await framesOf(hex)).toMatchObject(newlines.map((newline) => ({ newline, worst: 'none' })))
   })
 
+  it.each([
+    ['000000130012000300000007007f747279000261023100', 18],
+    ['00000013000a0004000000070103747279000002026700', 10],
+  ])('with a client id that is longer than the frame stays a request: %s', async (hex, apiKey) => {
+    expect((await framesOf(hex))[0]!.spec).toMatchObject({ side: 'request', apiKey })
+  })
+
   it('keeps a last byte 0a that its size leaves out', async () => {
     const [frame] = await framesOf(`0000000f 0012 0000 00000001 0006 ${hexOf('hello\n')}`)
     expect(diagnoseFound(frame!).rootCause?.code).toBe('size-off')

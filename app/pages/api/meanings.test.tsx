@@ -1,7 +1,8 @@
-import { act, screen, waitFor, within } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import {
   chooseVersion,
+  clickAndLoad,
   fill,
   find,
   findAll,
@@ -64,8 +65,7 @@ test('authorized operations are switches', async () => {
 
 test('"About" tells what the API is for, since when it exists, and why its headers have their versions', async () => {
   const user = await renderApp('api/ApiVersions/?v=4')
-  // The panel's code is loaded by the click.
-  await act(() => Promise.resolve(screen.getByRole('button', { name: 'About' }).click()))
+  await clickAndLoad(screen.getByRole('button', { name: 'About' }))
   const about = await screen.findByRole('region', { name: 'About ApiVersions' })
   await waitFor(() => expect(textOf(about)).toMatch(/Since Kafka 0\.10/))
   await waitFor(() => expect(textOf(about)).toContain('always has header v0'))

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { listApis, smallestFrame } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { choose, grid, hex, pane, paths, renderApp, row, type } from '../../testing/render-app.tsx'
+import { choose, clickAndLoad, grid, hex, pane, paths, renderApp, row, type } from '../../testing/render-app.tsx'
 import { keepNow } from '../../ui/keep-now.ts'
 import { MenuContent } from '../../ui/menu.tsx'
 import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
@@ -169,8 +169,7 @@ describe('the verdict', () => {
     expect(verdict().dataset['level']).toBe('warning')
     expect(shortTitle()).toBe('Rejected')
     expect(row('request', 'body.Acks').textContent).toContain('Acks must be -1, 0 or 1.')
-    // The panel's code is loaded first.
-    await act(() => Promise.resolve(button('Details').click()))
+    await clickAndLoad(button('Details'))
     const details = within(await screen.findByRole('region', { name: 'Diagnosis' }))
     expect(details.getByRole('button', { name: /Acks$/ })).toBeDefined()
     await user.click(details.getByRole('button', { name: 'Apply fix' }))
