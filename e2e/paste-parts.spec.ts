@@ -14,7 +14,7 @@ test('what is not Kafka is named, and nothing of it is claimed', async ({ page }
 
 test('a response that fits several APIs is called none of them until one is chosen', async ({ page }) => {
   await paste(page, '0000000a 00000007 00000000 0000')
-  await expect(verdict(page).getByRole('status')).toHaveText(/^Well-formed Could be /)
+  await expect(verdict(page).getByRole('status')).toHaveText(/^Well-formed\. Could be /)
   await verdict(page).getByRole('button', { name: 'Alternatives' }).click()
   await page.getByRole('button', { name: 'Decode this way' }).first().click()
   await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')

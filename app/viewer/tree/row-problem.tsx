@@ -28,5 +28,6 @@ export const RowRule = ({ rule }: { readonly rule: string }) => (
 /** Beside its row a sentence need not say where it is, but a field without a row of its own is named. */
 function inPlace(sentence: string, path: string): string {
   const said = sentence.replace(/^At 0x[0-9a-f]+(?:, |: )/, '')
+  if (path === '') return said.replace(/^the /, 'The ')
   return said.startsWith(path) ? said.slice(path.length).replace(/^[. ]/, '') : said
 }
