@@ -116,3 +116,12 @@ it.each(files)('$file', async ({ file, args, ...expected }) => {
   else expectDecoded(result, expected)
   if (expected.status !== undefined) expect(result.status).toBe(expected.status)
 })
+
+it.each([
+  ['heartbeats-0', 'Timestamp', 1767225600000],
+  ['east.checkpoints.internal-0', 'UpstreamOffset', 481516],
+])('decode takes the topic of a segment from the folder %s', async (folder, name, value) => {
+  const file = `${FOLDER}16/${folder}/00000000000000000000.log`
+  const result = await runWith(['decode', file, '--format', 'json'], '', { read, chunks, filesIn })
+  expectDecoded(result, { shows: [[name, value]], saysNot: ['schema with id'] })
+})

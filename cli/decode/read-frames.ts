@@ -19,6 +19,7 @@ import {
   KNOWN_TOPICS,
   listFormats,
   listInputForms,
+  topicOfSegment,
 } from '../../codec/index.ts'
 import {
   apiNamed,
@@ -88,7 +89,10 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
   const chosen = stored ? { format: stored } : stated
   const limit = sizeOption(args, 'limit')
   const supply = await openSchemas(args, io)
-  const named = textOption(args, 'topic')
+  const ofFolder = topicOfSegment(args.positionals[0] ?? '') ?? ''
+  // The records of Kafka's own topics show their topic themselves.
+  const isInFolder = hasOwnFormats(ofFolder) && !KNOWN_TOPICS.includes(ofFolder)
+  const named = textOption(args, 'topic') ?? (isInFolder ? ofFolder : undefined)
   // Other topics matter only for choosing a schema.
   const topic = supply.isGiven || hasOwnFormats(named) ? named : choiceOption(args, 'topic', KNOWN_TOPICS)
 

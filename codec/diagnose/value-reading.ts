@@ -46,17 +46,32 @@ export function readAsValue(bytes: Uint8Array, schemas: Schemas): Candidate {
 /** Magic byte and schema id. */
 const PREFIX_BYTES = 5
 
-/** Values as kcat prints them, each with its newline: the next one begins with the same prefix, or with the id of a schema. */
-export function splitValues(bytes: Uint8Array, { bound }: Schemas): Range[] {
+/** Each of these decodes a value. */
+const MAX_FAILED_SPLITS = 20
+
+/**
+ * Several values: the next one begins with the same prefix, or with the id of a schema. It follows kcat's newline, or the
+ * exact end of a value, as when each line of hex is one.
+ */
+export function splitValues(bytes: Uint8Array, schemas: Schemas): Range[] {
+  const { bound, all } = schemas
   const id = int32At(bytes, 1)
+  const isBound = bound.has(`id:${id}`)
   const starts = [0]
+  let failed = 0
+  const endsValue = (end: number): boolean => {
+    if (all.length === 0 || failed === MAX_FAILED_SPLITS) return false
+    const { type, problem } = resolveValue(bytes.subarray(starts.at(-1), end), { schemas, part: 'value' })
+    const isExact = type !== undefined && !problem
+    if (!isExact) failed++
+    return isExact
+  }
   // Otherwise these are sizes of frames.
-  const isPrefix =
-    bytes[0] === 0 && id > 0 && (bound.has(`id:${id}`) || (id % 256 !== 0 && bytes[4 + (id >> 8)] !== 0x0a))
-  for (let at = isPrefix ? bytes.indexOf(0x0a, PREFIX_BYTES) : -1; at >= 0; at = bytes.indexOf(0x0a, at + 1)) {
-    if (bytes[at + 1] !== 0 || at + 1 + PREFIX_BYTES >= bytes.length) continue
-    const next = int32At(bytes, at + 2)
-    if (next === id || (bound.has(`id:${id}`) && bound.has(`id:${next}`))) starts.push(at + 1)
+  const isPrefix = bytes[0] === 0 && id > 0 && (isBound || (id % 256 !== 0 && bytes[4 + (id >> 8)] !== 0x0a))
+  for (let at = PREFIX_BYTES + 1; isPrefix && at + PREFIX_BYTES < bytes.length; at++) {
+    const next = bytes[at] === 0 ? int32At(bytes, at + 1) : 0
+    if (next === 0 || (next !== id && !(isBound && bound.has(`id:${next}`)))) continue
+    if (bytes[at - 1] === 0x0a || endsValue(at)) starts.push(at)
   }
   return starts.map((start, i) => ({ start, end: starts[i + 1] ?? bytes.length }))
 }

@@ -61,6 +61,35 @@ describe('a key or value', () => {
     expect(frames.map(({ spec, bytes: { length } }) => ({ spec, bytes: { length } }))).toEqual([value, value, value])
   })
 
+  it('is found on each line of hex, if a schema shows where it ends', async () => {
+    const frames = await framesOf(`0000000015${AVRO}\r\n`.repeat(3), { schemas })
+    expect(frames.map(({ bytes }) => hexEncode(bytes))).toEqual(Array(3).fill(`0000000015${AVRO}`))
+    expect(await framesOf(`0000000015${AVRO}02\n`.repeat(2), { schemas })).toHaveLength(1)
+  })
+
+  it.each([
+    ['user-1:', String.raw`\x01-`, '012d'],
+    ['key-1-', String.raw`\x1C\x8E`, '1c8e'],
+    ['value: ', String.raw`\x03\xE9`, '03e9'],
+  ])('keeps its last words after "%s", with an id above 255', async (label, printed, id) => {
+    const [frame] = await framesOf(String.raw`${label}\x00\x00\x00${printed}\x1Aold fish quay`)
+    expect(hexEncode(frame!.bytes)).toBe(`000000${id}1a${hexOf('old fish quay')}`)
+  })
+
+  it.each([
+    (value: string) => value,
+    (value: string) => value.replace('ë', '\\u00eb').replace('\ufffd', '\\ufffd'),
+    (value: string) => `{"topic":"t","partition":0,"offset":1,"payload":${value.replace('ë\ufffd', '\\u00eb\\ufffd')}}`,
+  ])('that has replacement characters is not read as Latin-1 (%#)', async (print) => {
+    const [frame] = await framesOf(print(JSON.stringify('\0\0\0\0\x15\bZoë\ufffd!')), { schemas })
+    expect(hexEncode(frame!.bytes)).toBe(`000000001508${hexOf('Zoë')}efbfbd21`)
+  })
+
+  it('has lost bytes also if an intact prefix was added afterwards', async () => {
+    const [frame] = await framesOf(`00${int32(200)}0c${hexOf('pier-7')}efbfbd21`)
+    expect(diagnoseFound(frame!).problems.map(({ code }) => code)).toContain('replacement-characters')
+  })
+
   it('without a prefix is not recognised, until its schema is given', async () => {
     const [frame] = await framesOf(AVRO)
     expect(frame).toMatchObject({ spec: { format: 'reading:unrecognised' }, sure: false, worst: 'error' })

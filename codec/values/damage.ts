@@ -63,13 +63,16 @@ function indexOfReplacement(bytes: Uint8Array, from = 0): number {
   return at
 }
 
-/** The first replacement character in bytes that went through a string, or -1. Such bytes are valid UTF-8 afterwards. */
-export function findReplacement(bytes: Uint8Array): number {
+/**
+ * The first replacement character in bytes that went through a string, or -1. Such bytes are valid UTF-8 afterwards, but for
+ * a prefix that was added later.
+ */
+export function findReplacement(bytes: Uint8Array, prefixLength = 0): number {
   const at = indexOfReplacement(bytes)
   if (at < 0) return at
   // The input can end inside a character.
   const end = bytes.length - (bytes.at(-1) === 0xef ? 1 : bytes.at(-2) === 0xef ? 2 : 0)
-  return isUtf8(bytes, 0, end) ? at : -1
+  return isUtf8(bytes, at < prefixLength ? 0 : prefixLength, end) || isUtf8(bytes, 0, end) ? at : -1
 }
 
 const CONTENT_CODES = ['rawText', 'rawBytes', 'string', 'compactString']

@@ -66,7 +66,7 @@ export function resolveValue(bytes: Uint8Array, context: ValueContext): Resolved
   if (value.format === 'json' || value.format === 'text') return value
   // Lengths inside these would no longer fit if bytes had been replaced.
   if (value.type?.files.length === 0 && value.text !== undefined) return value
-  const lost = findReplacement(bytes)
+  const lost = findReplacement(bytes, value.framing?.length)
   return lost < 0 ? value : resolveReplaced(bytes, lost, value, context)
 }
 

@@ -56,11 +56,13 @@ export function ValueNotes() {
     .flatMap((one) => one.problems.filter(isValueProblem))
     .sort(bySeverity)
   const listTargets = () => [...new Set(listSchemaUses({ layout, opened }).map(({ target }) => target))]
+  // JSON, MessagePack and containers have no schema file and need none.
   const lacksSchema =
     layout.subject.format === 'record-value' &&
     !all.some(({ severity }) => severity !== 'info') &&
     layout.tape.shapes.some(
-      ({ schemaUse, carries }) => schemaUse?.files.length === 0 && carries?.startsWith('JSON') !== true,
+      ({ schemaUse, carries }) =>
+        schemaUse?.files.length === 0 && (carries === undefined || carries === 'fits Protobuf'),
     )
   const missing = all.find(({ code }) => code === 'schema-missing')
   const problems = lacksSchema ? all.filter((problem) => problem !== missing) : all

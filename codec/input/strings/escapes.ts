@@ -27,6 +27,8 @@ const PLAIN = '\\\'"`/?$#&{}<>()[]-.| '
 
 /** U+FFFD: what a program writes where it dropped bytes that were not text. */
 const REPLACEMENT = 0xfffd
+/** A string that has it was decoded as UTF-8, so its other characters are not single bytes either. */
+export const REPLACEMENT_IN_TEXT = /\ufffd|\\ufffd/i
 
 /** Adds the bytes of the escape at a backslash and returns where it ends, or -1 where it is not an escape. */
 export function pushEscape(text: string, at: number, end: number, mode: EscapeMode, sink: ByteSink): number {

@@ -3,7 +3,7 @@ import { isEscapedBytes } from '../tools/printed-bytes.ts'
 import type { InputForm, SkipReason } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
 import { isWordPart, type Source } from '../source.ts'
-import type { EscapeMode } from './escapes.ts'
+import { type EscapeMode, REPLACEMENT_IN_TEXT } from './escapes.ts'
 import { type Extent, quotedExtent, readInner } from './read-quoted.ts'
 
 /** An escape that gives a byte by its number, not text. */
@@ -74,6 +74,8 @@ function modeOf(
   let unicode = false
   let isOfRust = false
   let other = false
+  let isReplaced = false
+  let hasLatin1 = false
   for (const { innerStart, innerEnd, bytes } of literals) {
     const inner = text.slice(innerStart, innerEnd).replaceAll('\\\\', '')
     // Rust prints bytes so, Python with `\x00`.
@@ -81,9 +83,12 @@ function modeOf(
     if (/\\u00/.test(inner)) unicode = true
     if (/\\u\{/.test(inner)) isOfRust = true
     if (/\\(?:x|[0-7])/.test(inner)) other = true
+    isReplaced ||= REPLACEMENT_IN_TEXT.test(inner)
+    hasLatin1 ||= /[\x80-\xff]|\\u00[89a-f]/i.test(inner)
   }
   if (isOfRust) return { form: 'quoted-string', mode: 'text' }
-  if (unicode && !other && forced === undefined) return { form: 'json-string', mode: 'latin1' }
+  if (unicode && !other && !(isReplaced && hasLatin1) && forced === undefined)
+    return { form: 'json-string', mode: 'latin1' }
   return { form: 'quoted-string', mode: 'utf8' }
 }
 
@@ -174,10 +179,13 @@ export const readBareEscapes: FormReader = (source, forced) => {
   return problemAt(source, 'not-this-form', { start: 0, end: 0 }, { expected: '\\x', actual: '', form: 'escapes' })
 }
 
+/** After the size of a frame comes the zero that API keys and most correlation ids begin with. A schema id seldom ends in one. */
+const REGISTRY_PREFIX = /^\\x00\\x00(?:\\x00\\x00|\\x01\\x8|\\x0[01](?:\\x..|[^\\])(?!\\x00))/
+
 /** Bytes has upper-case escapes, and text as it is. A frame in a sentence is not meant. */
 function isPrintedValue(before: string, printed: string): boolean {
   if (!isEscapedBytes(printed) || /\\x(?:[a-f].|.[a-f])/.test(printed)) return false
-  const hasPrefix = /^\\x00\\x00(?:\\x00\\x00|\\x01\\x8)/.test(printed)
+  const hasPrefix = REGISTRY_PREFIX.test(printed)
   return (
     hasPrefix ||
     (/[:=>|]\s*$|\s\s$|\t$/.test(before) && /\\x(?:[A-F].|.[A-F])/.test(printed) && !/^(?:\\x00){3}/.test(printed))

@@ -3,6 +3,7 @@ import { changed, type ChangedText, readChanged, type TextChange } from '../chan
 import type { InputChunk, InputForm } from '../parsed-input.ts'
 import { type FormReader, Skips } from '../recovery.ts'
 import { Source } from '../source.ts'
+import { REPLACEMENT_IN_TEXT } from '../strings/escapes.ts'
 import { parseConsoleLines } from './console-lines.ts'
 import { JAVA_START, parseJavaRecord } from './java-record.ts'
 import { findMember, isNull, type Literal, parseLiteral } from './literal.ts'
@@ -167,6 +168,7 @@ const LATIN1_SIGNS =
 function isLatin1(text: string): boolean {
   const lines = text.split('\n').filter((line) => line.includes('"payload"'))
   return (
+    !lines.some((line) => REPLACEMENT_IN_TEXT.test(line)) &&
     lines.some((line) => /\\u00[01]/.test(line) && LATIN1_SIGNS.test(line)) &&
     lines.every((line) => (line.match(/[^\0-\xff]/g) ?? []).every((char) => toWindows1252(char.charCodeAt(0)) >= 0))
   )

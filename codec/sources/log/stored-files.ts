@@ -1,6 +1,6 @@
 /** Knows the files that a broker stores by their names: what is in them, and their order in the folder of a partition. */
 import type { FrameKind } from '../../conversation/frame-list.ts'
-import { KIND_FORMATS } from '../../conversation/frame-spec-of.ts'
+import { KIND_FORMATS, topicOfFile } from '../../conversation/frame-spec-of.ts'
 import type { Format } from '../../inside/frame-spec.ts'
 
 /** What follows the name while a file is replaced or deleted. */
@@ -35,6 +35,10 @@ export function formatOfStoredFile(path: string): Format | undefined {
   const kind = storedKind(path)
   return !kind || kind === 'message' || kind === 'record-batch' || kind === 'text-file' ? undefined : KIND_FORMATS[kind]
 }
+
+/** The topic of a segment, from the name of its folder. */
+export const topicOfSegment = (path: string): string | undefined =>
+  storedKind(path) === 'record-batch' ? topicOfFile(shortName(path)) : undefined
 
 /**
  * The files that a broker stores, of all these paths: by folder, then the segments by offset, each followed by its indexes.

@@ -99,6 +99,15 @@ it('keeps the raw bytes of a kcat file, and offers a place for its schema', asyn
   expect(screen.queryByRole('group', { name: 'Missing schema' })).toBeNull()
 })
 
+it.each([
+  ['MessagePack', '83a26964cd012ca46e616d65a3616e6ea16c9201c3'],
+  ['Avro container file', readFileSync(`${FOLDER}/13-container-no-schema.txt`, 'utf8')],
+])('asks for no schema for %s', async (name, text) => {
+  await paste(text)
+  await waitFor(() => expect(screen.getByRole('tree').textContent).toContain(name))
+  expect(screen.queryByRole('group', { name: 'Missing schema' })).toBeNull()
+})
+
 it('shows a binary key beside its value', async () => {
   const user = await paste(String.raw`Offset:1	\x01\x02	tide`)
   await user.click(await screen.findByRole('tab', { name: 'Key' }))
