@@ -28,6 +28,7 @@ import {
   type Range,
   type Splice,
   type Violation,
+  UNRECOGNISED_FORMAT,
 } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
 import { listLayouts } from '../../document/schema-store.ts'
@@ -111,6 +112,7 @@ export function judge(state: JudgedState, evidence: Evidence): Verdict {
     const ofRule = judgeViolations(state, violations)
     return ofRule.isCalm && ofBytes.level !== 'ok' ? ofBytes : ofRule
   }
+  if (state.spec.format === UNRECOGNISED_FORMAT) return { ...ofBytes, shortTitle: 'Unknown' }
   if (!malformed) return ofBytes
   const verdict = ofBytes.fault ? ofBytes : judgeProblem(state, malformed.problem)
   const { fault, note } = verdict

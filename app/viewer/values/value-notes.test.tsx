@@ -11,6 +11,7 @@ const chosenFormat = (): string => screen.getByRole<HTMLSelectElement>('combobox
 it('offers to decode unrecognised bytes as a key or value', async () => {
   const user = await renderApp('?paste#hex=0c706965722d37b82180a0d5edee660216737072696e672074696465')
   await expectVerdict('Not recognised')
+  expect(document.querySelector<HTMLElement>('.verdict-short')?.dataset['text']).toBe('Unknown')
   expect(chosenFormat()).toBe('reading:unrecognised')
   await user.click(screen.getByRole('button', { name: 'Decode as key or value' }))
   expect(chosenFormat()).toBe('reading:record-value')
