@@ -5,6 +5,9 @@ import { LIBRARY_ALIASES } from './scripts/site/library-aliases.ts'
 
 const BUNDLED = [...CODEC_PACKAGES, ...CLI_PACKAGES]
 
+/** Editors take doc comments from the type declarations. In the scripts they would only be downloaded and parsed. */
+const comments = { jsdoc: false }
+
 const shared = {
   format: 'esm' as const,
   // Part of what is built, so that using it fetches no package.
@@ -23,7 +26,7 @@ export default defineConfig([
       format: 'codec/public/format.ts',
     },
     // In a file of its own, so that a bundle that needs only the checksum leaves out the catalog.
-    outputOptions: { codeSplitting: { groups: [{ name: 'crc32c', test: /crc32c\.ts$/ }] } },
+    outputOptions: { comments, codeSplitting: { groups: [{ name: 'crc32c', test: /crc32c\.ts$/ }] } },
     outDir: 'lib',
     platform: 'neutral',
     target: 'es2022',
@@ -35,6 +38,7 @@ export default defineConfig([
   {
     ...shared,
     entry: { wirescope: 'cli/main.ts' },
+    outputOptions: { comments },
     outDir: 'lib/cli',
     platform: 'node',
     target: 'node20',
