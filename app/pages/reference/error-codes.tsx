@@ -38,7 +38,8 @@ function ErrorEntries({ errors, fields }: SearchIndex) {
     return (
       <Entry key={code} page="errors" id={name} title={`${code} ${name}`}>
         <p>
-          {linkKips(about)} {code !== 0 && <b>{retriable ? 'Retriable.' : 'Not retriable.'}</b>}
+          {linkKips(`${about ?? ''} `)}
+          {code !== 0 && <b>{retriable ? 'Retriable.' : 'Not retriable.'}</b>}
         </p>
         {cause !== undefined && <p>{linkKips(cause)}</p>}
         <ErrorRules error={name} />

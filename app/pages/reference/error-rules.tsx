@@ -2,7 +2,7 @@
 import { RULES, shortenList } from '../../../codec/index.ts'
 
 const MAX_UNFOLDED = 12
-const MAX_APIS = 4
+const MAX_APIS = 3
 
 /** Mistakes in a batch's bytes, which the decoder finds without a rule. */
 const MALFORMED_BATCHES: Readonly<Record<string, string>> = {
@@ -29,11 +29,12 @@ export function ErrorRules({ error }: { readonly error: string }) {
   if (rules.length === 0) return null
   return (
     <details className="reference-rules" open={rules.length <= MAX_UNFOLDED}>
-      <summary>{rules.length === 1 ? '1 rule leads' : `${rules.length} rules lead`} to this error</summary>
+      <summary>{`${rules.length} ${rules.length === 1 ? 'rule leads' : 'rules lead'} to this error`}</summary>
       <ul>
         {rules.map(([sentence, apis]) => (
           <li key={sentence}>
-            {sentence} <span className="reference-note">{shortenList([...apis], MAX_APIS)}</span>
+            {`${sentence} `}
+            <small>{shortenList([...apis], MAX_APIS)}</small>
           </li>
         ))}
       </ul>
