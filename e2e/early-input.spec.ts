@@ -189,6 +189,8 @@ test('a click selects bytes also where their text is marked', async ({ page }) =
 
 test('the heading of a page that arrives late gets the keyboard', async ({ page }) => {
   const release = await openEarly(page)
+  // Before the first script, the link would load a new document.
+  await page.locator('.object-tree[data-hydrated=true]').first().waitFor()
   await page.getByRole('link', { name: 'Wirescope, front page' }).click()
   await release()
   await expect(page.getByRole('main').getByRole('heading', { level: 1 })).toBeFocused()

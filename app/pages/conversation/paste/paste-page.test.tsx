@@ -35,7 +35,6 @@ it('colours the text by region and marks the faulty byte', async () => {
   await waitFor(() => expect(texts('.text-editor u')).toEqual(['00']))
   expect(document.querySelector('.text-editor u')!.previousElementSibling!.textContent).toBe('00000007')
   expect(texts('.text-editor [data-region="frame"]')).toEqual(['0000001b', '00000014'])
-  // Vitest cannot start a worker whose module an earlier test is still loading.
   await screen.findByRole('button', { name: 'Save exchanges' })
   await user.click(screen.getByRole('button', { name: 'Apply fix' }))
   await waitFor(() => expect(texts('.text-editor u')).toEqual([]))
