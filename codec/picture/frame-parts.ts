@@ -123,6 +123,7 @@ const MEASURES = new Set<string>([...COUNTS, 'measure', 'compactMeasure', 'tagCo
 /** The count of a list has the name of the list, and so have elements that are numbers. */
 function nameOf(layout: Layout, row: number): string {
   const { role, label, name } = layout.shape(row)
+  if (role === 'tagCount') return 'tags'
   if (name === 'length') return layout.name(layout.parent(row))
   if (role === 'element') return `${layout.name(layout.parent(row))}[${String(layout.indexOf(row))}]`
   return label ?? layout.name(row)
