@@ -112,5 +112,5 @@ test('what is clicked and typed before the scripts are there takes effect', asyn
   const later = await openWithoutScripts(page, '')
   await page.getByRole('textbox', { name: 'Bytes in any form' }).fill('0000001a 002f 0000 00000000')
   later()
-  await expect(page.getByText('OffsetDelete v0 request')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Request', exact: true })).toContainText('OffsetDelete v0')
 })
