@@ -22,7 +22,12 @@ export function withDoubts(
 }
 
 /** Whether another explanation is about as likely and has the mistake in another place, not one more mistake. */
-const isRival = ({ score, at, fix }: Explanation, best: Explanation): boolean =>
-  best.score - score < AHEAD &&
-  at.offset !== best.at.offset &&
-  !best.fix?.changes.every(({ start }) => fix?.changes.some((change) => change.start === start))
+function isRival({ code, score, at, fix }: Explanation, best: Explanation): boolean {
+  // A compact null is a zero, like a tag count, so one lost tag count can look like several nulls.
+  const explainsNulls = best.code === 'null-fields' && (code === 'tags-missing' || code === 'tag-count-missing')
+  return (
+    (explainsNulls || best.score - score < AHEAD) &&
+    at.offset !== best.at.offset &&
+    !best.fix?.changes.every(({ start }) => fix?.changes.some((change) => change.start === start))
+  )
+}
