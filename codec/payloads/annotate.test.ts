@@ -29,7 +29,7 @@ describe('bytes that do not match the format of their field', () => {
   })
 
   it('stay bytes in other kinds of groups, and if there are none', () => {
-    for (const layout of [joining('connect', odd), joining('consumer', new Uint8Array(0))]) {
+    for (const layout of [joining('sr', odd), joining('consumer', new Uint8Array(0))]) {
       expect(layout.problems).toEqual([])
       expect(layout.isLeaf(layout.row(METADATA))).toBe(true)
     }
