@@ -20,11 +20,11 @@ import { loadTable, measureFirstEdit, measureFirstPaste, measureLoads } from './
 const KEYS = 30
 const CLIENT_ID = '[data-side=request] [role=tree] [data-path="header.clientId"]'
 
-/** A Produce request with batches of 1,000 records each, as the end of an address. @param {number} size @param {number} [batches] */
-async function largeRequest(size, batches = 1) {
-  const value = Uint8Array.from({ length: size / batches / 1000 - 12 }, (_, i) => i % 251)
+/** A Produce request with 1,000 records, as the end of a URL, which holds up to 1 MiB. @param {number} size */
+async function largeRequest(size) {
+  const value = Uint8Array.from({ length: size / 1000 - 12 }, (_, i) => i % 251)
   const batch = { records: Array.from({ length: 1000 }, () => ({ key: null, value })) }
-  const records = await encodeRecords(Array.from({ length: batches }, () => batch))
+  const records = await encodeRecords([batch])
   const topicData = [{ name: 'orders', partitionData: [{ index: 0, records }] }]
   const body = { transactionalId: null, acks: 1, timeoutMs: 0, topicData }
   const frame = encodeFrame({ side: 'request', apiKey: 0, version: 9, body })
@@ -71,8 +71,6 @@ async function measureKeys(browser, sites) {
   for (const [name, url] of [
     ['a small request', `api/OffsetDelete/?${at}`],
     ['a request of 1 MB', `api/Produce/?v=9&${at}${await largeRequest(1_000_000)}`],
-    // With 250,000 records.
-    ['a request of 25 MB', `api/Produce/?v=9&${at}${await largeRequest(25_000_000, 250)}`],
   ]) {
     const runs = []
     for (const [build, site] of Object.entries(sites)) {

@@ -5,7 +5,7 @@ import { findBrowser } from '../../e2e/support/find-browser.mjs'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 /** Milliseconds for one keystroke, by the name of the request in page.mjs. */
-const GOALS = { 'a small request': 8, 'a request of 1 MB': 16, 'a request of 25 MB': 50 }
+const GOALS = { 'a small request': 8, 'a request of 1 MB': 16 }
 
 export function rows() {
   const found = findBrowser()
