@@ -64,7 +64,14 @@ let onDrawn = (): void => undefined
 const drawn = new Promise<void>((resolve) => (onDrawn = resolve))
 keepKeys(drawn)
 for (const key of pressed.reverse()) keepKeys(drawn, key)
-void drawn.then(() => clicked?.target?.dispatchEvent(new MouseEvent('click', clicked)))
+// Until then, Escape takes that click back.
+let isCancelled = false
+const cancel = ({ key }: KeyboardEvent): void => void (isCancelled ||= key === 'Escape')
+addEventListener('keydown', cancel, true)
+void drawn.then(() => {
+  removeEventListener('keydown', cancel, true)
+  if (!isCancelled) clicked?.target?.dispatchEvent(new MouseEvent('click', clicked))
+})
 
 const site = (
   <StrictMode>
