@@ -21,9 +21,12 @@ class QueuedWorker {
     this.#started = started
     previousStart = started.then(
       (worker) =>
-        new Promise((resolve) => {
+        new Promise<void>((resolve) => {
           const timer = setInterval(() => worker._vw_messageQueue === null && finish(), 5)
-          const finish = (): void => resolve(clearInterval(timer))
+          const finish = (): void => {
+            clearInterval(timer)
+            resolve()
+          }
           worker.addEventListener('error', finish)
         }),
     )
