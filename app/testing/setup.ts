@@ -1,6 +1,7 @@
 /** Runs before each file of component tests. Workers run in the test's own thread. */
 import { configure } from '@testing-library/react'
 import '@vitest/web-worker'
+import { afterAll, vi } from 'vitest'
 
 // No test may fail because a machine is slow.
 configure({ asyncUtilTimeout: Number(process.env['TEST_WAIT_MS'] ?? 60_000) })
@@ -55,3 +56,6 @@ Object.defineProperty(HTMLAnchorElement.prototype, 'href', {
     return href === null ? '' : new URL(href, document.querySelector('base')?.href ?? location.href).href
   },
 })
+
+// A page starts to load other pages' code when it is idle. An import that outlives its test file fails the next one.
+afterAll(() => vi.dynamicImportSettled())
