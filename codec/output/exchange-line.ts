@@ -1,10 +1,10 @@
 /** An exchange in one line for people: when, who, what, how large, how long, about what, and which errors. */
 import { visibleText } from '../bytes/visible-text.ts'
-import { apiName } from '../conversation/api-keys.ts'
-import { clientIdOf } from '../conversation/filter-terms.ts'
-import { type FrameFacts, NO_FACTS } from '../conversation/frame-facts.ts'
+import { apiName } from '../catalog/api-keys.ts'
+import { clientIdOf } from '../analysis/filter/filter-terms.ts'
+import { type FrameFacts, NO_FACTS } from '../analysis/facts/frame-facts.ts'
 import type { Connection } from '../conversation/frame-list.ts'
-import { type Exchange, isTlsAlert, latencyOf, OUTCOME_LABELS, outcomeOf } from '../conversation/outcome.ts'
+import { type Exchange, isTlsAlert, latencyOf, OUTCOME_LABELS, outcomeOf } from '../analysis/outcome.ts'
 import { formatNames, formatSize } from '../conversation/wording.ts'
 
 export type LinePaint = (ink: 'dim' | 'bold' | 'error', text: string) => string

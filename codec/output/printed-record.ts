@@ -1,7 +1,7 @@
 /** Says which record of a tool's output a key or value belongs to, as text and as JSON. */
 import { hexEncode } from '../bytes/hex.ts'
 import { quotedText, visibleText } from '../bytes/visible-text.ts'
-import { decodeHeaderValue } from '../conversation/records/listed-record.ts'
+import { decodeHeaderValue } from '../analysis/records/listed-record.ts'
 import type { PrintedPart } from '../input/parsed-input.ts'
 import { plural } from './format-value.ts'
 import { formatTimestamp } from './record-lines.ts'

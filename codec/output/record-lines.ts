@@ -5,10 +5,10 @@ import {
   type BatchContext,
   type DecodedPart,
   type ListedRecord,
-} from '../conversation/records/listed-record.ts'
-import { describePartProblem } from '../conversation/records/record-notes.ts'
-import type { RecordOrigin } from '../conversation/records/record-scan.ts'
-import { controlTypeOf } from '../conversation/records/transactions.ts'
+} from '../analysis/records/listed-record.ts'
+import { describePartProblem } from '../analysis/records/record-notes.ts'
+import type { RecordOrigin } from '../analysis/records/record-scan.ts'
+import { controlTypeOf } from '../analysis/records/transactions.ts'
 import type { Long } from '../records/walk-records.ts'
 import type { RecordPart } from '../values/types.ts'
 

@@ -1,9 +1,9 @@
 /** A summary for people: the labels and columns of its tables, which the site shares, and all of it as text or Markdown. */
 import { visibleText } from '../bytes/visible-text.ts'
-import { quoteFilterValue } from '../conversation/filter-fields.ts'
-import { formatAssignment } from '../conversation/summary/groups.ts'
-import type { Summary, SummaryFinding } from '../conversation/summary/summary.ts'
-import type { TrafficFigures, TrafficTables } from '../conversation/summary/traffic.ts'
+import { quoteFilterValue } from '../analysis/filter/filter-fields.ts'
+import { formatAssignment } from '../analysis/summary/groups.ts'
+import type { Summary, SummaryFinding } from '../analysis/summary/summary.ts'
+import type { TrafficFigures, TrafficTables } from '../analysis/summary/traffic.ts'
 import { formatCount, formatDuration, formatSize } from '../conversation/wording.ts'
 import { formatSkipped } from '../net/skipped.ts'
 import { inTable } from './field-lines.ts'

@@ -1,5 +1,5 @@
 /** What a conversation writer needs of records: searching them, printing them, and saying what was missed. */
-import type { Exchange, Filter } from '../conversation/filter.ts'
+import type { Exchange, Filter } from '../analysis/filter/filter.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
 import {
@@ -7,9 +7,9 @@ import {
   describeLostTopicNames,
   describeUnnamedTopics,
   RecordNotes,
-} from '../conversation/records/record-notes.ts'
-import { type RecordFrame, RecordReader, toRecordFrame } from '../conversation/records/record-reader.ts'
-import { searchRecords } from '../conversation/records/record-terms.ts'
+} from '../analysis/records/record-notes.ts'
+import { type RecordFrame, RecordReader, toRecordFrame } from '../analysis/records/record-reader.ts'
+import { searchRecords } from '../analysis/records/record-terms.ts'
 import { recordToText } from './record-lines.ts'
 
 interface Frame {

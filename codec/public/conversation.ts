@@ -1,6 +1,6 @@
 /** The entry `wirescope/conversation`. Every name here is a promise to users, and is described in docs/library.md. */
 export { FrameList, latencyOf, maskFrame, matchesFilter, parseFilter, readConversation, specOf } from './released.ts'
-export { ExchangeTracker } from '../conversation/exchanges.ts'
+export { ExchangeTracker } from '../analysis/exchanges.ts'
 export { formatSkipped } from '../net/skipped.ts'
 export { ConversationWriter } from '../output/conversation-writer.ts'
 export type {

@@ -1,7 +1,7 @@
 /** Traffic against the releases: which one a broker resembles, and which clients one would refuse. */
 import { getApi } from '../catalog/apis.ts'
-import { API, apiName } from '../conversation/api-keys.ts'
-import type { ClientProfile } from '../conversation/summary/client-profiles.ts'
+import { API, apiName } from '../catalog/api-keys.ts'
+import type { ClientProfile } from '../analysis/summary/client-profiles.ts'
 import { partOf } from '../frame/value-of.ts'
 import type { Layout } from '../layout/layout.ts'
 import { formatRange, hasVersion, listReleases, type ApiRange, type Release } from './releases.ts'

@@ -1,5 +1,5 @@
 /** What a request would delete or overwrite, read from its bytes. The page asks before it sends such a request. */
-import { apiName } from '../conversation/api-keys.ts'
+import { apiName } from '../catalog/api-keys.ts'
 import { formatProblem } from '../layout/format-problem.ts'
 import { decodeRequest, READ_ONLY_APIS } from './policy.ts'
 import { RowReader, shortenList } from './row-reader.ts'

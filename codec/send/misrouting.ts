@@ -1,5 +1,5 @@
 /** Finds the partition, group or transaction for which a request went to the wrong broker. */
-import { apiName, ERROR } from '../conversation/api-keys.ts'
+import { apiName, ERROR } from '../catalog/api-keys.ts'
 import { findField } from '../conversation/message-body.ts'
 import type { Layout } from '../layout/layout.ts'
 

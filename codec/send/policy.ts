@@ -1,5 +1,5 @@
 /** Decides from its bytes alone whether a request may go to a real broker. */
-import { API, apiName } from '../conversation/api-keys.ts'
+import { API, apiName } from '../catalog/api-keys.ts'
 import { findField } from '../conversation/message-body.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
 import { formatForeign, formatRootCause } from '../diagnose/format-diagnosis.ts'

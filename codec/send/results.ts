@@ -1,7 +1,7 @@
 /** Counts the results of a response that has one for each topic, partition, group or other target. */
 import { formatNumber } from '../bytes/numbers.ts'
-import { apiName } from '../conversation/api-keys.ts'
-import { errorName } from '../conversation/frame-facts.ts'
+import { apiName } from '../catalog/api-keys.ts'
+import { errorName } from '../analysis/facts/frame-facts.ts'
 import type { Layout } from '../layout/layout.ts'
 import { RowReader, shortenList } from './row-reader.ts'
 

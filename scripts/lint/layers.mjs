@@ -26,6 +26,7 @@ export const CODEC_LAYERS = [
   'diagnose',
   'find-frames',
   'conversation',
+  'analysis',
   'forward',
   'sources',
   'output',

@@ -1,0 +1,125 @@
+/** What is known of all exchanges in a list, for random access: facts, notes, counts, and whether there are secrets. */
+import { ExchangeTracker, isFirst } from './exchanges.ts'
+import type { FrameFacts } from './facts/frame-facts.ts'
+import type { FrameList } from '../conversation/frame-list.ts'
+import { frameHasSecrets } from '../conversation/frame-secrets.ts'
+import type { Gap } from '../conversation/kafka-stream.ts'
+import { type ConversationNotes, NOTE_KINDS } from './notes.ts'
+import { type Exchange, firstFrameOf, hasFailed, lacksResponse, waitOf } from './outcome.ts'
+import { Inspection } from './summary/inspection.ts'
+
+/** The filter terms whose matches are counted. */
+export const COUNTED = [
+  'is:failed',
+  'is:no-response',
+  'error',
+  'unanswered',
+  'slow',
+  'records',
+  'throttled',
+  ...NOTE_KINDS,
+] as const
+
+export class ConversationAnalysis {
+  readonly list: FrameList
+  readonly notes: ConversationNotes
+  readonly inspection: Inspection
+  readonly #counts = Object.fromEntries(COUNTED.map((name) => [name, 0])) as Record<(typeof COUNTED)[number], number>
+  hasSecrets = false
+  /** Whether frames are searched as they come, so that responses can still follow. Otherwise the list is complete. */
+  isLive = false
+  /** Whether there are requests that expect no response. */
+  hasOneWay = false
+  readonly #tracker: ExchangeTracker
+  /** These two depend on what comes later, so they cannot be counted again when frames are dropped. */
+  readonly #failed = new Set<number>()
+  readonly #overdue = new Set<number>()
+  /** Live exchanges that were complete after others had begun. */
+  #completed: number[] = []
+
+  constructor(list: FrameList) {
+    this.list = list
+    this.#tracker = new ExchangeTracker(list, (exchange) => {
+      const { request } = exchange
+      if (this.isLive && request >= 0 && request < this.searched) this.#completed.push(request)
+      this.#count(exchange, 1)
+    })
+    this.notes = this.#tracker.notes
+    this.inspection = new Inspection(list, this.notes)
+  }
+
+  get counts(): Readonly<Record<(typeof COUNTED)[number], number>> {
+    return { ...this.#counts, 'is:failed': this.#failed.size, 'is:no-response': this.#overdue.size }
+  }
+
+  /** Frames that were searched, and dropped ones. */
+  get searched(): number {
+    return this.inspection.length
+  }
+
+  /** Those that begin in the list. */
+  get rebalances(): number {
+    const { all } = this.notes.rebalances
+    return all.length - all.findLastIndex(({ first }) => first < this.list.first) - 1
+  }
+
+  /** Takes the next frame with its bytes. */
+  search(index: number, bytes: Uint8Array, gaps: readonly Gap[]): void {
+    this.inspection.takeNoted(index, bytes, this.#tracker.take(index, bytes, gaps, this.#canBeAnswered(index)))
+    this.hasSecrets ||= frameHasSecrets(this.list, index, bytes, gaps)
+  }
+
+  /** Exchanges that are complete since the last call, with a response or because their connection has ended. */
+  takeCompleted(): readonly number[] {
+    this.#tracker.end((request) => !this.#canBeAnswered(request) && this.list.partner(request) < 0)
+    this.inspection.settle()
+    const lost = [...this.inspection.lost].filter((request) => !this.#failed.has(request))
+    for (const request of lost) this.#failed.add(request)
+    const completed = this.#completed.concat(lost)
+    this.#completed = []
+    return completed
+  }
+
+  /** Whether the response to a request can still come. */
+  readonly isAwaited = (request: number): boolean => this.isLive && this.#tracker.isPending(request)
+
+  /** Forgets what is known of frames before this one, which are still in the list. */
+  dropBefore(frame: number): void {
+    const { list } = this
+    for (let index = list.first; index < frame; index++)
+      if (isFirst(list, index) && !this.#tracker.isPending(index)) this.#count(this.exchangeAt(index), -1)
+    this.#tracker.dropBefore(frame)
+    this.inspection.dropBefore(frame)
+    for (const set of [this.#failed, this.#overdue]) for (const first of set) if (first < frame) set.delete(first)
+  }
+
+  exchangeAt(first: number): Exchange {
+    return this.inspection.exchangeAt(first, this.isLive ? () => this.isAwaited(first) : undefined)
+  }
+
+  /** Undefined until the search has come to the frame. */
+  factsOf(frame: number): FrameFacts | undefined {
+    return this.inspection.factsOf(frame)
+  }
+
+  #canBeAnswered(request: number): boolean {
+    return this.isLive && this.list.connections[this.list.connection(request)]!.isOpen === true
+  }
+
+  /** Counts a complete exchange; with -1 no longer. */
+  #count(exchange: Exchange, by: 1 | -1): void {
+    const { list } = this
+    const counts = this.#counts
+    if (hasFailed(exchange)) this.#failed.add(firstFrameOf(exchange))
+    if (lacksResponse(exchange)) this.#overdue.add(exchange.request)
+    const facts = exchange.facts()
+    const isOneWay = facts[0]?.isOneWay === true
+    if (facts.some(({ errors }) => errors.length > 0)) counts.error += by
+    if (facts.some(({ records }) => records > 0)) counts.records += by
+    if (facts.some(({ throttle }) => throttle > 0)) counts.throttled += by
+    if (exchange.response < 0 && !isOneWay && list.kind(exchange.request) === 'message') counts.unanswered += by
+    this.hasOneWay ||= isOneWay
+    if (waitOf(exchange) === 'slow') counts.slow += by
+    for (const { kind } of exchange.notes()) counts[kind] += by
+  }
+}

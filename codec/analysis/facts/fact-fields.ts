@@ -1,0 +1,100 @@
+/** Which fields say what a frame is about, by what the schemas say of them. */
+import { int32At, uint16At } from '../../bytes/numbers.ts'
+import type { Range } from '../../bytes/range.ts'
+import type { Wanted } from '../../message/skim.ts'
+import type { ResolvedField } from '../../schema/types.ts'
+
+/** What a field tells. */
+export const WHATS = [
+  ...(['client', 'topic', 'topicId', 'group', 'error', 'records', 'throttle', 'acks', 'maxWait', 'isolation'] as const),
+  ...(['reason', 'node', 'host', 'port', 'partition', 'leader', 'highWatermark', 'stableOffset'] as const),
+  ...(['session', 'epoch', 'forgotten', 'forgottenId', 'forgottenPartition'] as const),
+  ...(['subscription', 'assignment', 'keyType', 'forwarded', 'cluster'] as const),
+  // The error of a part of a response, after or before the name of its topic; and that topic.
+  ...(['partError', 'earlyError', 'failedTopic'] as const),
+]
+export type What = (typeof WHATS)[number]
+
+/** Fields of single messages, by their names in the schema. */
+const FIELDS: Readonly<Record<string, Readonly<Record<string, What>>>> = {
+  ProduceRequest: { Acks: 'acks', Index: 'partition' },
+  ProduceResponse: { Index: 'partition', LeaderId: 'leader' },
+  FetchRequest: {
+    ...{ MaxWaitMs: 'maxWait', IsolationLevel: 'isolation', SessionId: 'session', SessionEpoch: 'epoch' },
+    Partition: 'partition',
+  },
+  FetchResponse: {
+    ...{ SessionId: 'session', PartitionIndex: 'partition', LeaderId: 'leader' },
+    ...{ HighWatermark: 'highWatermark', LastStableOffset: 'stableOffset' },
+  },
+  ShareFetchRequest: { MaxWaitMs: 'maxWait' },
+  MetadataResponse: {
+    ClusterId: 'cluster',
+    NodeId: 'node',
+    Host: 'host',
+    Port: 'port',
+    PartitionIndex: 'partition',
+    LeaderId: 'leader',
+  },
+  FindCoordinatorRequest: { KeyType: 'keyType', Key: 'group', CoordinatorKeys: 'group' },
+  FindCoordinatorResponse: { Key: 'group', NodeId: 'node', Host: 'host', Port: 'port' },
+  JoinGroupRequest: { RebalanceTimeoutMs: 'maxWait', Reason: 'reason', Metadata: 'subscription' },
+  JoinGroupResponse: { Metadata: 'subscription' },
+  SyncGroupRequest: { Assignment: 'assignment' },
+  SyncGroupResponse: { Assignment: 'assignment' },
+  DescribeGroupsResponse: { MemberMetadata: 'subscription', MemberAssignment: 'assignment' },
+  LeaveGroupRequest: { Reason: 'reason' },
+  EnvelopeRequest: { RequestData: 'forwarded' },
+}
+
+export const wanted: Wanted<What> = ({ name, type, schema }, message, parent) => {
+  const { kind } = type
+  if (message.schema.type === 'header') return name === 'ClientId' ? 'client' : undefined
+  if (parent?.name === 'ForgottenTopicsData')
+    return kind === 'uuid' ? 'forgottenId' : kind === 'string' ? 'forgotten' : 'forgottenPartition'
+  const own = FIELDS[message.schema.name]?.[name]
+  if (own !== undefined) return own
+  if (name === 'ThrottleTimeMs') return 'throttle'
+  if (kind === 'records') return 'records'
+  if (kind === 'uuid') return /^topicid$/i.test(name) ? 'topicId' : undefined
+  if (kind === 'int16') return /errorcode$/i.test(name) ? errorIn(parent, name) : undefined
+  const of = kind === 'array' ? type.element.kind : kind
+  if (of !== 'string') return undefined
+  const { entityType } = schema
+  return entityType === 'topicName'
+    ? 'topic'
+    : entityType === 'groupId' || entityType === 'transactionalId'
+      ? 'group'
+      : undefined
+}
+
+function errorIn(parent: ResolvedField | undefined, name: string): What {
+  const fields = parent?.schema.fields ?? []
+  const topic = fields.findIndex(({ entityType }) => entityType === 'topicName')
+  const hasTopics = fields.some((field) => field.fields?.some(({ entityType }) => entityType === 'topicName'))
+  return !parent || hasTopics
+    ? 'error'
+    : topic > fields.findIndex((field) => field.name === name)
+      ? 'earlyError'
+      : 'partError'
+}
+
+const LAST_CONSUMER_VERSION = 3
+
+/**
+ * The topic names in a consumer's subscription or assignment: a version, then the topics, in an assignment each followed by its
+ * partitions. None for other formats, such as that of Connect.
+ */
+export function memberTopics(bytes: Uint8Array, start: number, end: number, hasPartitions: boolean): Range[] {
+  if (end - start < 6 || uint16At(bytes, start) > LAST_CONSUMER_VERSION) return []
+  const names: Range[] = []
+  let at = start + 6
+  for (let left = int32At(bytes, start + 2); left > 0; left--) {
+    const next = at + 2 + (at + 2 > end ? 0 : uint16At(bytes, at))
+    const after = hasPartitions ? next + 4 + 4 * int32At(bytes, next) : next
+    if (next > end || after > end || after < next || next === at + 2) return []
+    names.push({ start: at + 2, end: next })
+    at = after
+  }
+  return names
+}

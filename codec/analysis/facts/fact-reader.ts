@@ -1,0 +1,357 @@
+/** Reads what frames are about without making rows: a list has millions of them. */
+import { base64UrlEncode } from '../../bytes/base64.ts'
+import { int32At, int64At, uint16At } from '../../bytes/numbers.ts'
+import { utf8Encode } from '../../bytes/utf8.ts'
+import { getApi } from '../../catalog/apis.ts'
+import { headerVersionOf, messageOf, resolveHeader, type Side } from '../../frame/header.ts'
+import { readAs } from '../../inside/choose-format.ts'
+import { decodeAs } from '../../inside/decode.ts'
+import { Skimmer } from '../../message/skim.ts'
+import { KNOWN_TOPICS } from '../../payloads/carriers.ts'
+import { resolveMessage } from '../../schema/resolve.ts'
+import type { ResolvedMessage } from '../../schema/types.ts'
+import { countRecords } from './count-records.ts'
+import { memberTopics, wanted, WHATS, type What } from './fact-fields.ts'
+import { FactTable, NO_FACTS, type FrameFacts } from './frame-facts.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
+import { specOf } from '../../conversation/frame-spec-of.ts'
+import type { Gap } from '../../conversation/kafka-stream.ts'
+import { hashOf, Names } from '../../conversation/names.ts'
+import { ownRecords } from './own-records.ts'
+
+/** The batches of one partition in a frame. */
+export interface RecordSet {
+  readonly topic: number
+  readonly partition: number
+  readonly start: number
+  readonly end: number
+}
+
+/** What differs from frame to frame, so that it is not part of the facts. */
+export interface FrameDetails {
+  /** Of a Fetch request or response; 0 without a session. */
+  sessionId: number
+  /** -1 where nothing is said. */
+  sessionEpoch: number
+  /** Topic and partition, one pair after another, of a Fetch request. */
+  readonly asked: number[]
+  readonly forgotten: number[]
+  /** Of a FindCoordinator request: 0 for groups. */
+  keyType: number
+  /** Topic, partition and leader. */
+  readonly leaders: number[]
+  /** A hash of a request without its header. */
+  bodyHash: number
+  readonly recordSets: RecordSet[]
+  /** The partitions of a Produce or Fetch response that have an error. */
+  readonly failed: { readonly topic: number; readonly partition: number; readonly code: number }[]
+  clusterId: string | undefined
+  /** Whether a complete frame does not fit its schema. */
+  isMalformed: boolean
+}
+
+/** Names that are kept of one frame. */
+const MOST = 10_000
+/** Values that are compared one by one before a set is faster. */
+const FEW = 64
+/** Bytes by which a message is recognised when it is sent again: the checksum of a batch is among them. */
+const HASHED = 512
+
+const CODES = Object.fromEntries(WHATS.map((what, code) => [what, code])) as Readonly<Record<What, number>>
+
+/** For the frames of one list, in their order: an earlier frame tells the names of topics, and the client id. */
+export class FactReader {
+  readonly details: FrameDetails = {
+    ...{ sessionId: 0, sessionEpoch: -1, keyType: 0, asked: [], forgotten: [], leaders: [], bodyHash: 0 },
+    ...{ recordSets: [], failed: [], clusterId: undefined, isMalformed: false },
+  }
+  readonly #list: FrameList
+  readonly #texts = new Names()
+  readonly #topicIds = new Names(base64UrlEncode)
+  readonly #nameOfId = new Map<number, number>()
+  /** The same as text. */
+  readonly topicNames = new Map<string, string>()
+  readonly #clients: number[] = []
+  readonly #table = new FactTable((id) => this.#texts.textOf(id))
+  readonly #skimmer = new Skimmer<What>(wanted, (what, start, end) => this.#take(what, start, end))
+  /** Header and body, by API, version and side. */
+  readonly #schemas = new Map<number, readonly [ResolvedMessage, ResolvedMessage]>()
+  /** What the facts are made of. */
+  readonly #key: number[] = []
+  readonly #seen = new Set<number>()
+  #bytes: Uint8Array = new Uint8Array(0)
+  #last: What | undefined
+  #hasEarlyError = false
+  #topic = -1
+  #partition = -1
+  #highWatermark = 0
+  #records = 0
+  #openOffsets = 0
+  /** The request inside an Envelope, with four bytes before it, where a frame has its size. */
+  #forwarded: Uint8Array | undefined
+  /** Of the last partition, until it is known that it has no records. */
+  #openHere = 0
+
+  constructor(list: FrameList) {
+    this.#list = list
+  }
+
+  /** The name of a topic in the details. */
+  readonly topicOf = (id: number): string => (id < 0 ? '' : this.#texts.textOf(id))
+
+  /** The name of a topic id if any frame so far has given it; otherwise the text itself. */
+  readonly topicName = (text: string): string => this.topicNames.get(text) ?? text
+
+  /** Reads a frame up to the first missing byte. */
+  read(index: number, bytes: Uint8Array, gaps: readonly Gap[] = []): FrameFacts {
+    const list = this.#list
+    const end = gaps[0]?.at ?? bytes.length
+    this.#reset(bytes)
+    if (list.kind(index) === 'record-batch') return this.#ofBatches(index, bytes.subarray(0, end))
+    if (list.kind(index) === 'printed-record') return this.#ofPrinted(list.printed.get(index)?.record.topic ?? null)
+    const spec = specOf(list, index, bytes)
+    const { side = 'request', apiKey, version = 0 } = spec
+    if (apiKey === undefined) return NO_FACTS
+    const start = this.#skim(bytes, end, side, apiKey, version)
+    if (side === 'request') {
+      this.details.bodyHash = hashOf(bytes, start, Math.min(end, start + HASHED)) ^ (end - start)
+      this.#rememberClient(list.connection(index))
+    }
+    if (this.#forwarded) {
+      const inner = (this.#bytes = this.#forwarded)
+      this.#skim(inner, inner.length, 'request', uint16At(inner, 4), uint16At(inner, 6))
+    }
+    this.details.isMalformed &&= list.isComplete(index) && int32At(bytes, 0) + 4 === end
+    return this.#facts()
+  }
+
+  /** Returns where the body begins; 0 if that is not known. */
+  #skim(bytes: Uint8Array, end: number, side: Side, apiKey: number, version: number): number {
+    const id = (apiKey << 16) | (version << 1) | (side === 'request' ? 0 : 1)
+    let schemas = this.#schemas.get(id)
+    if (!schemas) {
+      const api = getApi(apiKey)
+      if (!api || version < 0 || version > api.versions.hi) return 0
+      schemas = [
+        resolveHeader(side, headerVersionOf(api, side, version)),
+        resolveMessage(messageOf(api, side), version),
+      ]
+      this.#schemas.set(id, schemas)
+    }
+    const start = this.#skimmer.scan(schemas[0], bytes, 4, end)
+    this.details.isMalformed ||= start < 0 || this.#skimmer.scan(schemas[1], bytes, start, end) !== end
+    return Math.max(0, start)
+  }
+
+  /** A part of a file of a broker. What is in its records is only read for topics that Kafka itself writes. */
+  #ofBatches(index: number, bytes: Uint8Array): FrameFacts {
+    const { topic, ...spec } = specOf(this.#list, index)
+    this.#records = countRecords(bytes, 0, bytes.length)
+    if (topic === undefined) return this.#facts()
+    if (KNOWN_TOPICS.includes(topic))
+      return { ...this.#facts(), contents: ownRecords(readAs(decodeAs(bytes, spec), '', `topic:${topic}`)) }
+    const name = utf8Encode(topic)
+    const id = this.#texts.idOf(name, 0, name.length)
+    this.#add('topic', id)
+    this.details.recordSets.push({ topic: id, partition: -1, start: 0, end: bytes.length })
+    return this.#facts()
+  }
+
+  #ofPrinted(topic: string | null): FrameFacts {
+    this.#records = 1
+    const name = topic === null ? undefined : utf8Encode(topic)
+    if (name) this.#add('topic', this.#texts.idOf(name, 0, name.length))
+    return this.#facts()
+  }
+
+  #reset(bytes: Uint8Array): void {
+    const { details } = this
+    details.sessionId = details.bodyHash = details.keyType = 0
+    details.sessionEpoch = -1
+    clear(details.asked)
+    clear(details.forgotten)
+    clear(details.leaders)
+    clear(details.recordSets)
+    clear(details.failed)
+    details.clusterId = undefined
+    details.isMalformed = this.#hasEarlyError = false
+    this.#bytes = bytes
+    clear(this.#key)
+    if (this.#seen.size > 0) this.#seen.clear()
+    this.#last = this.#forwarded = undefined
+    this.#topic = this.#partition = -1
+    this.#records = this.#openOffsets = this.#openHere = 0
+  }
+
+  #facts(): FrameFacts {
+    this.#openOffsets += this.#openHere
+    if (this.#records > 0) this.#add('records', this.#records)
+    if (this.#openOffsets > 0) this.#add('stableOffset', this.#openOffsets)
+    return this.#table.factsOf(this.#key)
+  }
+
+  #rememberClient(connection: number): void {
+    const known = this.#clients[connection]
+    const at = this.#key.indexOf(CODES.client)
+    if (at === 0) {
+      if (known !== this.#key[1]) this.#clients[connection] = this.#key[1]!
+    } else if (known !== undefined) this.#key.unshift(CODES.client, known)
+  }
+
+  /** Takes the bytes of a field. */
+  #take(what: What, start: number, end: number): void {
+    const bytes = this.#bytes
+    const { details } = this
+    switch (what) {
+      case 'client':
+      case 'group':
+      case 'reason':
+        if (end > start) this.#add(what, this.#texts.idOf(bytes, start, end))
+        break
+      case 'host':
+        this.#push(what, this.#texts.idOf(bytes, start, end))
+        break
+      case 'node':
+      case 'port':
+        this.#push(what, int32At(bytes, start))
+        break
+      case 'topic':
+      case 'topicId':
+      case 'forgotten':
+      case 'forgottenId':
+        this.#takeTopic(what, start, end)
+        break
+      case 'cluster':
+        details.clusterId = this.#texts.textOf(this.#texts.idOf(bytes, start, end))
+        break
+      case 'error':
+      case 'partError':
+      case 'earlyError':
+        if (uint16At(bytes, start) !== 0) this.#takeError(what, (uint16At(bytes, start) << 16) >> 16)
+        break
+      case 'throttle':
+      case 'maxWait':
+        if (int32At(bytes, start) > 0) this.#add(what, int32At(bytes, start))
+        break
+      case 'acks':
+        if (uint16At(bytes, start) === 0) this.#add(what, 0)
+        break
+      case 'isolation':
+        if (bytes[start] === 1) this.#add(what, 1)
+        break
+      case 'records': {
+        const count = countRecords(bytes, start, end)
+        this.#records += count
+        if (count === 0) break
+        this.#openHere = 0
+        details.recordSets.push({ topic: this.#topic, partition: this.#partition, start, end })
+        break
+      }
+      case 'partition':
+        this.#partition = int32At(bytes, start)
+        details.asked.push(this.#topic, this.#partition)
+        break
+      case 'subscription':
+      case 'assignment':
+        for (const name of memberTopics(bytes, start, end, what === 'assignment'))
+          this.#add('topic', this.#texts.idOf(bytes, name.start, name.end))
+        break
+      case 'forwarded':
+        this.#forwarded = bytes.subarray(start - 4, end)
+        break
+      case 'forgottenPartition':
+        details.forgotten.push(this.#topic, int32At(bytes, start))
+        break
+      case 'leader':
+        if (int32At(bytes, start) >= 0) details.leaders.push(this.#topic, this.#partition, int32At(bytes, start))
+        break
+      case 'highWatermark':
+        this.#openOffsets += this.#openHere
+        this.#openHere = 0
+        this.#highWatermark = int64At(bytes, start)
+        break
+      case 'stableOffset': {
+        const stable = int64At(bytes, start)
+        if (stable >= 0 && stable < this.#highWatermark) this.#openHere = this.#highWatermark - stable
+        break
+      }
+      case 'keyType':
+        details.keyType = bytes[start]!
+        break
+      case 'session':
+        details.sessionId = int32At(bytes, start)
+        break
+      case 'epoch':
+        details.sessionEpoch = int32At(bytes, start)
+        break
+    }
+    this.#last = what
+  }
+
+  #takeError(what: What, code: number): void {
+    this.#add('error', code)
+    this.#hasEarlyError = what === 'earlyError'
+    if (what !== 'partError' || this.#topic < 0) return
+    this.#add('failedTopic', this.#topic)
+    if (this.#last === 'partition') this.details.failed.push({ topic: this.#topic, partition: this.#partition, code })
+  }
+
+  /** A name, or an id whose name an earlier frame may have told. */
+  #takeTopic(what: 'topic' | 'topicId' | 'forgotten' | 'forgottenId', start: number, end: number): void {
+    const bytes = this.#bytes
+    if (end === start) return
+    if (what === 'topic' || what === 'forgotten') this.#topic = this.#texts.idOf(bytes, start, end)
+    else {
+      if (isZero(bytes, start, end)) return
+      const id = this.#topicIds.idOf(bytes, start, end)
+      if (this.#last !== 'topic') this.#topic = this.#nameOfId.get(id) ?? this.#nameUnknown(id)
+      else if (this.#nameOfId.get(id) !== this.#topic) {
+        this.#nameOfId.set(id, this.#topic)
+        this.topicNames.set(this.#topicIds.textOf(id), this.topicOf(this.#topic))
+      }
+    }
+    if (what === 'topic' || what === 'topicId') this.#add('topic', this.#topic)
+    if (this.#hasEarlyError) this.#add('failedTopic', this.#topic)
+    this.#hasEarlyError = false
+  }
+
+  /** The id itself, until a frame tells the name. */
+  #nameUnknown(id: number): number {
+    const text = utf8Encode(this.#topicIds.textOf(id))
+    const name = this.#texts.idOf(text, 0, text.length)
+    this.#nameOfId.set(id, name)
+    return name
+  }
+
+  /** Adds a value that the key does not have yet. */
+  #add(what: What, value: number): void {
+    const key = this.#key
+    const code = CODES[what]
+    if (key.length < FEW) {
+      for (let at = 0; at < key.length; at += 2) if (key[at] === code && key[at + 1] === value) return
+    } else {
+      if (this.#seen.size === 0)
+        for (let at = 0; at < key.length; at += 2) this.#seen.add(mixed(key[at]!, key[at + 1]!))
+      if (this.#seen.has(mixed(code, value))) return
+      this.#seen.add(mixed(code, value))
+    }
+    this.#push(what, value)
+  }
+
+  #push(what: What, value: number): void {
+    if (this.#key.length < 2 * MOST) this.#key.push(CODES[what], value)
+  }
+}
+
+/** Unlike setting the length, this keeps the memory for the next frame. */
+function clear(items: unknown[]): void {
+  while (items.length > 0) items.pop()
+}
+
+/** One number for both. */
+const mixed = (code: number, value: number): number => code * 2 ** 32 + value
+
+function isZero(bytes: Uint8Array, start: number, end: number): boolean {
+  for (let at = start; at < end; at++) if (bytes[at] !== 0) return false
+  return true
+}

@@ -1,0 +1,120 @@
+/** What a frame is about, and how that is kept for millions of frames. */
+import { MEANINGS } from '../../catalog/meaning-tables.ts'
+import { WHATS, type What } from './fact-fields.ts'
+
+/** An error code that is not 0. */
+export interface FrameError {
+  readonly code: number
+  /** `NOT_LEADER_OR_FOLLOWER`. */
+  readonly name: string
+}
+
+/** Frames that are about the same have the same object. */
+export interface FrameFacts {
+  /** Also where the request leaves it out, because the client has said it before (KIP-1313). */
+  readonly clientId: string | undefined
+  /** Names, without repetition. */
+  readonly topics: readonly string[]
+  readonly groups: readonly string[]
+  readonly errors: readonly FrameError[]
+  /** The topics that the errors are of, if they are not of the whole response. */
+  readonly failedTopics?: readonly string[] | undefined
+  /** Records that applications wrote, as the headers of their batches say. */
+  readonly records: number
+  /** What the records of Kafka's own topics say. */
+  readonly contents: readonly string[]
+  /** Why a client joins or leaves a group, in its own words. */
+  readonly reasons: readonly string[]
+  /** Brokers that a response names: `2 at kafka-2:9092`. */
+  readonly brokers: readonly string[]
+  /** How long the client has to wait before its next request, in milliseconds. */
+  readonly throttle: number
+  /** How long the client lets the broker wait for records or for other members, in milliseconds; 0 for other requests. */
+  readonly maxWait: number
+  /** Whether a consumer asks only for records of finished transactions. */
+  readonly isReadCommitted: boolean
+  /** Offsets behind the first open transaction, in partitions that gave no records. */
+  readonly openOffsets: number
+  /** Whether it is a Produce request with acks=0, which brokers do not answer. */
+  readonly isOneWay: boolean
+}
+
+/** Of a frame that nobody can read. */
+export const NO_FACTS: FrameFacts = {
+  ...{ clientId: undefined, topics: [], groups: [], errors: [], records: 0, contents: [], reasons: [], brokers: [] },
+  ...{ throttle: 0, maxWait: 0, isReadCommitted: false, openOffsets: 0, isOneWay: false },
+}
+
+interface Kept {
+  readonly key: readonly number[]
+  readonly facts: FrameFacts
+  /** Others with the same hash. */
+  readonly before: Kept | undefined
+}
+
+/** Different facts that are kept. From then on, frames get objects of their own. */
+const MOST_KEPT = 1 << 18
+
+/** Makes facts of what was read, once for all frames that say the same. */
+export class FactTable {
+  readonly #byHash = new Map<number, Kept>()
+  readonly #textOf: (id: number) => string
+  #count = 0
+
+  constructor(textOf: (id: number) => string) {
+    this.#textOf = textOf
+  }
+
+  /** `key` has pairs: the index of a what, and its number or the id of its text. */
+  factsOf(key: readonly number[]): FrameFacts {
+    let hash = key.length
+    for (const value of key) hash = Math.imul(hash ^ value, 0x01000193)
+    const newest = this.#byHash.get(hash)
+    for (let kept = newest; kept; kept = kept.before) if (isSame(kept.key, key)) return kept.facts
+    const facts = this.#make(key)
+    if (this.#count++ < MOST_KEPT) this.#byHash.set(hash, { key: [...key], facts, before: newest })
+    return facts
+  }
+
+  #make(key: readonly number[]): FrameFacts {
+    const values = new Map<What, number[]>()
+    for (let at = 0; at < key.length; at += 2) {
+      const what = WHATS[key[at]!]!
+      const known = values.get(what)
+      if (known) known.push(key[at + 1]!)
+      else values.set(what, [key[at + 1]!])
+    }
+    const numbers = (what: What): readonly number[] => values.get(what) ?? []
+    const texts = (what: What): string[] => numbers(what).map((id) => this.#textOf(id))
+    const number = (what: What): number => numbers(what)[0] ?? 0
+    const [hosts, ports] = [texts('host'), numbers('port')]
+    return {
+      clientId: texts('client')[0],
+      topics: texts('topic'),
+      groups: texts('group'),
+      errors: numbers('error').map((code) => ({ code, name: errorName(code) })),
+      failedTopics: values.has('failedTopic') ? texts('failedTopic') : undefined,
+      records: number('records'),
+      contents: [],
+      reasons: texts('reason'),
+      brokers: numbers('node').flatMap((node, i) =>
+        node < 0 ? [] : [`${String(node)} at ${hosts[i] ?? ''}:${String(ports[i] ?? '')}`],
+      ),
+      throttle: number('throttle'),
+      maxWait: number('maxWait'),
+      isReadCommitted: number('isolation') === 1,
+      openOffsets: number('stableOffset'),
+      isOneWay: values.has('acks'),
+    }
+  }
+}
+
+function isSame(a: readonly number[], b: readonly number[]): boolean {
+  if (a.length !== b.length) return false
+  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false
+  return true
+}
+
+/** `error 999` for a code without a name. */
+export const errorName = (code: number): string =>
+  MEANINGS.table('errors')?.values[String(code)]?.name ?? `error ${String(code)}`

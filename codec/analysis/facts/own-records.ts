@@ -1,0 +1,36 @@
+/** What the records of Kafka's own topics say, in one line each: `OffsetCommitKey group=shop topic=orders partition=0`. */
+import type { Layout } from '../../layout/layout.ts'
+import { MASK } from '../../layout/secrets.ts'
+
+const MOST_RECORDS = 100
+/** Fields that are shown of a key and of a value. */
+const MOST_FIELDS = 4
+/** They only say how the rest is read. */
+const QUIET = /^(recordType|version|frameVersion|apiKey|apiVersion)$/
+
+/** Of a layout whose keys and values are opened. Passwords and tokens are masked. */
+export function ownRecords(layout: Layout): string[] {
+  const lines: string[] = []
+  for (let row = 0; row < layout.rowCount && lines.length < MOST_RECORDS; row++) {
+    if (layout.shape(row).role !== 'record') continue
+    const parts = layout.children(row).flatMap((part) => {
+      const { carries } = layout.shape(part)
+      return carries === undefined ? [] : [`${carries.replace(/ v\d+$/, '')} ${fieldsOf(layout, part)}`.trimEnd()]
+    })
+    if (parts.length > 0) lines.push(parts.join(', '))
+  }
+  return lines
+}
+
+function fieldsOf(layout: Layout, part: number): string {
+  const fields: string[] = []
+  for (const row of layout.children(part)) {
+    const { name, role, code, secret } = layout.shape(row)
+    if (role !== 'field' || QUIET.test(name) || !layout.isLeaf(row) || code === 'none') continue
+    const value = layout.value(row)
+    const isSimple = typeof value === 'string' || typeof value === 'number' || typeof value === 'bigint'
+    if (isSimple && value !== '') fields.push(`${name}=${secret === true ? MASK : String(value)}`)
+    if (fields.length === MOST_FIELDS) break
+  }
+  return fields.join(' ')
+}

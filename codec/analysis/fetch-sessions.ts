@@ -1,0 +1,127 @@
+/** Fetch sessions (KIP-227): after its first request, a client names only the partitions that changed. */
+import type { FactReader } from './facts/fact-reader.ts'
+import type { FrameFacts } from './facts/frame-facts.ts'
+import type { FrameList } from '../conversation/frame-list.ts'
+import { remember, ShortLived } from '../conversation/remember.ts'
+
+interface Session {
+  /** The partitions of each topic, by the numbers of the reader. */
+  readonly topics: Map<number, Set<number>>
+  /** Behind an open transaction, as the last response with partitions said. */
+  openOffsets: number
+  /** The last facts without and with the topics of the session: most requests of a session are about the same. */
+  last?: Whole | undefined
+  /** The same for responses, and what is still behind an open transaction. */
+  lastAnswer?: Whole | undefined
+}
+
+interface Whole {
+  readonly read: FrameFacts
+  readonly whole: FrameFacts
+}
+
+interface Told {
+  /** With all topics of the session. */
+  readonly facts: FrameFacts
+  readonly note?: string
+}
+
+/** A request without a session, or one that ends it. */
+const FINAL_EPOCH = -1
+/** A request that begins a session. */
+const FIRST_EPOCH = 0
+
+export class FetchSessions {
+  readonly #list: FrameList
+  readonly #reader: FactReader
+  /** The address of the broker, by connection. */
+  readonly #brokers: string[] = []
+  /** By broker and session. */
+  readonly #sessions = new Map<string, Session>()
+  /** What was asked for when no session had a number yet, by request. */
+  readonly #new = new ShortLived<Session>()
+  readonly #wholeFacts = new WeakMap<FrameFacts, Map<string, FrameFacts>>()
+
+  constructor(list: FrameList, reader: FactReader) {
+    this.#list = list
+    this.#reader = reader
+  }
+
+  /** Takes a Fetch request or response that the reader has just read. */
+  take(index: number, request: number, facts: FrameFacts): Told {
+    const { sessionId, sessionEpoch } = this.#reader.details
+    const name = this.#nameOf(index, sessionId)
+    if (index !== request) {
+      const begun = this.#new.get(request)
+      this.#new.delete(request)
+      if (!begun) return { facts: this.#answered(this.#sessions.get(name), facts) }
+      if (sessionId === 0) return { facts }
+      remember(this.#sessions, name, begun)
+      begun.openOffsets = facts.openOffsets
+      return { facts, note: `Begins fetch session ${String(sessionId)}` }
+    }
+    if (sessionEpoch === FINAL_EPOCH) {
+      const isEnd = sessionId !== 0
+      this.#sessions.delete(name)
+      return isEnd ? { facts, note: `Ends fetch session ${String(sessionId)}` } : { facts }
+    }
+    if (sessionEpoch === FIRST_EPOCH) {
+      const session: Session = { topics: new Map(), openOffsets: 0 }
+      this.#change(session)
+      this.#new.set(request, session)
+      return { facts }
+    }
+    const session = this.#sessions.get(name)
+    if (!session) return { facts }
+    this.#change(session)
+    if (session.last?.read !== facts) session.last = { read: facts, whole: this.#withTopics(facts, session) }
+    return { facts: session.last.whole }
+  }
+
+  /** A response within a session leaves out partitions of which there is nothing new. */
+  #answered(session: Session | undefined, facts: FrameFacts): FrameFacts {
+    if (!session) return facts
+    if (this.#reader.details.asked.length > 0) session.openOffsets = facts.openOffsets
+    const { openOffsets } = session
+    if (openOffsets === facts.openOffsets) return facts
+    if (session.lastAnswer?.read !== facts || session.lastAnswer.whole.openOffsets !== openOffsets)
+      session.lastAnswer = { read: facts, whole: { ...facts, openOffsets } }
+    return session.lastAnswer.whole
+  }
+
+  #nameOf(index: number, sessionId: number): string {
+    const connection = this.#list.connection(index)
+    return `${(this.#brokers[connection] ??= this.#brokerOf(connection))} ${String(sessionId)}`
+  }
+
+  #brokerOf(connection: number): string {
+    const { names, client = 0 } = this.#list.connections[connection]!
+    return names[1 - client]!
+  }
+
+  /** Adds and removes the partitions that the request names. */
+  #change(session: Session): void {
+    const { topics } = session
+    const { asked, forgotten } = this.#reader.details
+    for (let at = 0; at < asked.length; at += 2) {
+      const known = topics.get(asked[at]!)
+      if (known) known.add(asked[at + 1]!)
+      else topics.set(asked[at]!, new Set([asked[at + 1]!]))
+    }
+    for (let at = 0; at < forgotten.length; at += 2) {
+      const known = topics.get(forgotten[at]!)
+      known?.delete(forgotten[at + 1]!)
+      if (known?.size === 0) topics.delete(forgotten[at]!)
+    }
+    if (asked.length + forgotten.length > 0) session.last = undefined
+  }
+
+  #withTopics(facts: FrameFacts, { topics }: Session): FrameFacts {
+    // Every request that moves an offset comes here, and the analysis keeps each frame's facts.
+    const key = [...topics.keys()].join()
+    const byTopics = this.#wholeFacts.get(facts) ?? new Map<string, FrameFacts>()
+    this.#wholeFacts.set(facts, byTopics)
+    if (!byTopics.has(key)) remember(byTopics, key, { ...facts, topics: [...topics.keys()].map(this.#reader.topicOf) })
+    return byTopics.get(key)!
+  }
+}

@@ -1,0 +1,188 @@
+/** The terms of the filter language, except those on fields. A string in place of a term is a problem. */
+import { listApis } from '../../catalog/apis.ts'
+import { endpointsOf } from '../../net/byte-stream.ts'
+import { API, apiName } from '../../catalog/api-keys.ts'
+import { compare, type Operator } from './filter-fields.ts'
+import type { FrameFacts } from '../facts/frame-facts.ts'
+import type { Connection } from '../../conversation/frame-list.ts'
+import { NOTE_KINDS } from '../notes.ts'
+import { type Exchange, firstFrameOf, hasFailed, lacksResponse, latencyOf, waitOf } from '../outcome.ts'
+import { RECORD_KEYS, recordContains } from '../records/record-terms.ts'
+
+export interface FilterTerm {
+  /** What has to be read for it: the list knows the rest at once. */
+  readonly needs: 'list' | 'facts' | 'bytes'
+  readonly matches: (exchange: Exchange) => boolean
+  /** A bare word, which among exchanges searches only names. */
+  readonly word?: string
+}
+
+/** Microseconds and bytes of each unit. */
+const TIMES: Readonly<Record<string, number>> = { us: 1, µs: 1, ms: 1e3, s: 1e6, min: 60e6 }
+const SIZES: Readonly<Record<string, number>> = { b: 1, kb: 1e3, mb: 1e6, kib: 2 ** 10, mib: 2 ** 20 }
+
+const ofList = (matches: FilterTerm['matches']): FilterTerm => ({ needs: 'list', matches })
+
+/** Most exchanges share their facts with others, so each is looked at once. */
+function ofFacts(matches: (facts: FrameFacts) => boolean): FilterTerm {
+  const known = new WeakMap<FrameFacts, boolean>()
+  const look = (facts: FrameFacts): boolean => {
+    const found = known.get(facts) ?? matches(facts)
+    known.set(facts, found)
+    return found
+  }
+  return { needs: 'facts', matches: (exchange) => exchange.facts().some(look) }
+}
+
+const framesOf = ({ request, response }: Exchange): number[] => [request, response].filter((frame) => frame >= 0)
+
+const apiKeyOf = (exchange: Exchange): number => exchange.list.apiKey(firstFrameOf(exchange))
+
+const connectionOf = (exchange: Exchange): Connection =>
+  exchange.list.connections[exchange.list.connection(firstFrameOf(exchange))]!
+
+export const apiTerm = (apis: ReadonlySet<number>): FilterTerm => ofList((exchange) => apis.has(apiKeyOf(exchange)))
+
+const apisContaining = (text: string): Set<number> =>
+  new Set(listApis().flatMap(({ apiKey, name }) => (has([name], text) ? [apiKey] : [])))
+
+/** Empty if the client has none. */
+export const clientIdOf = (exchange: Exchange): string =>
+  exchange.facts()[0]?.clientId ?? connectionOf(exchange).clientId ?? ''
+
+/** Not for parts of files, and not for Produce requests with acks=0, as far as that is known. */
+const isUnanswered = ({ list, request, response, facts, isAwaited }: Exchange): boolean =>
+  request >= 0 &&
+  response < 0 &&
+  list.kind(request) === 'message' &&
+  isAwaited?.() !== true &&
+  !(list.apiKey(request) === API.Produce && facts().some(({ isOneWay }) => isOneWay))
+
+const has = (names: readonly string[], part: string): boolean =>
+  names.some((name) => name.toLowerCase().includes(part.toLowerCase()))
+
+/** The quantities of an exchange, and their units. */
+const MEASURES = {
+  latency: { units: TIMES, example: 'ms', of: (exchange: Exchange) => [latencyOf(exchange) ?? []].flat() },
+  size: {
+    units: SIZES,
+    example: 'kB',
+    of: (exchange: Exchange) => framesOf(exchange).map((frame) => exchange.list.size(frame)),
+  },
+  time: { units: TIMES, example: 's', of: (exchange: Exchange) => [exchange.list.time(firstFrameOf(exchange))] },
+}
+
+function measure(name: keyof typeof MEASURES, operator: Operator, text: string): FilterTerm | undefined {
+  const { units, of } = MEASURES[name]
+  const [, amount, unit = ''] = /^(-?\d+(?:\.\d+)?)(\D+)$/.exec(text.toLowerCase()) ?? []
+  if (!Object.hasOwn(units, unit)) return undefined
+  // 1.001 * 1e6 is not exact.
+  const limit = Number((Number(amount) * units[unit]!).toPrecision(15))
+  return ofList((exchange) => of(exchange).some((value) => compare(value, operator, limit)))
+}
+
+/** The names that `=` compares whole, where `:` looks for a part. */
+const NAMES: Readonly<Record<string, (exchange: Exchange) => readonly string[]>> = {
+  api: (exchange) => [apiName(apiKeyOf(exchange)), String(apiKeyOf(exchange))],
+  broker: (exchange) => [endpointsOf(connectionOf(exchange)).broker],
+  client: (exchange) => [clientIdOf(exchange)],
+  group: (exchange) => exchange.facts().flatMap(({ groups }) => groups),
+  topic: (exchange) => exchange.facts().flatMap(({ topics }) => topics),
+}
+
+/** Properties are in lower case, because `Topic` and `Size` are also fields. */
+export const isProperty = (name: string): boolean => Object.hasOwn(MEASURES, name) || Object.hasOwn(NAMES, name)
+
+export function property(name: string, operator: Operator, value: string): FilterTerm | string {
+  const namesOf = NAMES[name]
+  if (!namesOf) {
+    const measured = name as keyof typeof MEASURES
+    return (
+      measure(measured, operator, value) ??
+      `${name} needs a unit, such as ${name}${operator}100${MEASURES[measured].example}.`
+    )
+  }
+  if (operator !== '=' && operator !== '!=') return `${name} can only be compared with = and !=.`
+  return { needs: 'facts', matches: (exchange) => namesOf(exchange).includes(value) === (operator === '=') }
+}
+
+const WORDS: Readonly<Record<string, () => FilterTerm>> = {
+  error: () => ofFacts(({ errors }) => errors.length > 0),
+  records: () => ofFacts(({ records }) => records > 0),
+  throttled: () => ofFacts(({ throttle }) => throttle > 0),
+  waiting: () => ({ needs: 'facts', matches: (exchange) => waitOf(exchange) === 'waits' }),
+  slow: () => ({ needs: 'facts', matches: (exchange) => waitOf(exchange) === 'slow' }),
+  unanswered: () => ofList(isUnanswered),
+  incomplete: () => ofList((exchange) => framesOf(exchange).some((frame) => !exchange.list.isComplete(frame))),
+}
+
+export const FILTER_WORDS: readonly string[] = /* @__PURE__ */ Object.keys(WORDS).concat(NOTE_KINDS)
+
+/** What can follow `is:`. As bare words they would change the meaning of a search. */
+export const STATES: Readonly<Record<string, FilterTerm['matches']>> = {
+  failed: hasFailed,
+  'no-response': lacksResponse,
+}
+
+export function word(text: string): FilterTerm | string {
+  const [, operator, amount] = /^([<>]=?)(\d.*)$/.exec(text) ?? []
+  if (amount !== undefined)
+    return (
+      measure('latency', operator as Operator, amount) ??
+      measure('size', operator as Operator, amount) ??
+      `${text} needs a unit, such as ${text.replace(/[^<>=\d.].*$/, '')}ms or 10kB.`
+    )
+  const version = /^v(\d+)$/i.exec(text)?.[1]
+  if (version !== undefined)
+    return ofList(({ list, request, response }) => list.version(Math.max(request, response)) === Number(version))
+  if (Object.hasOwn(WORDS, text.toLowerCase())) return WORDS[text.toLowerCase()]!()
+  const kind = NOTE_KINDS.find((name) => name === text.toLowerCase())
+  if (kind !== undefined)
+    return { needs: 'facts', matches: (exchange) => exchange.notes().some((note) => note.kind === kind) }
+  const isName = ofFacts(
+    ({ clientId = '', topics, groups, contents, reasons, brokers, errors }) =>
+      has([clientId, ...topics, ...groups, ...contents, ...reasons, ...brokers], text) ||
+      errors.some(({ code, name }) => String(code) === text || has([name], text)),
+  )
+  // Also the beginning of an API's name, while somebody types it.
+  const apis = apisContaining(text)
+  const inRecord = recordContains(text)
+  return {
+    needs: 'facts',
+    word: text,
+    matches: (exchange) =>
+      apis.has(apiKeyOf(exchange)) ||
+      isName.matches(exchange) ||
+      (exchange.record !== undefined && inRecord(exchange.record)),
+  }
+}
+
+/** What can be before a colon. */
+const KEYS: Readonly<Record<string, (value: string, isQuoted?: boolean) => FilterTerm | string>> = {
+  api: (value) => {
+    const apis = /^\d+$/.test(value) ? new Set([Number(value)]) : apisContaining(value)
+    return apis.size > 0 ? apiTerm(apis) : `There is no API "${value}".`
+  },
+  broker: (value) => ofList((exchange) => has(NAMES.broker!(exchange), value)),
+  is: (value) =>
+    Object.hasOwn(STATES, value)
+      ? { needs: 'facts', matches: STATES[value]! }
+      : `There is no filter "is:${value}"; there are is:failed and is:no-response.`,
+  topic: (value) => ofFacts(({ topics }) => has(topics, value)),
+  group: (value) => ofFacts(({ groups }) => has(groups, value)),
+  client: (value) => ofFacts(({ clientId = '' }) => has([clientId], value)),
+  error: (value) =>
+    ofFacts(({ errors }) => errors.some(({ code, name }) => String(code) === value || has([name], value))),
+  connection: (value) => ofList((exchange) => String(exchange.list.connection(framesOf(exchange)[0]!)) === value),
+  id: (value) => ofList((exchange) => String(exchange.list.correlationId(framesOf(exchange)[0]!)) === value),
+  ...RECORD_KEYS,
+}
+
+export const FILTER_KEYS: readonly string[] = /* @__PURE__ */ Object.keys(KEYS)
+
+export const isFilterKey = (key: string): boolean => Object.hasOwn(KEYS, key)
+
+export const keyed = (key: string, value: string, isQuoted?: boolean): FilterTerm | string =>
+  isFilterKey(key)
+    ? KEYS[key]!(value, isQuoted)
+    : `There is no filter "${key}:"; there are ${FILTER_KEYS.map((name) => `${name}:`).join(', ')}.`

@@ -1,0 +1,155 @@
+/** The filter language of page and CLI: `Fetch error latency>100ms (topic:orders || Acks=0) "kettle"`. */
+import { getApi } from '../../catalog/apis.ts'
+import { fieldTerms, isKnownField, type Operator } from './filter-fields.ts'
+import { apiTerm, type FilterTerm, isFilterKey, isProperty, keyed, property, word } from './filter-terms.ts'
+import type { Exchange } from '../outcome.ts'
+import { containing } from '../records/record-terms.ts'
+
+export type { Exchange, FilterTerm }
+export { latencyOf, waitOf } from '../outcome.ts'
+
+export interface Filter {
+  /** All have to match. */
+  readonly terms: readonly FilterTerm[]
+  /** Why a part of the text is invalid, as a sentence. */
+  readonly problem?: string
+  /** What was probably meant by a part that is valid. */
+  readonly hint?: string
+  /** Whether it depends on the names of topics. */
+  readonly usesTopics?: boolean
+}
+
+const COSTS: readonly FilterTerm['needs'][] = ['list', 'facts', 'bytes']
+const MAX_DEPTH = 32
+
+const NAME = String.raw`([a-z_][\w.]*)`
+const OPERATOR = '(==|!=|<=|>=|=|<|>)'
+const COMPARISON = new RegExp(NAME + OPERATOR, 'iy')
+/** With a space on one side only, `records >1MB` is two terms. */
+const SPACED_COMPARISON = new RegExp(String.raw`${NAME}\s+${OPERATOR}\s+`, 'iy')
+
+const matchesAll = (terms: readonly FilterTerm[], exchange: Exchange): boolean =>
+  terms.every((term) => term.matches(exchange))
+
+const costOf = (terms: readonly FilterTerm[]): FilterTerm['needs'] =>
+  COSTS.findLast((cost) => terms.some(({ needs }) => needs === cost)) ?? 'list'
+
+const not = (terms: readonly FilterTerm[]): FilterTerm[] =>
+  terms.length === 0 ? [] : [{ needs: costOf(terms), matches: (exchange) => !matchesAll(terms, exchange) }]
+
+/** Each method returns terms that all have to match. What is still being typed gives none. */
+class Parser {
+  problem: string | undefined
+  hint: string | undefined
+  #at = 0
+  #depth = 0
+
+  constructor(readonly text: string) {}
+
+  alternatives(): FilterTerm[] {
+    const all = [this.#sequence()]
+    while (this.#eat(/\|\|/y)) all.push(this.#sequence())
+    const given = all.filter((terms) => terms.length > 0)
+    if (given.length < 2) return given.flat()
+    return [{ needs: costOf(given.flat()), matches: (exchange) => given.some((terms) => matchesAll(terms, exchange)) }]
+  }
+
+  #sequence(): FilterTerm[] {
+    const terms: FilterTerm[] = []
+    const apis = new Set<number>()
+    while (this.#hasTerm()) {
+      const isNegated = this.#eat(/-(?=\S)/y) !== undefined
+      const term = this.#term()
+      if (typeof term === 'string') this.problem ??= term
+      else if (isNegated) terms.push(...not(typeof term === 'number' ? [apiTerm(new Set([term]))] : term))
+      else if (typeof term === 'number') apis.add(term)
+      else terms.push(...term)
+    }
+    if (apis.size > 0) terms.unshift(apiTerm(apis))
+    return terms.sort((a, b) => COSTS.indexOf(a.needs) - COSTS.indexOf(b.needs))
+  }
+
+  #hasTerm(): boolean {
+    this.#eat(/(?:\s|&&)*/y)
+    const next = this.text.slice(this.#at, this.#at + 2)
+    return next !== '' && next !== '||' && !(this.#depth > 0 && next.startsWith(')'))
+  }
+
+  /** Terms, an API key, or a problem. */
+  #term(): FilterTerm[] | number | string {
+    if (this.#eat(/\(/y)) return this.#group()
+    const start = this.#at
+    const [, name, operator] = this.#eat(COMPARISON) ?? this.#eat(SPACED_COMPARISON) ?? []
+    if (name !== undefined) return this.#comparison(name, (operator === '==' ? '=' : operator) as Operator, start)
+    const key = this.#eat(/([a-z]+):/iy)?.[1]?.toLowerCase()
+    const { value, isQuoted } = this.#value()
+    if (key === undefined) return isQuoted ? [containing(value)] : this.#word(value)
+    if (value === '' && !isQuoted) return isFilterKey(key) ? [] : this.#word(`${key}:`)
+    const api = key === 'api' ? getApi(/^\d+$/.test(value) ? Number(value) : value) : undefined
+    return api?.apiKey ?? asTerms(keyed(key, value, isQuoted))
+  }
+
+  #group(): FilterTerm[] | string {
+    if (this.#depth === MAX_DEPTH) return `Parentheses can be nested ${String(MAX_DEPTH)} deep.`
+    this.#depth++
+    const terms = this.alternatives()
+    this.#depth--
+    return this.#eat(/\)/y) ? terms : 'A closing parenthesis is missing.'
+  }
+
+  #word(text: string): FilterTerm[] | number | string {
+    if (/^(?:[<>]=?)?$/.test(text)) return []
+    if (/^(?:or|\|)$/i.test(text)) this.hint ??= `"${text}" is searched for in names. For alternatives, write ||.`
+    if (/^and$/i.test(text)) this.hint ??= `"${text}" is searched for in names. All terms have to match without it.`
+    return getApi(text)?.apiKey ?? asTerms(word(text))
+  }
+
+  #comparison(name: string, operator: Operator, start: number): FilterTerm[] | string {
+    const { value, isQuoted } = this.#value()
+    if (value === '' && !isQuoted) return []
+    const terms = isProperty(name)
+      ? asTerms(property(name, operator, value))
+      : fieldTerms(name, operator, value, isQuoted)
+    if (!isProperty(name) && !isKnownField(name)) this.hint ??= `No Kafka schema has a field "${name}".`
+    if (typeof terms === 'string' || operator !== '=') return terms
+    // `group=shop` has always found the records of Kafka's own topics by their summary, and `CN=app` a client id.
+    const inNames = word(this.text.slice(start, this.#at)) as FilterTerm
+    return terms.map(({ needs, matches }) => ({
+      needs: needs === 'list' ? 'facts' : needs,
+      matches: (exchange) => inNames.matches(exchange) || matches(exchange),
+    }))
+  }
+
+  /** In quotation marks, two of them stand for one. */
+  #value(): { readonly value: string; readonly isQuoted: boolean } {
+    const quoted = this.#eat(/"((?:[^"]|"")*)"?/y)?.[1]
+    if (quoted !== undefined) return { value: quoted.replaceAll('""', '"'), isQuoted: true }
+    const [value] = this.#eat(this.#depth > 0 ? /(?:(?!\|\||&&)[^\s)])*/y : /(?:(?!\|\||&&)\S)*/y)!
+    return { value, isQuoted: false }
+  }
+
+  #eat(pattern: RegExp): RegExpExecArray | undefined {
+    pattern.lastIndex = this.#at
+    const match = pattern.exec(this.text) ?? undefined
+    if (match) this.#at = pattern.lastIndex
+    return match
+  }
+}
+
+const asTerms = (term: FilterTerm | string): FilterTerm[] | string => (typeof term === 'string' ? term : [term])
+
+/** Parses a filter. Several API names mean any of them, a leading minus negates, and `||` binds less tightly than a space. */
+export function parseFilter(text: string): Filter {
+  const parser = new Parser(text)
+  const terms = parser.alternatives()
+  const { problem, hint } = parser
+  const usesTopics = /\btopic\s*[:=!]/i.test(text) || terms.some((term) => term.word !== undefined)
+  return {
+    terms,
+    ...(usesTopics && { usesTopics }),
+    ...(problem !== undefined && { problem }),
+    ...(hint !== undefined && { hint }),
+  }
+}
+
+export const matchesFilter = ({ terms }: Filter, exchange: Exchange): boolean => matchesAll(terms, exchange)

@@ -1,0 +1,106 @@
+/** An exchange, and how it ended: its latency, why it has no response, and whether it failed. */
+import { API } from '../catalog/api-keys.ts'
+import type { FrameFacts } from './facts/frame-facts.ts'
+import type { FrameList } from '../conversation/frame-list.ts'
+import { isTls, SIZE_LENGTH } from '../conversation/frame-start.ts'
+import type { Note } from './notes.ts'
+import type { ListedRecord } from './records/listed-record.ts'
+import { isRoutineError } from './usual-errors.ts'
+
+/** A request with its response, or one of them. */
+export interface Exchange {
+  readonly list: FrameList
+  /** -1 if it is not there. */
+  readonly request: number
+  readonly response: number
+  /** What both are about. */
+  readonly facts: () => readonly FrameFacts[]
+  /** What deserves attention. */
+  readonly notes: () => readonly Note[]
+  /** Whether the response can still come. */
+  readonly isAwaited?: () => boolean
+  /** Whether it is a Produce request with acks=0 after which the broker closed the connection. */
+  readonly isLost?: () => boolean
+  readonly bytes: () => readonly Uint8Array[]
+  /** Searches its records with schemas and topic names. `decodes` says whether the test looks at keys or values. */
+  readonly someRecord?: (test: (record: ListedRecord) => boolean, decodes: boolean) => boolean
+  /** In a list of records: the one that is being filtered. */
+  readonly record?: ListedRecord
+}
+
+type Frames = Pick<Exchange, 'list' | 'request' | 'response'>
+
+/** The frame that identifies an exchange. */
+export const firstFrameOf = ({ request, response }: Frames): number => (request >= 0 ? request : response)
+
+/** Microseconds between request and response; undefined without one of them. */
+export const latencyOf = ({ list, request, response }: Frames): number | undefined =>
+  request < 0 || response < 0 ? undefined : list.time(response) - list.time(request)
+
+// Times are in microseconds.
+const QUICK = 10_000
+const SLOW = 100_000
+/** How far a long poll can overrun its maximum wait before it is slow. */
+const LENIENCE = 500_000
+/** The default of request.timeout.ms. */
+const REQUEST_TIMEOUT = 30e6
+/** A client that closes sooner has not given up on the response, but is shutting down. */
+const MIN_TIMEOUT = 5e6
+/** These may wait for records or for other members. */
+const WAITING: readonly number[] = [API.Fetch, API.JoinGroup, API.SyncGroup, API.ShareFetch]
+
+/** Whether a response came late, and whether that is no fault; undefined for a quick one, and without a response. */
+export function waitOf(exchange: Frames & Partial<Pick<Exchange, 'facts'>>): 'waits' | 'late' | 'slow' | undefined {
+  const latency = latencyOf(exchange) ?? 0
+  if (latency < QUICK) return undefined
+  if (!WAITING.includes(exchange.list.apiKey(exchange.request))) return latency < SLOW ? 'late' : 'slow'
+  const allowed = exchange.facts?.()[0]?.maxWait ?? 0
+  return allowed > 0 && latency > allowed * 1000 + LENIENCE ? 'slow' : 'waits'
+}
+
+/** Whether a "response" is a TLS record, whose first bytes read as a size of some 350 MB. */
+export const isTlsAlert = (list: FrameList, frame: number): boolean =>
+  !list.isComplete(frame) && list.isResponse(frame) && isTls(list.size(frame) - SIZE_LENGTH)
+
+/** What is shown in place of a latency. */
+export const OUTCOME_LABELS = {
+  answered: '',
+  alone: '',
+  'one-way': 'acks=0',
+  awaited: 'pending',
+  'tls-alert': 'TLS alert',
+  'broker-closed': 'broker closed',
+  'client-closed': 'client closed',
+  'capture-ended': 'capture ended',
+  unanswered: 'no response',
+} as const
+export type Outcome = keyof typeof OUTCOME_LABELS
+
+export function outcomeOf(exchange: Exchange): Outcome {
+  const { list, request, response } = exchange
+  if (response >= 0 && isTlsAlert(list, response)) return 'tls-alert'
+  if (request < 0 || list.kind(request) !== 'message') return 'alone'
+  if (response >= 0) return 'answered'
+  const [facts] = exchange.facts()
+  if (facts?.isOneWay === true) return exchange.isLost?.() === true ? 'broker-closed' : 'one-way'
+  if (exchange.isAwaited?.() === true) return 'awaited'
+  const { closed } = list.connections[list.connection(request)]!
+  if (closed?.by === 'broker') return 'broker-closed'
+  const overdue = (closed?.time ?? list.endTime) - list.time(request) - (facts?.maxWait ?? 0) * 1000
+  if (closed) return overdue < MIN_TIMEOUT ? 'client-closed' : 'unanswered'
+  return list.hasTimes && overdue < REQUEST_TIMEOUT ? 'capture-ended' : 'unanswered'
+}
+
+/** Whether it has an error code that is not routine, or the broker refused it without one. */
+export function hasFailed(exchange: Exchange): boolean {
+  const outcome = outcomeOf(exchange)
+  if (outcome === 'broker-closed' || outcome === 'tls-alert') return true
+  const errors = exchange.response < 0 ? undefined : exchange.facts().at(-1)?.errors
+  return errors?.some(({ code }) => !isRoutineError(exchange.list.apiKey(exchange.response), code)) === true
+}
+
+/** Whether a response was due and did not come. */
+export const lacksResponse = (exchange: Exchange): boolean =>
+  exchange.response < 0 &&
+  exchange.facts()[0]?.isOneWay !== true &&
+  ['unanswered', 'broker-closed'].includes(outcomeOf(exchange))

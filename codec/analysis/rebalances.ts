@@ -1,0 +1,156 @@
+/** Rebalances of groups: from the first JoinGroup to the last SyncGroup, or the heartbeats that change assignments (KIP-848). */
+import { API } from '../catalog/api-keys.ts'
+import type { FrameFacts } from './facts/frame-facts.ts'
+import type { FrameList } from '../conversation/frame-list.ts'
+import { bodyOf, type GroupHeartbeat } from '../conversation/message-body.ts'
+import { remember, ShortLived } from '../conversation/remember.ts'
+
+export interface Rebalance {
+  readonly group: string
+  /** Its first request. */
+  readonly first: number
+  /** The newest frame that belongs to it. */
+  last: number
+  /** Whether a member has got its partitions. */
+  isFinished: boolean
+  /** Clients that took part, by their connection. */
+  readonly members: Set<number>
+  /** Why it began, in the words of a client. */
+  readonly reason: string | undefined
+}
+
+interface Group {
+  readonly name: string
+  rebalance?: Rebalance
+  /** JoinGroup and SyncGroup requests without an answer. */
+  joining: number
+  syncing: number
+  /** Why a member left since the last rebalance. */
+  left: string | undefined
+}
+
+/** After this time without a word from any member, an unfinished rebalance is over, in microseconds. */
+const GIVEN_UP = 10_000_000
+
+export class Rebalances {
+  /** In the order in which they began, without those of dropped frames. */
+  readonly all: Rebalance[] = []
+  readonly #list: FrameList
+  readonly #groups = new Map<string, Group>()
+  readonly #byFirst = new Map<number, Rebalance>()
+  /** The group of each request that waits for its answer. */
+  readonly #asked = new ShortLived<Group>()
+
+  constructor(list: FrameList) {
+    this.#list = list
+  }
+
+  latest(group: string): Rebalance | undefined {
+    return this.#groups.get(group)?.rebalance
+  }
+
+  /** The one that begins with this frame. */
+  startingAt(frame: number): Rebalance | undefined {
+    return this.#byFirst.get(frame)
+  }
+
+  /** Takes the next frame of the list, and says what it has to do with a rebalance. */
+  take(index: number, facts: FrameFacts, bytes?: Uint8Array): string | undefined {
+    const list = this.#list
+    const apiKey = list.apiKey(index)
+    if (bytes && (apiKey === API.ConsumerGroupHeartbeat || apiKey === API.ShareGroupHeartbeat))
+      return this.#takeHeartbeat(index, facts, bodyOf<GroupHeartbeat>({ list, index, bytes }))
+    if (apiKey !== API.JoinGroup && apiKey !== API.SyncGroup && apiKey !== API.LeaveGroup) return undefined
+    if (list.isResponse(index)) {
+      this.#takeResponse(index, apiKey, facts)
+      return undefined
+    }
+    const [name] = facts.groups
+    if (name === undefined) return undefined
+    const group = this.#groupNamed(name)
+    if (apiKey === API.LeaveGroup) return leave(group, facts.reasons[0])
+    if (apiKey === API.JoinGroup && this.#isOver(group, list.time(index))) this.#begin(group, index, facts.reasons[0])
+    if (!group.rebalance) return undefined
+    if (apiKey === API.SyncGroup) group.syncing++
+    else group.joining++
+    this.#asked.set(index, group)
+    return this.#include(group.rebalance, index)
+  }
+
+  #groupNamed(name: string): Group {
+    const group = this.#groups.get(name) ?? { name, joining: 0, syncing: 0, left: undefined }
+    remember(this.#groups, name, group)
+    return group
+  }
+
+  #begin(group: Group, first: number, reason?: string): void {
+    group.joining = group.syncing = 0
+    group.rebalance = {
+      group: group.name,
+      first,
+      last: first,
+      isFinished: false,
+      members: new Set(),
+      reason: group.left ?? reason,
+    }
+    group.left = undefined
+    while (this.all[0] && this.all[0].first < this.#list.first) this.#byFirst.delete(this.all.shift()!.first)
+    this.all.push(group.rebalance)
+    this.#byFirst.set(first, group.rebalance)
+  }
+
+  #include(rebalance: Rebalance, index: number): string {
+    rebalance.last = index
+    rebalance.members.add(this.#list.connection(index))
+    return `Part of a rebalance of ${rebalance.group}`
+  }
+
+  /** Members join, get an assignment, acknowledge it and leave, all through heartbeats. */
+  #takeHeartbeat(
+    index: number,
+    facts: FrameFacts,
+    { memberEpoch = 1, topicPartitions, assignment }: Partial<GroupHeartbeat>,
+  ): string | undefined {
+    const list = this.#list
+    const isRequest = !list.isResponse(index)
+    const request = isRequest ? index : list.partner(index)
+    const group = isRequest ? this.#groupNamed(facts.groups[0] ?? '') : this.#asked.get(request)
+    if (!group) return undefined
+    if (isRequest && memberEpoch < 0) return leave(group)
+    if (isRequest) this.#asked.set(index, group)
+    else this.#asked.delete(request)
+    const { rebalance, left } = group
+    const isRecent =
+      rebalance !== undefined && left === undefined && list.time(index) - list.time(rebalance.last) <= GIVEN_UP
+    const isJoin = isRequest && memberEpoch === 0
+    if (!isJoin && !assignment && !(topicPartitions && isRecent)) return undefined
+    if (!isRecent || (isJoin && rebalance.isFinished))
+      this.#begin(group, request, isJoin ? 'a member joined' : undefined)
+    if (assignment) group.rebalance!.isFinished = true
+    return this.#include(group.rebalance!, index)
+  }
+
+  /** Whether the next member that joins begins another rebalance. Members that wait for others can do so for minutes. */
+  #isOver({ rebalance, joining, syncing }: Group, time: number): boolean {
+    if (!rebalance || (rebalance.isFinished && syncing === 0)) return true
+    return joining === 0 && time - this.#list.time(rebalance.last) > GIVEN_UP
+  }
+
+  #takeResponse(index: number, apiKey: number, { errors }: FrameFacts): void {
+    const request = this.#list.partner(index)
+    const group = this.#asked.get(request)
+    if (!group?.rebalance) return
+    this.#asked.delete(request)
+    group.rebalance.last = index
+    if (apiKey === API.JoinGroup) group.joining = Math.max(0, group.joining - 1)
+    else {
+      group.syncing = Math.max(0, group.syncing - 1)
+      if (errors.length === 0) group.rebalance.isFinished = true
+    }
+  }
+}
+
+function leave(group: Group, reason?: string): string {
+  group.left = reason ?? 'a member left'
+  return `Leaves ${group.name}${reason === undefined ? '' : `: ${reason}`}`
+}

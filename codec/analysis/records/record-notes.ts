@@ -1,0 +1,90 @@
+/** Counts what a list or a search of records could not read, and says so. */
+import { visibleText } from '../../bytes/visible-text.ts'
+import { describeProblem } from '../../layout/format-problem.ts'
+import type { RecordPart } from '../../values/types.ts'
+import type { Filter } from '../filter/filter.ts'
+import type { DecodedPart, ListedRecord } from './listed-record.ts'
+import type { RecordFault, RecordReader } from './record-reader.ts'
+
+const FAULTS: Readonly<Record<RecordFault, readonly [one: string, several: string]>> = {
+  truncated: ['truncated batch', 'truncated batches'],
+  corrupt: ['corrupt batch', 'corrupt batches'],
+  'over-limit': ['batch over 64 MiB when decompressed', 'batches over 64 MiB when decompressed'],
+  'unread-frame': ['truncated or malformed frame', 'truncated or malformed frames'],
+  unpaired: ['response without its request', 'responses without their request'],
+}
+
+const MAX_NAMED = 5
+const MAX_IDS = 1000
+
+const nameSome = (names: readonly (string | number)[]): string =>
+  visibleText(names.slice(0, MAX_NAMED).join(', ')) +
+  (names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : '')
+
+export const describePartProblem = (part: RecordPart, { problem }: DecodedPart): string | undefined =>
+  problem && `The ${part} ${describeProblem(problem)}.`
+
+export class RecordNotes {
+  readonly missingSchemaIds = new Set<string | number>()
+  readonly #faults = new Map<RecordFault, number>()
+  #misfits = 0
+  #firstMisfit = ''
+
+  readonly addFault = (fault: RecordFault): void => {
+    this.#faults.set(fault, (this.#faults.get(fault) ?? 0) + 1)
+  }
+
+  /** Takes a record whose key and value were decoded. */
+  addDecoded(record: ListedRecord): void {
+    this.#addPart(record, 'key', record.key)
+    this.#addPart(record, 'value', record.value)
+  }
+
+  #addPart({ offset }: ListedRecord, part: RecordPart, decoded: DecodedPart | null): void {
+    if (!decoded?.problem) return
+    if (decoded.problem.code === 'schema-missing') {
+      if (this.missingSchemaIds.size < MAX_IDS) this.missingSchemaIds.add(decoded.problem.actual)
+    } else if (this.#misfits++ === 0)
+      this.#firstMisfit = `${offset === null ? '' : `, at offset ${offset}`}: ${describePartProblem(part, decoded)!}`
+  }
+
+  /** Sentences. Without `schemaAdvice`, missing schemas are left out. */
+  format(verb: 'searched' | 'listed', schemaAdvice?: string): string[] {
+    const faults = [...this.#faults].map(([fault, count]) => `${count} ${FAULTS[fault][count === 1 ? 0 : 1]}`)
+    const ids = [...this.missingSchemaIds]
+    return [
+      faults.length > 0 && `Not fully ${verb}: ${faults.join(', ')}.`,
+      ids.length > 0 &&
+        schemaAdvice !== undefined &&
+        `No schema for id ${nameSome(ids)}: these keys and values stay bytes. ${schemaAdvice}`,
+      this.#misfits > 0 &&
+        `Keys and values with a problem: ${this.#misfits}. The first${visibleText(this.#firstMisfit)}`,
+    ].filter((sentence) => sentence !== false)
+  }
+}
+
+/** No sentence, or one. */
+export const describeUnnamedTopics = (ids: readonly string[]): string[] =>
+  ids.length === 0
+    ? []
+    : [
+        `Topic ids without a name: ${nameSome(ids)}. No earlier Metadata response names them, so topic: finds them only by id.`,
+      ]
+
+/** No sentence, or a warning if the frames that `saved` has learned lack names that `all` knows. */
+export function describeLostTopicNames(all: RecordReader, saved: RecordReader): string[] {
+  const names = [...saved.unnamedIds].flatMap((id) => (saved.topicNames.has(id) ? [] : (all.topicNames.get(id) ?? [])))
+  return names.length === 0
+    ? []
+    : [
+        `The saved frames lose topic names: they have only the ids of ${nameSome(names)}. Add "|| Metadata" to the filter to keep the names.`,
+      ]
+}
+
+/** No sentence, or a hint for a search that found no exchange. */
+export const describeBareWord = ({ terms }: Filter): string[] =>
+  terms
+    .flatMap(({ word }) => word ?? [])
+    .slice(0, 1)
+    .map(visibleText)
+    .map((word) => `A bare word searches names only. To search records, write "${word}" in quotes, or key:${word}.`)

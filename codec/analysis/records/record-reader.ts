@@ -1,0 +1,230 @@
+/** Lists the records of frames, with what other frames say about them: topic names, offsets, aborted transactions. */
+import { int32At } from '../../bytes/numbers.ts'
+import { MEANINGS } from '../../catalog/meaning-tables.ts'
+import type { PrintedRecord } from '../../input/parsed-input.ts'
+import type { FrameSpec } from '../../inside/frame-spec.ts'
+import { METADATA_TOPIC_ID, recordFormats, topicFormats } from '../../payloads/carriers.ts'
+import { isSecretTopic, RECORD_MESSAGES } from '../../payloads/secret-records.ts'
+import {
+  addToLong,
+  type Batch,
+  type BatchFault,
+  listBatches,
+  listRecords,
+  type Long,
+} from '../../records/walk-records.ts'
+import { NO_SCHEMAS, type RecordPart, type Schemas } from '../../values/types.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
+import { specOf } from '../../conversation/frame-spec-of.ts'
+import type { Gap } from '../../conversation/kafka-stream.ts'
+import { remember } from '../../conversation/remember.ts'
+import { type BatchContext, ListedRecord } from './listed-record.ts'
+import { FrameScanner, messageNameOf, type PartitionData, type ScannedFrame } from './scan-frame.ts'
+import { Transactions } from './transactions.ts'
+
+export interface RecordFrame {
+  /** Its index in the conversation. */
+  readonly index: number
+  /** Up to the first byte that is missing. */
+  readonly bytes: Uint8Array
+  readonly spec: FrameSpec & { readonly topic?: string | undefined; readonly partition?: number | undefined }
+  /** The record, if a tool printed it. */
+  readonly printed?: PrintedRecord | undefined
+}
+
+export function toRecordFrame(
+  list: FrameList,
+  index: number,
+  bytes: Uint8Array,
+  gaps: readonly Gap[] = [],
+): RecordFrame {
+  const spec = specOf(list, index)
+  if (list.kind(index) === 'printed-record') return { index, bytes, spec, printed: list.printed.get(index)?.record }
+  const captured = gaps[0] ? bytes.subarray(0, gaps[0].at) : bytes
+  if (lacksSize(list, index, bytes)) return { index, bytes: captured, spec: { ...spec, format: 'header+body' } }
+  if (spec.topic === undefined) return { index, bytes: captured, spec }
+  const partition = /-(\d+)(?:\.[\da-f]{32}-[a-z]+)?\/[^/]+$/.exec(
+    list.connections[list.connection(index)]!.names[0],
+  )?.[1]
+  return { index, bytes: captured, spec: { ...spec, partition: Number(partition ?? 0) } }
+}
+
+/** A pasted frame can start with its header, which the list does not record. */
+function lacksSize(list: FrameList, index: number, bytes: Uint8Array): boolean {
+  const first = list.isResponse(index) ? list.correlationId(index) : (list.apiKey(index) << 16) | list.version(index)
+  return list.kind(index) === 'message' && int32At(bytes, 0) === first && int32At(bytes, 4) !== first
+}
+
+export const canHoldRecords = (spec: FrameSpec): boolean =>
+  spec.format === 'recordset' || RECORD_MESSAGES.includes(messageNameOf(spec))
+
+/** `unpaired` is a response that may be a Fetch response. */
+export type RecordFault = BatchFault | 'unread-frame' | 'unpaired'
+
+/** No shorter response has a record. */
+const MIN_FETCH_BYTES = 100
+
+export interface RecordReaderOptions {
+  readonly schemas?: Schemas | undefined
+  readonly showSecrets?: boolean | undefined
+  /** Saves the memory of their endings, on input without an end. */
+  readonly ignoresTransactions?: boolean
+}
+
+interface BatchPlace extends Pick<BatchContext, 'frame' | 'start' | 'partition' | 'caveats'> {
+  readonly name: string | undefined
+  readonly id: string | undefined
+}
+
+export class RecordReader {
+  /** Whether `read` has met records that are truncated, malformed or over a limit. */
+  hasLostRecords = false
+  /** Replaced when a registry has supplied more. */
+  schemas: Schemas
+  readonly topicNames = new Map([[METADATA_TOPIC_ID, '__cluster_metadata']])
+  readonly partitionCounts = new Map<string, number>()
+  /** Topic ids that occurred before their name, or without it. */
+  readonly unnamedIds = new Set<string>()
+  readonly #scanner = new FrameScanner()
+  readonly #transactions = new Transactions()
+  readonly #framedParts = new Map<string | undefined, Set<RecordPart>>()
+
+  constructor(readonly options: RecordReaderOptions = {}) {
+    this.schemas = options.schemas ?? NO_SCHEMAS
+  }
+
+  /** Takes any frame of the conversation, also a second time. */
+  learn(frame: RecordFrame): void {
+    const scanned = this.#scan(frame)
+    if (!scanned) return
+    const hasCounts = scanned.isComplete && messageNameOf(frame.spec) === 'MetadataResponse'
+    for (const { id, name = '', partitionCount } of scanned.topics) {
+      if (hasCounts && partitionCount > 0) this.partitionCounts.set(name, partitionCount)
+      if (id !== undefined && name !== '') this.topicNames.set(id, name)
+      else if (id !== undefined && !this.topicNames.has(id)) this.unnamedIds.add(id)
+    }
+    if (this.options.ignoresTransactions !== true) this.#transactions.learn(frame.index, scanned)
+  }
+
+  /** Forgets the transactions that ended before a frame. */
+  dropBefore(frame: number): void {
+    this.#transactions.dropBefore(frame)
+  }
+
+  /** Whether a later frame can still say that some of its records are aborted. */
+  hasOpenTransaction(frame: RecordFrame): boolean {
+    return (this.#scan(frame)?.partitions ?? []).some((data) =>
+      [...(data.records ? listBatches(data.records) : [])].some(
+        (batch) => this.#isAborted(frame, data, batch, isProduced(frame) ? null : batch.baseOffset) === undefined,
+      ),
+    )
+  }
+
+  /** The records in the frames of one exchange. Needs `loadCodecs`. */
+  *read(frames: readonly RecordFrame[], onFault?: (fault: RecordFault) => void): Generator<ListedRecord, void> {
+    if (frames[0]?.printed) {
+      yield this.#readPrinted(frames[0].index, frames[0].printed)
+      return
+    }
+    const frame = frames.find(({ spec }) => canHoldRecords(spec))
+    const scanned = frame && this.#scan(frame)
+    if (!frame || !scanned) return frames.some(mayBeFetchResponse) ? onFault?.('unpaired') : undefined
+    const results = isProduced(frame) && frames[1] ? this.#scan(frames[1])?.partitions : undefined
+    const resultOf = new Map(results?.map((result) => [partitionKeyOf(result), result]))
+    const faults = new Set<RecordFault>()
+    const report = (fault: RecordFault): void => {
+      // A broker ends a Fetch response at the size limit, even inside a batch.
+      this.hasLostRecords ||= fault !== 'truncated' || frame.spec.side !== 'response' || !scanned.isComplete
+      faults.add(fault)
+      onFault?.(fault)
+    }
+    for (const data of scanned.partitions)
+      if (data.records) yield* this.#readPartition(frame, data, resultOf.get(partitionKeyOf(data)), report)
+    if (!scanned.isComplete && faults.size === 0) report('unread-frame')
+  }
+
+  #readPrinted(frame: number, record: PrintedRecord): ListedRecord {
+    const { topic, partition, offset, timestamp, caveats } = record
+    this.hasLostRecords ||= caveats.key === 'reference' || caveats.value === 'reference'
+    const place = { frame, start: 0, name: topic ?? undefined, id: undefined, partition, caveats }
+    return new ListedRecord(this.#createContext(place, false, false, 0), 0, record, offset, timestamp)
+  }
+
+  *#readPartition(
+    frame: RecordFrame,
+    data: PartitionData,
+    result: PartitionData | undefined,
+    onFault: (fault: RecordFault) => void,
+  ): Generator<ListedRecord, void> {
+    const { errorCode = 0, baseOffset = -1, appendTime = -1 } = result ?? {}
+    const isAssigned = isProduced(frame)
+    // The broker numbers produced records consecutively, whatever the request says.
+    let next = errorCode === 0 && baseOffset >= 0 ? baseOffset : null
+    for (const batch of listBatches(data.records!, onFault)) {
+      const context = this.#describeBatch(frame, data, batch, isAssigned ? next : batch.baseOffset, errorCode)
+      let index = 0
+      for (const record of listRecords(batch, onFault)) {
+        const timestamp = next !== null && appendTime > 0 ? appendTime : record.timestamp
+        yield new ListedRecord(context, index++, record, isAssigned ? next : record.offset, timestamp)
+        if (next !== null) next = addToLong(next, 1)
+      }
+    }
+  }
+
+  #describeBatch(
+    frame: RecordFrame,
+    data: PartitionData,
+    batch: Batch,
+    offset: Long | null,
+    errorCode: number,
+  ): BatchContext {
+    const { id, name = this.topicNames.get(id ?? '') } = data.topic
+    const start = batch.bytes.byteOffset - frame.bytes.byteOffset
+    const isAborted = this.#isAborted(frame, data, batch, offset) === true
+    const place = { frame: frame.index, start, name, id, partition: data.partition, caveats: undefined }
+    return this.#createContext(place, batch.isControl, isAborted, errorCode)
+  }
+
+  #createContext(place: BatchPlace, isControl: boolean, isAborted: boolean, errorCode: number): BatchContext {
+    const { frame, start, name, id, partition, caveats } = place
+    const framedParts = this.#framedParts.get(name ?? id) ?? new Set()
+    remember(this.#framedParts, name ?? id, framedParts)
+    return {
+      frame,
+      start,
+      topic: name ?? null,
+      topicId: id,
+      partition,
+      isControl,
+      isAborted,
+      error:
+        errorCode === 0
+          ? undefined
+          : (MEANINGS.table('errors')?.values[String(errorCode)]?.name ?? `error ${errorCode}`),
+      formats: isControl ? recordFormats('control') : topicFormats(name),
+      isSecretTopic: isSecretTopic(name),
+      showSecrets: this.options.showSecrets === true,
+      schemas: this.schemas,
+      framedParts,
+      caveats,
+    }
+  }
+
+  #isAborted(frame: RecordFrame, data: PartitionData, batch: Batch, offset: Long | null): boolean | undefined {
+    return this.#transactions.isAborted(data, batch, offset, isProduced(frame) ? frame.index : undefined)
+  }
+
+  #scan({ bytes, spec }: RecordFrame): ScannedFrame | undefined {
+    if (spec.format !== 'recordset') return this.#scanner.scan(bytes, spec)
+    const topic = { name: spec.topic, partitionCount: 0 }
+    return { topics: [], partitions: [{ topic, partition: spec.partition ?? null, records: bytes }], isComplete: true }
+  }
+}
+
+const isProduced = ({ spec }: RecordFrame): boolean => spec.apiKey === 0
+
+const mayBeFetchResponse = ({ spec, bytes }: RecordFrame): boolean =>
+  spec.side === 'response' && spec.apiKey === undefined && bytes.length >= MIN_FETCH_BYTES
+
+const partitionKeyOf = ({ topic, partition }: PartitionData): string =>
+  `${topic.name ?? topic.id ?? ''} ${partition ?? ''}`

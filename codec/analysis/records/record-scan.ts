@@ -1,0 +1,118 @@
+/** Collects the exchanges with records as frames arrive, and filters record by record. */
+import { getApi } from '../../catalog/apis.ts'
+import { ExchangeTracker } from '../exchanges.ts'
+import { type Exchange, type Filter, matchesFilter } from '../filter/filter.ts'
+import type { Connection, FrameList } from '../../conversation/frame-list.ts'
+import type { FrameSink } from '../../conversation/kafka-stream.ts'
+import type { BatchContext, ListedRecord } from './listed-record.ts'
+import type { RecordNotes } from './record-notes.ts'
+import { canHoldRecords, type RecordFrame, type RecordReader, toRecordFrame } from './record-reader.ts'
+
+export interface RecordExchange {
+  readonly exchange: Exchange
+  readonly frames: readonly RecordFrame[]
+}
+
+/** Where a record occurred, in the terms of `wirescope frames --format jsonl`. */
+export interface RecordOrigin {
+  readonly apiName: string
+  readonly stream: number
+  readonly n: number | null
+}
+
+/** Numbers the complete frames of each connection. */
+export class RecordOrigins {
+  readonly #counts: number[] = []
+  readonly #numbers: number[] = []
+  readonly #first: number
+
+  constructor(readonly list: FrameList) {
+    this.#first = list.first
+  }
+
+  of(frame: number): RecordOrigin {
+    const { list } = this
+    for (let next = this.#first + this.#numbers.length; next <= frame; next++) {
+      const count = this.#counts[list.connection(next)] ?? 0
+      this.#numbers.push(count)
+      if (list.isComplete(next)) this.#counts[list.connection(next)] = count + 1
+    }
+    const n = list.isComplete(frame) ? this.#numbers[frame - this.#first]! : null
+    const kind = list.kind(frame) === 'printed-record' ? 'PrintedRecord' : 'RecordBatch'
+    return { apiName: getApi(list.apiKey(frame))?.name ?? kind, stream: list.connection(frame), n }
+  }
+}
+
+/** Produce, Fetch, FetchSnapshot, ShareFetch; -1 is a batch of a segment, or a response without its request. */
+const RECORD_APIS: ReadonlySet<number> = new Set([0, 1, 59, 78, -1])
+
+export const mayHaveRecords = (list: FrameList, frame: number): boolean => RECORD_APIS.has(list.apiKey(frame))
+
+export class RecordScan {
+  readonly #tracker: ExchangeTracker
+  readonly #pending = new Map<number, RecordFrame>()
+  readonly #complete: RecordExchange[] = []
+  #completeBytes = 0
+
+  constructor(
+    readonly list: FrameList,
+    readonly reader: RecordReader,
+  ) {
+    this.#tracker = new ExchangeTracker(list, (exchange) => {
+      const frames = [exchange.request, exchange.response].flatMap((index) => this.#pending.get(index) ?? [])
+      for (const { index } of frames) this.#pending.delete(index)
+      if (frames.length > 0) this.#complete.push({ exchange, frames })
+      this.#completeBytes += sizeOf(frames)
+    })
+  }
+
+  readonly take: FrameSink = (index, bytes, gaps) => {
+    const isWanted = mayHaveRecords(this.list, index)
+    const frame = toRecordFrame(this.list, index, isWanted ? bytes.slice() : bytes, gaps)
+    this.reader.learn(frame)
+    if (isWanted) this.#pending.set(index, frame)
+    this.#tracker.take(index, bytes, gaps)
+    // A pipe can bring records without an end.
+    if (frame.printed) this.list.printed.delete(index)
+  }
+
+  /** Ends one connection, or the input. Pending requests have no response. */
+  readonly end = (connection?: Connection): void => {
+    if (!connection || this.#tracker.hasPending(connection.index))
+      this.#tracker.end((request) => !connection || this.list.connection(request) === connection.index)
+  }
+
+  /** Removes the complete exchanges. Up to `maxHeldBytes` of them stay behind one whose transaction is still open. */
+  drain(maxHeldBytes = 0): RecordExchange[] {
+    const isOpen = (frame: RecordFrame) => canHoldRecords(frame.spec) && this.reader.hasOpenTransaction(frame)
+    let count = 0
+    for (const { frames } of this.#complete) {
+      if (this.#completeBytes < maxHeldBytes && frames.some(isOpen)) break
+      this.#completeBytes -= sizeOf(frames)
+      count++
+    }
+    return this.#complete.splice(0, count)
+  }
+}
+
+const sizeOf = (frames: readonly RecordFrame[]): number => frames.reduce((sum, { bytes }) => sum + bytes.length, 0)
+
+/** Tests the records of one exchange. Terms on topics and records apply to each record, all others to the exchange. */
+export function createRecordTest({ exchange, frames }: RecordExchange, filter: Filter, notes?: RecordNotes) {
+  const bytes = frames.map((frame) => frame.bytes)
+  let batch: BatchContext | undefined
+  let narrowed: Exchange & { record?: ListedRecord } = exchange
+  return (record: ListedRecord): boolean => {
+    if (filter.terms.length === 0) return true
+    if (record.batch !== batch) {
+      batch = record.batch
+      const topics = [batch.topic ?? batch.topicId ?? []].flat()
+      const facts = exchange.facts().map((one) => ({ ...one, topics, contents: [] }))
+      narrowed = { ...exchange, facts: () => facts, bytes: () => bytes }
+    }
+    narrowed.record = record
+    const isMatch = matchesFilter(filter, narrowed)
+    if (!isMatch && record.isDecoded) notes?.addDecoded(record)
+    return isMatch
+  }
+}

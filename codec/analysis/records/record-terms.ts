@@ -1,0 +1,133 @@
+/** Filter terms on records. An exchange matches a term if one of its records does. */
+import { hexDecode } from '../../bytes/hex.ts'
+import { utf8Encode } from '../../bytes/utf8.ts'
+import type { Long } from '../../records/walk-records.ts'
+import type { RecordPart } from '../../values/types.ts'
+import { compare, type Operator } from '../filter/filter-fields.ts'
+import type { FilterTerm } from '../filter/filter-terms.ts'
+import { type Exchange, firstFrameOf } from '../outcome.ts'
+import { decodeHeaderValue, type ListedRecord } from './listed-record.ts'
+import type { RecordNotes } from './record-notes.ts'
+import { type RecordFrame, RecordReader, toRecordFrame } from './record-reader.ts'
+
+type RecordTest = (record: ListedRecord) => boolean
+
+/** For `Exchange.someRecord`. What cannot be read is counted once, however many terms there are. */
+export function searchRecords(reader: RecordReader, frames: () => readonly RecordFrame[], notes?: RecordNotes) {
+  let uncounted = notes
+  return (test: RecordTest, decodes: boolean): boolean => {
+    for (const record of reader.read(frames(), uncounted?.addFault)) {
+      if (test(record)) return true
+      if (decodes) uncounted?.addDecoded(record)
+    }
+    uncounted = undefined
+    return false
+  }
+}
+
+function someRecord(exchange: Exchange, test: RecordTest, decodes: boolean): boolean {
+  if (exchange.record) return test(exchange.record)
+  const frames = () =>
+    exchange
+      .bytes()
+      .map((bytes, side) =>
+        toRecordFrame(exchange.list, side === 0 ? firstFrameOf(exchange) : exchange.response, bytes),
+      )
+  return (exchange.someRecord ?? searchRecords(new RecordReader(), frames))(test, decodes)
+}
+
+const ofRecords = (test: RecordTest, decodes = false): FilterTerm => ({
+  needs: 'bytes',
+  matches: (exchange) => someRecord(exchange, test, decodes),
+})
+
+function includes(bytes: Uint8Array | null, wanted: Uint8Array): boolean {
+  if (!bytes || wanted.length === 0) return bytes !== null
+  for (let at = bytes.indexOf(wanted[0]!); at >= 0; at = bytes.indexOf(wanted[0]!, at + 1))
+    if (wanted.every((byte, i) => bytes[at + i] === byte)) return true
+  return false
+}
+
+/** In the decoded text or in the bytes; `0x` starts hex. */
+function partContains(part: RecordPart, text: string): RecordTest {
+  const wanted = utf8Encode(text)
+  const hex = /^0x((?:[\da-f]{2})+)$/i.exec(text)?.[1]
+  const binary = hex === undefined ? null : hexDecode(hex)
+  return (record) => {
+    const decoded = record[part]
+    if (!decoded) return false
+    if (decoded.format !== 'bytes' && decoded.text.includes(text)) return true
+    if (decoded.hasSecrets === true) return false
+    const isText = decoded.format === 'text' || decoded.format === 'json'
+    return (!isText && includes(record.raw[part], wanted)) || (binary !== null && includes(record.raw[part], binary))
+  }
+}
+
+/** `trace` is part of a name or value. `trace=ab` is a whole name, and part of its value. */
+function hasHeader(text: string): RecordTest {
+  const wanted = utf8Encode(text)
+  const [, name, part = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? []
+  return ({ raw }) =>
+    raw.headers.some(
+      ({ key, value }) =>
+        key.includes(text) ||
+        includes(value, wanted) ||
+        (key === name && (decodeHeaderValue(value, key)?.text ?? 'null').includes(part)),
+    )
+}
+
+/** In the key, the value or a header. */
+export function recordContains(text: string): RecordTest {
+  const tests = [partContains('key', text), partContains('value', text), hasHeader(text)]
+  return (record) => tests.some((test) => test(record))
+}
+
+/** A string in the frames, or in their records after decompression and decoding. */
+export function containing(text: string): FilterTerm {
+  const wanted = utf8Encode(text)
+  const inRecord = recordContains(text)
+  return {
+    needs: 'bytes',
+    matches: (exchange) =>
+      (!exchange.record && exchange.bytes().some((bytes) => includes(bytes, wanted))) ||
+      someRecord(exchange, inRecord, true),
+  }
+}
+
+const NUMBERS = {
+  partition: ({ batch }: ListedRecord): Long | null => batch.partition,
+  offset: ({ offset }: ListedRecord): Long | null => offset,
+}
+
+/** `7`, `>=7`, `7..9`, or several of them with commas. */
+function numberTerm(name: keyof typeof NUMBERS, text: string): FilterTerm | string {
+  const tests: ((value: Long) => boolean)[] = []
+  for (const part of text.split(',')) {
+    const [, operator, first, last] = /^([<>]=?|!?=)?(\d+)(?:(?:\.\.|-)(\d*))?$/.exec(part) ?? []
+    if (first === undefined || (operator !== undefined && last !== undefined))
+      return `${name}: needs a number, a range such as 10..20, or a comparison such as >=10.`
+    const [from, to] = [BigInt(first), last ? BigInt(last) : Infinity]
+    tests.push((value) =>
+      last === undefined ? compare(value, (operator ?? '=') as Operator, from) : value >= from && value <= to,
+    )
+  }
+  return ofRecords((record) => {
+    const value = NUMBERS[name](record)
+    return value !== null && tests.some((test) => test(value))
+  })
+}
+
+/** With `=` the whole decoded text is compared, and `null` means a missing key or value. */
+function partTerm(part: RecordPart, text: string, isQuoted: boolean): FilterTerm {
+  if (!isQuoted && text === 'null') return ofRecords((record) => record.raw[part] === null && !record.isUnknown(part))
+  const whole = !isQuoted && text.startsWith('=') ? text.slice(1) : undefined
+  return ofRecords(whole === undefined ? partContains(part, text) : (record) => record[part]?.text === whole, true)
+}
+
+export const RECORD_KEYS = {
+  key: (text: string, isQuoted = false) => partTerm('key', text, isQuoted),
+  value: (text: string, isQuoted = false) => partTerm('value', text, isQuoted),
+  header: (text: string) => ofRecords(hasHeader(text)),
+  partition: (text: string) => numberTerm('partition', text),
+  offset: (text: string) => numberTerm('offset', text),
+}

@@ -1,0 +1,149 @@
+/** What each client shows of itself on the wire: APIs and versions, settings, and the errors that it gets. */
+import { listClientSettings } from '../../catalog/client-settings.ts'
+import { codecOf } from '../../records/compression/codecs.ts'
+import { MAGIC_OFFSET } from '../../records/value.ts'
+import { apiName } from '../../catalog/api-keys.ts'
+import type { SeenFrame } from '../findings/rule.ts'
+import { bodyOf } from '../../conversation/message-body.ts'
+import type { Session, Software } from './cluster.ts'
+
+export interface ClientProfile {
+  readonly id: string
+  readonly software: string | null
+  readonly requests: readonly { readonly apiKey: number; readonly version: number; readonly count: number }[]
+  /** All values seen, by the name of the Java client's config. */
+  readonly settings: Readonly<Record<string, readonly string[]>>
+  readonly errors: Readonly<Record<string, number>>
+}
+
+/** These name a client or vary by request, so comparing them says nothing. */
+const IGNORED_CONFIGS = /\.id$|^allow\./
+
+let settingsByApi: Map<string, (readonly [field: string, config: string])[]> | undefined
+
+/** The top-level fields of a request that a config fills. */
+function settingsOf(apiKey: number) {
+  if (!settingsByApi) {
+    settingsByApi = new Map()
+    for (const { api, path, config } of listClientSettings()) {
+      const [, initial, rest = ''] = /^body\.(\w)(\w*)$/.exec(path) ?? []
+      // Admin clients send ListOffsets too, with an isolation level that is no config.
+      if (initial === undefined || api === 'ListOffsets' || IGNORED_CONFIGS.test(config)) continue
+      settingsByApi.set(api, [...(settingsByApi.get(api) ?? []), [initial.toLowerCase() + rest, config]])
+    }
+  }
+  return settingsByApi.get(apiName(apiKey))
+}
+
+/** An empty name hides a value that only means "not set". */
+const VALUE_NAMES: Readonly<Record<string, string>> = {
+  'acks=-1': 'all',
+  'isolation.level=0': 'read_uncommitted',
+  'isolation.level=1': 'read_committed',
+  'max.poll.interval.ms=-1': '',
+}
+
+/** Decoding every request would be slow. Settings come from a client's first requests of each API version, then from a sample. */
+const MAX_EXACT_REQUESTS = 32
+const SAMPLE_EVERY = 257
+const MAX_VALUES = 8
+/** From the magic byte of a batch to the low byte of its attributes. A legacy message has them right after it. */
+const ATTRIBUTES_DISTANCE = 6
+
+class Tally {
+  /** By API key and version, in the upper and lower 16 bits. */
+  readonly requests = new Map<number, number>()
+  readonly settings = new Map<string, Set<string>>()
+  readonly errors = new Map<string, number>()
+
+  addSetting(name: string, value: string): void {
+    const values = this.settings.get(name) ?? new Set()
+    if (value !== '' && values.size < MAX_VALUES) this.settings.set(name, values.add(value))
+  }
+}
+
+export class ClientProfiles {
+  readonly #tallies = new Map<string, Tally>()
+
+  /** `recordsStart` is the offset of the request's first batch, if it has one. */
+  takeRequest(frame: SeenFrame, recordsStart: number | undefined): void {
+    const { list, index, apiKey, bytes, session, facts } = frame
+    const tally = this.#tallyOf(session, facts.clientId)
+    const key = (apiKey << 16) | (list.version(index) & 0xffff)
+    const count = tally.requests.get(key) ?? 0
+    tally.requests.set(key, count + 1)
+    if (recordsStart !== undefined) {
+      const magic = recordsStart + MAGIC_OFFSET
+      tally.addSetting(
+        'compression.type',
+        codecOf(bytes[magic + (bytes[magic] === 2 ? ATTRIBUTES_DISTANCE : 1)] ?? 0) ?? 'none',
+      )
+    }
+    const fields = settingsOf(apiKey)
+    if (!fields || (count >= MAX_EXACT_REQUESTS && count % SAMPLE_EVERY !== 0)) return
+    const body = bodyOf<Record<string, number | string | null>>(frame)
+    for (const [field, name] of fields) {
+      const value = String(body[field] ?? '')
+      tally.addSetting(name, VALUE_NAMES[`${name}=${value}`] ?? value)
+    }
+  }
+
+  takeError(session: Session, name: string): void {
+    const { errors } = this.#tallyOf(session)
+    errors.set(name, (errors.get(name) ?? 0) + 1)
+  }
+
+  report(software: ReadonlyMap<string, Software>): ClientProfile[] {
+    return [...this.#tallies].map(([id, { requests, settings, errors }]) => {
+      const own = software.get(id)
+      return {
+        id,
+        software: own ? `${own.name} ${own.version}` : null,
+        requests: [...requests]
+          .sort(([a], [b]) => a - b)
+          .map(([key, count]) => ({ apiKey: key >> 16, version: (key << 16) >> 16, count })),
+        settings: Object.fromEntries([...settings].map(([name, values]) => [name, [...values].sort()])),
+        errors: Object.fromEntries(errors),
+      }
+    })
+  }
+
+  #tallyOf({ connection }: Session, id = connection.clientId ?? ''): Tally {
+    let tally = this.#tallies.get(id)
+    if (!tally) this.#tallies.set(id, (tally = new Tally()))
+    return tally
+  }
+}
+
+export interface ClientTrait {
+  readonly group: 'Client' | 'Setting' | 'Error' | 'API'
+  readonly name: string
+  readonly a?: string
+  readonly b?: string
+}
+
+/** Differences first: other values, then what only one client has. */
+export function compareClients(a: ClientProfile, b: ClientProfile): ClientTrait[] {
+  const traits = new Map<string, ClientTrait>()
+  for (const [side, { software, settings, errors, requests }] of [
+    ['a', a],
+    ['b', b],
+  ] as const) {
+    const add = (group: ClientTrait['group'], name: string, value: string): void => {
+      const known = traits.get(name)
+      traits.set(name, {
+        ...known,
+        group,
+        name,
+        [side]: known?.[side] === undefined ? value : `${known[side]}, ${value}`,
+      })
+    }
+    if (software !== null) add('Client', 'software', software)
+    for (const [name, values] of Object.entries(settings)) add('Setting', name, values.join(', '))
+    for (const [name, count] of Object.entries(errors)) add('Error', name, `${count}×`)
+    for (const { apiKey, version } of requests) add('API', apiName(apiKey), `v${version}`)
+  }
+  const rank = (trait: ClientTrait): number =>
+    trait.a === trait.b ? 2 : trait.a === undefined || trait.b === undefined ? 1 : 0
+  return [...traits.values()].sort((x, y) => rank(x) - rank(y) || y.group.localeCompare(x.group))
+}

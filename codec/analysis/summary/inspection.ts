@@ -1,0 +1,198 @@
+/** Follows the frames of a conversation and keeps what its summary is made of: facts, findings, brokers, groups and loads. */
+import { API } from '../../catalog/api-keys.ts'
+import { FindingLog } from '../findings/finding-log.ts'
+import type { RuleContext, RuleHooks, SeenFrame } from '../findings/rule.ts'
+import { RULES } from '../findings/rules.ts'
+import { type FrameFacts, NO_FACTS } from '../facts/frame-facts.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
+import type { FrameSink } from '../../conversation/kafka-stream.ts'
+import { ConversationNotes } from '../notes.ts'
+import { type Exchange, isTlsAlert, waitOf } from '../outcome.ts'
+import { ClientProfiles } from './client-profiles.ts'
+import { Cluster, type Session } from './cluster.ts'
+import { Groups } from './groups.ts'
+import { type OpenedBatch, RecordLoads } from './record-loads.ts'
+
+type FrameHook = (frame: SeenFrame) => void
+
+const BLOCK_BITS = 12
+const BLOCK_SIZE = 1 << BLOCK_BITS
+
+const never = (): boolean => false
+const noBytes = (): readonly Uint8Array[] => []
+
+/** Compression ratios and the keys in compressed batches need `loadCodecs` first. */
+export class Inspection {
+  readonly cluster: Cluster
+  readonly findings: FindingLog
+  readonly groups = new Groups()
+  readonly profiles = new ClientProfiles()
+  readonly loads = new RecordLoads()
+  /** Microseconds that requests waited behind a long poll: a broker serves each connection one request at a time. */
+  readonly queued = new Map<number, number>()
+  /** Produce requests with acks=0 after which the broker closed the connection. */
+  readonly lost = new Set<number>()
+  readonly #rules: readonly RuleHooks[]
+  readonly #batchHooks: readonly NonNullable<RuleHooks['batch']>[]
+  readonly #hooksByApi = new Map<number, Record<'request' | 'response', FrameHook[]>>()
+  /** By frame, in blocks: one growing array would be copied again and again. */
+  readonly #facts: FrameFacts[][] = []
+  #length = 0
+  #dropped = 0
+  /** Connections whose end the rules have not seen: these, and all from `#nextConnection` on. */
+  #open: number[] = []
+  #nextConnection = 0
+
+  constructor(
+    readonly list: FrameList,
+    readonly notes = new ConversationNotes(list),
+  ) {
+    this.cluster = new Cluster(list, notes)
+    this.findings = new FindingLog(list)
+    this.#rules = Object.entries(RULES).map(([code, rule]) => rule(this.#contextFor(code)))
+    this.#batchHooks = this.#rules.flatMap(({ batch }) => batch ?? [])
+  }
+
+  /** Frames that were taken, including dropped ones. */
+  get length(): number {
+    return this.#length
+  }
+
+  /** Takes the next frame, and does not keep its notes. */
+  readonly take: FrameSink = (index, bytes, gaps) => {
+    this.takeNoted(index, bytes, this.notes.take(index, bytes, gaps))
+    this.notes.clear()
+  }
+
+  /** The same for a frame that the notes have just taken. */
+  takeNoted(index: number, bytes: Uint8Array, facts: FrameFacts): void {
+    const { list } = this
+    const block = (this.#facts[index >> BLOCK_BITS] ??= new Array<FrameFacts>(BLOCK_SIZE))
+    block[index % BLOCK_SIZE] = facts
+    this.#length = index + 1
+    const session = this.cluster.sessionOf(list.connection(index))
+    if (session.first < 0) session.first = index
+    session.last = index
+    const apiKey = list.apiKey(index)
+    const request = list.isResponse(index) ? list.partner(index) : index
+    const frame: SeenFrame = { list, index, bytes, apiKey, time: list.time(index), facts, session, request }
+    if (facts.records > 0) this.#takeRecords(frame)
+    if (list.kind(index) !== 'message' || isTlsAlert(list, index) || (request < 0 && apiKey < 0)) return
+    this.groups.take(frame)
+    if (index !== request) this.#takeResponse(frame)
+    else {
+      this.cluster.takeRequest(frame)
+      this.profiles.takeRequest(frame, facts.records > 0 ? this.notes.details.recordSets[0]?.start : undefined)
+      for (const hook of this.#hooksFor(apiKey).request) hook(frame)
+    }
+  }
+
+  /** Shows the rules the connections that have ended. Call it when all frames of the list were taken. */
+  settle(): void {
+    const { connections } = this.list
+    while (this.#nextConnection < connections.length) this.#open.push(this.#nextConnection++)
+    const ended = this.#open
+      .filter((index) => connections[index]!.isOpen !== true)
+      .map((index) => this.cluster.sessionOf(index))
+    this.#open = this.#open.filter((index) => connections[index]!.isOpen === true)
+    for (const { connection, listener } of ended)
+      if (connection.protocol === 'tls' && connection.isSilent !== true) listener.hasTls = true
+    for (const session of ended) if (session.last < 0 || session.last >= this.list.first) this.#end(session)
+  }
+
+  /** Undefined until the frame was taken. */
+  factsOf(frame: number): FrameFacts | undefined {
+    return frame < this.#dropped ? undefined : this.#facts[frame >> BLOCK_BITS]?.[frame % BLOCK_SIZE]
+  }
+
+  /** The exchange that begins with this frame, without its bytes. */
+  exchangeAt(first: number, isAwaited = never): Exchange {
+    const { list } = this
+    const request = list.isResponse(first) ? -1 : first
+    const response = request < 0 ? first : list.partner(first)
+    const own = this.factsOf(first)
+    const other = request < 0 ? undefined : this.factsOf(response)
+    const facts = !own ? [] : other ? [own, other] : [own]
+    const isLost = (): boolean => this.lost.has(first)
+    return {
+      list,
+      request,
+      response,
+      facts: () => facts,
+      notes: () => this.notes.of(first),
+      isAwaited,
+      isLost,
+      bytes: noBytes,
+    }
+  }
+
+  dropBefore(frame: number): void {
+    this.#facts.fill([], 0, frame >> BLOCK_BITS)
+    this.#dropped = frame
+    for (const part of [this.findings, this.groups, this.loads]) part.dropBefore(frame)
+    for (const byFrame of [this.queued, this.lost])
+      for (const key of byFrame.keys()) if (key < frame) byFrame.delete(key)
+  }
+
+  #takeRecords(frame: SeenFrame): void {
+    const onBatch = (batch: OpenedBatch): void => {
+      for (const hook of this.#batchHooks) hook(frame, batch)
+    }
+    const { index, bytes, session, apiKey } = frame
+    const client = session.connection.clientId ?? ''
+    this.loads.take(index, bytes, this.notes.details.recordSets, client, apiKey === API.Produce ? onBatch : undefined)
+  }
+
+  #takeResponse(frame: SeenFrame): void {
+    const { list, session, request, index } = frame
+    this.cluster.takeResponse(frame)
+    if (request >= 0 && session.lastPoll > request)
+      this.queued.set(request, list.time(session.lastPoll) - list.time(request))
+    if (waitOf({ list, request, response: index }) === 'waits') session.lastPoll = index
+    for (const hook of this.#hooksFor(frame.apiKey).response) hook(frame)
+    // The error codes of a malformed response are other bytes.
+    if (!this.notes.details.isMalformed)
+      for (const error of frame.facts.errors) {
+        this.profiles.takeError(session, error.name)
+        this.#rules.some((rule) => rule.error?.(frame, error))
+      }
+  }
+
+  #end(session: Session): void {
+    for (const rule of this.#rules) rule.end?.(session)
+    const { closed, failure } = session.connection
+    if (closed?.by === 'broker' && failure === undefined && !session.isExplained)
+      this.#rules.some((rule) => rule.close?.(session, closed.time))
+  }
+
+  #hooksFor(apiKey: number): Record<'request' | 'response', FrameHook[]> {
+    const known = this.#hooksByApi.get(apiKey)
+    if (known) return known
+    const rules = this.#rules.filter(({ apis }) => apis?.includes(apiKey) ?? true)
+    const hooks = {
+      request: rules.flatMap(({ request }) => request ?? []),
+      response: rules.flatMap(({ response }) => response ?? []),
+    }
+    this.#hooksByApi.set(apiKey, hooks)
+    return hooks
+  }
+
+  #contextFor(code: string): RuleContext {
+    const { list, notes, cluster, groups } = this
+    return {
+      ...{ list, notes, cluster, groups },
+      factsOf: (frame) => this.factsOf(frame) ?? NO_FACTS,
+      markLost: (request) => void this.lost.add(request),
+      report: ({ session: { client, connection }, index }, key, draft, isShared = false) => {
+        this.findings.add(
+          code,
+          isShared ? key : `${key}\n${client}`,
+          client,
+          { connection: connection.index, frame: index },
+          draft,
+        )
+        return true
+      },
+    }
+  }
+}

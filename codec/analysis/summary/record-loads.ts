@@ -1,0 +1,140 @@
+/** How many batches, records and bytes each frame carries for each topic. Facts are shared between frames, so they cannot say. */
+import { int32At } from '../../bytes/numbers.ts'
+import { codecOf } from '../../records/compression/codecs.ts'
+import { decompressLoaded } from '../../records/decompress.ts'
+import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
+import { attributesOf, countRecords, isCompressedBatch, LENGTH_OFFSET } from '../facts/count-records.ts'
+import type { RecordSet } from '../facts/fact-reader.ts'
+import { Ints } from '../../conversation/ints.ts'
+import { remember } from '../../conversation/remember.ts'
+
+export interface RecordLoad {
+  /** As `ConversationNotes.topicOf` takes it. */
+  readonly topic: number
+  batches: number
+  records: number
+  bytes: number
+  /** An estimate where only a sample was decompressed. */
+  uncompressedBytes: number
+}
+
+export interface OpenedBatch {
+  readonly set: RecordSet
+  /** Its offset in the frame. */
+  readonly offset: number
+  /** Its records, decompressed. */
+  readonly records: Uint8Array
+}
+
+/** The compressed batches of one client, topic and codec. */
+interface Sample {
+  batches: number
+  bytes: number
+  uncompressedBytes: number
+}
+
+/** Decompressing everything would take many times as long as the rest. After this many bytes, only a sample is. */
+const MAX_EXACT_BYTES = 16 << 20
+/** What a call costs, in bytes. */
+const CALL_COST = 2048
+const SAMPLE_EVERY = 128
+/** Frame, topic, and the four sums. */
+const WORDS = 6
+const NONE: readonly RecordLoad[] = []
+
+export class RecordLoads {
+  readonly #words = new Ints()
+  readonly #samples = new Map<string, Sample>()
+  #decompressed = 0
+
+  /** Takes frames in order. `onBatch` gets the batches that are uncompressed or in the sample. */
+  take(
+    frame: number,
+    bytes: Uint8Array,
+    sets: readonly RecordSet[],
+    client: string,
+    onBatch?: (batch: OpenedBatch) => void,
+  ): void {
+    const loads: RecordLoad[] = []
+    for (const set of sets) {
+      if (loads.at(-1)?.topic !== set.topic)
+        loads.push({ topic: set.topic, batches: 0, records: 0, bytes: 0, uncompressedBytes: 0 })
+      this.#addSet(loads.at(-1)!, bytes, set, client, onBatch)
+    }
+    for (const { topic, batches, records, bytes: size, uncompressedBytes } of loads)
+      for (const word of [frame, topic, batches, records, size, uncompressedBytes])
+        this.#words.push(Math.min(Math.round(word), 2 ** 31 - 1))
+  }
+
+  of(frame: number): readonly RecordLoad[] {
+    const words = this.#words
+    let loads: RecordLoad[] | undefined
+    for (let at = this.#find(frame); at < words.length && words.at(at) === frame; at += WORDS)
+      (loads ??= []).push({
+        topic: words.at(at + 1),
+        batches: words.at(at + 2),
+        records: words.at(at + 3),
+        bytes: words.at(at + 4),
+        uncompressedBytes: words.at(at + 5),
+      })
+    return loads ?? NONE
+  }
+
+  dropBefore(frame: number): void {
+    this.#words.drop(this.#find(frame))
+  }
+
+  #find(frame: number): number {
+    let low = 0
+    for (let high = this.#words.length / WORDS; low < high;) {
+      const middle = (low + high) >> 1
+      if (this.#words.at(middle * WORDS) < frame) low = middle + 1
+      else high = middle
+    }
+    return low * WORDS
+  }
+
+  #addSet(
+    load: RecordLoad,
+    bytes: Uint8Array,
+    set: RecordSet,
+    client: string,
+    onBatch?: (batch: OpenedBatch) => void,
+  ): void {
+    for (let at = set.start, size: number; at + MAGIC_OFFSET < set.end; at += size) {
+      size = LOG_OVERHEAD + int32At(bytes, at + LENGTH_OFFSET)
+      if (size <= LOG_OVERHEAD) return
+      const isLegacy = bytes[at + MAGIC_OFFSET]! < 2
+      if (!isLegacy && at + BATCH_HEADER > set.end) return
+      const count = countRecords(bytes, at, Math.min(at + size, set.end))
+      load.records += count
+      // The messages of the old formats are one batch for each partition.
+      if (count > 0 && (!isLegacy || at === set.start)) load.batches++
+      const isCompressed = isCompressedBatch(bytes, at)
+      if (count === 0 || at + size > set.end || (isLegacy && isCompressed)) continue
+      const { records, ratio } = isCompressed
+        ? this.#sample(bytes.subarray(at, at + size), `${String(set.topic)} ${client}`)
+        : { records: onBatch && bytes.subarray(at + BATCH_HEADER, at + size), ratio: 1 }
+      if (records && !isLegacy) onBatch?.({ set, offset: at, records })
+      if (Number.isNaN(ratio)) continue
+      load.bytes += size
+      load.uncompressedBytes += size * ratio
+    }
+  }
+
+  /** The ratio is NaN if no such batch could be decompressed. */
+  #sample(batch: Uint8Array, source: string): { readonly records?: Uint8Array; readonly ratio: number } {
+    const codec = codecOf(attributesOf(batch, 0))
+    const key = `${codec ?? ''} ${source}`
+    const sample = this.#samples.get(key) ?? { batches: 0, bytes: 0, uncompressedBytes: 0 }
+    if (sample.batches === 0) remember(this.#samples, key, sample)
+    const isWanted = sample.batches++ % SAMPLE_EVERY === 0 || this.#decompressed < MAX_EXACT_BYTES
+    const result = codec && isWanted ? decompressLoaded(codec, batch.subarray(BATCH_HEADER)) : undefined
+    if (result) this.#decompressed += CALL_COST + result.bytes.length
+    if (!result || result.problem) return { ratio: sample.uncompressedBytes / sample.bytes }
+    const size = BATCH_HEADER + result.bytes.length
+    sample.bytes += batch.length
+    sample.uncompressedBytes += size
+    return { records: result.bytes, ratio: size / batch.length }
+  }
+}

@@ -1,0 +1,240 @@
+/** Sums exchanges by client, API, topic, broker and time. */
+import { apiName } from '../../catalog/api-keys.ts'
+import { clientIdOf } from '../filter/filter-terms.ts'
+import { type FrameFacts, NO_FACTS } from '../facts/frame-facts.ts'
+import { type Exchange, firstFrameOf, hasFailed, isTlsAlert, latencyOf, waitOf } from '../outcome.ts'
+import type { Listener, Session } from './cluster.ts'
+import type { Inspection } from './inspection.ts'
+import { Latencies } from './latencies.ts'
+import type { RecordLoad } from './record-loads.ts'
+
+/** docs/json-output.md describes these. Programs depend on the names. */
+export interface TrafficFigures {
+  readonly requests: number
+  readonly bytes: number
+  readonly requestBytes: number
+  readonly responseBytes: number
+  readonly errors: number
+  readonly p50Ms: number | null
+  readonly p99Ms: number | null
+  readonly longPolls: number
+  readonly longPollMs: number
+  readonly queuedMs: number
+  readonly records: number
+  readonly batches: number
+  readonly recordsPerBatch: number | null
+  readonly compressionRatio: number | null
+}
+
+interface Subjects {
+  readonly clients: { readonly id: string; readonly software: string | null; readonly version: string | null }
+  readonly apis: { readonly apiKey: number; readonly name: string }
+  readonly topics: { readonly name: string }
+  readonly brokers: { readonly id: number | null; readonly addresses: string[] }
+}
+
+export type TrafficTables = { readonly [Table in keyof Subjects]: readonly (Subjects[Table] & TrafficFigures)[] }
+
+/** One exchange. Times are in microseconds. */
+interface Measured {
+  readonly isRequest: boolean
+  readonly requestBytes: number
+  readonly responseBytes: number
+  readonly isFailed: boolean
+  /** At most one of these two is defined. Neither includes the time queued. */
+  readonly latency: number | undefined
+  readonly longPoll: number | undefined
+  readonly queued: number
+  readonly loads: readonly RecordLoad[]
+}
+
+const NO_LOADS: readonly RecordLoad[] = []
+
+const ratio = (a: number, b: number): number | null => (b === 0 ? null : Math.round((100 * a) / b) / 100)
+
+class Sums {
+  #requests = 0
+  #requestBytes = 0
+  #responseBytes = 0
+  #errors = 0
+  #longPolls = 0
+  #longPollTime = 0
+  #queued = 0
+  readonly #load = { batches: 0, records: 0, bytes: 0, uncompressedBytes: 0 }
+  readonly #latencies = new Latencies()
+
+  /** A topic gets only its `share` of the bytes, and its own error and records. */
+  add(measured: Measured, share = 1, isFailed = measured.isFailed, loads = measured.loads): void {
+    if (measured.isRequest) this.#requests++
+    if (isFailed) this.#errors++
+    this.#requestBytes += measured.requestBytes * share
+    this.#responseBytes += measured.responseBytes * share
+    this.#queued += measured.queued
+    if (measured.latency !== undefined) this.#latencies.add(measured.latency)
+    if (measured.longPoll !== undefined) this.#longPolls++
+    this.#longPollTime += measured.longPoll ?? 0
+    for (const { batches, records, bytes, uncompressedBytes } of loads) {
+      this.#load.batches += batches
+      this.#load.records += records
+      this.#load.bytes += bytes
+      this.#load.uncompressedBytes += uncompressedBytes
+    }
+  }
+
+  figures(): TrafficFigures {
+    const [requestBytes, responseBytes] = [Math.round(this.#requestBytes), Math.round(this.#responseBytes)]
+    const { batches, records, bytes, uncompressedBytes } = this.#load
+    return {
+      requests: this.#requests,
+      bytes: requestBytes + responseBytes,
+      requestBytes,
+      responseBytes,
+      errors: this.#errors,
+      p50Ms: this.#latencies.percentile(50),
+      p99Ms: this.#latencies.percentile(99),
+      longPolls: this.#longPolls,
+      longPollMs: Math.round(this.#longPollTime) / 1000,
+      queuedMs: Math.round(this.#queued) / 1000,
+      records,
+      batches,
+      recordsPerBatch: ratio(records, batches),
+      compressionRatio: ratio(uncompressedBytes, bytes),
+    }
+  }
+}
+
+class Table<Subject> {
+  readonly #rows = new Map<string | number, { readonly subject: Subject; readonly sums: Sums }>()
+
+  row(key: string | number, describe: () => Subject): { readonly subject: Subject; readonly sums: Sums } {
+    let row = this.#rows.get(key)
+    if (!row) this.#rows.set(key, (row = { subject: describe(), sums: new Sums() }))
+    return row
+  }
+
+  /** The busiest first. */
+  report(): (Subject & TrafficFigures)[] {
+    return [...this.#rows.values()]
+      .map(({ subject, sums }) => ({ ...subject, ...sums.figures() }))
+      .sort((a, b) => b.requests - a.requests)
+  }
+}
+
+/** Equal intervals, in microseconds. */
+export interface TimeScale {
+  readonly start: number
+  readonly step: number
+  readonly count: number
+}
+
+export const intervalAt = ({ start, step, count }: TimeScale, time: number): number =>
+  Math.max(0, Math.min(count - 1, Math.floor((time - start) / step)))
+
+export class Traffic {
+  readonly #clients = new Table<Subjects['clients']>()
+  readonly #apis = new Table<Subjects['apis']>()
+  readonly #topics = new Table<Subjects['topics']>()
+  readonly #brokers = new Table<Subjects['brokers']>()
+  readonly #intervals: Sums[]
+  readonly #byConnection: ReturnType<Table<Subjects['clients']>['row']>[] = []
+  readonly #byListener = new Map<Listener, Sums>()
+
+  constructor(
+    private readonly inspection: Inspection,
+    private readonly scale?: TimeScale,
+  ) {
+    this.#intervals = Array.from({ length: scale?.count ?? 0 }, () => new Sums())
+  }
+
+  /** Adds the exchange that begins with this frame. */
+  add(first: number): void {
+    const { list, cluster } = this.inspection
+    // A tool's output says nothing about traffic.
+    if (list.kind(first) === 'printed-record') return
+    const exchange = this.inspection.exchangeAt(first)
+    const measured = this.#measure(exchange)
+    const facts = exchange.facts()
+    this.#addTopics(measured, facts[0] ?? NO_FACTS, facts.at(-1) ?? NO_FACTS)
+    if (this.scale) this.#intervals[intervalAt(this.scale, list.time(first))]!.add(measured)
+    if (list.kind(first) !== 'message' && list.kind(first) !== 'sasl-token') return
+    const session = cluster.sessionOf(list.connection(first))
+    const apiKey = list.apiKey(first)
+    this.#clientSums(session, clientIdOf(exchange)).add(measured)
+    this.#apis.row(apiKey, () => ({ apiKey, name: apiKey < 0 ? 'Unknown' : apiName(apiKey) })).sums.add(measured)
+    if (session.listener.address !== '') this.#brokerSums(session.listener).add(measured)
+  }
+
+  tables(): TrafficTables {
+    return {
+      clients: this.#clients.report(),
+      apis: this.#apis.report(),
+      topics: this.#topics.report(),
+      brokers: this.#brokers.report(),
+    }
+  }
+
+  timeline(): TrafficFigures[] {
+    return this.#intervals.map((sums) => sums.figures())
+  }
+
+  #measure(exchange: Exchange): Measured {
+    const { list, request, response } = exchange
+    const facts = exchange.facts()
+    const hasResponse = response >= 0 && !isTlsAlert(list, response)
+    const queued = this.inspection.queued.get(request) ?? 0
+    const time = list.hasTimes && hasResponse && request >= 0 ? Math.max(0, latencyOf(exchange)! - queued) : undefined
+    const isLongPoll = waitOf(exchange) === 'waits'
+    const carrier = (facts[0]?.records ?? 0) > 0 ? firstFrameOf(exchange) : (facts[1]?.records ?? 0) > 0 ? response : -1
+    return {
+      isRequest: request >= 0 && list.kind(request) === 'message',
+      requestBytes: request < 0 ? 0 : list.size(request),
+      responseBytes: hasResponse ? list.size(response) : 0,
+      isFailed: hasFailed(exchange),
+      latency: isLongPoll ? undefined : time,
+      longPoll: isLongPoll ? time : undefined,
+      queued,
+      loads: carrier < 0 ? NO_LOADS : this.inspection.loads.of(carrier),
+    }
+  }
+
+  /** Each topic gets the bytes of its records, and an equal part of the rest. */
+  #addTopics(measured: Measured, request: FrameFacts, response: FrameFacts): void {
+    const { topicName, topicOf } = this.inspection.notes
+    const sumsOf = (name: string): Sums => this.#topics.row(name, () => ({ name })).sums
+    const first = request.topics[0] ?? response.topics[0]
+    if (first === undefined) return
+    if (request.topics.length <= 1 && response.topics.every((name) => name === first)) {
+      sumsOf(topicName(first)).add(measured)
+      return
+    }
+    const loads = new Map<string, RecordLoad[]>()
+    for (const { topics } of [request, response]) for (const name of topics) loads.set(topicName(name), [])
+    for (const load of measured.loads) loads.get(topicName(topicOf(load.topic)))?.push(load)
+    const failed = response.failedTopics && new Set(response.failedTopics.map(topicName))
+    const shareOf = (some: readonly RecordLoad[]): number =>
+      some.reduce((sum, { bytes }) => sum + bytes, 0) / (measured.requestBytes + measured.responseBytes)
+    const rest = (1 - shareOf(measured.loads)) / loads.size
+    for (const [name, own] of loads)
+      sumsOf(name).add(measured, shareOf(own) + rest, measured.isFailed && (failed?.has(name) ?? true), own)
+  }
+
+  #clientSums({ connection, software }: Session, id: string): Sums {
+    const known = this.#byConnection[connection.index]
+    if (known?.subject.id === id) return known.sums
+    const { name = null, version = null } = software ?? this.inspection.cluster.software.get(id) ?? {}
+    const row = this.#clients.row([id, name, version].join('\n'), () => ({ id, software: name, version }))
+    this.#byConnection[connection.index] = row
+    return row.sums
+  }
+
+  #brokerSums(listener: Listener): Sums {
+    const known = this.#byListener.get(listener)
+    if (known) return known
+    const { id, key } = this.inspection.cluster.brokerAt(listener)
+    const { subject, sums } = this.#brokers.row(key, () => ({ id, addresses: [] }))
+    subject.addresses.push(listener.address)
+    subject.addresses.sort()
+    this.#byListener.set(listener, sums)
+    return sums
+  }
+}

@@ -1,0 +1,36 @@
+/** Errors that healthy clients get. */
+import { API, ERROR } from '../catalog/api-keys.ts'
+
+/** Ordinary steps of the protocol, by API and code, and what clients do then. */
+const USUAL: Readonly<Record<string, string>> = {
+  '11 79': 'Routine: the member joins again with the member id that it was given',
+  '12 27': 'Routine: the member rejoins the group',
+  '18 35': 'Routine: the client retries with an older version',
+}
+
+/** A sentence about such an error; undefined for others. */
+export const usualError = (apiKey: number, code: number): string | undefined =>
+  USUAL[`${String(apiKey)} ${String(code)}`]
+
+/** "Not yet": clients retry these by themselves, and they matter only if they persist. */
+const TRANSIENT: ReadonlySet<number> = new Set([
+  ERROR.LEADER_NOT_AVAILABLE,
+  ERROR.COORDINATOR_LOAD_IN_PROGRESS,
+  ERROR.COORDINATOR_NOT_AVAILABLE,
+  ERROR.NOT_COORDINATOR,
+  ERROR.REBALANCE_IN_PROGRESS,
+  ERROR.CONCURRENT_TRANSACTIONS,
+  ERROR.FETCH_SESSION_ID_NOT_FOUND,
+  ERROR.INVALID_FETCH_SESSION_EPOCH,
+  ERROR.OFFSET_NOT_AVAILABLE,
+  ERROR.UNSTABLE_OFFSET_COMMIT,
+  ERROR.STALE_MEMBER_EPOCH,
+])
+
+export const isTransientError = (code: number): boolean => TRANSIENT.has(code)
+
+/** Many applications create their topics at every start. */
+export const isRoutineError = (apiKey: number, code: number): boolean =>
+  isTransientError(code) ||
+  usualError(apiKey, code) !== undefined ||
+  (apiKey === API.CreateTopics && code === ERROR.TOPIC_ALREADY_EXISTS)
