@@ -162,7 +162,8 @@ it.each([
   ['clients/load', ['--fail-on=error'], 0],
   ['clients/load', ['--fail-on=warning'], 1],
   ['clients/load', ['--fail-on=never'], 2],
-  ['kcat-tls-opaque', ['--fail-on=warning'], 0],
+  ['kcat-tls-opaque', [], 0],
+  ['kcat-tls-opaque', ['--fail-on=warning'], 1],
 ])('%s with %j exits with %i', async (name, options, status) => {
   expect((await runWith(['summary', ...options], capture(name))).status).toBe(status)
 })
@@ -170,7 +171,7 @@ it.each([
 it('summarises a capture without packets, but refuses what is no capture', async () => {
   expect(await runWith(['summary'], pcapFile([]))).toMatchObject({
     status: 0,
-    out: '0 requests, 0 clients, 0 brokers\n\nNo findings.\n',
+    out: '0 requests, 0 clients, 0 brokers\n\nNothing was checked: the input has no readable Kafka request.\n',
   })
   expect((await runWith(['summary'], 'Dear all, see you tomorrow.')).status).toBe(1)
 })

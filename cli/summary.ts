@@ -1,9 +1,11 @@
 /** `wirescope summary`: what went wrong in a capture, and who causes the load. */
 import {
+  describeChecked,
   formatSummary,
   FrameList,
   hasUnreadableInput,
   Inspection,
+  isNothingRead,
   loadCodecs,
   summarise,
   visibleJson,
@@ -12,6 +14,7 @@ import { choiceOption } from './arguments.ts'
 import { COLOUR_CHOICES, painter } from './colours.ts'
 import type { Arguments, Command } from './command.ts'
 import { EXIT } from './command.ts'
+import { noteCoverage } from './coverage.ts'
 import { readInputs } from './frames/open-input.ts'
 import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from './frames/tls-keys.ts'
 import { columns } from './help.ts'
@@ -27,12 +30,15 @@ It reads everything that "wirescope frames" reads.
 Options:
 ${columns([
   ['-f, --format FORMAT', 'text (default), json or markdown'],
-  ['--fail-on SEVERITY', 'error or warning: exit with status 1 if a finding is at least this severe'],
+  [
+    '--fail-on SEVERITY',
+    'error or warning: exit with status 1 if a finding is at least this severe, or nothing was read',
+  ],
   KEYLOG_HELP,
   ['--color WHEN', 'auto, always or never'],
 ])}
 
-Exit status: 0 summarised; 1 a finding for --fail-on, or truncated or unreadable input; 2 wrong usage.
+Exit status: 0 summarised; 1 --fail-on has failed, or truncated or unreadable input; 2 wrong usage.
 
 Examples:
   wirescope summary trace.pcap
@@ -61,8 +67,14 @@ async function printSummary(args: Arguments, io: Io): Promise<number> {
   const { list } = inspection
   const summary = summarise(inspection)
   await io.write(format === 'json' ? `${visibleJson(summary, 2)}\n` : formatSummary(summary, format, paint))
+  // On a terminal, the text has just said it.
+  const isShown = format !== 'json' && io.outIsTerminal
+  if (!isShown) noteCoverage(io, list)
+  const isUnchecked = isNothingRead(summary.coverage)
+  if (isUnchecked && !isShown) io.note(describeChecked(summary.coverage))
   const hasFailed =
-    failOn !== undefined && summary.findings.some(({ severity }) => severity === 'error' || severity === failOn)
+    failOn !== undefined &&
+    (isUnchecked || summary.findings.some(({ severity }) => severity === 'error' || severity === failOn))
   // A capture without Kafka traffic has a summary, but an empty file or a text without frames is a mistake.
   const isWrongFile = list.connections.length === 0 && ('text-line' in list.skipped || 'empty-file' in list.skipped)
   return hasFailed || isWrongFile || hasUnreadableInput(list.skipped) ? EXIT.broken : EXIT.decoded

@@ -6,6 +6,7 @@ import {
   formatRefusal,
   hasUnreadableInput,
   listReleases,
+  measureCoverage,
   NEGOTIATION_NOTE,
   plural,
   visibleJson,
@@ -14,6 +15,7 @@ import {
 } from '../codec/index.ts'
 import { choiceOption, textOption } from './arguments.ts'
 import { EXIT, type Arguments, type Command } from './command.ts'
+import { noteCoverage } from './coverage.ts'
 import { KEYLOG_HELP, KEYLOG_OPTION } from './frames/tls-keys.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
@@ -66,8 +68,9 @@ async function printVersions(args: Arguments, io: Io): Promise<number> {
     NEGOTIATION_NOTE,
   ]
   await io.write(
-    `${isJson ? visibleJson({ version: 1, ...release, clients, note: NEGOTIATION_NOTE }, 2) : lines.join('\n')}\n`,
+    `${isJson ? visibleJson({ version: 1, ...release, clients, note: NEGOTIATION_NOTE, coverage: measureCoverage(list) }, 2) : lines.join('\n')}\n`,
   )
+  noteCoverage(io, list)
   if (all.length === 0) io.note('The input has no readable Kafka request, so nothing was checked.')
   return all.length === 0 || hasUnreadableInput(list.skipped) ? EXIT.broken : EXIT.decoded
 }

@@ -1,18 +1,11 @@
 /** `wirescope decode`: bytes in any form to a tree, JSON or annotated bytes. */
 import type { Words } from '../../codec/index.ts'
-import {
-  fieldLines,
-  findSecrets,
-  formatSkipped,
-  guessRelease,
-  loadWords,
-  markdownTable,
-  visibleJson,
-} from '../../codec/index.ts'
+import { fieldLines, findSecrets, guessRelease, loadWords, markdownTable, visibleJson } from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
 import { COLOUR_CHOICES, painter, type Paint } from '../colours.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
+import { noteCoverage } from '../coverage.ts'
 import type { Io } from '../io.ts'
 import type { Progress } from '../progress.ts'
 import { type DecodedFrame, statusOf } from './decode-frames.ts'
@@ -56,7 +49,7 @@ export async function printFrames(args: Arguments, io: Io, read: () => Promise<R
     if (format === 'jsonl') await writeAll([jsonPieces(frameJson(frame, showSecrets)), ['\n']], io)
     else await writeAll(frameParts(frame, format, paint, showSecrets, words), io, '\n')
   }
-  if (found.skippedLines > 0) io.note(formatSkipped({ 'text-line': found.skippedLines })!)
+  noteCoverage(io, undefined, { 'text-line': found.skippedLines })
   const skipped = format === 'jsonl' ? [] : skippedText(skippedIn(found, hide), paint, found.moreSkipped)
   if (skipped.length > 0) await io.write(['', ...skipped, ''].join('\n'))
   return found.isIncomplete ? EXIT.broken : status

@@ -8,7 +8,6 @@ import {
   hexDigits,
   isInputProblem,
   MASK,
-  plural,
   quotedText,
   textHasSecrets,
 } from '../../codec/index.ts'
@@ -33,12 +32,6 @@ export function inputNotes({ input, refused, leftOut }: FoundInput): string[] {
       : []),
     ...recordsLeftOut(leftOut),
   ]
-}
-
-/** A short snap length truncates most frames, so they are only counted. */
-export function captureNotes({ input }: FoundInput): string[] {
-  const count = isInputProblem(input) ? 0 : input.chunks.filter(({ holes }) => holes.length > 0).length
-  return count === 0 ? [] : [`The capture lacks bytes of ${plural(count, 'frame')}.`]
 }
 
 const holesIn = (chunks: readonly InputChunk[]): string[] =>

@@ -1,15 +1,9 @@
 /** Opens the input of `decode`. A capture is read as by `wirescope frames`, and handed on as its JSON Lines. */
 import { PassThrough } from 'node:stream'
-import {
-  captureForm,
-  ConversationWriter,
-  formatSkipped,
-  FrameList,
-  hasUnreadableInput,
-  InputError,
-} from '../../codec/index.ts'
+import { captureForm, ConversationWriter, FrameList, hasUnreadableInput, InputError } from '../../codec/index.ts'
 import { fileOf } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
+import { noteCoverage } from '../coverage.ts'
 import { type Inputs, readInputs } from '../frames/open-input.ts'
 import { resolveInputs } from '../frames/tls-keys.ts'
 import { type Input, openInput } from '../input.ts'
@@ -59,7 +53,6 @@ async function writeJsonLines(inputs: Inputs, list: FrameList, io: Io, progress:
   await readInputs(inputs, list, io, { sink: writer.take, onClose: writer.close, progress, follow })
   writer.end()
   await flush()
-  const skipped = formatSkipped(list.skipped)
-  if (skipped !== undefined) io.note(skipped)
+  noteCoverage(io, list)
   if (list.length === 0) throw new InputError('The input has no Kafka frame.')
 }

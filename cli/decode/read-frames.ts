@@ -38,7 +38,7 @@ import { Progress } from '../progress.ts'
 import { openSchemas, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import { UsageError } from '../usage-error.ts'
 import { type DecodedFrame, decodeFrames } from './decode-frames.ts'
-import { captureNotes, inputNotes } from './input-notes.ts'
+import { inputNotes } from './input-notes.ts'
 import { openFrames } from './open-frames.ts'
 
 /** The options that `readFrames` understands. */
@@ -117,7 +117,8 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
     for (let section: FoundSection | undefined = first; section; section = (await sections.next()).value) {
       const { input, refused } = section
       progress.clear()
-      for (const note of content.isCapture ? captureNotes(section) : inputNotes(section)) io.note(note)
+      // A short snap length truncates most frames of a capture, so they are only counted.
+      if (!content.isCapture) for (const note of inputNotes(section)) io.note(note)
       found.isIncomplete ||= isInputProblem(input) || refused.length > 0 || content.isDamaged()
       for (const part of isInputProblem(input) ? [] : input.skipped)
         if (found.skipped.length < MAX_LISTED_SKIPS) found.skipped.push(part)

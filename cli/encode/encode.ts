@@ -3,7 +3,6 @@ import {
   BYTE_FORMS,
   bytesToText,
   formatDamagedLine,
-  formatSkipped,
   getApi,
   InputError,
   LITERAL_LANGUAGES,
@@ -14,6 +13,7 @@ import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { columns } from '../help.ts'
 import { openInput } from '../input.ts'
+import { noteCoverage } from '../coverage.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
 import { MASKED_WARNING, readDocuments } from './documents.ts'
@@ -124,7 +124,7 @@ async function encode(args: Arguments, io: Io): Promise<number> {
       await io.write(written(one, form, isSingle ? '' : ` frame ${count}`))
     }
   }
-  if (skipped > 0) io.note(formatSkipped({ 'text-line': skipped })!)
+  noteCoverage(io, undefined, { 'text-line': skipped })
   return input.isDamaged() || damaged > 0 ? EXIT.broken : EXIT.decoded
 }
 

@@ -1,7 +1,6 @@
 /** `wirescope frames`: every frame of captures, logs and other files, as exchanges or as JSON Lines. */
 import {
   captureForm,
-  formatSkipped,
   FrameList,
   hasUnreadableInput,
   InputSequence,
@@ -11,6 +10,7 @@ import {
 } from '../../codec/index.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
+import { noteCoverage } from '../coverage.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
@@ -72,9 +72,8 @@ async function frames(args: Arguments, io: Io): Promise<number> {
     follow: (chunks) => printer.follow(chunks, !lastFrames),
   })
   await printer.end()
-  const skipped = formatSkipped(list.skipped)
   progress.clear()
-  if (skipped !== undefined) io.note(skipped)
+  noteCoverage(io, list, writer.caveats)
   for (const note of writer.listNotes(supply.advice)) io.note(note)
   if (list.length === 0) io.note('The input has no Kafka frame.')
   return hasUnreadableInput(list.skipped) || list.connections.length === 0 ? EXIT.broken : supply.status

@@ -176,7 +176,7 @@ describe('a segment', () => {
   it.each(['records', 'frames'])('says in %s that a truncated batch was not searched', async (command) => {
     const batch = await encodeRecords([{ records: ['first', 'second'].map(textRecord) }])
     const { notes } = await run([command, SEGMENT, '--filter', 'value:third'], concat([batch, batch.subarray(0, -3)]))
-    expect(notes).toContain('Not fully searched: 1 truncated batch.')
+    expect(notes).toContain('Not fully read: 1 frame is truncated; 1 batch is truncated.')
   })
 
   it('exits with 1 for a truncated frame, but not for a Fetch response that ends inside a batch', async () => {

@@ -2,7 +2,6 @@
 import {
   createRecordTest,
   describeUnnamedTopics,
-  formatSkipped,
   FrameList,
   hasUnreadableInput,
   loadCodecs,
@@ -20,6 +19,7 @@ import {
 } from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
 import { type Arguments, type Command, EXIT } from '../command.ts'
+import { noteCoverage } from '../coverage.ts'
 import { afterEach, canReadTwice, type Inputs, readInputs } from '../frames/open-input.ts'
 import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
 import { FILTER_HELP, filterOption } from '../frames/writer-options.ts'
@@ -95,8 +95,12 @@ async function records(args: Arguments, io: Io): Promise<number> {
   await readInputs(inputs, list, io, { sink: scan.take, onClose: scan.end, progress, follow })
   scan.end()
   await print(scan.drain())
-  for (const note of [formatSkipped(list.skipped) ?? [], printer.listNotes()].flat()) io.note(note)
-  return reader.hasLostRecords || hasUnreadableInput(list.skipped) || list.connections.length === 0
+  noteCoverage(io, list, printer.notes.counts)
+  for (const note of printer.listNotes()) io.note(note)
+  return reader.hasLostRecords ||
+    reader.hasCorruptRecords ||
+    hasUnreadableInput(list.skipped) ||
+    list.connections.length === 0
     ? EXIT.broken
     : supply.status
 }
@@ -127,7 +131,7 @@ interface PrinterOptions {
 }
 
 class RecordPrinter {
-  readonly #notes = new RecordNotes()
+  readonly notes = new RecordNotes()
   readonly #origins: RecordOrigins
   readonly #unnamedIds = new Set<string>()
   readonly #writer: RecordWriter
@@ -146,15 +150,15 @@ class RecordPrinter {
     const { filter, supply } = this.options
     reader.schemas = await supply.fetchFor(exchanges.flatMap(({ frames }) => frames))
     for (const exchange of exchanges) {
-      const matches = createRecordTest(exchange, filter, this.#notes)
+      const matches = createRecordTest(exchange, filter, this.notes)
       let origin: RecordOrigin | undefined
-      for (const record of reader.read(exchange.frames, this.#notes.addFault)) {
+      for (const record of reader.read(exchange.frames, this.notes.addFault)) {
         const { topic, topicId, frame } = record.batch
         if (topic === null && topicId !== undefined) this.#unnamedIds.add(topicId)
         if (!matches(record)) continue
         this.#isEmpty = false
         this.#writer.write(record, (origin ??= this.#origins.of(frame)))
-        if (record.isDecoded) this.#notes.addDecoded(record)
+        if (record.isDecoded) this.notes.addDecoded(record)
         if (this.#writer.length > MAX_BUFFERED_BYTES) await this.#flush()
       }
     }
@@ -165,7 +169,7 @@ class RecordPrinter {
     const isSearch = this.options.filter.terms.length > 0
     return [
       ...(this.#isEmpty ? [isSearch ? 'No record matches the filter.' : 'There is no record to show.'] : []),
-      ...this.#notes.format(isSearch ? 'searched' : 'listed', this.options.supply.advice),
+      ...this.notes.format(this.options.supply.advice),
       ...describeUnnamedTopics([...this.#unnamedIds]),
     ]
   }

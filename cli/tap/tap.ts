@@ -3,6 +3,7 @@ import { type ConversationWriter, toRecordFrame } from '../../codec/index.ts'
 import { flagOption, sizeOption, textOption } from '../arguments.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
+import { noteCoverage } from '../coverage.ts'
 import { Printer } from '../frames/printer.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from '../frames/writer-options.ts'
 import { columns } from '../help.ts'
@@ -127,6 +128,7 @@ async function print(kept: KeptFrames, writer: ConversationWriter, supply: Schem
       } else if (step.closed) writer.close(step.closed)
   }
   await printer.end()
+  noteCoverage(io, undefined, writer.caveats)
   for (const note of writer.listNotes(supply.advice)) io.note(note)
 }
 

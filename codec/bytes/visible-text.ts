@@ -36,6 +36,9 @@ const escapeOf = (character: string): string => {
 /** The text in one line, with escapes such as `\n`, `\u202e` and `\u{e0041}` for invisible characters. */
 export const visibleText = (text: string): string => reveal(text, escapeOf)
 
+/** For files that people open in other programs: escapes only control and bidirectional characters, and keeps lines and tabs. */
+export const escapeControls = (text: string): string => text.replace(/[^\P{Cc}\t\n\r]|\p{Bidi_Control}/gu, escapeOf)
+
 /**
  * The text in quotes, cut to its first `most` characters. A backslash is doubled as in JSON, so an escape differs from
  * the same letters in the text.

@@ -6,6 +6,7 @@
 import type { PrintedPart } from '../input/parsed-input.ts'
 import type { Connection } from '../net/byte-stream.ts'
 import type { SkippedCounts, SkippedReason } from '../net/skipped.ts'
+import type { Caveat, CaveatCounts, ReadCounts } from './coverage.ts'
 
 export type { Connection, Peer } from '../net/byte-stream.ts'
 
@@ -87,6 +88,10 @@ export class FrameList {
   start = 0
   /** What the input holds besides frames. `formatSkipped` words it. */
   readonly skipped: SkippedCounts = {}
+  /** What limits the trust in its frames. `measureCoverage` joins it with `skipped` and `read`. */
+  readonly caveats: CaveatCounts = {}
+  /** Dropped frames count. */
+  readonly read: ReadCounts = { requests: 0, responses: 0, batches: 0, records: 0 }
   /** The records of the frames of kind `printed-record`, and the part whose bytes the frame has. */
   readonly printed = new Map<number, PrintedPart>()
   /** When the input ends so far: the time of its latest frame or packet. */
@@ -110,6 +115,10 @@ export class FrameList {
     if (!connection) return
     const own = (connection.skipped ??= {})
     own[reason] = (own[reason] ?? 0) + count
+  }
+
+  addCaveat(reason: Caveat, count = 1): void {
+    if (count !== 0) this.caveats[reason] = (this.caveats[reason] ?? 0) + count
   }
 
   /** Whether frames have times. JSON Lines and dumps have relative times, but no `start`. */
@@ -160,12 +169,26 @@ export class FrameList {
       (FRAME_KINDS.indexOf(frame.kind ?? 'message') << KIND_SHIFT)
     words[at + PARTNER] = -1
     words[at + MARK] = frame.mark
+    this.#count(frame)
     return index
+  }
+
+  #count({ kind = 'message', isComplete, isResponse, apiKey }: NewFrame): void {
+    if (!isComplete) this.addCaveat('truncated-frame')
+    if (kind === 'record-batch') this.read.batches++
+    else if (kind === 'printed-record') this.read.records++
+    else if (kind !== 'message') return
+    else if (apiKey >= 0) this.read[isResponse ? 'responses' : 'requests']++
+    else if (isResponse) this.addCaveat('unpaired-response')
   }
 
   /** Makes a response the answer of a request, which says of which API and version it is. A dropped request has no answer. */
   pair(request: number, response: number): void {
     const words = this.#words(response)
+    if (this.apiKey(response) < 0 && this.kind(response) === 'message') {
+      this.addCaveat('unpaired-response', -1)
+      this.read.responses++
+    }
     words[this.#at(response) + API] = this.#words(request)[this.#at(request) + API]!
     if (request < this.#first) return
     this.#words(request)[this.#at(request) + PARTNER] = response

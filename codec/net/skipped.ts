@@ -40,11 +40,15 @@ const LOSSES: readonly SkippedReason[] = ['unparsed-line', 'damaged-line', 'dama
 export const hasUnreadableInput = (counts: Readonly<SkippedCounts>): boolean =>
   LOSSES.some((reason) => reason in counts)
 
-/** "Skipped: 10 UDP packets; 1 connection is not Kafka." Undefined if nothing was skipped. */
-export function formatSkipped(counts: Readonly<SkippedCounts>): string | undefined {
-  const parts = Object.entries(WORDING).flatMap(([reason, [one, many]]) => {
+/** "10 UDP packets", "1 connection is not Kafka". */
+export const listSkipped = (counts: Readonly<SkippedCounts>): string[] =>
+  Object.entries(WORDING).flatMap(([reason, [one, many]]) => {
     const count = counts[reason as SkippedReason] ?? 0
     return count === 0 ? [] : [`${formatNumber(count)} ${count === 1 ? one : many}`]
   })
+
+/** "Skipped: 10 UDP packets; 1 connection is not Kafka." Undefined if nothing was skipped. */
+export function formatSkipped(counts: Readonly<SkippedCounts>): string | undefined {
+  const parts = listSkipped(counts)
   return parts.length === 0 ? undefined : `Skipped: ${parts.join('; ')}.`
 }

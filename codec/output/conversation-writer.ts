@@ -5,6 +5,7 @@ import { ExchangeTracker } from '../analysis/exchanges.ts'
 import { type Exchange, type Filter, matchesFilter } from '../analysis/filter/filter.ts'
 import type { FrameFacts } from '../analysis/facts/frame-facts.ts'
 import type { Connection, FrameList } from '../conversation/frame-list.ts'
+import type { CaveatCounts } from '../conversation/coverage.ts'
 import { findFrameSecrets } from '../conversation/frame-secrets.ts'
 import type { FrameSink, Gap } from '../conversation/kafka-stream.ts'
 import { ConversationNotes } from '../analysis/notes.ts'
@@ -138,6 +139,11 @@ export class ConversationWriter {
     this.release()
   }
 
+  /** Of the records that were searched or printed, for `measureCoverage`. */
+  get caveats(): Readonly<CaveatCounts> {
+    return this.#records?.notes.counts ?? {}
+  }
+
   /** Sentences on what the filter could not search, and on what it lost. */
   listNotes(schemaAdvice?: string): string[] {
     const { filter } = this.#options
@@ -166,7 +172,8 @@ export class ConversationWriter {
     this.#hasMatches = true
     if (this.format === 'text') this.#text += `${this.#exchangeLines.format(exchange)}\n`
     else for (const [side, frame] of frames!.entries()) this.#writeFrame(frame, exchange.facts()[side])
-    if (this.format === 'text' && schemas) this.#text += this.#records!.format(frames!)
+    if (this.format === 'text' && schemas)
+      this.#text += this.#records!.format(frames!, filter?.terms.some(({ needs }) => needs === 'bytes') === true)
     if (this.#text.length > MAX_TEXT) this.#encodeText()
   }
 

@@ -1,5 +1,5 @@
 /** Records as text, JSON Lines or CSV. Programs depend on the names, which docs/records.md lists. */
-import { visibleJsonText, visibleText } from '../bytes/visible-text.ts'
+import { escapeControls, visibleJsonText, visibleText } from '../bytes/visible-text.ts'
 import {
   decodeHeaderValue,
   type BatchContext,
@@ -30,6 +30,7 @@ export function listMarks(record: ListedRecord): string[] {
   const marks: string[] = []
   if (batch.isControl) marks.push(`control: ${controlTypeOf(raw.key)}`)
   else if (raw.value === null && !record.isUnknown('value')) marks.push('tombstone')
+  if (batch.hasWrongCrc) marks.push('wrong CRC')
   if (batch.isAborted) marks.push('aborted')
   if (batch.error !== undefined) marks.push(`rejected: ${batch.error}`)
   return marks
@@ -130,6 +131,7 @@ function toJson(record: ListedRecord, { apiName, stream, n }: RecordOrigin): str
     schemaToJson('key', key) +
     schemaToJson('value', value) +
     `,"tombstone":${!value && !batch.isControl},"control":${control},"aborted":${batch.isAborted}` +
+    (batch.hasWrongCrc ? ',"wrongCrc":true' : '') +
     (batch.topicId === undefined ? '' : `,"topicId":"${batch.topicId}"`) +
     (batch.error === undefined ? '}' : `,"error":"${batch.error}"}`)
   )
@@ -138,18 +140,17 @@ function toJson(record: ListedRecord, { apiName, stream, n }: RecordOrigin): str
 /** Null is an empty cell, and an empty string is `""`. An apostrophe keeps spreadsheets from evaluating a cell (OWASP). */
 function toCell(value: string | Long | null | undefined): string {
   if (typeof value !== 'string') return String(value ?? '')
-  const text = value.replace(/[^\t\n\r]+/g, visibleText)
+  const text = escapeControls(value)
   const safe = /^[\t\n\r]|^\s*[-=+@\uff0b\uff0d\uff1d\uff20]/.test(text) ? `'${text}` : text
   return /^$|[",;\s]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe
 }
 
 function toCsv(record: ListedRecord, { apiName, stream, n }: RecordOrigin): string {
   const { key, value, batch } = record
-  const textOf = (part: DecodedPart | null) =>
-    !part || part.format === 'unknown' ? null : isString(part) ? part.text : visibleJsonText(part.text)
+  const textOf = (part: DecodedPart | null) => (!part || part.format === 'unknown' ? null : part.text)
   return [
     ...[batch.topic ?? batch.topicId, batch.partition, record.offset, formatTimestamp(record.timestamp) || null],
-    ...[textOf(key), textOf(value), visibleJsonText(headersToJson(record)), apiName, stream, n],
+    ...[textOf(key), textOf(value), headersToJson(record), apiName, stream, n],
     ...[key?.format, key?.framing?.id, value?.format, value?.framing?.id, listMarks(record).join(', ') || null],
   ]
     .map(toCell)

@@ -5,7 +5,7 @@ import { formatAssignment } from '../analysis/summary/groups.ts'
 import type { Summary, SummaryFinding } from '../analysis/summary/summary.ts'
 import type { TrafficFigures, TrafficTables } from '../analysis/summary/traffic.ts'
 import { formatCount, formatDuration, formatSize } from '../conversation/wording.ts'
-import { formatSkipped } from '../net/skipped.ts'
+import { describeChecked, describeCoverage, isNothingRead } from '../conversation/coverage.ts'
 import { inTable } from './field-lines.ts'
 
 interface FigureColumn {
@@ -190,7 +190,7 @@ const markdownFinding = (finding: SummaryFinding): string =>
   `- **${finding.severity}** \`${finding.code}\`${timesOf(finding)}: ${inTable(finding.message)}`
 
 export function formatSummary(summary: Summary, format: 'text' | 'markdown', paint: Paint = (_, text) => text): string {
-  const { clients, brokers, duration, findings, omittedFindings, skipped } = summary
+  const { clients, brokers, duration, findings, omittedFindings, coverage } = summary
   const isText = format === 'text'
   const totals = [
     formatCount(
@@ -203,9 +203,9 @@ export function formatSummary(summary: Summary, format: 'text' | 'markdown', pai
   ]
   const blocks = [
     totals.join(', '),
-    formatSkipped(skipped),
+    ...describeCoverage(coverage),
     !isText && '## Findings',
-    findings.length === 0 && 'No findings.',
+    findings.length === 0 && `${isNothingRead(coverage) ? '' : 'No findings. '}${describeChecked(coverage)}`,
     ...findings.map((finding) => (isText ? textFinding(finding, paint) : markdownFinding(finding))),
     omittedFindings > 0 &&
       `${formatCount(omittedFindings, 'event')} could not be considered: there are too many different findings.`,

@@ -21,7 +21,7 @@ interface Frame {
 export class WriterRecords {
   readonly reader: RecordReader
   readonly #saved = new RecordReader({ ignoresTransactions: true })
-  readonly #notes = new RecordNotes()
+  readonly notes = new RecordNotes()
 
   constructor(
     readonly list: FrameList,
@@ -39,20 +39,22 @@ export class WriterRecords {
   }
 
   search(frames: readonly Frame[]): Exchange['someRecord'] {
-    return searchRecords(this.reader, () => frames.map(this.#toRecordFrame), this.#notes)
+    return searchRecords(this.reader, () => frames.map(this.#toRecordFrame), this.notes)
   }
 
-  /** An indented line for each record. */
-  format(frames: readonly Frame[]): string {
-    return Array.from(
-      this.reader.read(frames.map(this.#toRecordFrame)),
-      (record) => `    ${recordToText(record)}\n`,
-    ).join('')
+  /** An indented line for each record. With `isSearched`, the filter has counted what is wrong with them. */
+  format(frames: readonly Frame[], isSearched: boolean): string {
+    const notes = isSearched ? undefined : this.notes
+    return Array.from(this.reader.read(frames.map(this.#toRecordFrame), notes?.addFault), (record) => {
+      if (record.key?.match === 'fits') notes?.addFault('guessed-schema')
+      if (record.value?.match === 'fits') notes?.addFault('guessed-schema')
+      return `    ${recordToText(record)}\n`
+    }).join('')
   }
 
   listNotes(filter: Filter, hasMatches: boolean, schemaAdvice: string | undefined): string[] {
     return [
-      ...this.#notes.format('searched', schemaAdvice),
+      ...this.notes.format(schemaAdvice),
       ...describeUnnamedTopics(filter.usesTopics === true ? [...this.reader.unnamedIds] : []),
       ...describeLostTopicNames(this.reader, this.#saved),
       ...(hasMatches ? [] : describeBareWord(filter)),

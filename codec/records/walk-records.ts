@@ -1,9 +1,19 @@
 /** Reads records of every format without making rows, for lists and searches over millions of them. */
+import { crc32 } from '../bytes/crc32.ts'
+import { crc32c } from '../bytes/crc32c.ts'
 import { int32At, int64At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 import { codecOf } from './compression/codecs.ts'
 import { decompressLoaded } from './decompress.ts'
-import { BATCH_HEADER, LOG_APPEND_TIME, LOG_OVERHEAD, MAGIC_OFFSET, MESSAGE_HEAD, type RecordHeader } from './value.ts'
+import {
+  BATCH_HEADER,
+  CRC_START,
+  LOG_APPEND_TIME,
+  LOG_OVERHEAD,
+  MAGIC_OFFSET,
+  MESSAGE_HEAD,
+  type RecordHeader,
+} from './value.ts'
 
 /** A bigint only beyond 2^53. */
 export type Long = number | bigint
@@ -73,6 +83,12 @@ export function* listBatches(set: Uint8Array, onFault?: OnFault): Generator<Batc
     }
   }
 }
+
+/** Whether the checksum of the whole batch or message at `[at, end)` is right. */
+export const hasRightChecksum = (bytes: Uint8Array, at: number, end: number): boolean =>
+  bytes[at + MAGIC_OFFSET] === 2
+    ? crc32c(bytes, at + CRC_START, end) === int32At(bytes, at + CRC_START - 4) >>> 0
+    : crc32(bytes, at + MAGIC_OFFSET, end) === int32At(bytes, at + LOG_OVERHEAD) >>> 0
 
 /** After a failed read, `at` is Infinity. */
 class RecordCursor {

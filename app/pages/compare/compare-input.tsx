@@ -1,7 +1,7 @@
 /** One side's input: pasted text or files, in any format that the paste box takes. */
 import { useEffect, useEffectEvent, useState, type DragEvent } from 'react'
 import { useStore } from 'zustand'
-import { borrowSpec, formatInputProblem, plural, specWords } from '../../../codec/index.ts'
+import { borrowSpec, describeCoverage, formatInputProblem, plural, specWords } from '../../../codec/index.ts'
 import { NO_FORMATS } from '../../document/source.ts'
 import type { Conversation } from '../../shell/conversation/conversation-store.ts'
 import { SpecChoice } from '../../shell/paste/spec-choice.tsx'
@@ -81,9 +81,10 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
   const [capture] = files
   const isReading = capture ? failure === '' && !overview?.isFinal : input !== '' && result?.input !== input
   const withoutKey = state?.withoutKey ?? 0
-  const advice = withoutKey > 0 ? `. Drop a key log to decrypt ${plural(withoutKey, 'TLS connection')}.` : ''
+  const advice = withoutKey > 0 ? [`Drop a key log to decrypt ${plural(withoutKey, 'TLS connection')}.`] : []
+  const notes = [...(state && !isReading ? describeCoverage(state.coverage) : []), ...advice].join(' ')
   const status = capture
-    ? failure || `${capture.name}: ${plural(overview?.profiles.length ?? 0, 'client')}${advice}`
+    ? failure || `${capture.name}: ${plural(overview?.profiles.length ?? 0, 'client')}${notes && `. ${notes}`}`
     : result?.input === input && result.message
 
   return (

@@ -4,9 +4,9 @@
  */
 import {
   describeLostTopicNames,
-  formatSkipped,
   framesOf,
   loadSchemas,
+  measureCoverage,
   RecordReader,
   StoredConversation,
   type FilterNames,
@@ -262,7 +262,8 @@ export class ConversationReader {
       ...{
         ...this.#participants.count(all.connections),
         duration: list.hasTimes ? list.endTime : undefined,
-        remarks: this.#remarks.concat(formatSkipped(this.#parts.stored.list.skipped) ?? []),
+        remarks: [...this.#remarks],
+        coverage: measureCoverage(list),
         hasSecrets: isSecret,
       },
       // Several exchanges are one rebalance.

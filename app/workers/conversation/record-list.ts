@@ -1,5 +1,6 @@
 /** The Records view in the worker: keeps an index for the current filter, and gives rows and exports. */
 import {
+  describeCoverage,
   describePartProblem,
   describeSchema,
   describeUnnamedTopics,
@@ -7,6 +8,7 @@ import {
   getApi,
   headersToText,
   listMarks,
+  measureCoverage,
   RecordOrigins,
   RecordWriter,
   visibleText,
@@ -162,7 +164,8 @@ export class RecordList {
     if (run !== this.#runs) throw new Error('The filter changed while the records were being saved. Save them again.')
     const writer = new RecordWriter(format, isFirst)
     await this.#run?.forEach(from, to, (record) => writer.write(record, this.#origins.of(record.batch.frame)))
-    return new Blob([writer.output()])
+    // Without a BOM, Excel reads CSV in the system's legacy encoding.
+    return new Blob([format === 'csv' && isFirst ? '\ufeff' : '', writer.output()])
   }
 
   #isWanted(): boolean {
@@ -178,7 +181,7 @@ export class RecordList {
       phase === 'reading' ||
       phase === 'searching' ||
       (this.#advancing === run && (phase !== 'live' || run.next < stored.list.length))
-    const verb = this.#filter.terms.length > 0 ? 'searched' : 'listed'
+    const inHead = describeCoverage(measureCoverage(stored.list))
     run.dropOld()
     this.#emittedAt = performance.now()
     emit({
@@ -189,7 +192,8 @@ export class RecordList {
       progress: run.next / Math.max(1, stored.list.length),
       status: run.isStopped ? 'cancelled' : isListing ? 'listing' : 'done',
       notes: [
-        ...run.notes.format(verb, SCHEMA_ADVICE),
+        ...describeCoverage(measureCoverage(undefined, run.notes.counts)).filter((text) => !inHead.includes(text)),
+        ...run.notes.format(SCHEMA_ADVICE),
         ...describeUnnamedTopics(this.#filter.usesTopics === true ? [...run.unnamedIds] : []),
       ],
     })

@@ -1,6 +1,8 @@
 /** The list that the page shows: all exchanges or those that match a filter, and the part of it that is in view. */
 import {
   describeBareWord,
+  describeCoverage,
+  measureCoverage,
   describeUnnamedTopics,
   Ints,
   isFirst,
@@ -88,8 +90,12 @@ export class ShownList {
   /** What the filter could not search, a sentence each. */
   get searchNotes(): string[] {
     const { filter } = this
+    const inHead = describeCoverage(measureCoverage(this.#contents.list))
     return [
-      ...(this.#matches?.run.notes.format('searched', SCHEMA_ADVICE) ?? []),
+      ...describeCoverage(measureCoverage(undefined, this.#matches?.run.notes.counts ?? {})).filter(
+        (text) => !inHead.includes(text),
+      ),
+      ...(this.#matches?.run.notes.format(SCHEMA_ADVICE) ?? []),
       ...describeUnnamedTopics(filter.usesTopics === true ? [...this.#contents.records.unnamedIds] : []),
       ...(this.rows.exchanges === 0 && !this.isFiltering ? describeBareWord(filter) : []),
     ]

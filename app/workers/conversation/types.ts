@@ -2,6 +2,7 @@
 import type {
   ClientProfile,
   COUNTED,
+  Coverage,
   Finding,
   FrameError,
   GroupHistory,
@@ -40,7 +41,8 @@ export interface ConversationState {
   readonly hasKeys?: boolean
   /** TLS connections that the right key log would decrypt. */
   readonly withoutKey?: number
-  /** What could not be read, a sentence each. */
+  readonly coverage: Coverage
+  /** Details on what could not be read, a sentence each. */
   readonly remarks: readonly string[]
   readonly filter: string
   /** Why the filter means nothing, as a sentence. */

@@ -32,6 +32,7 @@ export interface BatchContext {
   readonly partition: number | null
   readonly isControl: boolean
   readonly isAborted: boolean
+  readonly hasWrongCrc: boolean
   /** The error with which the broker rejected produced records. */
   readonly error: string | undefined
   /** Of control records and of Kafka's own topics. */

@@ -2,17 +2,10 @@
 import { visibleText } from '../../bytes/visible-text.ts'
 import { describeProblem } from '../../layout/format-problem.ts'
 import type { RecordPart } from '../../values/types.ts'
+import type { Caveat, CaveatCounts } from '../../conversation/coverage.ts'
 import type { Filter } from '../filter/filter.ts'
 import type { DecodedPart, ListedRecord } from './listed-record.ts'
-import type { RecordFault, RecordReader } from './record-reader.ts'
-
-const FAULTS: Readonly<Record<RecordFault, readonly [one: string, several: string]>> = {
-  truncated: ['truncated batch', 'truncated batches'],
-  corrupt: ['corrupt batch', 'corrupt batches'],
-  'over-limit': ['batch over 64 MiB when decompressed', 'batches over 64 MiB when decompressed'],
-  'unread-frame': ['truncated or malformed frame', 'truncated or malformed frames'],
-  unpaired: ['response without its request', 'responses without their request'],
-}
+import type { RecordReader } from './record-reader.ts'
 
 const MAX_NAMED = 5
 const MAX_IDS = 1000
@@ -26,12 +19,13 @@ export const describePartProblem = (part: RecordPart, { problem }: DecodedPart):
 
 export class RecordNotes {
   readonly missingSchemaIds = new Set<string | number>()
-  readonly #faults = new Map<RecordFault, number>()
+  /** For `measureCoverage`. */
+  readonly counts: CaveatCounts = {}
   #misfits = 0
   #firstMisfit = ''
 
-  readonly addFault = (fault: RecordFault): void => {
-    this.#faults.set(fault, (this.#faults.get(fault) ?? 0) + 1)
+  readonly addFault = (fault: Caveat): void => {
+    this.counts[fault] = (this.counts[fault] ?? 0) + 1
   }
 
   /** Takes a record whose key and value were decoded. */
@@ -41,6 +35,7 @@ export class RecordNotes {
   }
 
   #addPart({ offset }: ListedRecord, part: RecordPart, decoded: DecodedPart | null): void {
+    if (decoded?.match === 'fits') this.addFault('guessed-schema')
     if (!decoded?.problem) return
     if (decoded.problem.code === 'schema-missing') {
       if (this.missingSchemaIds.size < MAX_IDS) this.missingSchemaIds.add(decoded.problem.actual)
@@ -48,12 +43,10 @@ export class RecordNotes {
       this.#firstMisfit = `${offset === null ? '' : `, at offset ${offset}`}: ${describePartProblem(part, decoded)!}`
   }
 
-  /** Sentences. Without `schemaAdvice`, missing schemas are left out. */
-  format(verb: 'searched' | 'listed', schemaAdvice?: string): string[] {
-    const faults = [...this.#faults].map(([fault, count]) => `${count} ${FAULTS[fault][count === 1 ? 0 : 1]}`)
+  /** Sentences on keys and values. Without `schemaAdvice`, missing schemas are left out. */
+  format(schemaAdvice?: string): string[] {
     const ids = [...this.missingSchemaIds]
     return [
-      faults.length > 0 && `Not fully ${verb}: ${faults.join(', ')}.`,
       ids.length > 0 &&
         schemaAdvice !== undefined &&
         `No schema for id ${nameSome(ids)}: these keys and values stay bytes. ${schemaAdvice}`,

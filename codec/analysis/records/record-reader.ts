@@ -15,9 +15,11 @@ import {
 } from '../../records/walk-records.ts'
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../../values/types.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
+import type { Caveat } from '../../conversation/coverage.ts'
 import { specOf } from '../../conversation/frame-spec-of.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
 import { remember } from '../../conversation/remember.ts'
+import { hasWrongCrc } from './batch-checksums.ts'
 import { type BatchContext, ListedRecord } from './listed-record.ts'
 import { FrameScanner, messageNameOf, type PartitionData, type ScannedFrame } from './scan-frame.ts'
 import { Transactions } from './transactions.ts'
@@ -28,6 +30,8 @@ export interface RecordFrame {
   /** Up to the first byte that is missing. */
   readonly bytes: Uint8Array
   readonly spec: FrameSpec & { readonly topic?: string | undefined; readonly partition?: number | undefined }
+  /** Whether the list counts it as truncated. */
+  readonly isTruncated?: boolean
   /** The record, if a tool printed it. */
   readonly printed?: PrintedRecord | undefined
 }
@@ -41,8 +45,10 @@ export function toRecordFrame(
   const spec = specOf(list, index)
   if (list.kind(index) === 'printed-record') return { index, bytes, spec, printed: list.printed.get(index)?.record }
   const captured = gaps[0] ? bytes.subarray(0, gaps[0].at) : bytes
-  if (lacksSize(list, index, bytes)) return { index, bytes: captured, spec: { ...spec, format: 'header+body' } }
-  if (spec.topic === undefined) return { index, bytes: captured, spec }
+  const isTruncated = !list.isComplete(index)
+  if (lacksSize(list, index, bytes))
+    return { index, bytes: captured, isTruncated, spec: { ...spec, format: 'header+body' } }
+  if (spec.topic === undefined) return { index, bytes: captured, isTruncated, spec }
   const partition = /-(\d+)(?:\.[\da-f]{32}-[a-z]+)?\/[^/]+$/.exec(
     list.connections[list.connection(index)]!.names[0],
   )?.[1]
@@ -58,11 +64,11 @@ function lacksSize(list: FrameList, index: number, bytes: Uint8Array): boolean {
 export const canHoldRecords = (spec: FrameSpec): boolean =>
   spec.format === 'recordset' || RECORD_MESSAGES.includes(messageNameOf(spec))
 
-/** `unpaired` is a response that may be a Fetch response. */
-export type RecordFault = BatchFault | 'unread-frame' | 'unpaired'
-
-/** No shorter response has a record. */
-const MIN_FETCH_BYTES = 100
+const BATCH_CAVEATS: Readonly<Record<BatchFault, Caveat>> = {
+  truncated: 'truncated-batch',
+  corrupt: 'corrupt-batch',
+  'over-limit': 'large-batch',
+}
 
 export interface RecordReaderOptions {
   readonly schemas?: Schemas | undefined
@@ -71,14 +77,16 @@ export interface RecordReaderOptions {
   readonly ignoresTransactions?: boolean
 }
 
-interface BatchPlace extends Pick<BatchContext, 'frame' | 'start' | 'partition' | 'caveats'> {
+interface BatchPlace extends Pick<BatchContext, 'frame' | 'start' | 'partition' | 'caveats' | 'hasWrongCrc'> {
   readonly name: string | undefined
   readonly id: string | undefined
 }
 
 export class RecordReader {
-  /** Whether `read` has met records that are truncated, malformed or over a limit. */
+  /** Whether `read` has met records that are truncated or over a limit. */
   hasLostRecords = false
+  /** The same for malformed records and wrong CRCs. */
+  hasCorruptRecords = false
   /** Replaced when a registry has supplied more. */
   schemas: Schemas
   readonly topicNames = new Map([[METADATA_TOPIC_ID, '__cluster_metadata']])
@@ -121,32 +129,37 @@ export class RecordReader {
   }
 
   /** The records in the frames of one exchange. Needs `loadCodecs`. */
-  *read(frames: readonly RecordFrame[], onFault?: (fault: RecordFault) => void): Generator<ListedRecord, void> {
+  *read(frames: readonly RecordFrame[], onFault?: (fault: Caveat) => void): Generator<ListedRecord, void> {
     if (frames[0]?.printed) {
       yield this.#readPrinted(frames[0].index, frames[0].printed)
       return
     }
     const frame = frames.find(({ spec }) => canHoldRecords(spec))
     const scanned = frame && this.#scan(frame)
-    if (!frame || !scanned) return frames.some(mayBeFetchResponse) ? onFault?.('unpaired') : undefined
+    if (!frame || !scanned) return
     const results = isProduced(frame) && frames[1] ? this.#scan(frames[1])?.partitions : undefined
     const resultOf = new Map(results?.map((result) => [partitionKeyOf(result), result]))
-    const faults = new Set<RecordFault>()
-    const report = (fault: RecordFault): void => {
+    const faults = new Set<Caveat>()
+    const report = (fault: Caveat): void => {
       // A broker ends a Fetch response at the size limit, even inside a batch.
-      this.hasLostRecords ||= fault !== 'truncated' || frame.spec.side !== 'response' || !scanned.isComplete
+      if (fault === 'truncated-batch') this.hasLostRecords ||= frame.spec.side !== 'response' || !scanned.isComplete
+      else if (fault === 'large-batch') this.hasLostRecords = true
+      else this.hasCorruptRecords = true
       faults.add(fault)
       onFault?.(fault)
     }
     for (const data of scanned.partitions)
       if (data.records) yield* this.#readPartition(frame, data, resultOf.get(partitionKeyOf(data)), report)
-    if (!scanned.isComplete && faults.size === 0) report('unread-frame')
+    if (scanned.isComplete || faults.size > 0) return
+    // The list has counted a truncated frame.
+    if (frame.isTruncated === true) this.hasLostRecords = true
+    else report('malformed-frame')
   }
 
   #readPrinted(frame: number, record: PrintedRecord): ListedRecord {
     const { topic, partition, offset, timestamp, caveats } = record
     this.hasLostRecords ||= caveats.key === 'reference' || caveats.value === 'reference'
-    const place = { frame, start: 0, name: topic ?? undefined, id: undefined, partition, caveats }
+    const place = { frame, start: 0, name: topic ?? undefined, id: undefined, partition, caveats, hasWrongCrc: false }
     return new ListedRecord(this.#createContext(place, false, false, 0), 0, record, offset, timestamp)
   }
 
@@ -154,14 +167,16 @@ export class RecordReader {
     frame: RecordFrame,
     data: PartitionData,
     result: PartitionData | undefined,
-    onFault: (fault: RecordFault) => void,
+    report: (fault: Caveat) => void,
   ): Generator<ListedRecord, void> {
+    const onFault = (fault: BatchFault): void => report(BATCH_CAVEATS[fault])
     const { errorCode = 0, baseOffset = -1, appendTime = -1 } = result ?? {}
     const isAssigned = isProduced(frame)
     // The broker numbers produced records consecutively, whatever the request says.
     let next = errorCode === 0 && baseOffset >= 0 ? baseOffset : null
     for (const batch of listBatches(data.records!, onFault)) {
       const context = this.#describeBatch(frame, data, batch, isAssigned ? next : batch.baseOffset, errorCode)
+      if (context.hasWrongCrc) report('wrong-crc')
       let index = 0
       for (const record of listRecords(batch, onFault)) {
         const timestamp = next !== null && appendTime > 0 ? appendTime : record.timestamp
@@ -182,7 +197,12 @@ export class RecordReader {
     const start = batch.bytes.byteOffset - frame.bytes.byteOffset
     const isAborted = this.#isAborted(frame, data, batch, offset) === true
     const place = { frame: frame.index, start, name, id, partition: data.partition, caveats: undefined }
-    return this.#createContext(place, batch.isControl, isAborted, errorCode)
+    return this.#createContext(
+      { ...place, hasWrongCrc: hasWrongCrc(batch, name ?? id) },
+      batch.isControl,
+      isAborted,
+      errorCode,
+    )
   }
 
   #createContext(place: BatchPlace, isControl: boolean, isAborted: boolean, errorCode: number): BatchContext {
@@ -197,6 +217,7 @@ export class RecordReader {
       partition,
       isControl,
       isAborted,
+      hasWrongCrc: place.hasWrongCrc,
       error:
         errorCode === 0
           ? undefined
@@ -222,9 +243,6 @@ export class RecordReader {
 }
 
 const isProduced = ({ spec }: RecordFrame): boolean => spec.apiKey === 0
-
-const mayBeFetchResponse = ({ spec, bytes }: RecordFrame): boolean =>
-  spec.side === 'response' && spec.apiKey === undefined && bytes.length >= MIN_FETCH_BYTES
 
 const partitionKeyOf = ({ topic, partition }: PartitionData): string =>
   `${topic.name ?? topic.id ?? ''} ${partition ?? ''}`

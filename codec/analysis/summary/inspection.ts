@@ -8,6 +8,7 @@ import type { FrameList } from '../../conversation/frame-list.ts'
 import type { FrameSink } from '../../conversation/kafka-stream.ts'
 import { ConversationNotes } from '../notes.ts'
 import { type Exchange, isTlsAlert, waitOf } from '../outcome.ts'
+import { countWrongCrcs } from '../records/batch-checksums.ts'
 import { ClientProfiles } from './client-profiles.ts'
 import { Cluster, type Session } from './cluster.ts'
 import { Groups } from './groups.ts'
@@ -139,6 +140,8 @@ export class Inspection {
       for (const hook of this.#batchHooks) hook(frame, batch)
     }
     const { index, bytes, session, apiKey } = frame
+    if (this.list.isComplete(index))
+      this.list.addCaveat('wrong-crc', countWrongCrcs(bytes, this.notes.details.recordSets, this.notes.topicOf))
     const client = session.connection.clientId ?? ''
     this.loads.take(index, bytes, this.notes.details.recordSets, client, apiKey === API.Produce ? onBatch : undefined)
   }

@@ -3,6 +3,7 @@ import type { SkippedCounts } from '../../net/skipped.ts'
 import { isFirst } from '../exchanges.ts'
 import type { Finding } from '../findings/finding-log.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
+import { type Coverage, measureCoverage } from '../../conversation/coverage.ts'
 import type { Assignment, GroupHistory } from './groups.ts'
 import type { Inspection } from './inspection.ts'
 import { Traffic, type TrafficTables } from './traffic.ts'
@@ -26,6 +27,7 @@ export interface Summary extends TrafficTables {
     readonly assignments: Omit<Assignment, 'frame'>[]
   })[]
   readonly skipped: SkippedCounts
+  readonly coverage: Coverage
 }
 
 const toSeconds = (micros: number): number => Math.round(micros) / 1e6
@@ -53,6 +55,7 @@ export function summarise(inspection: Inspection): Summary {
       })),
     })),
     skipped: list.skipped,
+    coverage: measureCoverage(list),
   }
 }
 

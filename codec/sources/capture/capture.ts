@@ -61,6 +61,7 @@ export class CaptureReader implements PacketSink {
     const parser = this.#parser
     const result = parser.parse(bytes, start, end, link, this.#fileOffset + place)
     if (result === 'tcp') {
+      if (parser.segment.missing > 0 && !this.#options.segments) this.#list.addCaveat('truncated-packet')
       this.#origin.time = time
       this.#origin.place = parser.place
       this.#tcp.take(parser.bytes, parser.segment, this.#origin)

@@ -1,6 +1,4 @@
 /** What the header of a batch, or of a message of the older formats, says about it. */
-import { crc32 } from '../../bytes/crc32.ts'
-import { crc32c } from '../../bytes/crc32c.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET, MESSAGE_HEAD } from '../../records/value.ts'
 
@@ -13,7 +11,6 @@ const MESSAGE_LENGTHS = 8
 const LAST_OFFSET_DELTA = 23
 const MAX_TIMESTAMP = 35
 const RECORD_COUNT = 57
-const MESSAGE_CRC = LOG_OVERHEAD
 const MESSAGE_TIMESTAMP = MAGIC_OFFSET + 2
 
 /** The size of the entry at `at`; -1 if none can begin there, 0 if there are too few bytes to say it. */
@@ -32,12 +29,6 @@ export function mayBegin(bytes: Uint8Array, at: number, end: number): boolean {
   if (bytes[at + MAGIC_OFFSET] !== 2 || end - at < BATCH_HEADER) return true
   return bytes[at + CRC_START] === 0 && bytes[at + LAST_OFFSET_DELTA]! < 0x80 && bytes[at + RECORD_COUNT]! < 0x80
 }
-
-/** Whether the checksum of the whole entry at `[at, end)` is right. */
-export const hasRightChecksum = (bytes: Uint8Array, at: number, end: number): boolean =>
-  bytes[at + MAGIC_OFFSET] === 2
-    ? crc32c(bytes, at + CRC_START, end) === int32At(bytes, at + CRC_START - 4) >>> 0
-    : crc32(bytes, at + MAGIC_OFFSET, end) === int32At(bytes, at + MESSAGE_CRC) >>> 0
 
 /** The latest timestamp in an entry, in ms since 1970; undefined if it has none. */
 export function timestampOf(bytes: Uint8Array, at: number, end: number): number | undefined {

@@ -1,8 +1,9 @@
 /** Finds the batches and messages of a log segment, also after damage, and adds them to the list. */
 import type { Connection, FrameList, NewFrame } from '../../conversation/frame-list.ts'
 import type { RecordReader } from '../read-records.ts'
+import { hasRightChecksum } from '../../records/walk-records.ts'
 import type { ReadOptions } from '../source.ts'
-import { ENTRY_HEAD, entrySize, hasRightChecksum, mayBegin, timestampOf } from './entry.ts'
+import { ENTRY_HEAD, entrySize, mayBegin, timestampOf } from './entry.ts'
 
 /**
  * Checksums of damaged or invented entries cost time and lead nowhere. Their bytes are paid from a credit, which grows with

@@ -2,9 +2,10 @@
 import { concat } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { BATCH_HEADER, MAGIC_OFFSET } from '../../records/value.ts'
+import { hasRightChecksum } from '../../records/walk-records.ts'
 import { readRecords } from '../read-records.ts'
 import type { FileSource } from '../source.ts'
-import { entrySize, hasRightChecksum, mayBegin } from './entry.ts'
+import { entrySize, mayBegin } from './entry.ts'
 import { LogReader } from './log-reader.ts'
 import { shortName, storedKind } from './stored-files.ts'
 

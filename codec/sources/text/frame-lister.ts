@@ -91,6 +91,7 @@ export class FrameLister {
       mark: frame.start,
     })
     this.#indexes.push(index)
+    if (kind === 'message' && apiKey >= 0 && !frame.sure) list.addCaveat('guessed-api')
     if (printed) list.printed.set(index, printed)
     const request = this.#indexes[partner ?? -1] ?? -1
     if (request >= 0) list.pair(request, index)

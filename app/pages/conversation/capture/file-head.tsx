@@ -13,8 +13,7 @@ import { plural } from './row-words.ts'
 
 export function FileHead({ state }: { readonly state: ConversationState }) {
   const conversation = useConversation()
-  const { phase, name, exchanges, connections, clients, brokers, duration, remarks, size, bytesRead, hasSecrets } =
-    state
+  const { phase, name, exchanges, connections, clients, brokers, duration, size, bytesRead, hasSecrets } = state
   const { hasKeys = false, withoutKey = 0 } = state
   const isReading = phase === 'reading'
   const title = useRef<HTMLHeadingElement>(null)
@@ -77,7 +76,7 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
         </p>
       )}
       {withoutKey > 0 && <EncryptedNote count={withoutKey} />}
-      {!isReading && <Remarks remarks={remarks} isOpen={exchanges === 0} />}
+      {!isReading && <Remarks state={state} isOpen={exchanges === 0} />}
       {(hasSecrets || hasKeys) && phase === 'done' && (
         <p className="list-note">
           Not added to recent documents: it holds {hasKeys ? 'session keys' : 'a password or a token'}

@@ -1,23 +1,25 @@
 /** What the heads of lists have in common, whether they are about a file or about live traffic. */
-import { visibleText } from '../../../../codec/index.ts'
+import { describeCoverage, visibleText } from '../../../../codec/index.ts'
 import { Menu } from '../../../ui/menu.tsx'
+import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { ExportMenu } from './export-menu.tsx'
 import { plural } from './row-words.ts'
 
 export const SaveMenu = () => <Menu label="Save" name="Save exchanges" Open={ExportMenu} />
 
-/** What could not be read. */
-export function Remarks({ remarks, isOpen }: { readonly remarks: readonly string[]; readonly isOpen?: boolean }) {
-  if (remarks.length === 0) return null
-  if (remarks.length === 1) return <p className="list-note">{visibleText(remarks[0]!)}</p>
+/** What the results rest on. The counts are always shown, and the details fold. */
+export function Remarks({ state, isOpen }: { readonly state: ConversationState; readonly isOpen?: boolean }) {
+  const counts = describeCoverage(state.coverage).join(' ')
+  const [first, ...details] = counts === '' ? state.remarks : [counts, ...state.remarks]
+  if (first === undefined) return null
+  if (details.length === 0) return <p className="list-note">{visibleText(first)}</p>
   return (
     <details className="list-note" open={isOpen}>
-      {/* The last one counts all that was skipped. */}
       <summary>
-        {visibleText(remarks.at(-1)!)} {plural(remarks.length - 1, 'more note')}
+        {visibleText(first)} {plural(details.length, 'more note')}
       </summary>
       <ul>
-        {remarks.slice(0, -1).map((text) => (
+        {details.map((text) => (
           <li key={text}>{visibleText(text)}</li>
         ))}
       </ul>

@@ -93,7 +93,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
           {formatNumber(Math.round(keep / 2 ** 20))} MiB are kept.
         </p>
       )}
-      <Remarks remarks={state.remarks} />
+      <Remarks state={state} />
     </>
   )
 }

@@ -1,8 +1,8 @@
 /** The findings by severity, each with a way to the field that proves it. */
-import { formatNumber, type Finding, formatCount, visibleText } from '../../../../../codec/index.ts'
+import { describeChecked, formatNumber, type Finding, formatCount, visibleText } from '../../../../../codec/index.ts'
 import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../../ui/button.tsx'
-import type { Overview } from '../../../../workers/conversation/types.ts'
+import type { ConversationState, Overview } from '../../../../workers/conversation/types.ts'
 import { useFirstRows } from './tables.tsx'
 
 const SEVERITY_LABELS = { error: 'Error', warning: 'Warning', info: 'Info' } as const
@@ -12,10 +12,11 @@ const SETTING = /\b([a-z]+(?:[._][a-z]+)+(?:=\w+)?|[a-z]+=\w+)/
 
 interface FindingsProps {
   readonly overview: Overview
+  readonly state: ConversationState
   readonly onShow: (frame: number, path?: string) => void
 }
 
-export function Findings({ overview: { findings, omittedFindings, isFinal }, onShow }: FindingsProps) {
+export function Findings({ overview: { findings, omittedFindings, isFinal }, state, onShow }: FindingsProps) {
   const conversation = useConversation()
   const [shown, more] = useFirstRows(findings, FIRST_FINDINGS)
   const show = ({ occurrences, path }: Finding): void => {
@@ -29,6 +30,13 @@ export function Findings({ overview: { findings, omittedFindings, isFinal }, onS
         {findings.length === 0 ? 'No findings' : formatCount(findings.length, 'finding')}
         {!isFinal && ' so far'}
       </h2>
+      {findings.length === 0 && (
+        <p className="findings-checked">
+          {state.filter === ''
+            ? describeChecked(state.coverage)
+            : `Checked ${formatCount(state.matches, 'matching exchange')}.`}
+        </p>
+      )}
       <ul>
         {shown.map((finding, i) => (
           <li key={i} className={`is-${finding.severity}`}>

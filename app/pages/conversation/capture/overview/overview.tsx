@@ -37,7 +37,9 @@ export function Overview({ state, onOpen }: TabProps) {
         </p>
       )}
       {overview.timeline && <Timeline {...overview.timeline} />}
-      {(state.matches > 0 || overview.findings.length > 0) && <Findings overview={overview} onShow={showField} />}
+      {(state.matches > 0 || overview.findings.length > 0) && (
+        <Findings overview={overview} state={state} onShow={showField} />
+      )}
       {state.matches === 0 ? <Nothing state={state} /> : <Breakdown overview={overview} onShow={showField} />}
     </div>
   )

@@ -1,0 +1,93 @@
+/** What a result rests on: how much was read, and how much is truncated, encrypted, corrupt, guessed or skipped. */
+import { listSkipped, type SkippedCounts } from '../net/skipped.ts'
+import type { FrameList } from './frame-list.ts'
+import { formatCount } from './wording.ts'
+
+/** For each reason: its kind, and the singular and plural that follow a count. Programs depend on the names. */
+const CAVEATS = {
+  'truncated-frame': ['truncated', 'frame is truncated', 'frames are truncated'],
+  'truncated-packet': ['truncated', 'packet exceeds the snap length', 'packets exceed the snap length'],
+  'truncated-batch': ['truncated', 'batch is truncated', 'batches are truncated'],
+  interrupted: ['truncated', 'packet or line was incomplete at Ctrl+C', 'packets or lines were incomplete at Ctrl+C'],
+  'wrong-crc': ['corrupt', 'batch has a wrong CRC', 'batches have a wrong CRC'],
+  'corrupt-batch': ['corrupt', 'batch has malformed records', 'batches have malformed records'],
+  'malformed-frame': ['corrupt', 'frame with records is malformed', 'frames with records are malformed'],
+  'guessed-api': ['guessed', 'frame has a guessed API or version', 'frames have a guessed API or version'],
+  'guessed-schema': ['guessed', 'key or value has a guessed schema', 'keys or values have a guessed schema'],
+  'unpaired-response': ['skipped', 'response lacks its request', 'responses lack their request'],
+  'large-batch': ['skipped', 'batch is over 64 MiB when decompressed', 'batches are over 64 MiB when decompressed'],
+  'schema-file': ['skipped', 'file is not a readable schema', 'files are not readable schemas'],
+} as const satisfies Record<string, readonly [Kind, string, string]>
+
+type Kind = 'truncated' | 'encrypted' | 'corrupt' | 'guessed' | 'skipped'
+export type Caveat = keyof typeof CAVEATS
+export type CaveatCounts = Partial<Record<Caveat, number>>
+/** Also what is in no frame. */
+export type CoverageCounts = Readonly<CaveatCounts & SkippedCounts>
+
+/** What was read. Responses count if their API is known, and batches if they are in no frame, as in a log segment. */
+export type ReadCounts = Record<'requests' | 'responses' | 'batches' | 'records', number>
+
+export type Coverage = Readonly<ReadCounts & Record<Kind, CoverageCounts>>
+
+/** The other reasons of `SkippedCounts` are of the kind `skipped`. */
+const SKIPPED_KINDS: Readonly<Record<string, Kind>> = {
+  tls: 'encrypted',
+  ipsec: 'encrypted',
+  'tls-record': 'corrupt',
+  'missing-bytes': 'truncated',
+}
+
+const kindOf = (reason: string): Kind =>
+  reason in CAVEATS ? CAVEATS[reason as Caveat][0] : (SKIPPED_KINDS[reason] ?? 'skipped')
+
+/** `more` are the counts of later stages, such as records and schemas. Without a list, nothing counts as read. */
+export function measureCoverage(list: FrameList | undefined, ...more: readonly CoverageCounts[]): Coverage {
+  const kinds: Record<Kind, Record<string, number>> = {
+    truncated: {},
+    encrypted: {},
+    corrupt: {},
+    guessed: {},
+    skipped: {},
+  }
+  for (const counts of [list?.skipped ?? {}, list?.caveats ?? {}, ...more])
+    for (const [reason, count] of Object.entries<number>(counts)) {
+      const group = kinds[kindOf(reason)]
+      if (count > 0) group[reason] = (group[reason] ?? 0) + count
+    }
+  return { requests: 0, responses: 0, batches: 0, records: 0, ...list?.read, ...kinds }
+}
+
+function formatCounts(label: string, counts: CoverageCounts): string[] {
+  const caveats = Object.entries(CAVEATS).flatMap(([reason, [, one, many]]) => {
+    const count = counts[reason as Caveat]
+    return count === undefined ? [] : formatCount(count, one, many)
+  })
+  const clauses = [...caveats, ...listSkipped(counts)]
+  const advice = 'truncated-packet' in counts ? ' Capture with "tcpdump -s 0".' : ''
+  return clauses.length === 0 ? [] : [`${label}: ${clauses.join('; ')}.${advice}`]
+}
+
+/** Up to four lines; none if everything was read and nothing was guessed. */
+export const describeCoverage = ({ truncated, encrypted, corrupt, guessed, skipped }: Coverage): string[] => [
+  ...formatCounts('Not fully read', truncated),
+  ...formatCounts('Corrupt', corrupt),
+  ...formatCounts('Guessed', guessed),
+  ...formatCounts('Skipped', { ...encrypted, ...skipped }),
+]
+
+const NOUNS = [
+  ['requests', 'request', 'requests'],
+  ['responses', 'response', 'responses'],
+  ['batches', 'batch', 'batches'],
+  ['records', 'record', 'records'],
+] as const
+
+export const isNothingRead = (read: Readonly<ReadCounts>): boolean => NOUNS.every(([key]) => read[key] === 0)
+
+/** "Checked 17 requests and 16 responses." */
+export function describeChecked(read: Readonly<ReadCounts>): string {
+  if (isNothingRead(read)) return 'Nothing was checked: the input has no readable Kafka request.'
+  const parts = NOUNS.flatMap(([key, one, many]) => (read[key] === 0 ? [] : formatCount(read[key], one, many)))
+  return `Checked ${parts.join(', ').replace(/, (?=[\d,]+ \w+$)/, ' and ')}.`
+}
