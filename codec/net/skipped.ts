@@ -22,6 +22,7 @@ const WORDING = {
   'http-connect': ['HTTP CONNECT handshake', 'HTTP CONNECT handshakes'],
   'unframed-bytes': ['byte is outside any frame', 'bytes are outside any frame'],
   'missing-bytes': ['byte between frames was not captured', 'bytes between frames were not captured'],
+  'stray-bytes': ['byte is outside its TCP stream', 'bytes are outside their TCP stream'],
   'text-line': ['line has no frame', 'lines have no frame'],
   'unparsed-line': ['line could not be parsed', 'lines could not be parsed'],
   'refused-entry': ['log entry does not fit its schema', 'log entries do not fit their schema'],

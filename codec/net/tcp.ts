@@ -21,20 +21,23 @@ import {
   type Segment,
   SYN,
 } from './segment.ts'
-import { distance, TcpFlow } from './tcp-flow.ts'
+import { distance, isNear, MAX_WINDOW, TcpFlow } from './tcp-flow.ts'
 
 /** How long acknowledged bytes are waited for, and data in flight after a reset, in microseconds. */
 export const REORDER_TIMEOUT = 1_000_000
 /** With more bytes after a gap, the gap is final. */
 const MAX_HELD = 4 << 20
-/** How far before the end of a closed connection a retransmission can start. */
-const MAX_WINDOW = 16 << 20
+/** The same in segments, which bounds the time to sort one in. */
+const MAX_HELD_SEGMENTS = 4096
 
 /** The state of a connection until it ends. */
 interface Open {
   readonly stream: ByteStream
   readonly flows: readonly [TcpFlow, TcpFlow]
-  hasBegun: boolean
+  /** Who has sent the SYN, once a part of the handshake was seen. */
+  opener: Peer | undefined
+  /** Whether a segment without SYN was seen. */
+  isEstablished: boolean
   close: PeerClose | undefined
 }
 
@@ -104,6 +107,8 @@ export interface ReassemblerOptions {
   readonly openStream: (connection: TcpConnection) => ByteStream
   /** Called after the stream of a connection has ended. */
   readonly onClose?: ((connection: Connection) => void) | undefined
+  /** Called before that, with the number of bytes that lie outside its stream. */
+  readonly onStray?: (connection: Connection, length: number) => void
   /** Host names by address. */
   readonly hosts?: ReadonlyMap<string, string>
 }
@@ -123,9 +128,9 @@ export class TcpReassembler {
   /** Takes a segment in `bytes`; `origin` has the time and place of its packet. */
   take(bytes: Uint8Array, segment: Segment, origin: Origin): void {
     const { time } = origin
-    const { flags } = segment
     if (this.#resets.length > 0) this.#expireResets(time)
     const connection = (this.#recent = this.#connectionOf(bytes, segment, time))
+    const { flags } = segment
     if (connection.failure !== undefined && (flags & ACK) !== 0)
       connection.failure = (flags & RST) !== 0 ? 'refused' : undefined
     const { open } = connection
@@ -136,24 +141,34 @@ export class TcpReassembler {
     const acknowledged = (flags & ACK) === 0 ? undefined : segment.acknowledged
     if (acknowledged !== undefined) {
       other.acknowledged = acknowledged
+      if (payloadLength(segment) > 0) other.expectedStart ??= acknowledged
       if (other.held) expireGap(open, other, time)
     }
     if ((flags & SYN) !== 0) {
       // The SYN counts as one byte. With TCP Fast Open, data follows it.
       segment.sequence = (segment.sequence + 1) | 0
-      if (!open.hasBegun && flow.next === undefined) open.stream.begin(acknowledged === undefined ? peer : other.peer)
-      open.hasBegun = true
+      const opener = acknowledged === undefined ? peer : other.peer
+      if (open.opener === undefined && flow.next === undefined) open.stream.begin(opener)
+      open.opener ??= opener
       flow.next ??= segment.sequence
-      other.next ??= acknowledged
+      flow.synStart = segment.sequence
+      if (acknowledged !== undefined && (!open.isEstablished || other.next === undefined)) other.startAt(acknowledged)
       connection.first ??= acknowledged ?? segment.sequence
+    } else if (!open.isEstablished) {
+      open.isEstablished = true
+      // The last step of the handshake. A later segment of the client could acknowledge bytes that are missing.
+      const isThird = peer === open.opener && (segment.sequence === flow.next || segment.sequence === flow.synStart)
+      if (isThird && acknowledged !== undefined && other.synStart !== undefined) other.startAt(acknowledged)
     }
     const length = payloadLength(segment)
+    if (length > 0) flow.reconcile(segment.sequence, length, time)
     // Without the handshake, the first segment is held until it is acknowledged: an earlier one can follow.
     if (length > 0 && !flow.add(bytes, segment, origin, isAhead(other, acknowledged))) expireGap(open, flow, time)
     if ((flags & (FIN | RST)) !== 0) {
       const reset = (flags & RST) !== 0
       open.close ??= { peer, reset, time }
       if (reset) {
+        flow.strayBytes += segment.end + segment.missing - segment.start
         this.#resets.push({ connection, time })
         flow.isFinished ||= flow.hasReached(segment.sequence)
       } else {
@@ -184,7 +199,8 @@ export class TcpReassembler {
     const { open } = connection
     if (!open) return
     for (let flow = longestHeld(open); flow; flow = longestHeld(open)) skipGap(open, flow, time)
-    for (const flow of open.flows) if (flow.fin !== undefined) flow.skipTo(flow.fin, time)
+    for (const flow of open.flows) flow.skipToEnd(time)
+    this.#options.onStray?.(connection, open.flows[0].strayBytes + open.flows[1].strayBytes)
     open.stream.end(time, open.close)
     connection.open = undefined
     connection.lastFrom = open.flows[0].next
@@ -198,6 +214,9 @@ export class TcpReassembler {
       found = this.#byKey.get(keyOf(segment))
       while (found && !isOf(found, segment)) found = found.before
     }
+    // No SYN continues a stream, so that flag is damaged.
+    if ((segment.flags & SYN) !== 0 && found?.open?.isEstablished === true)
+      if (segment.sequence === found.open.flows[peerOf(found, segment)].next) segment.flags &= ~SYN
     if (found && !reusesPorts(found, segment)) return found
     if (found) this.#close(found, time)
     return this.#open(bytes, segment, time)
@@ -219,7 +238,8 @@ export class TcpReassembler {
     connection.open = {
       stream,
       flows: [new TcpFlow(stream, 0), new TcpFlow(stream, 1)],
-      hasBegun: false,
+      opener: undefined,
+      isEstablished: false,
       close: undefined,
     }
     return connection
@@ -244,7 +264,7 @@ function reusesPorts(connection: TcpConnection, segment: Segment): boolean {
 
 /** Whether a segment was sent after bytes of the other direction that were not delivered yet. */
 const isAhead = ({ next }: TcpFlow, acknowledged: number | undefined): boolean =>
-  next !== undefined && acknowledged !== undefined && distance(next, acknowledged) > 0
+  next !== undefined && acknowledged !== undefined && distance(next, acknowledged) > 0 && isNear(next, acknowledged)
 
 const releaseOne = (flow: TcpFlow, other: TcpFlow): boolean =>
   !isAhead(other, flow.held?.[0]!.acknowledged) && flow.release()
@@ -261,13 +281,15 @@ function expireGap(open: Open, flow: TcpFlow, time: number): void {
   const isAcknowledged = acknowledged !== undefined && distance(first.mark, acknowledged) > 0
   const isLate = time - first.time > REORDER_TIMEOUT
   const isOver = next === undefined ? isAcknowledged || isLate : isLate && (isAcknowledged || first.mark === next)
-  if (isOver || heldBytes > MAX_HELD) skipGap(open, flow, time)
+  if (isOver || heldBytes > MAX_HELD || held!.length > MAX_HELD_SEGMENTS) skipGap(open, flow, time)
 }
 
 function skipGap(open: Open, flow: TcpFlow, time: number): void {
   const first = flow.held![0]!
-  flow.skipTo(first.mark, time)
-  first.acknowledged = undefined
+  if (!flow.dropStray()) {
+    flow.skipTo(first.mark, time)
+    first.acknowledged = undefined
+  }
   release(open)
 }
 

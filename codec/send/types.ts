@@ -37,6 +37,8 @@ export interface SendResult<Bytes = Uint8Array> {
   readonly outcome: 'response' | 'sent' | SendFailure
   readonly message: string
   readonly response?: { readonly bytes: Bytes; readonly spec: FrameSpec; readonly latencyMs: number }
+  /** Whether the response has another correlation id than the request, so that a Kafka client would fail. */
+  readonly hasWrongId?: boolean
   /** The leader or coordinator that the request should go to instead. */
   readonly redirect?: ClusterNode
 }

@@ -96,7 +96,8 @@ export class CaptureReader implements PacketSink {
       const tls = new TlsStage(frames, connection, decryption)
       return new PreludeStage(tls, (prelude) => list.skip(prelude, 1, connection))
     }
-    return new TcpReassembler({ connections: list.connections, hosts: this.#hosts, openStream, onClose })
+    const onStray = (connection: Connection, length: number): void => list.skip('stray-bytes', length, connection)
+    return new TcpReassembler({ connections: list.connections, hosts: this.#hosts, openStream, onClose, onStray })
   }
 
   /** Ends all connections, and says what could not be read. */

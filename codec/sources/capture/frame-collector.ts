@@ -124,9 +124,11 @@ export class FrameCollector implements SegmentTaker {
 
   #collect(bytes: Uint8Array, segment: Segment, origin: Origin): void {
     this.#activate(origin.place)
-    if ((segment.flags & SYN) !== 0) segment.sequence = (segment.sequence + 1) | 0
     const active = this.#active.get(keyOf(segment))
     if (!active) return
+    // As in the reassembler, a SYN in the middle of a stream is a damaged flag.
+    if ((segment.flags & SYN) !== 0 && ![...active].some(({ flow }) => flow.next === segment.sequence))
+      segment.sequence = (segment.sequence + 1) | 0
     for (const frame of active) {
       const { connection, flow } = frame
       if (!isOf(connection, segment) || peerOf(connection, segment) !== flow.peer) continue
