@@ -3,7 +3,7 @@ import type { ParseArgsConfig } from 'node:util'
 import type { Io } from './io.ts'
 
 /** Exit statuses of the process. */
-export const EXIT = { decoded: 0, broken: 1, usage: 2 } as const
+export const EXIT = { decoded: 0, broken: 1, usage: 2, outputClosed: 141 } as const
 
 export interface Command {
   readonly name: string
@@ -12,6 +12,8 @@ export interface Command {
   /** The text that `--help` prints. */
   readonly help: string
   readonly options: NonNullable<ParseArgsConfig['options']>
+  /** Whether it talks to brokers or browsers. Then Ctrl+C and a closed output stop it at once, with no result to wait for. */
+  readonly usesNetwork?: true
   /** Resolves to the exit status; rejects with UsageError. */
   readonly run: (args: Arguments, io: Io) => Promise<number>
 }

@@ -1,5 +1,5 @@
 /** The input and output of the command: files, standard input, its two outputs, and whether they are terminals. */
-import { createReadStream, accessSync, closeSync, constants, openSync, read, statSync } from 'node:fs'
+import { createReadStream, accessSync, closeSync, constants, fstatSync, openSync, read, statSync } from 'node:fs'
 import { open as openFile, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -7,6 +7,7 @@ import { promisify } from 'node:util'
 import { readBytes } from '../codec/index.ts'
 import { EXIT } from './command.ts'
 import { hexAdvice } from './arguments.ts'
+import { Interrupt, markIdle, openPipe } from './live-input.ts'
 import { openAddress } from './open-address.ts'
 import { UsageError } from './usage-error.ts'
 
@@ -31,6 +32,12 @@ export interface Io {
   readonly create: (name: string) => Promise<OutputFile>
   /** Resolves when the user ends the command with Ctrl+C, or the system does. */
   readonly stopped: () => Promise<void>
+  /** From now on, the first Ctrl+C ends the input of a pipe instead of the process. */
+  readonly endInputOnSignal?: () => void
+  /** Whether that has happened. */
+  readonly isInterrupted?: () => boolean
+  /** Whether output is discarded, so that it need not be made. */
+  readonly isOutputClosed?: () => boolean
   /** Opens an address in the browser. Resolves to whether that could be tried. */
   readonly openAddress: (address: string) => Promise<boolean>
   /** The folder of the site that is part of the package. */
@@ -50,22 +57,26 @@ const CHUNK = 1 << 20
 /** How long a command that was stopped waits for somebody who reads its output, in milliseconds. */
 const PATIENCE = 2000
 
-/** Thrown when nobody reads the output any more, for example after `| head`. The command then ends without an error. */
+/** Thrown when nobody reads the output any more, for example after `| head`. */
 export class OutputClosed extends Error {}
 
 /** The input and output of this process. */
-export function processIo(): Io & { readonly isGivenUp: () => boolean } {
+export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly closePipes: () => void } {
   const { stdin, stdout, stderr, env } = process
-  const open = (name: string | undefined): AsyncIterable<unknown> => {
-    const isStdin = name === undefined || name === '-'
-    if (isStdin && stdin.isTTY) stderr.write('Paste the input, then press Ctrl-D.\n')
-    return isStdin ? stdin : createReadStream(name, { highWaterMark: CHUNK })
+  const interrupt = new Interrupt()
+  async function* open(name = '-'): AsyncGenerator {
+    if (name !== '-')
+      yield* isFile(name) ? createReadStream(name, { highWaterMark: CHUNK }) : interrupt.follow(await openPipe(name))
+    else {
+      if (stdin.isTTY) stderr.write('Paste the input, then press Ctrl-D.\n')
+      yield* stdin.isTTY || fstatSync(0).isFile() ? stdin : interrupt.follow(stdin)
+    }
   }
   let closed = false
   // Without this, a closed pipe would end the process with a stack trace.
   for (const stream of [stdout, stderr])
     stream.on('error', (error: NodeJS.ErrnoException) => {
-      closed = true
+      closed ||= stream === stdout
       if (error.code === 'EPIPE' || error.code === 'ERR_STREAM_DESTROYED') return
       if (stream === stdout) stderr.write(`wirescope: the output cannot be written: ${error.message}\n`)
       process.exitCode = EXIT.broken
@@ -122,6 +133,9 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean } {
             waitForReader()
           })
       }),
+    endInputOnSignal: () => void (interrupt.isEnabled = true),
+    isInterrupted: () => interrupt.hasHappened,
+    closePipes: () => interrupt.closePipes(),
     isGivenUp: () => closed && stdout.writableLength > 0,
     openAddress,
     // The built command is in a folder beside it.
@@ -149,31 +163,6 @@ function isFile(name: string): boolean {
     return statSync(name).isFile()
   } catch {
     return false
-  }
-}
-
-/** How long lines from a pipe wait for more input before they are parsed. */
-const MAX_WAIT_MS = 500
-
-/** Adds an empty chunk when data has waited long enough. Waits add up, because a steady trickle never pauses for long. */
-export async function* markIdle(chunks: AsyncGenerator<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let waited = 0
-  try {
-    for (let result = await chunks.next(); result.done !== true;) {
-      yield result.value
-      const [next, since] = [chunks.next(), performance.now()]
-      let timer: NodeJS.Timeout | undefined
-      const timeout = new Promise<'idle'>(
-        (resolve) => (timer = setTimeout(resolve, Math.max(0, MAX_WAIT_MS - waited), 'idle')),
-      )
-      const isIdle = (await Promise.race([next, timeout]).finally(() => clearTimeout(timer))) === 'idle'
-      waited = isIdle ? 0 : waited + performance.now() - since
-      if (isIdle) yield new Uint8Array(0)
-      result = await next
-    }
-  } finally {
-    // Not awaited: a read can be pending.
-    void chunks.return(undefined)
   }
 }
 

@@ -12,6 +12,7 @@ import { FRAMES } from './frames/frames.ts'
 import { generalHelp } from './help.ts'
 import type { Io } from './io.ts'
 import { OutputClosed } from './io.ts'
+import { outliveReader } from './closed-output.ts'
 import { PICTURE } from './picture.ts'
 import { RECORDS } from './records/records.ts'
 import { SCHEMA } from './schema.ts'
@@ -47,7 +48,7 @@ export async function run(args: readonly string[], world: Io): Promise<number> {
   try {
     return command ? await runCommand(command, rest, io) : await runGeneral(args, io)
   } catch (error) {
-    if (error instanceof OutputClosed) return EXIT.decoded
+    if (error instanceof OutputClosed) return command ? EXIT.outputClosed : EXIT.decoded
     if (error instanceof EncodeError || error instanceof InputError) {
       io.note(`wirescope ${name ?? ''}: ${error.message}`)
       return EXIT.broken
@@ -61,9 +62,10 @@ export async function run(args: readonly string[], world: Io): Promise<number> {
 
 async function runCommand(command: Command, rest: readonly string[], io: Io): Promise<number> {
   const args = readArguments(rest, command.options)
-  if (!flagOption(args, 'help')) return command.run(args, io)
-  await io.write(command.help)
-  return EXIT.decoded
+  if (flagOption(args, 'help')) return outliveReader(io, ({ write }) => write(command.help).then(() => EXIT.decoded))
+  if (command.usesNetwork) return command.run(args, io)
+  io.endInputOnSignal?.()
+  return outliveReader(io, (patient) => command.run(args, patient))
 }
 
 async function runGeneral([first, second]: readonly string[], io: Io): Promise<number> {

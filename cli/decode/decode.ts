@@ -2,12 +2,12 @@
 import type { Words } from '../../codec/index.ts'
 import { fieldLines, findSecrets, guessRelease, loadWords, markdownTable, visibleJson } from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
+import { whileOutputIsOpen } from '../closed-output.ts'
 import { COLOUR_CHOICES, painter, type Paint } from '../colours.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { noteCoverage } from '../coverage.ts'
 import type { Io } from '../io.ts'
-import type { Progress } from '../progress.ts'
 import { type DecodedFrame, statusOf } from './decode-frames.ts'
 import { DECODE_HELP } from './decode-help.ts'
 import { findings, heading } from './findings.ts'
@@ -39,42 +39,46 @@ export async function printFrames(args: Arguments, io: Io, read: () => Promise<R
   const showSecrets = flagOption(args, 'show-secrets')
   const words = flagOption(args, 'explain') ? await loadWords() : undefined
   const { found, frames, progress } = await read()
-  if (format === 'json') return writeJson(found, frames, showSecrets, progress, io)
-  let status: number = found.mayBeEmpty ? EXIT.decoded : EXIT.broken
+  let worst: number | undefined
   let hide = false
-  for await (const frame of frames) {
-    progress.clear()
-    hide ||= !showSecrets && frame.found.hasSecrets
-    status = frame.index === 0 ? statusOf(frame) : Math.max(status, statusOf(frame))
-    if (format === 'jsonl') await writeAll([jsonPieces(frameJson(frame, showSecrets)), ['\n']], io)
-    else await writeAll(frameParts(frame, format, paint, showSecrets, words), io, '\n')
+  async function* printed(): AsyncGenerator<DecodedFrame> {
+    for await (const frame of frames) {
+      progress.clear()
+      hide ||= !showSecrets && frame.found.hasSecrets
+      worst = Math.max(worst ?? 0, statusOf(frame))
+      if (io.isOutputClosed?.() === true) await io.write('')
+      else yield frame
+    }
   }
-  noteCoverage(io, undefined, { 'text-line': found.skippedLines })
-  const skipped = format === 'jsonl' ? [] : skippedText(skippedIn(found, hide), paint, found.moreSkipped)
-  if (skipped.length > 0) await io.write(['', ...skipped, ''].join('\n'))
-  return found.isIncomplete ? EXIT.broken : status
+  const isWhole = await whileOutputIsOpen(async () => {
+    if (format === 'json') await writeJson(found, printed(), showSecrets, () => skippedIn(found, hide), io)
+    else
+      for await (const frame of printed())
+        if (format === 'jsonl') await writeAll([jsonPieces(frameJson(frame, showSecrets)), ['\n']], io)
+        else await writeAll(frameParts(frame, format, paint, showSecrets, words), io, '\n')
+    noteCoverage(io, undefined, { 'text-line': found.skippedLines })
+    const skipped = format.startsWith('json') ? [] : skippedText(skippedIn(found, hide), paint, found.moreSkipped)
+    if (skipped.length > 0) await io.write(['', ...skipped, ''].join('\n'))
+  })
+  return found.isIncomplete ? EXIT.broken : (worst ?? (found.mayBeEmpty && isWhole ? EXIT.decoded : EXIT.broken))
 }
 
 async function writeJson(
   found: InputSummary,
   frames: AsyncIterable<DecodedFrame>,
   showSecrets: boolean,
-  progress: Progress,
+  listSkipped: () => unknown,
   io: Io,
-): Promise<number> {
+): Promise<void> {
   await io.write(`{\n  "form": ${visibleJson(found.form)},\n  "frames": [`)
-  let worst: number | undefined
-  let hide = false
+  let isEmpty = true
   for await (const frame of frames) {
-    progress.clear()
-    hide ||= !showSecrets && frame.found.hasSecrets
     const line = '\n    '
-    await writeAll([jsonPieces(frameJson(frame, showSecrets), line, frame.index === 0 ? line : `,${line}`)], io)
-    worst = Math.max(worst ?? 0, statusOf(frame))
+    await writeAll([jsonPieces(frameJson(frame, showSecrets), line, isEmpty ? line : `,${line}`)], io)
+    isEmpty = false
   }
-  const skipped = visibleJson(skippedIn(found, hide), 2).replace(/\n/g, '\n  ')
-  await io.write(`${worst === undefined ? '' : '\n  '}],\n  "skipped": ${skipped}\n}\n`)
-  return found.isIncomplete ? EXIT.broken : (worst ?? (found.mayBeEmpty ? EXIT.decoded : EXIT.broken))
+  const skipped = visibleJson(listSkipped(), 2).replace(/\n/g, '\n  ')
+  await io.write(`${isEmpty ? '' : '\n  '}],\n  "skipped": ${skipped}\n}\n`)
 }
 
 /** The lines of a frame, part by part: one generator for all of them would take longer than the lines themselves. */

@@ -13,6 +13,7 @@ import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { columns } from '../help.ts'
 import { openInput } from '../input.ts'
+import { whileOutputIsOpen } from '../closed-output.ts'
 import { noteCoverage } from '../coverage.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
@@ -97,33 +98,36 @@ async function encode(args: Arguments, io: Io): Promise<number> {
   let count = 0
   let skipped = 0
   let damaged = 0
-  for await (const { documents, skippedLines, damagedLines } of readDocuments(input.text)) {
-    for (const line of damagedLines) io.note(formatDamagedLine(line))
-    damaged += damagedLines.length
-    skipped += skippedLines
-    const encoded: Encoded[] = []
-    for (const document of documents) {
-      const number = count + encoded.length + 1
-      progress.step(`Encoding frame ${number}`)
-      if (document.kind === 'body') {
-        const frame = encodeDocument(document, options)
-        if (frame.isMasked === true) io.note(`Frame ${number} ${MASKED_WARNING}`)
-        encoded.push(frame)
-      } else if (side === undefined || side === document.side) {
-        if (document.warning !== undefined) io.note(`Frame ${number} ${document.warning}`)
-        for (const path of document.leftOut)
-          io.note(`The log leaves out the records at ${path} (${document.side}): an empty batch is there instead.`)
-        const { apiKey, side: own, version: at, bytes } = document
-        encoded.push({ name: `${getApi(apiKey)?.name ?? ''} ${own} v${at}`, bytes })
+  const { text } = input
+  await whileOutputIsOpen(async () => {
+    for await (const { documents, skippedLines, damagedLines } of readDocuments(text)) {
+      for (const line of damagedLines) io.note(formatDamagedLine(line))
+      damaged += damagedLines.length
+      skipped += skippedLines
+      const encoded: Encoded[] = []
+      for (const document of documents) {
+        const number = count + encoded.length + 1
+        progress.step(`Encoding frame ${number}`)
+        if (document.kind === 'body') {
+          const frame = encodeDocument(document, options)
+          if (frame.isMasked === true) io.note(`Frame ${number} ${MASKED_WARNING}`)
+          encoded.push(frame)
+        } else if (side === undefined || side === document.side) {
+          if (document.warning !== undefined) io.note(`Frame ${number} ${document.warning}`)
+          for (const path of document.leftOut)
+            io.note(`The log leaves out the records at ${path} (${document.side}): an empty batch is there instead.`)
+          const { apiKey, side: own, version: at, bytes } = document
+          encoded.push({ name: `${getApi(apiKey)?.name ?? ''} ${own} v${at}`, bytes })
+        }
+      }
+      progress.clear()
+      const isSingle = count + encoded.length === 1
+      for (const one of encoded) {
+        count++
+        await io.write(written(one, form, isSingle ? '' : ` frame ${count}`))
       }
     }
-    progress.clear()
-    const isSingle = count + encoded.length === 1
-    for (const one of encoded) {
-      count++
-      await io.write(written(one, form, isSingle ? '' : ` frame ${count}`))
-    }
-  }
+  })
   noteCoverage(io, undefined, { 'text-line': skipped })
   return input.isDamaged() || damaged > 0 ? EXIT.broken : EXIT.decoded
 }

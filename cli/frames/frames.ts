@@ -8,6 +8,7 @@ import {
   peek,
   type Connection,
 } from '../../codec/index.ts'
+import { whileOutputIsOpen } from '../closed-output.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { noteCoverage } from '../coverage.ts'
@@ -55,23 +56,26 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   const progress = new Progress(io)
   const printer = new Printer(writer, io, () => progress.clear())
   const lastFrames = writer.format === 'jsonl' ? await findLastFrames(inputs, io, progress) : undefined
-  await readWithSchemas(supply, inputs, list, io, {
-    sink: (index, bytes, gaps) => {
-      try {
-        writer.take(index, bytes, gaps)
-      } catch (error) {
-        throw error instanceof NotTrafficError
-          ? new UsageError(`${error.message}; --format raw writes its parts`)
-          : error
-      }
-      const ended = lastFrames?.get(index)
-      if (ended) writer.close(ended)
-    },
-    onClose: writer.close,
-    progress,
-    follow: (chunks) => printer.follow(chunks, !lastFrames),
+  await whileOutputIsOpen(async () => {
+    await readWithSchemas(supply, inputs, list, io, {
+      sink: (index, bytes, gaps) => {
+        if (io.isOutputClosed?.() === true) return
+        try {
+          writer.take(index, bytes, gaps)
+        } catch (error) {
+          throw error instanceof NotTrafficError
+            ? new UsageError(`${error.message}; --format raw writes its parts`)
+            : error
+        }
+        const ended = lastFrames?.get(index)
+        if (ended) writer.close(ended)
+      },
+      onClose: writer.close,
+      progress,
+      follow: (chunks) => printer.follow(chunks, !lastFrames),
+    })
+    await printer.end()
   })
-  await printer.end()
   progress.clear()
   noteCoverage(io, list, writer.caveats)
   for (const note of writer.listNotes(supply.advice)) io.note(note)

@@ -74,10 +74,26 @@ export async function readInputs(
     onRemark: note,
     onProgress: (bytes) => progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(0)} MiB, ${String(list.length)} frames`),
   })
-  for await (const input of openInputs(inputs, { ...io, note }, () => list.skip('damaged-file')))
-    await sequence.read({ ...input, chunks: follow?.(input.chunks) ?? input.chunks })
+  for await (const input of openInputs(inputs, { ...io, note }, () => list.skip('damaged-file'))) {
+    let atLastChunk = { ...list.skipped }
+    const chunks = afterEach(() => void (atLastChunk = { ...list.skipped }))(input.chunks)
+    await sequence.read({ ...input, chunks: follow?.(chunks) ?? chunks })
+    if (io.isInterrupted?.() === true && io.isFile?.(input.name) !== true) excuseTruncation(list, atLastChunk)
+  }
   sequence.end()
   progress.clear()
+}
+
+/** Ctrl+C can stop the writer inside a packet or line, which is no damage. A compressed stream breaks off too. */
+function excuseTruncation(list: FrameList, before: FrameList['skipped']): void {
+  const { skipped } = list
+  const reasons = (['damaged-file', 'damaged-line', 'unparsed-line'] as const).filter(
+    (reason) => (skipped[reason] ?? 0) > (before[reason] ?? 0),
+  )
+  for (const reason of reasons)
+    skipped[reason] = reason === 'damaged-file' ? (before[reason] ?? 0) : skipped[reason]! - 1
+  for (const reason of reasons) if (skipped[reason] === 0) Reflect.deleteProperty(skipped, reason)
+  if (reasons.length > 0) list.addCaveat('interrupted')
 }
 
 /** The files in the order in which they are read, with each folder replaced by its captures or its files of a broker. */
@@ -143,7 +159,7 @@ export async function canReadTwice(names: readonly string[], io: Io): Promise<bo
 }
 
 /** For `follow`: does some work after each chunk was read. */
-export const afterEach = (work: () => Promise<void>) =>
+export const afterEach = (work: () => Promise<void> | void) =>
   async function* (chunks: SourceInput['chunks']): AsyncGenerator<Uint8Array> {
     for await (const chunk of chunks) {
       yield chunk

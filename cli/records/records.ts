@@ -18,6 +18,7 @@ import {
   type RecordOrigin,
 } from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
+import { whileOutputIsOpen } from '../closed-output.ts'
 import { type Arguments, type Command, EXIT } from '../command.ts'
 import { noteCoverage } from '../coverage.ts'
 import { afterEach, canReadTwice, type Inputs, readInputs } from '../frames/open-input.ts'
@@ -92,15 +93,18 @@ async function records(args: Arguments, io: Io): Promise<number> {
     await printer.print(exchanges)
   }
   const follow = afterEach(() => print(scan.drain(maxHeld)))
-  await readInputs(inputs, list, io, { sink: scan.take, onClose: scan.end, progress, follow })
-  scan.end()
-  await print(scan.drain())
+  let hasLostRecords = false
+  const isWhole = await whileOutputIsOpen(async () => {
+    await readInputs(inputs, list, io, { sink: scan.take, onClose: scan.end, progress, follow })
+    hasLostRecords = reader.hasLostRecords
+    scan.end()
+    await print(scan.drain())
+  })
+  // Ctrl+C truncates the frames that are in flight.
+  if (!isWhole || io.isInterrupted?.() !== true) hasLostRecords = reader.hasLostRecords
   noteCoverage(io, list, printer.notes.counts)
   for (const note of printer.listNotes()) io.note(note)
-  return reader.hasLostRecords ||
-    reader.hasCorruptRecords ||
-    hasUnreadableInput(list.skipped) ||
-    list.connections.length === 0
+  return hasLostRecords || reader.hasCorruptRecords || hasUnreadableInput(list.skipped) || list.connections.length === 0
     ? EXIT.broken
     : supply.status
 }
@@ -147,7 +151,7 @@ class RecordPrinter {
 
   async print(exchanges: readonly RecordExchange[]): Promise<void> {
     const { reader } = this.scan
-    const { filter, supply } = this.options
+    const { filter, supply, io } = this.options
     reader.schemas = await supply.fetchFor(exchanges.flatMap(({ frames }) => frames))
     for (const exchange of exchanges) {
       const matches = createRecordTest(exchange, filter, this.notes)
@@ -157,6 +161,7 @@ class RecordPrinter {
         if (topic === null && topicId !== undefined) this.#unnamedIds.add(topicId)
         if (!matches(record)) continue
         this.#isEmpty = false
+        if (io.isOutputClosed?.() === true) continue
         this.#writer.write(record, (origin ??= this.#origins.of(frame)))
         if (record.isDecoded) this.notes.addDecoded(record)
         if (this.#writer.length > MAX_BUFFERED_BYTES) await this.#flush()

@@ -38,7 +38,8 @@ ${columns([
   ['--limit BYTES', 'the maximum size of one batch after decompression: 64MiB by default'],
 ])}
 
-Exit status: 0 all sent, also if a response has an error code; 1 refused, no response, or a malformed one; 2 usage error.
+Exit status: 0 all sent, also if a response has an error code; 1 refused, not all sent, no response, or one that is
+malformed or has another correlation id; 2 usage error.
 
 Examples:
   echo '0000000f 0012 0000 00000001 0005 68656c6c6f' | wirescope send --broker localhost:9092
@@ -57,6 +58,7 @@ export const SEND: Command = {
     'client-id': { type: 'string' },
     'correlation-id': { type: 'string' },
   },
+  usesNetwork: true,
   run: send,
 }
 
@@ -126,7 +128,11 @@ async function* sendAll(
       const sender = senders.get(connectionId) ?? new Sender(options)
       senders.set(connectionId, sender)
       io.status?.('Waiting for the broker. Ctrl+C cancels.')
-      const { outcome, message, response, redirect } = await sender.send(bytes, options.nodeId, cancel.signal)
+      const { outcome, message, response, redirect, hasWrongId } = await sender.send(
+        bytes,
+        options.nodeId,
+        cancel.signal,
+      )
       io.status?.('')
       remaining--
       if (lastIndexes.get(connectionId) === index) sender.close()
@@ -134,10 +140,12 @@ async function* sendAll(
         fail(label(index, requests) + message)
         return
       }
-      io.note(
+      const report = hasWrongId === true ? fail : io.note
+      report(
         `${label(index, requests)}${message}${redirect ? ` To send it there, use --node ${redirect.nodeId}.` : ''}`,
       )
       if (response) yield* (await findFrames(response.bytes, { form: 'binary', spec: response.spec })).frames
+      if (hasWrongId === true) return
     }
   } finally {
     for (const sender of senders.values()) sender.close()

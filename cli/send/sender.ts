@@ -158,7 +158,8 @@ export class Sender {
     const outcome = results === undefined ? withError : `: ${results}`
     const sentences = [`${address} responded in ${formatDuration(received.latencyMs * 1000)}${outcome}.`]
     const [sentId, receivedId] = [request, layout].map((frame) => fieldOf(frame, 'header.correlationId'))
-    if (sentId !== receivedId) sentences.push("The response does not have the request's correlation id.")
+    const hasWrongId = sentId !== receivedId
+    if (hasWrongId) sentences.push("The response does not have the request's correlation id.")
     if (countExcess(request) > 0)
       sentences.push('The bytes after the first frame were sent too, but only one response was read.')
     if (error >= 0 && layout.value(error) === ERROR.UNKNOWN_TOPIC_ID)
@@ -168,7 +169,7 @@ export class Sender {
 
     const misrouting = findMisrouting(request, layout)
     const located = misrouting && (await orError(this.cluster.locate(misrouting, signal)))
-    const result = { outcome: 'response', response: { ...received, spec } } as const
+    const result = { outcome: 'response', response: { ...received, spec }, ...(hasWrongId && { hasWrongId }) } as const
     if (!located) return { ...result, message: sentences.join(' ') }
     if (located instanceof SendError) return { ...result, message: [...sentences, located.message].join(' ') }
     const { node, role } = located

@@ -56,6 +56,7 @@ export const SERVE: Command = {
     ...KEYLOG_OPTION,
     ...BROKER_OPTIONS,
   },
+  usesNetwork: true,
   run: serve,
 }
 

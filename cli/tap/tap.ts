@@ -3,6 +3,7 @@ import { type ConversationWriter, toRecordFrame } from '../../codec/index.ts'
 import { flagOption, sizeOption, textOption } from '../arguments.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
+import { whileOutputIsOpen } from '../closed-output.ts'
 import { noteCoverage } from '../coverage.ts'
 import { Printer } from '../frames/printer.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from '../frames/writer-options.ts'
@@ -64,6 +65,7 @@ export const TAP: Command = {
     ...{ ...WRITER_OPTIONS, ...FORWARD_OPTIONS, ...PAGE_OPTIONS },
     ...{ write: { type: 'string' }, keep: { type: 'string' }, example: { type: 'boolean' } },
   },
+  usesNetwork: true,
   run: tap,
 }
 
@@ -83,7 +85,7 @@ async function tap(args: Arguments, io: Io): Promise<number> {
   const forwarding = await startTap(options, conversation).catch((error: unknown) => {
     throw new UsageError((error as Error).message)
   })
-  const printed = print(kept, writer, supply, io)
+  const printed = whileOutputIsOpen(() => print(kept, writer, supply, io))
   const name = textOption(args, 'write')
   let recorded: Promise<void> | undefined
   const ending = new AbortController()

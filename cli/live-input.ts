@@ -1,0 +1,83 @@
+/** Input from pipes, which can pause, and which the first Ctrl+C ends. */
+import { createReadStream, fstatSync, open } from 'node:fs'
+import { Socket } from 'node:net'
+import type { Readable } from 'node:stream'
+import { promisify } from 'node:util'
+
+/** A writer such as tcpdump gets the same signal, and then flushes its buffer. */
+const FLUSH_MS = 300
+/** `npx` passes on the signal that the terminal has sent to both. */
+const ECHO_MS = 50
+
+/** A read of a named pipe as a file could not be cancelled, and would keep the process alive. */
+export async function openPipe(name: string): Promise<Readable> {
+  const fd = await promisify(open)(name, 'r')
+  const isFifo = process.platform !== 'win32' && fstatSync(fd).isFIFO()
+  return isFifo ? new Socket({ fd, readable: true, writable: false }) : createReadStream(name, { fd })
+}
+
+export class Interrupt {
+  isEnabled = false
+  hasHappened = false
+  readonly #pipes = new Set<Readable>()
+
+  constructor(readonly signals: Pick<NodeJS.EventEmitter, 'on' | 'off'> = process) {}
+
+  /** The chunks of a pipe. Without a listener, a signal ends the process, so there is one only around the reading. */
+  async *follow(pipe: Readable): AsyncGenerator {
+    this.#pipes.add(pipe)
+    const stopListening = (): void => void this.signals.off('SIGINT', onSignal)
+    const endSoon = (): void => void setTimeout(() => this.#end(pipe), FLUSH_MS).unref()
+    const onSignal = (): void => {
+      this.hasHappened = true
+      setTimeout(stopListening, ECHO_MS).unref()
+      endSoon()
+    }
+    if (this.hasHappened) endSoon()
+    else if (this.isEnabled) this.signals.on('SIGINT', onSignal)
+    try {
+      yield* pipe
+      // The writer can be gone before this process has handled the same signal.
+      await new Promise(setImmediate)
+    } catch (error) {
+      if (this.#pipes.has(pipe)) throw error
+    } finally {
+      this.#pipes.delete(pipe)
+      setTimeout(stopListening, FLUSH_MS).unref()
+    }
+  }
+
+  /** A pending read would keep the process alive. */
+  closePipes(): void {
+    for (const pipe of this.#pipes) this.#end(pipe)
+  }
+
+  #end(pipe: Readable): void {
+    if (this.#pipes.delete(pipe)) pipe.destroy()
+  }
+}
+
+/** How long lines from a pipe wait for more input before they are parsed. */
+const MAX_WAIT_MS = 500
+
+/** Adds an empty chunk when data has waited long enough. Waits add up, because a steady trickle never pauses for long. */
+export async function* markIdle(chunks: AsyncGenerator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let waited = 0
+  try {
+    for (let result = await chunks.next(); result.done !== true;) {
+      yield result.value
+      const [next, since] = [chunks.next(), performance.now()]
+      let timer: NodeJS.Timeout | undefined
+      const timeout = new Promise<'idle'>(
+        (resolve) => (timer = setTimeout(resolve, Math.max(0, MAX_WAIT_MS - waited), 'idle')),
+      )
+      const isIdle = (await Promise.race([next, timeout]).finally(() => clearTimeout(timer))) === 'idle'
+      waited = isIdle ? 0 : waited + performance.now() - since
+      if (isIdle) yield new Uint8Array(0)
+      result = await next
+    }
+  } finally {
+    // Not awaited: a read can be pending.
+    void chunks.return(undefined)
+  }
+}
