@@ -87,8 +87,9 @@ export const placesOf = (error: string, fields: readonly Field[]): ErrorPlace[] 
   listApis().flatMap((api) => {
     const usual = apiHelp(api.apiKey).errors.find(({ name }) => name === error)
     if (!usual && !MORE[api.name]?.split(' ').includes(error)) return []
-    const { side, path, version } = errorField(api, error, fields)
-    return [{ api, why: usual?.why, href: exampleHref({ api: api.name, side, path, version }) }]
+    // The field is of the default version, so the URL needs none.
+    const { side, path } = errorField(api, error, fields)
+    return [{ api, why: usual?.why, href: exampleHref({ api: api.name, side, path }) }]
   })
 
 function errorField(api: ApiInfo, error: string, fields: readonly Field[]): Field {

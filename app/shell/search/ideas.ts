@@ -192,5 +192,10 @@ export const IDEAS: readonly Idea[] = [
 ]
 
 /** The example of an API with the field at `path` selected. */
-export const exampleHref = ({ api, version, side, path }: Omit<Idea, 'name' | 'terms' | 'about'>): string =>
-  apiHref(api, `?v=${String(version)}&values=example&side=${side ?? 'request'}&at=${path}`)
+export const exampleHref = ({
+  api,
+  version,
+  side,
+  path,
+}: Pick<Idea, 'api' | 'side' | 'path'> & { readonly version?: number }): string =>
+  apiHref(api, `?${version === undefined ? '' : `v=${version}&`}values=example&side=${side ?? 'request'}&at=${path}`)
