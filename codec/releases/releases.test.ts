@@ -4,6 +4,8 @@ import { guessRelease } from './checks.ts'
 import { describeLifetime, findRelease, formatRange, listReleases } from './releases.ts'
 
 test.each([
+  ['0.10.0', '0-2 0-2 0-1 0 0'],
+  ['0.10.1', '0-2 0-3 0-2 0-1 0'],
   ['1.0.2', '0-5 0-6 0-5 0-2 0-1'],
   ['2.8', '0-9 0-12 0-11 0-7 0-3'],
   ['3.9.1', '0-11 0-17 0-12 0-9 0-4'],
@@ -28,7 +30,8 @@ test('the newest release agrees with the catalog, with unstable versions apart',
 })
 
 test.each([
-  [11, 1, '0.10.2 or earlier, removed in 4.0.0, back in 4.0.1'],
+  [11, 0, '0.10.0 or earlier, removed in 4.0.0, back in 4.0.1'],
+  [11, 1, 'since 0.10.1.0, removed in 4.0.0, back in 4.0.1'],
   [0, 9, 'since 2.8.0'],
   [4, 2, 'since 2.2.0, removed in 4.0.0'],
   [22, 6, 'unstable only, from 4.1.0'],
@@ -46,6 +49,17 @@ test('a broker with a capped API and without telemetry still looks like its rele
     release: '3.9.2',
     differences: ['Produce: 0-9 announced, 0-11 in 3.9.2', 'Not announced: PushTelemetry'],
   })
+})
+
+test.each(['0.10.0', '0.10.1', '0.10.2'])('Kafka %s is told from its neighbours', (name) => {
+  const apiKeys = findRelease(name)!.apis.map(({ apiKey, minVersion, maxVersion }) => ({
+    apiKey,
+    minVersion,
+    maxVersion,
+  }))
+  const context = { side: 'response', apiKey: 18, version: 0 } as const
+  const layout = decodeFrame(encodeFrame({ ...context, body: { apiKeys } }), context)
+  expect(guessRelease(layout)?.title).toBe(`Looks like Kafka ${name}`)
 })
 
 test('Produce v0 is no difference from Kafka 4, which announces it', () => {

@@ -25,7 +25,10 @@ public class ApiRanges {
     try {
       return keys.getMethod(method).invoke(api);
     } catch (NoSuchMethodException before011) {
-      return keys.getClassLoader().loadClass(PACKAGE + "ProtoUtils").getMethod(method, int.class).invoke(null, key);
+      String name = method.equals("oldestVersion") ? "MIN_VERSIONS" : "CURR_VERSION";
+      var field = keys.getClassLoader().loadClass(PACKAGE + "Protocol").getDeclaredField(name);
+      field.setAccessible(true);
+      return ((short[]) field.get(null))[key];
     }
   }
 

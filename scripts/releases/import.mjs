@@ -15,7 +15,8 @@ const LIBRARIES = {
   'com/fasterxml/jackson/core/jackson-core': '2.17.2',
   'com/fasterxml/jackson/core/jackson-databind': '2.17.2',
 }
-const FIRST_RELEASE = '0.10.2.0'
+/** The first with ApiVersions (KIP-35). */
+const FIRST_RELEASE = '0.10.0.0'
 
 /** @param {string} path */
 async function download(path) {

@@ -221,7 +221,7 @@ const TOOL_PAGES = [
   {
     page: 'releases',
     title: 'API versions by Kafka release · Wirescope',
-    description: 'Which versions of each API every Apache Kafka release since 0.10.2 supports.',
+    description: 'Which versions of each API every Apache Kafka release since 0.10.0 supports.',
   },
 ] as const
 
