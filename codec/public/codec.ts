@@ -1,8 +1,9 @@
 /** The entry `wirescope/codec`. Every name here is a promise to users, and is described in docs/library.md. */
 export { getApi, getMessage, listApis, parseSchema, sampleValue, SchemaError } from './released.ts'
 export { EncodeError, encodeFrame, encodeMessage, encodeRecords } from './released.ts'
-export { decodeAs, decodeFrame, decodeMessage, decodeRecords, openCompressed, readAs } from './released.ts'
-export { applyEdit, fromKafkaJson, meaningOf, toKafkaJson, UnreadableError, valueOf } from './released.ts'
+export { decodeAs, decodeMessage, decodeRecords, openCompressed, readAs } from './released.ts'
+export { applyEdit, fromKafkaJson, meaningOf, toKafkaJson, UnreadableError } from './released.ts'
+export { decodeFrame, valueOf, type DecodedFrame, type FrameLayout } from './frame-types.ts'
 export { crc32c, diagnose, findFrames, formatProblem, formatRootCause, spliced } from './released.ts'
 export type {
   ApiInfo,

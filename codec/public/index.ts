@@ -2,6 +2,7 @@
 export * from './released.ts'
 export * from './compatibility.ts'
 export { allPaths, decodeAs, diagnose, diagnoseFound, formatRootCause, identifyFrames } from './compatibility.ts'
+export { decodeFrame, valueOf } from './frame-types.ts'
 export type { Candidate, Diagnosis, IdentifiedFrame } from './compatibility.ts'
 export type { Meanings } from '../catalog/meaning-tables.ts'
 export type { StopSignal } from '../find-frames/found-frame.ts'

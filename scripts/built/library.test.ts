@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { runProgram, typeErrors, writeProgram } from './programs.ts'
 
 const MANUAL = readFileSync('docs/library.md', 'utf8')
+const MANUAL_EXAMPLES = [...MANUAL.matchAll(/^```js\n(.*?)^```$/gms)].map(([, code = '']) => code)
 
 const EXAMPLE = `
 import { layoutToText } from 'wirescope'
@@ -36,12 +37,29 @@ it('names error codes and verifies CRCs without a load call', () => {
 })
 
 it('prints what the examples in the manual say', () => {
-  const examples = [...MANUAL.matchAll(/^```js\n(.*?)^```$/gms)].map(([, code = '']) => code)
-  expect(examples.length).toBeGreaterThan(2)
-  for (const code of examples)
+  expect(MANUAL_EXAMPLES.length).toBeGreaterThan(2)
+  for (const code of MANUAL_EXAMPLES)
     expect(runProgram(code).split('\n')).toEqual(
       [...code.matchAll(/console\.log.* \/\/ (.*)/g)].map(([, line]) => line),
     )
+})
+
+it.each(MANUAL_EXAMPLES)('compiles example %# of the manual in strict TypeScript', (code) => {
+  expect(typeErrors(code, { types: ['node'], skipLibCheck: true })).toEqual([])
+})
+
+it("gives only a frame's value a body, and keeps casts and assignments valid", () => {
+  const code = `
+    import { decodeFrame, decodeRecords, valueOf, type Value } from 'wirescope'
+    interface Named { body: { groupId: string } }
+    const bytes = new Uint8Array()
+    let layout = decodeFrame(bytes)
+    export const values: Value[] = [valueOf(layout), valueOf(layout).body, ...[layout].map(valueOf)]
+    export const named = valueOf(layout) as unknown as Named, cast = valueOf(layout) as { body: { topics: string[] } }
+    layout = decodeRecords(bytes)
+    // @ts-expect-error
+    valueOf(decodeRecords(bytes)).body`
+  expect(typeErrors(code)).toEqual([])
 })
 
 it.each(['wirescope/codec', 'wirescope/conversation', 'wirescope/format'])(

@@ -34,7 +34,7 @@ export function runProgram(code: string): string {
   }).trimEnd()
 }
 
-export function typeErrors(code: string): string[] {
-  const program = ts.createProgram([writeProgram(code, 'ts')], COMPILER_OPTIONS)
+export function typeErrors(code: string, options?: ts.CompilerOptions): string[] {
+  const program = ts.createProgram([writeProgram(code, 'ts')], { ...COMPILER_OPTIONS, ...options })
   return ts.getPreEmitDiagnostics(program).map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, ' '))
 }

@@ -20,8 +20,9 @@ export function readSurface(file) {
     const inner = checker.isArrayType(type) ? type.getNumberIndexType() : checker.getAwaitedType(type)
     // Types such as Value contain arrays of themselves.
     if (inner && inner !== type) return depth < 2 ? members(inner, prefix, depth + 1) : []
-    // It is in most signatures, and is listed under its own name.
-    if (prefix !== '' && type.getSymbol()?.name === 'Layout') return [`${prefix}:Layout`]
+    // It is in most signatures, and is listed under its own name. A type that extends it has all of its members.
+    const isLayout = [type, ...(type.getBaseTypes() ?? [])].some((own) => own.getSymbol()?.name === 'Layout')
+    if (prefix !== '' && isLayout) return [`${prefix}:Layout`]
     const signatures = prefix === '' ? [...type.getCallSignatures(), ...type.getConstructSignatures()] : []
     return [
       ...type
