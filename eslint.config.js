@@ -17,6 +17,13 @@ const nodeGlobals = {
 }
 const timers = { setTimeout: 'readonly', clearTimeout: 'readonly', performance: 'readonly' }
 
+const message = 'Use app/shell/browser-history.ts: browsers limit history writes, so it delays and retries them.'
+const HISTORY_WRITES = ['pushState', 'replaceState'].map((property) => ({ property, message }))
+const HISTORY_READS = [
+  ...['href', 'pathname', 'search', 'hash'].map((property) => ({ object: 'location', property, message })),
+  ...['state', 'back'].map((property) => ({ object: 'history', property, message })),
+]
+
 export default defineConfig(
   {
     ignores: [
@@ -43,8 +50,8 @@ export default defineConfig(
       eqeqeq: 'error',
     },
   },
-  // One property has to fit the types of two releases.
-  { files: ['codec/public/compatibility.ts'], rules: { '@typescript-eslint/no-explicit-any': 'off' } },
+  // One property has to fit the types of two releases, and the fields of a frame are known only at run time.
+  { files: ['codec/public/{compatibility,frame-types}.ts'], rules: { '@typescript-eslint/no-explicit-any': 'off' } },
   { files: ['**/*.js', '**/*.mjs'], languageOptions: { globals: { ...nodeGlobals, ...timers } } },
   {
     files: ['public/**/*.js'],
@@ -80,6 +87,17 @@ export default defineConfig(
         },
       ],
     },
+  },
+  {
+    files: ['app/**/*.{ts,tsx}', 'public/**/*.js'],
+    ignores: ['app/**/*.test.{ts,tsx}', 'app/testing/**', 'app/shell/browser-history.ts'],
+    rules: { 'no-restricted-properties': ['error', ...HISTORY_WRITES] },
+  },
+  // The embedded frame writes no history, and link.ts gets its URL as an argument.
+  {
+    files: ['app/{shell,pages}/**/*.{ts,tsx}'],
+    ignores: ['app/**/*.test.{ts,tsx}', 'app/shell/browser-history.ts', 'app/pages/embed/**', 'app/shell/link/link.ts'],
+    rules: { 'no-restricted-properties': ['error', ...HISTORY_WRITES, ...HISTORY_READS] },
   },
   {
     files: ['codec/**/*.ts'],

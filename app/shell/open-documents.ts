@@ -1,17 +1,18 @@
 /** The documents of this tab in the browser's history, and which of them hold edits. */
-import { EDITED_KEY, editedDocuments, newId, wholeAddress, writeEntry, type HistoryEntry } from './router.ts'
+import { currentEntry, replaceUrl } from './browser-history.ts'
+import { EDITED_KEY, editedDocuments, newId, wholeAddress } from './router.ts'
 
 /** The address that shows a kept document, from that of its page. The id leaves it again when the page is there. */
 export const keptHref = (href: string, document: string): string =>
   `${href}${href.includes('?') ? '&' : '?'}document=${document}`
 
 /** Whether a document is what the browser's current history entry shows, so that the address is its own. */
-export const isShown = (document: string): boolean => (history.state as HistoryEntry | null)?.document === document
+export const isShown = (document: string): boolean => currentEntry()?.document === document
 
 /** Gives a document another id, because the old one belongs to another tab. Returns the id. */
 export function renameDocument(document: string): string {
   const id = newId()
-  if (isShown(document)) writeEntry({ document: id })
+  if (isShown(document)) replaceUrl({}, { document: id })
   return id
 }
 

@@ -4,6 +4,7 @@ import { getApi, type ApiInfo, type Side } from '../../codec/index.ts'
 import type { Attempt } from '../document/broker-store.ts'
 import { keepNow } from '../ui/keep-now.ts'
 import type { Source } from '../document/source.ts'
+import { currentEntry, currentUrl, pushUrl, replaceUrl, resetHistoryWrites } from './browser-history.ts'
 import { rootUrl } from './root-url.ts'
 import { asksForExample, routeOf, type Route } from './route-of.ts'
 import { returnBorrowedSchemas, takeLinkedSchemas } from './schemas/start-schemas.ts'
@@ -26,14 +27,6 @@ export interface Visit {
   readonly isReturn: boolean
   readonly route: Exclude<Route, { page: 'api' }> | { readonly page: 'api'; readonly api: ApiInfo }
   readonly handover: Handover
-}
-
-/** What the browser keeps with each entry of its history. */
-export interface HistoryEntry {
-  /** How far the page was scrolled when it was left. */
-  readonly scrollY?: number
-  /** The id of what is open there. */
-  readonly document?: string
 }
 
 /** The address of an API's page from the root of the site, which every page has as its `<base>`; `search` begins with a question mark. */
@@ -87,14 +80,14 @@ function recallEdited(): Map<string, string> {
  * link to nothing but their page, and a new one otherwise.
  */
 function documentNow(isLink: boolean): Pick<Visit, 'document' | 'isReturn'> {
-  const [, search, asked] = /^(.*?)(?:[?&]document=([\w-]+))?$/.exec(location.search)!
-  const entry = history.state as HistoryEntry | null
+  const [, search, asked] = /^(.*?)(?:[?&]document=([\w-]+))?$/.exec(currentUrl().search)!
+  const entry = currentEntry()
   const known =
     asked ??
     entry?.document ??
-    (isLink ? editedDocuments.get(location.href.replace(/\?values=example$/, '')) : undefined)
+    (isLink ? editedDocuments.get(currentUrl().href.replace(/\?values=example$/, '')) : undefined)
   const document = known ?? newId()
-  history.replaceState({ ...entry, document } satisfies HistoryEntry, '', location.pathname + search! + location.hash)
+  replaceUrl({ search: search! }, { document })
   return { document, isReturn: known !== undefined }
 }
 
@@ -103,19 +96,13 @@ export function newId(): string {
   return `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`
 }
 
-/** Writes a part of the current history entry. */
-export function writeEntry(part: HistoryEntry): void {
-  history.replaceState({ ...(history.state as HistoryEntry | null), ...part } satisfies HistoryEntry, '')
-}
-
 /** The route of the address. An API that the address calls by its key or by a former name gets the address of its name. */
 function routeNow(): Visit['route'] {
-  const route = routeOf(new URL(location.href))
+  const route = routeOf(new URL(currentUrl().href))
   if (route.page !== 'api') return route
   const api = apiCalled(route.name)
   if (api === undefined) return { page: 'unknown', wanted: route.name }
-  if (api.name !== route.name)
-    history.replaceState(history.state, '', apiHref(api.name) + location.search + location.hash)
+  if (api.name !== route.name) replaceUrl({ pathname: rootUrl.pathname + apiHref(api.name) })
   return { page: 'api', api }
 }
 
@@ -137,7 +124,7 @@ export function navigate(to: string, handover?: Handover): void {
   const href = handover ? wholeAddress(to) : withValues(wholeAddress(to))
   void keepNow()
   rememberScroll()
-  history.pushState(null, '', href)
+  pushUrl(href)
   arrive(handover)
   scrollTo(0, 0)
 }
@@ -145,25 +132,26 @@ export function navigate(to: string, handover?: Handover): void {
 /** The address with the choice between smallest instance and example, which goes along from one API to the next. */
 function withValues(href: string): string {
   const isApi = routeOf(new URL(href)).page === 'api'
-  if (!isApi || !asksForExample(location.search) || /#|[?&](values|document)=/.test(href) || editedDocuments.has(href))
+  if (
+    !isApi ||
+    !asksForExample(currentUrl().search) ||
+    /#|[?&](values|document)=/.test(href) ||
+    editedDocuments.has(href)
+  )
     return href
   return `${href}${href.includes('?') ? '&' : '?'}values=example`
 }
 
 /** Writes the state of a page into its address; does nothing if another page is shown by now. */
 export function replaceAddress(visit: Visit, search: string, hash: string): void {
-  if (visit !== current) return
-  const url = new URL(location.href)
-  url.search = withPresent(search, readPresent())
-  url.hash = hash
-  if (url.href !== location.href) history.replaceState(history.state, '', url.href)
+  if (visit === current) replaceUrl({ search: withPresent(search, readPresent()), hash })
 }
 
 /** The value of `present`, which opens a frame in full screen; null if the URL has none. */
-export const readPresent = (): string | null => new URLSearchParams(location.search).get('present')
+export const readPresent = (): string | null => new URLSearchParams(currentUrl().search).get('present')
 
 export function writePresent(value: string | null): void {
-  history.replaceState(history.state, '', location.pathname + withPresent(location.search, value) + location.hash)
+  replaceUrl({ search: withPresent(currentUrl().search, value) })
 }
 
 /** Leaves the other parameters as they are written. */
@@ -174,7 +162,7 @@ function withPresent(search: string, value: string | null): string {
 }
 
 function rememberScroll(): void {
-  writeEntry({ scrollY })
+  replaceUrl({}, { scrollY })
 }
 
 /** Follows plain clicks on links of this site and the browser's back and forward buttons. Returns the way to stop. */
@@ -192,7 +180,7 @@ export function followLinks(): () => void {
     const link = (event.target as Element | null)?.closest('a')
     if (!link?.href || link.target !== '' || link.hasAttribute('download')) return
     const url = new URL(link.href)
-    const samePage = url.pathname === location.pathname && url.search === location.search
+    const samePage = url.pathname === currentUrl().pathname && url.search === currentUrl().search
     if (url.origin !== rootUrl.origin || !url.pathname.startsWith(rootUrl.pathname) || (samePage && url.hash !== ''))
       return
     event.preventDefault()
@@ -201,7 +189,7 @@ export function followLinks(): () => void {
   const onPop = (): void => {
     const schemas = takeLinkedSchemas()
     if (schemas) return void schemas.finally(onPop)
-    const entry = history.state as HistoryEntry | null
+    const entry = currentEntry()
     arrive()
     // A link to a place of the same page has made a new entry, and the page goes there itself.
     if (!entry) return
@@ -218,6 +206,7 @@ export function followLinks(): () => void {
   const stop = new AbortController()
   const { signal } = stop
   document.addEventListener('click', onClick, { signal })
+  window.addEventListener('popstate', resetHistoryWrites, { signal })
   window.addEventListener('popstate', onPop, { signal })
   window.addEventListener('scroll', onScroll, { signal, passive: true })
   return () => stop.abort()

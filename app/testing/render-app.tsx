@@ -6,6 +6,7 @@ import { loadWords, type Side } from '../../codec/index.ts'
 import { App } from '../app.tsx'
 import { selectionStore } from '../document/selection.ts'
 import { PAGES } from '../page-table.tsx'
+import { resetHistoryWrites } from '../shell/browser-history.ts'
 import { pasteStore } from '../shell/paste/paste-store.ts'
 import { beginVisits, editedDocuments, wholeAddress } from '../shell/router.ts'
 import { forgetKeys } from '../ui/keep-keys.ts'
@@ -29,6 +30,7 @@ export async function renderApp(url: string, viewport: Viewport = { width: 1440,
   onTestFinished(reset)
   ;(window as unknown as HappyWindow).happyDOM.setViewport(viewport)
   document.head.innerHTML = `<base href="${wholeAddress('./')}">`
+  resetHistoryWrites()
   history.pushState(null, '', wholeAddress(url))
   const { route } = beginVisits()
   await Promise.all([PAGES[route.page].preload?.(), loadWords(), MenuContent.preload(), ContextMenu.preload()])
@@ -38,6 +40,7 @@ export async function renderApp(url: string, viewport: Viewport = { width: 1440,
 
 function reset(): void {
   cleanup()
+  resetHistoryWrites()
   forgetKeys()
   setSplit('inspector', undefined)
   localStorage.clear()

@@ -57,7 +57,7 @@ function BrokenPage({ error, home, onAgain }: BrokenPageProps) {
           Reload with the edits
         </Button>
         {/* The edits may be what breaks the page. In a tab of its own, the page without them does not replace them. */}
-        <a href={location.pathname} target="_blank" rel="noreferrer">
+        <a href={location.origin + location.pathname} target="_blank" rel="noreferrer">
           Open it without the edits in a new tab
         </a>
         <a href={home}>All APIs</a>

@@ -30,7 +30,7 @@ beforeEach(() => {
   reload.mockReset()
   messageStore.setState({ open: [] })
   vi.useRealTimers()
-  vi.stubGlobal('location', { pathname: '/api/Fetch/', reload })
+  vi.stubGlobal('location', { origin: 'http://localhost', pathname: '/api/Fetch/', reload })
   vi.stubGlobal('document', { querySelector: (selector: string) => (selector.includes(START) ? {} : null) })
   for (const name of ['addEventListener', 'removeEventListener']) vi.stubGlobal(name, () => undefined)
   vi.stubGlobal('fetch', () =>

@@ -110,7 +110,10 @@ const START = /<script type="module"[^>]* src="[^"]*\/([^"]+)"/
 /** Compares the first script of this page with the one that the site begins with now. */
 async function siteNow(): Promise<Site> {
   try {
-    const answer = await fetch(location.pathname, { cache: 'no-cache', signal: AbortSignal.timeout(5000) })
+    const answer = await fetch(location.origin + location.pathname, {
+      cache: 'no-cache',
+      signal: AbortSignal.timeout(5000),
+    })
     const start = START.exec(await answer.text())?.[1]
     if (start === undefined) return 'away'
     return document.querySelector(`script[src$="${start}"]`) ? 'same' : 'newer'

@@ -6,6 +6,7 @@ import { onKeepNow } from '../../ui/keep-now.ts'
 import { FILLING_WORDS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { type Formats } from '../../document/source.ts'
+import { currentUrl } from '../../shell/browser-history.ts'
 import { asksForExample, defaultVersion } from '../../shell/route-of.ts'
 import { replaceAddress, type Visit } from '../../shell/router.ts'
 import { currentState } from './current-link.ts'
@@ -31,7 +32,7 @@ export function beginExchange({ route, document, handover }: Visit): Exchange {
   const known = openExchanges.get(document)
   if (known) return known
   const { api } = route
-  const query = new URLSearchParams(location.search)
+  const query = new URLSearchParams(currentUrl().search)
   const shownSide = SIDES.find((side) => side === query.get('side')) ?? (query.has('at') ? 'request' : undefined)
   const exchange = createExchange(api, statedVersion(api) ?? defaultVersion(api), {
     filling: statedFilling(),
@@ -52,21 +53,23 @@ const fitView = ({ view, request, response }: Exchange): void => view.load([requ
 
 /** The version in the address, or undefined where it has none or one that this API does not have. */
 function statedVersion({ versions }: ApiInfo): number | undefined {
-  const stated = new URLSearchParams(location.search).get('v')
+  const stated = new URLSearchParams(currentUrl().search).get('v')
   const version = stated !== null && /^\d{1,4}$/.test(stated) ? Number(stated) : NaN
   return version >= versions.lo && version <= versions.hi ? version : undefined
 }
 
 /** The values that the address asks for. */
-const statedFilling = (): Filling => (asksForExample(location.search) ? 'example' : 'smallest')
+const statedFilling = (): Filling => (asksForExample(currentUrl().search) ? 'example' : 'smallest')
 
 /** Whether the page shows all that the address asks for already. */
 function saysNoMore({ api, store }: Exchange): boolean {
   const { filling } = store.getState()
-  const query = new URLSearchParams(location.search)
+  const query = new URLSearchParams(currentUrl().search)
   const isShown =
     (!query.has('v') || statedVersion(api) !== undefined) && (!query.has('values') || statedFilling() === filling)
-  return location.hash.length <= 1 && isShown && [...query.keys()].every((name) => name === 'v' || name === 'values')
+  return (
+    currentUrl().hash.length <= 1 && isShown && [...query.keys()].every((name) => name === 'v' || name === 'values')
+  )
 }
 
 /** Resolves when an exchange shows what its first address asked for. From then on it is ahead of the address. */
@@ -81,8 +84,8 @@ export function followAddress(exchange: Exchange, visit: Visit): () => void {
   let stopped = false
   let stopWriting = (): void => undefined
   const follow = async (): Promise<void> => {
-    const { hash } = location
-    const link = saysNoMore(exchange) ? undefined : decodeLink(location)
+    const { hash } = currentUrl()
+    const link = saysNoMore(exchange) ? undefined : decodeLink(currentUrl())
     if (!begun.has(exchange)) begun.set(exchange, begin(exchange, visit, hash, link))
     await begun.get(exchange)
     // Meanwhile the reader may have gone to another page.
@@ -163,7 +166,7 @@ function addressOf(exchange: Exchange): LinkParts {
   const { isKept } = exchange.store.getState()
   const parts = encodeLink(currentState(exchange), isKept === false ? undefined : ADDRESS_LIMIT)
   // Until the storage has them, the address stays as it is: a reload needs one of the two.
-  const { search, hash } = location
+  const { search, hash } = currentUrl()
   return parts.omitted !== undefined && isKept === undefined && hash.length > 1 ? { search, hash } : parts
 }
 

@@ -2,6 +2,7 @@
 import { ASTERISK, sameBytes, SIDES } from '../../../codec/index.ts'
 import { createKeeper, type Draft } from '../../document/keeper.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
+import { currentUrl } from '../../shell/browser-history.ts'
 import { claimDocument, keptDocuments } from '../../shell/kept.ts'
 import { isShown, noteEdited, renameDocument } from '../../shell/open-documents.ts'
 import { apiHref, type Visit } from '../../shell/router.ts'
@@ -55,7 +56,7 @@ export function keepExchange(exchange: Exchange, first: string, readAt: number |
   let document = first
   let addressed = 0
   const noteAddress = (): void => {
-    if (isShown(document)) addressed = addressChecksum(location.hash)
+    if (isShown(document)) addressed = addressChecksum(currentUrl().hash)
   }
   const note = (): void => noteEdited(apiHref(exchange.api.name), document, SIDES.some(exchange.isEdited))
   const changed = createKeeper(document, {

@@ -4,6 +4,7 @@ import { useStore } from 'zustand'
 import { exampleFrame, getApi } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { NO_FORMATS } from '../../document/source.ts'
+import { currentUrl } from '../../shell/browser-history.ts'
 import { ClientComparison } from '../../shell/compare/clients.tsx'
 import { Conversation } from '../../shell/conversation/conversation-store.ts'
 import { usePageCommands } from '../../shell/page-commands.ts'
@@ -24,7 +25,7 @@ const URL_DELAY_MS = 300
 const comparisons = new Map<string, Comparison>()
 
 function openComparison({ document, handover }: Visit): Comparison {
-  const comparison = comparisons.get(document) ?? new Comparison(handover, location)
+  const comparison = comparisons.get(document) ?? new Comparison(handover, currentUrl())
   comparisons.set(document, comparison)
   return comparison
 }

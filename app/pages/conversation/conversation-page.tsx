@@ -1,6 +1,7 @@
 /** What was pasted or opened: a capture as a list of exchanges, anything else as its frames and what it was recognised as. */
 import { useEffect, useState } from 'react'
 import { CapturePage } from './capture/capture-page.tsx'
+import { currentUrl } from '../../shell/browser-history.ts'
 import { openServedFiles, type ServedView } from '../../shell/conversation/served-files.ts'
 import type { Visit } from '../../shell/router.ts'
 import { PastePage } from './paste/paste-page.tsx'
@@ -9,8 +10,8 @@ import '../../viewer/diagnosis/diagnosis-panel.css'
 import './conversation-page.css'
 
 export default function ConversationPage(props: { readonly visit: Visit }) {
-  const [isCapture] = useState(() => /[?&](capture|live)\b/.test(location.search))
-  const [isServed] = useState(() => /[?&]serve\b/.test(location.search))
+  const [isCapture] = useState(() => /[?&](capture|live)\b/.test(currentUrl().search))
+  const [isServed] = useState(() => /[?&]serve\b/.test(currentUrl().search))
   if (isServed) return <ServedPage {...props} />
   return isCapture ? <CapturePage {...props} /> : <PastePage {...props} />
 }

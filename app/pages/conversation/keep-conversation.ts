@@ -1,4 +1,5 @@
 /** Keeps what was pasted: in this tab when the reader goes to another page, and in the browser's storage. */
+import { currentUrl } from '../../shell/browser-history.ts'
 import { bytesInAddress } from '../../shell/link/bytes-in-address.ts'
 import { formatNumber, crc32c, plural, specWords, visibleText } from '../../../codec/index.ts'
 import { createKeeper, type Draft } from '../../document/keeper.ts'
@@ -64,7 +65,7 @@ export function followConversation({ document, isReturn }: Visit, onReady: () =>
 
 /** Shows the bytes that the address has. */
 function showAddressed(): void {
-  const found = bytesInAddress(location.hash) ?? bytesInAddress(location.search)
+  const found = bytesInAddress(currentUrl().hash) ?? bytesInAddress(currentUrl().search)
   if (found) pasteStore.getState().restore({ ...NOTHING, status: 'reading', ...found })
 }
 

@@ -1,6 +1,7 @@
 /** The front page: one real request taken apart, a box for bytes of one's own, four places to begin, and every API by what it is for. */
 import { useEffect } from 'react'
 import { listApis, listReleases } from '../../../codec/index.ts'
+import { currentUrl } from '../../shell/browser-history.ts'
 import { PasteBox } from '../../shell/paste/paste-box.tsx'
 import { RecentDocuments } from '../../shell/recent/recent-documents.tsx'
 import { takeAndShow } from '../../shell/paste/take-pastes.ts'
@@ -55,7 +56,7 @@ const TOOLS = [
 export default function FrontPage() {
   useEffect(() => {
     document.title = 'Wirescope · Apache Kafka on the wire'
-    const target = document.getElementById(location.hash.slice(1))
+    const target = document.getElementById(currentUrl().hash.slice(1))
     target?.scrollIntoView()
     target?.focus()
   }, [])

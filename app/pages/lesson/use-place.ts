@@ -1,6 +1,7 @@
 /** The place in a lesson that its address names: an exchange, and perhaps a field of one of its frames. */
 import { useEffect, useRef, useState } from 'react'
 import type { Side } from '../../../codec/index.ts'
+import { currentUrl } from '../../shell/browser-history.ts'
 import { replaceAddress, type Visit } from '../../shell/router.ts'
 
 /** `#produce/request/body.Acks` in an address. */
@@ -38,7 +39,7 @@ export function usePlace(visit: Visit): readonly [Place | null, (place: Place | 
   }, [place])
   useEffect(() => {
     const follow = (): void => {
-      const next = placeOf(location.hash)
+      const next = placeOf(currentUrl().hash)
       setPlace(next)
       followed.current = next
     }
@@ -50,7 +51,7 @@ export function usePlace(visit: Visit): readonly [Place | null, (place: Place | 
     place,
     (next) => {
       setPlace(next)
-      replaceAddress(visit, location.search, next ? placeText(next) : '')
+      replaceAddress(visit, currentUrl().search, next ? placeText(next) : '')
     },
   ]
 }

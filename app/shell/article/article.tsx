@@ -1,6 +1,7 @@
 /** The layout of the reference, the manual and the exercises: a page beside the list of its section. */
 import { useEffect, type ReactNode } from 'react'
 import { articleHref, articleTitle, type ArticleInfo, type Section } from '../../text/reference/articles.ts'
+import { currentUrl } from '../browser-history.ts'
 import type { Visit } from '../router.ts'
 import './article.css'
 
@@ -18,7 +19,7 @@ export function Article<T extends ArticleInfo>({ visit: { route }, section, arti
   useEffect(() => {
     document.title = articleTitle(section, title)
     // The browser has looked for the fragment before this page was rendered.
-    const target = document.getElementById(location.hash.slice(1))
+    const target = document.getElementById(currentUrl().hash.slice(1))
     target?.scrollIntoView()
     target?.focus({ preventScroll: true })
   }, [title, section])

@@ -1,5 +1,6 @@
 /** Brings files to the page of conversations. */
 import { storedKind } from '../../../codec/index.ts'
+import { currentUrl } from '../browser-history.ts'
 import { navigate } from '../router.ts'
 import { CAPTURE_TABS, captureConversation, type CaptureTab, type FirstView } from './conversation-store.ts'
 import { captureHref, sampleCalled } from './samples.ts'
@@ -23,7 +24,7 @@ export const defaultTab = (search: URLSearchParams): CaptureTab =>
       : 'overview'
 
 /** The tab, filter and selected exchange in the URL. */
-export function addressedView(search = new URLSearchParams(location.search)): Required<FirstView> {
+export function addressedView(search = new URLSearchParams(currentUrl().search)): Required<FirstView> {
   const tab = CAPTURE_TABS.find((name) => name === search.get('tab')) ?? defaultTab(search)
   const frame = Number.parseInt(search.get('exchange') ?? '', 10)
   return { tab, filter: search.get('filter') ?? '', selected: Number.isNaN(frame) ? null : frame }
@@ -33,12 +34,12 @@ export function addressedView(search = new URLSearchParams(location.search)): Re
 export function openFiles(files: readonly File[], tab?: CaptureTab): void {
   const { name } = files[0]!
   // The address can wait for this very file, with a filter and a selected exchange.
-  const isAwaited = new URLSearchParams(location.search).get('capture') === name
+  const isAwaited = new URLSearchParams(currentUrl().search).get('capture') === name
   // The worker reads while the page is being drawn.
   captureConversation.open(
     files,
     addressedView(isAwaited ? undefined : new URLSearchParams({ capture: name, ...(tab && { tab }) })),
   )
   coming = files
-  navigate(isAwaited ? `./${location.search}` : captureHref(name) + (tab ? `&tab=${tab}` : ''))
+  navigate(isAwaited ? `./${currentUrl().search}` : captureHref(name) + (tab ? `&tab=${tab}` : ''))
 }

@@ -2,13 +2,14 @@
  * The token of `wirescope tap` or `serve`. The URL that the CLI prints has it in the fragment. It leaves the address at once, so
  * that nobody copies it along, and stays in this tab for a reload.
  */
+import { currentUrl, replaceUrl } from '../browser-history.ts'
 import { rootUrl } from '../root-url.ts'
 
 const KEY = 'wirescope.tap'
 let known = ''
 
 export function tapSecret(): string {
-  const found = new URLSearchParams(location.hash.slice(1)).get('secret')
+  const found = new URLSearchParams(currentUrl().hash.slice(1)).get('secret')
   try {
     if (found !== null) sessionStorage.setItem(KEY, found)
     known = found ?? sessionStorage.getItem(KEY) ?? known
@@ -16,7 +17,7 @@ export function tapSecret(): string {
     // Forbidden: the secret lasts until the page is loaded again.
     known = found ?? known
   }
-  if (found !== null) history.replaceState(history.state, '', location.pathname + location.search)
+  if (found !== null) replaceUrl({ hash: '' })
   return known
 }
 

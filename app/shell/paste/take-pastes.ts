@@ -1,6 +1,7 @@
 /** Takes what is pasted outside a field, or dropped anywhere, and shows it. */
 import { tryToLoad } from '../../ui/load-code.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
+import { currentUrl } from '../browser-history.ts'
 import { captureConversation } from '../conversation/conversation-store.ts'
 import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
@@ -57,7 +58,7 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
 export async function takeAndShow(from: string | readonly File[]): Promise<void> {
   if (!(await take(from))) return
   viewStore.getState().openDialog(null)
-  if (typeof from !== 'string' && /[?&]paste\b/.test(location.search)) return
+  if (typeof from !== 'string' && /[?&]paste\b/.test(currentUrl().search)) return
   pasteStore.setState({ found: null })
   navigate(PASTE_HREF)
 }

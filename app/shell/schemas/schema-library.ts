@@ -6,6 +6,7 @@ import { loadSchemas, type SchemaBinding, type SchemaFile, utf8Decode } from '..
 import { schemaStore } from '../../document/schema-store.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
+import { currentUrl } from '../browser-history.ts'
 import { fetchFromCli } from '../conversation/tap-secret.ts'
 import { decodeFragment } from '../../document/link-fragment.ts'
 import {
@@ -107,7 +108,7 @@ export async function borrowFromCli(previous = ''): Promise<void> {
     .catch(() => previous)
   const set = parseSchemaSet(json)
   if (!set) return compile()
-  const canGrow = (JSON.parse(json) as { canGrow?: boolean }).canGrow === true && /[?&]live\b/.test(location.search)
+  const canGrow = (JSON.parse(json) as { canGrow?: boolean }).canGrow === true && /[?&]live\b/.test(currentUrl().search)
   if (canGrow) setTimeout(() => void borrowFromCli(json), POLL_MS)
   const bindings = borrowed.origin === 'CLI' ? borrowed.bindings.filter(({ file }) => has(set, file)) : []
   if (json !== previous) await borrow({ ...set, bindings, origin: 'CLI' })

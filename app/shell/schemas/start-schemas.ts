@@ -3,14 +3,15 @@ import { schemaStore } from '../../document/schema-store.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { SCHEMA_MARK } from '../../document/schema-link.ts'
 import { readSchemaSet } from './stored-schemas.ts'
+import { currentUrl, replaceUrl } from '../browser-history.ts'
 
 export const loadSchemaLibrary = () => loadCode(() => import('./schema-library.ts'), 'The schema reader')
 
 /** Moves the schemas of a link out of the URL, before a page reads the rest of it. Resolves when they are in use. */
 export function takeLinkedSchemas(): Promise<void> | undefined {
-  const [hash = '', fragment] = location.hash.split(SCHEMA_MARK)
+  const [hash = '', fragment] = currentUrl().hash.split(SCHEMA_MARK)
   if (fragment === undefined) return undefined
-  history.replaceState(history.state, '', location.pathname + location.search + (hash === '#' ? '' : hash))
+  replaceUrl({ hash: hash === '#' ? '' : hash })
   return loadSchemaLibrary().then((library) => library.borrowFromLink(fragment))
 }
 
@@ -19,7 +20,7 @@ const hasStoredSchemas = (): boolean =>
 
 /** At the start of the page. Undefined if there is nothing to wait for. */
 export function startSchemas(): Promise<void> | undefined {
-  if (/[?&](?:serve|live|schemas)\b/.test(location.search))
+  if (/[?&](?:serve|live|schemas)\b/.test(currentUrl().search))
     return loadSchemaLibrary().then((library) => library.borrowFromCli())
   return (
     takeLinkedSchemas() ?? (hasStoredSchemas() ? loadSchemaLibrary().then((library) => library.compile()) : undefined)

@@ -3,6 +3,7 @@ import { base64Decode, getApi, sameBytes, type Cluster, type SendResult } from '
 import { brokerStore, setAttempt } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { loadCode } from '../../ui/load-code.ts'
+import { currentUrl, replaceUrl } from '../browser-history.ts'
 import { fetchFromCli, tapSecret } from '../conversation/tap-secret.ts'
 
 const STORAGE_KEY = 'wirescope.broker.1'
@@ -16,10 +17,10 @@ let newestLoad = 0
 
 /** Before the router reads the URL. The tab remembers for which token it has a broker. */
 export function startBroker(): void {
-  const search = location.search.replace(/[?&]broker$/, '')
-  let token = search === location.search ? null : tapSecret()
+  const search = currentUrl().search.replace(/[?&]broker$/, '')
+  let token = search === currentUrl().search ? null : tapSecret()
   // Otherwise the URL of a later run would differ only in its fragment, and not load the page again.
-  if (token !== null) history.replaceState(history.state, '', location.pathname + search + location.hash)
+  if (token !== null) replaceUrl({ search })
   try {
     if (token) sessionStorage.setItem(STORAGE_KEY, token)
     else token = sessionStorage.getItem(STORAGE_KEY)

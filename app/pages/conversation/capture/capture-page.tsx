@@ -1,6 +1,7 @@
 /** The page of a capture, of another file with many frames, or of live traffic: its tabs, and the selected exchange. */
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
+import { currentEntry, currentUrl, goBack, pushUrl } from '../../../shell/browser-history.ts'
 import {
   CAPTURE_TABS,
   captureConversation,
@@ -58,11 +59,11 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
   const page = useRef<HTMLElement>(null)
   // There the browser's own way back leads to the list, too.
   const open = (): void => {
-    if (!isOpen && matchMedia(ONE_PART).matches) history.pushState(history.state, '')
+    if (!isOpen && matchMedia(ONE_PART).matches) pushUrl(currentUrl().href, currentEntry())
     setOpen(true)
   }
   const close = (): void => {
-    if (matchMedia(ONE_PART).matches) history.back()
+    if (matchMedia(ONE_PART).matches) goBack()
     else {
       captureConversation.deselect()
       focusList()
@@ -168,13 +169,13 @@ function followAddress(visit: Visit): () => void {
       (files.length > 0 || isLive) &&
       (filter !== before.filter || selected !== before.selected || tab !== before.tab)
     ) {
-      const search = new URLSearchParams(location.search)
+      const search = new URLSearchParams(currentUrl().search)
       const set = (name: string, value: string): void => (value === '' ? search.delete(name) : search.set(name, value))
       set('filter', filter)
       // The frames of live traffic have other numbers after a reload.
       set('exchange', selected === null || isLive ? '' : String(selected))
       set('tab', tab === defaultTab(search) ? '' : tab)
-      replaceAddress(visit, search.toString().replace(/\b(live|serve)=/, '$1'), location.hash)
+      replaceAddress(visit, search.toString().replace(/\b(live|serve)=/, '$1'), currentUrl().hash)
     }
     if (state && before.state && state.filter !== before.state.filter) captureConversation.showSelected()
   })

@@ -1,11 +1,12 @@
 /** What an address with a capture shows where the file is not there: it stays on the machine of the person who opened it. */
 import { visibleText } from '../../../../codec/index.ts'
+import { currentUrl } from '../../../shell/browser-history.ts'
 import { openFiles } from '../../../shell/conversation/open-files.ts'
 import { take } from '../../../shell/paste/take.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 
 export function MissingFile() {
-  const name = visibleText(new URLSearchParams(location.search).get('capture') ?? '')
+  const name = visibleText(new URLSearchParams(currentUrl().search).get('capture') ?? '')
   return (
     <main id="main" className="missing-file" tabIndex={-1} data-page="conversation">
       <h1 tabIndex={-1}>Open {name === '' ? 'a capture' : name} to continue</h1>

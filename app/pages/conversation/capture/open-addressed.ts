@@ -1,4 +1,5 @@
 /** Opens what the address of a conversation names, if this browser has it. */
+import { currentUrl } from '../../../shell/browser-history.ts'
 import { captureConversation } from '../../../shell/conversation/conversation-store.ts'
 import { filesOf, rememberFiles } from '../../../shell/conversation/kept-files.ts'
 import { addressedView } from '../../../shell/conversation/open-files.ts'
@@ -12,7 +13,7 @@ import { connect, isLiveAddress } from '../live/connect.ts'
 
 /** Resolves to whether the file is there. */
 export async function openAddressed({ document }: Visit): Promise<boolean> {
-  const name = new URLSearchParams(location.search).get('capture') ?? ''
+  const name = new URLSearchParams(currentUrl().search).get('capture') ?? ''
   const { filter, selected, tab } = addressedView()
   if (isLiveAddress()) {
     connect(filter, tab)

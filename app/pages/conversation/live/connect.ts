@@ -1,9 +1,10 @@
 /** Connects the page to the tap that serves it. */
+import { currentUrl } from '../../../shell/browser-history.ts'
 import { captureConversation, type CaptureTab } from '../../../shell/conversation/conversation-store.ts'
 import { tapSecret } from '../../../shell/conversation/tap-secret.ts'
 import { rootUrl } from '../../../shell/root-url.ts'
 
-export const isLiveAddress = (): boolean => new URLSearchParams(location.search).has('live')
+export const isLiveAddress = (): boolean => new URLSearchParams(currentUrl().search).has('live')
 
 /** Where the tap answers. */
 const url = new URL('live/', rootUrl).href
@@ -14,7 +15,7 @@ export const connectAgain = (): void =>
 /** Connects with the secret of the address. A connection that is there stays, if the address brings no new secret. */
 export function connect(filter: string, tab: CaptureTab): void {
   const { isLive, state } = captureConversation.store.getState()
-  const isNew = location.hash !== ''
+  const isNew = currentUrl().hash !== ''
   const secret = tapSecret()
   const isOpen = isLive && (state === null || state.phase === 'live')
   if (isNew || !isOpen) captureConversation.openTap({ url, secret }, filter, tab)

@@ -1,6 +1,7 @@
 /** The first tab of a capture: its timeline, findings and tables, for the exchanges that match the filter. */
 import { useEffect, useMemo, useState } from 'react'
 import { labelTables } from '../../../../../codec/index.ts'
+import { currentUrl } from '../../../../shell/browser-history.ts'
 import { ClientComparison, UpgradeCheck } from '../../../../shell/compare/clients.tsx'
 import { useConversation, useConversationState } from '../../../../shell/conversation/conversation-store.ts'
 import { sampleCalled } from '../../../../shell/conversation/samples.ts'
@@ -23,7 +24,7 @@ export function Overview({ state, onOpen }: TabProps) {
     return () => conversation.watchOverview(false)
   }, [conversation, files])
   if (!overview) return null
-  const sample = sampleCalled(new URLSearchParams(location.search).get('capture') ?? '')
+  const sample = sampleCalled(new URLSearchParams(currentUrl().search).get('capture') ?? '')
   const showField = (frame: number, path?: string): void => {
     conversation.showList()
     conversation.showField(frame, path)

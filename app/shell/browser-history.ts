@@ -1,0 +1,89 @@
+/**
+ * The only code that writes the browser's history. Browsers limit such writes: WebKit throws after 100 in 10 or 30 seconds, and
+ * Chromium ignores them after 200. So a burst is delayed and merged, and a refused write is retried. Meanwhile `currentUrl` and
+ * `currentEntry` give what is about to be written, so read them instead of `location` and `history.state`.
+ */
+import { onKeepNow } from '../ui/keep-now.ts'
+
+/** What the browser stores with each entry of its history. */
+export interface HistoryEntry {
+  /** How far the page was scrolled when it was left. */
+  readonly scrollY?: number
+  /** The id of what is open there. */
+  readonly document?: string
+}
+
+export type PageUrl = Readonly<Pick<URL, 'href' | 'pathname' | 'search' | 'hash'>>
+
+interface Write {
+  readonly url: PageUrl
+  readonly entry: HistoryEntry | null
+  readonly isPush: boolean
+}
+
+/** At most 30 writes at once and then two a second, which is 90 in 30 seconds. */
+const MAX_BURST = 30
+const INTERVAL_MS = 500
+
+let pending: Write | undefined
+let timer: ReturnType<typeof setTimeout> | undefined
+/** When the whole burst is available again. */
+let restedAt = 0
+
+export const currentUrl = (): PageUrl => pending?.url ?? location
+
+export const currentEntry = (): HistoryEntry | null =>
+  pending ? pending.entry : (history.state as HistoryEntry | null)
+
+/** Changes parts of the current URL, and of its entry. */
+export function replaceUrl(parts: Partial<Omit<PageUrl, 'href'>>, change?: HistoryEntry): void {
+  // Always absolute: as a relative URL, a path that begins with two slashes would name another host.
+  const url = Object.assign(new URL(currentUrl().href), parts)
+  const entry = change ? { ...currentEntry(), ...change } : currentEntry()
+  if (url.href === currentUrl().href && JSON.stringify(entry) === JSON.stringify(currentEntry())) return
+  pending = { url, entry, isPush: pending?.isPush ?? false }
+  if (restedAt - performance.now() <= (MAX_BURST - 1) * INTERVAL_MS) flush()
+  else timer ??= setTimeout(flush, INTERVAL_MS)
+}
+
+/** Adds an entry at once, so that Back works. `href` is absolute. */
+export function pushUrl(href: string, entry: HistoryEntry | null = null): void {
+  flush()
+  pending = { url: new URL(href), entry, isPush: true }
+  flush()
+}
+
+export function goBack(): void {
+  if (!pending?.isPush) return history.back()
+  // The browser is still at the entry before.
+  dispatchEvent(new PopStateEvent('popstate'))
+}
+
+/** For when the browser has moved to another entry, which a delayed write must not change. */
+export function resetHistoryWrites(): void {
+  clearTimeout(timer)
+  timer = pending = undefined
+  restedAt = 0
+}
+
+function flush(): void {
+  clearTimeout(timer)
+  timer = undefined
+  if (!pending) return
+  restedAt = Math.max(restedAt, performance.now()) + INTERVAL_MS
+  if (tryWrite(pending)) pending = undefined
+  else timer = setTimeout(flush, INTERVAL_MS)
+  restedAt = Math.min(restedAt, performance.now() + MAX_BURST * INTERVAL_MS)
+}
+
+function tryWrite({ url, entry, isPush }: Write): boolean {
+  try {
+    history[isPush ? 'pushState' : 'replaceState'](entry, '', url.href)
+  } catch {
+    return false
+  }
+  return (['pathname', 'search', 'hash'] as const).every((part) => location[part] === url[part])
+}
+
+// A microtask later, because other writers change the URL first.
+onKeepNow(() => Promise.resolve().then(flush))
