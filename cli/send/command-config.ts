@@ -22,7 +22,8 @@ const LIBRDKAFKA_ONLY =
   /^\s*(?:sasl\.(?:username|password|mechanisms)|ssl\.(?:ca|certificate|key)\.(?:location|pem))\s*=/m
 /** `${provider:[path:]key}` (KIP-421). */
 const PROVIDER_VARIABLE = /\$\{[\w.-]+:[^${}]*\}/
-const SECURITY_KEY = /^(?:ssl|sasl|enable\.ssl)\.[a-z.]+$/
+const SECURITY_KEY = /^(?:ssl|sasl|security|enable\.ssl)\.[a-z.]+$/
+const PROTOCOL_KEY = 'security.protocol'
 
 /** The properties that can hold each part, inline or as the name of a file. */
 const PEM_SOURCES = {
@@ -31,9 +32,18 @@ const PEM_SOURCES = {
   key: ['ssl.keystore.key', 'ssl.keystore.location', 'ssl.key.pem', 'ssl.key.location'],
 } as const
 
+function isMisspeltProtocol([key, value]: readonly [string, string]): boolean {
+  // The key is quoted in a message, and any other text could be a misplaced password.
+  if (key === PROTOCOL_KEY || !/^[a-z._-]+$/i.test(key)) return false
+  if (key.toLowerCase().replace(/[._-]/g, '').endsWith('securityprotocol')) return true
+  return PROTOCOLS.includes(value.toUpperCase()) && !/listener|broker|user|password|\.id$/.test(key)
+}
+
 /** Remembers which properties were read, so that the others can be reported. */
 class Properties {
   readonly unread: Set<string>
+  /** A property that is probably meant to be security.protocol, by its letters or by its value. */
+  readonly misspeltProtocol: readonly [key: string, value: string] | undefined
   readonly #values: ReadonlyMap<string, string>
 
   constructor(text: string) {
@@ -42,6 +52,8 @@ class Properties {
     const lines = parseLines(isLiteral ? text.replaceAll('\\', '\\\\') : text)
     this.#values = new Map(lines.flatMap((line) => (Array.isArray(line) ? [[line[0]!, line[1]!.trim()] as const] : [])))
     this.unread = new Set([...this.#values.keys()].filter((key) => SECURITY_KEY.test(key)))
+    this.misspeltProtocol = [...this.#values].find(isMisspeltProtocol)
+    if (this.misspeltProtocol) this.unread.add(this.misspeltProtocol[0])
   }
 
   get(key: string): string | undefined {
@@ -70,12 +82,16 @@ export async function readCommandConfig(file: string, flags: TlsOptions | undefi
   const text = await readSettingsFile(file, io)
   if (text === undefined) throw new UsageError(`${file} is binary, not a properties file`)
   const properties = new Properties(text)
-  const protocol = properties.getName('security.protocol')?.toUpperCase()
+  const protocol = properties.getName(PROTOCOL_KEY)?.toUpperCase()
   if (protocol !== undefined && !PROTOCOLS.includes(protocol))
     throw new UsageError(`security.protocol in ${file} is not one of: ${PROTOCOLS.join(', ')}`)
   if (protocol === undefined && properties.unread.size === 0) io.note(`${file} has no security settings.`)
   const usesTls = protocol?.endsWith('SSL') ?? [...properties.unread].some((key) => key.startsWith('ssl.'))
   const usesSasl = protocol?.startsWith('SASL')
+  const [misspelt, meant] = properties.misspeltProtocol ?? []
+  // Otherwise a password would go out without the TLS that the file asks for.
+  if (protocol === undefined && misspelt !== undefined && !usesTls && !flags && !/PLAINTEXT$/i.test(meant ?? ''))
+    throw new UsageError(`${file} has ${misspelt}, but no ${PROTOCOL_KEY}. Correct the name`)
   const config = {
     tls: usesTls || flags ? await readTls(properties, flags ?? {}, io) : undefined,
     usesSasl,
@@ -105,6 +121,8 @@ function readSasl(properties: Properties): CommandConfig {
 }
 
 const JAAS_OPTION = /(?<![\w.])([\w.]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s;"']+))/g
+/** A quoted string, or else a comment. StreamTokenizer starts one at a single slash too; inside a word we keep that slash. */
+const JAAS_COMMENT = /("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')|\/\*[^]*?(?:\*\/|$)|(?:\/\/|(?<![^\s;"'])\/).*/g
 const JAAS_ESCAPES: Readonly<Record<string, string>> = {
   a: '\x07',
   b: '\b',
@@ -121,8 +139,9 @@ function parseJaasOptions(entry: string): Map<string, string> {
     text.replace(/\\([0-3][0-7]{2}|[0-7]{1,2}|.)/g, (_, code: string) =>
       /[0-7]/.test(code) ? String.fromCharCode(parseInt(code, 8)) : (JAAS_ESCAPES[code] ?? code),
     )
+  const options = entry.replace(JAAS_COMMENT, (_, quoted?: string) => quoted ?? ' ')
   return new Map(
-    Array.from(entry.matchAll(JAAS_OPTION), ([, name, double, single, bare]) => [
+    Array.from(options.matchAll(JAAS_OPTION), ([, name, double, single, bare]) => [
       name!,
       bare ?? unescape(double ?? single!),
     ]),

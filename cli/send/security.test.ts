@@ -52,11 +52,11 @@ const ioWith = (config: string | Buffer): Partial<Io> => ({
   filesIn: () => Promise.resolve(undefined),
   stopped: () => new Promise(() => undefined),
 })
-const read = (config: string | Buffer, env = {}) =>
+const read = (config: string | Buffer, env = {}, notes: string[] = []) =>
   readBrokerOptions({ values: { broker: 'broker.test:1', 'command-config': 'config' }, positionals: [] }, {
     ...ioWith(config),
     env,
-    note: () => undefined,
+    note: (text: string) => void notes.push(text),
   } as Io)
 
 describe('--command-config', () => {
@@ -84,6 +84,43 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
   it('takes a password that looks like a variable literally without config.providers', async () => {
     const { credentials } = await read('sasl.mechanism=PLAIN\nsasl.username=app\nsasl.password=${a:b}')
     expect(credentials?.password).toBe('${a:b}')
+  })
+
+  it.each([
+    ['password="new" /* password="old" */;', 'new'],
+    ['password="new"; // password="old"', 'new'],
+    ['password="new"; / password="old"', 'new'],
+    [`/* it's "old" */ password/**/=/* "old" */"new";`, 'new'],
+    [String.raw`// password="old" \n password="new" /* a \n password="old" */;`, 'new'],
+    ['password=new/* password=old */;', 'new'],
+    ['password="a/*b*/c//d";', 'a/*b*/c//d'],
+    ['password=a/b;', 'a/b'],
+  ])('skips the comments of %s', async (options, expected) => {
+    const { credentials } = await read(`sasl.mechanism=PLAIN\nsasl.jaas.config=M required username="app" ${options}`)
+    expect(credentials).toMatchObject({ username: 'app', password: expected })
+  })
+
+  const plain = 'sasl.mechanism=PLAIN\nsasl.username=app\nsasl.password=ssl'
+  it.each([
+    'security.protocl',
+    'secuirty.protocol',
+    'Security.Protocol',
+    'security_protocol',
+    'KAFKA_SECURITY_PROTOCOL',
+    'consumer.security.protocol',
+    'protocol',
+  ])('sends no password without TLS because of %s', (key) =>
+    expect(read(`${key}=SASL_SSL\n${plain}`)).rejects.toThrow(`has ${key}, but no security.protocol`),
+  )
+
+  it.each([
+    ['securty.protocol', 'securty.protocol=SASL_PLAINTEXT'],
+    ['securty.protocol', 'securty.protocol=SASL_SSL\nssl.ca.location=cert'],
+    ['producer.security.protocol', 'producer.security.protocol=SSL\nsecurity.protocol=SASL_PLAINTEXT'],
+  ])('reports %s as ignored where no TLS is lost', async (key, config) => {
+    const notes: string[] = []
+    await read(`${config}\n${plain}`, {}, notes)
+    expect(notes).toContain(`Ignored in config: ${key}.`)
   })
 
   it('takes what it lacks from the environment', async () => {

@@ -45,9 +45,10 @@ export async function forwardOptions(
   }
 }
 
-/** Reads `kafka-1:9092` and `[::1]:9092`. */
+/** Reads `kafka-1:9092` and `[::1]:9092`. Like Kafka's clients, it skips a listener name such as `SASL_SSL://`. */
 export function brokerNamed(text: string): TapOptions['brokers'][number] {
-  const [, ipv6, name, digits] = /^(?:\[([\da-f:.]+)\]|([^\s:[\]]+)):(\d{1,5})$/i.exec(text.trim()) ?? []
+  const address = text.trim().replace(/^[\w%.-]*:\/\//, '')
+  const [, ipv6, name, digits] = /^(?:\[([\da-f:.]+)\]|([^\s:[\]]+)):(\d{1,5})$/i.exec(address) ?? []
   const port = Number(digits)
   if (digits === undefined || port < 1 || port > 65535)
     throw new UsageError(`a broker needs a host and a port, such as kafka-1:9092, not "${text}"`)

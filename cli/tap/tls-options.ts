@@ -20,7 +20,7 @@ export const CERTIFICATE_HELP = [
     '--ca, --cert, --key FILE',
     'for TLS, in PEM format: the CA certificate; the client certificate and its private key',
   ],
-  ['--servername NAME', 'the host name for SNI and certificate verification'],
+  ['--servername NAME', 'the host name or IP address that the certificates must have'],
 ] as const
 
 /** Options with files in PEM format. */

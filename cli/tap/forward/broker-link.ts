@@ -2,7 +2,7 @@
 import { lookup } from 'node:dns/promises'
 import { connect, isIP, type Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
-import { connect as connectTls } from 'node:tls'
+import { checkServerIdentity, connect as connectTls, type ConnectionOptions } from 'node:tls'
 import type { BrokerAddress } from '../../../codec/index.ts'
 
 /** Contents of files in PEM form, and the name for which the certificate of the brokers has to be valid. */
@@ -24,6 +24,13 @@ const MOST_WAIT = 10_000
 export const addressText = ({ host, port }: BrokerAddress): string =>
   `${host.includes(':') ? `[${host}]` : host}:${String(port)}`
 
+/** Sends the name as SNI, unless it is an IP address (RFC 6066, section 3). The certificate must be valid for it either way. */
+function toConnectionOptions({ servername, ...tls }: TlsOptions, host: string): ConnectionOptions {
+  const name = servername?.replace(/^\[(.*)\]$/, '$1') ?? host
+  if (isIP(name) === 0) return { servername: name, ...tls }
+  return { checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate), ...tls }
+}
+
 /** Resolves when the connection is ready, with TLS after its handshake. `onOpen` gets the socket before that, and can destroy it. */
 export function connectTo(
   address: BrokerAddress,
@@ -32,9 +39,7 @@ export function connectTo(
 ): Promise<Socket> {
   const options = { host: address.host, port: address.port, ...SOCKET_OPTIONS }
   return new Promise((resolve, reject) => {
-    // Servers that have several names choose by it.
-    const name = isIP(address.host) === 0 ? { servername: address.host } : {}
-    const socket = tls ? connectTls({ ...options, ...name, ...tls }) : connect(options)
+    const socket = tls ? connectTls({ ...options, ...toConnectionOptions(tls, address.host) }) : connect(options)
     // tls.connect ignores `noDelay`, and Nagle's algorithm would hold back the rest of a split request for 40 ms.
     socket.setNoDelay(true)
     onOpen(socket)
