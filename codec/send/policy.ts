@@ -18,6 +18,7 @@ export const MAX_REQUEST_BYTES = LARGEST_FRAME + 4
 /**
  * Some APIs only sound harmless: ShareFetch acquires records, ReadShareGroupState stores a leader epoch,
  * GetTelemetrySubscriptions registers a client, and FetchSnapshot counts as a sign of life from a voter.
+ * docs/send.md names those that can make a broker create an internal topic.
  */
 export const READ_ONLY_APIS: readonly string[] = [
   'ApiVersions',
