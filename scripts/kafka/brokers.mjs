@@ -13,19 +13,22 @@ import { CACHE, javaArguments, kafkaProblem } from './installed.mjs'
  * @property {string[]} addresses `host:port` of each broker
  * @property {string[]} storage the folder of each broker's logs
  * @property {(index: number) => Promise<void>} restart ends a broker and starts it again with the same storage; resolves when it answers
+ * @property {(index: number, signal: NodeJS.Signals) => Promise<unknown>} signal resolves when the broker has ended, if the signal ends it
  * @property {() => Promise<void>} stop ends all brokers and deletes their storage
  * @property {Promise<never>} failure rejects when a broker has ended, with the last lines that it printed
  */
 
 /**
  * Starts brokers on free ports and waits until each of them answers that all are there.
- * @param {{ brokers?: number, advertise?: (port: number, isController: boolean) => number | Promise<number>, cancelled?: Promise<unknown>, settings?: Record<string, string | number>, moreListeners?: string[], javaOptions?: string[] }} [options]
+ * @param {{ brokers?: number, controllers?: number, advertise?: (port: number, isController: boolean) => number | Promise<number>, cancelled?: Promise<unknown>, settings?: Record<string, string | number>, moreListeners?: string[] | ((index: number) => string[]), javaOptions?: string[] }} [options]
  *   `advertise` gives the port at which others reach a port of a broker, such as that of a proxy; `cancelled` ends a start;
- *   `settings` are more properties of each broker; `moreListeners` are of the first, such as `SSL://127.0.0.1:9094`
+ *   `settings` are more properties of each broker; `moreListeners` are of the first, such as `SSL://127.0.0.1:9094`, or a function gives those of each
  * @returns {Promise<Kafka>}
  */
 export async function startKafka({
   brokers = 1,
+  // One controller is enough. Several have to elect one, which can take minutes on a busy machine.
+  controllers = 1,
   advertise = (port) => port,
   cancelled,
   settings: more = {},
@@ -35,26 +38,27 @@ export async function startKafka({
   const problem = kafkaProblem()
   if (problem !== undefined) throw new Error(problem)
   const folder = mkdtempSync(join(CACHE, 'storage-'))
-  const [controller = 0, ...ports] = await freePorts(1 + brokers)
-  const advertisedController = await advertise(controller, true)
+  const ports = await freePorts(controllers + brokers)
+  const controllerPorts = ports.splice(0, controllers)
+  const advertisedControllers = await Promise.all(controllerPorts.map((port) => advertise(port, true)))
   const advertised = await Promise.all(ports.map((port) => advertise(port, false)))
 
   const files = ports.map((port, i) => {
-    // One controller is enough. Several would have to elect one, which takes minutes on a busy machine.
-    const isController = i === 0
+    const isController = i < controllers
     const file = join(folder, `${i + 1}.properties`)
-    /** @param {number | undefined} own @param {number} ofController */
+    /** @param {number | undefined} own @param {number | undefined} ofController */
     const listeners = (own, ofController) =>
       [
         `PLAINTEXT://127.0.0.1:${own}`,
-        ...(isController ? [`CONTROLLER://127.0.0.1:${ofController}`, ...moreListeners] : []),
+        ...(isController ? [`CONTROLLER://127.0.0.1:${ofController}`] : []),
+        ...(typeof moreListeners === 'function' ? moreListeners(i) : i === 0 ? moreListeners : []),
       ].join()
     const settings = {
       'node.id': i + 1,
       'process.roles': isController ? 'broker,controller' : 'broker',
-      listeners: listeners(port, controller),
-      'advertised.listeners': listeners(advertised[i], advertisedController),
-      'controller.quorum.voters': `1@127.0.0.1:${advertisedController}`,
+      listeners: listeners(port, controllerPorts[i]),
+      'advertised.listeners': listeners(advertised[i], advertisedControllers[i]),
+      'controller.quorum.voters': advertisedControllers.map((port, i) => `${i + 1}@127.0.0.1:${port}`).join(),
       // A backslash begins an escape in a properties file.
       'log.dirs': join(folder, String(i + 1)).replaceAll('\\', '/'),
       ...commonSettings(brokers),
@@ -85,7 +89,13 @@ export async function startKafka({
       child.stdin.end()
       return exit
     }
-    return { end, failure }
+    /** @param {NodeJS.Signals} name */
+    const signal = async (name) => {
+      isEnding = name !== 'SIGSTOP' && name !== 'SIGCONT'
+      child.kill(name)
+      if (isEnding) await exit
+    }
+    return { end, signal, failure }
   }
   const running = files.map(run)
 
@@ -121,6 +131,7 @@ export async function startKafka({
       running[index] = again
       await Promise.race([untilAnswers(port), again.failure])
     },
+    signal: async (index, name) => running[index]?.signal(name),
     stop,
     failure,
   }

@@ -1,0 +1,81 @@
+/**
+ * Installs and starts real clients. The program of each family takes a role, then `name=value` options: `brokers`, `client`, `topic`,
+ * `group`, `rate` (records a second), and what its source names. A name with a dot is a setting of the client library.
+ * It prints "ready" after its first record or assignment, and closes cleanly when its standard input ends.
+ */
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdirSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
+import { CACHE, JVM_OPTIONS, LIBRARIES } from '../installed.mjs'
+
+const HERE = fileURLToPath(new URL('.', import.meta.url))
+const FOLDER = join(CACHE, 'incident-clients')
+const STREAMS = join(FOLDER, 'kafka-streams-4.4.0.jar')
+const PYTHON = join(FOLDER, 'python', 'bin', 'python')
+const CLASS_PATH = [join(LIBRARIES, '*'), STREAMS, FOLDER].join(delimiter)
+const TIMEOUT_MS = 60_000
+
+const LOG = `-Dlog4j2.configurationFile=${join(HERE, '../log4j2.properties')}`
+const JAVA = ['java', ...JVM_OPTIONS, '-Xmx128m', LOG, `-Djava.io.tmpdir=${FOLDER}`, '-cp', CLASS_PATH]
+const COMMANDS = {
+  java: [...JAVA, 'Client'],
+  librdkafka: [PYTHON, join(HERE, 'client.py'), 'librdkafka'],
+  'kafka-python': [PYTHON, join(HERE, 'client.py'), 'kafka-python'],
+  'franz-go': [join(FOLDER, 'client'), 'franz-go'],
+  sarama: [join(FOLDER, 'client'), 'sarama'],
+  kafkajs: [process.execPath, join(HERE, 'client.mjs')],
+}
+
+export function installClients() {
+  const run = (command, ...options) => execFileSync(command, options, { cwd: HERE, stdio: 'inherit' })
+  mkdirSync(FOLDER, { recursive: true })
+  if (!existsSync(STREAMS))
+    run(
+      'mvn',
+      '-q',
+      'dependency:copy',
+      '-Dartifact=org.apache.kafka:kafka-streams:4.4.0',
+      `-DoutputDirectory=${FOLDER}`,
+    )
+  if (!existsSync(PYTHON)) {
+    run('python3', '-m', 'venv', join(FOLDER, 'python'))
+    run(PYTHON, '-m', 'pip', 'install', '-q', 'confluent-kafka==2.16.2', 'kafka-python==3.0.13')
+  }
+  run('javac', '-proc:none', '-cp', CLASS_PATH, '-d', FOLDER, 'Client.java')
+  run('go', 'build', '-o', join(FOLDER, 'client'), '.')
+}
+
+/** For the families `kcat` and `tool` (a class of Kafka's tools), `role` is the command line after the brokers. */
+function commandOf(family, role, options) {
+  if (family === 'kcat') return ['kcat', '-b', options.brokers, ...role.split(' ')]
+  if (family !== 'tool') return [...COMMANDS[family], role, ...Object.entries(options).map((pair) => pair.join('='))]
+  const [name, ...rest] = role.split(' ')
+  return [...JAVA, `org.apache.kafka.tools.${name}`, '--bootstrap-server', options.brokers, ...rest]
+}
+
+export function startClient(family, role, options) {
+  const [command, ...rest] = commandOf(family, role, options)
+  const child = spawn(command, rest)
+  const ended = once(child, 'close')
+  let output = ''
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text))
+  const until = async (isDone, what) => {
+    for (const deadline = Date.now() + TIMEOUT_MS; !isDone(); await sleep(50))
+      if (Date.now() > deadline || child.exitCode !== null)
+        throw new Error(`${family} ${role} did not ${what}:\n${output.slice(-1500)}`)
+  }
+  const done = () => until(() => child.exitCode === 0, 'end cleanly')
+  return {
+    done,
+    ready: () => until(() => /^ready$/m.test(output), 'get ready'),
+    prints: (pattern) => until(() => pattern.test(output), `print ${pattern}`),
+    stop: () => (child.stdin.end(), done()),
+    kill: () => (child.kill('SIGKILL'), ended),
+  }
+}
+
+/** Waits until all of the clients work. */
+export const ready = (...clients) => Promise.all(clients.map((client) => client.ready()))

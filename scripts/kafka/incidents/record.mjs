@@ -1,0 +1,58 @@
+/**
+ * `npm run kafka:incidents [NAME...]` records incidents and healthy workloads on three real brokers, in codec/testdata/incidents/.
+ * A name selects the recordings that begin with it. It needs Linux, Maven, Go, Python, kcat, tcpdump and the right to capture packets.
+ */
+import { writeFileSync } from 'node:fs'
+import { homedir, tmpdir } from 'node:os'
+import { gzipSync } from 'node:zlib'
+import { capture } from '../capture.mjs'
+import { CACHE } from '../installed.mjs'
+import { installClients, startClient } from './clients.mjs'
+import { startCluster } from './cluster.mjs'
+import { BROKER_FAULTS, CLIENT_FAULTS } from './faults.mjs'
+import { HEALTHY } from './healthy.mjs'
+
+/** A scene is a function that prepares the cluster, and calls `record` once. Its clients are killed afterwards. */
+const SCENES = { ...HEALTHY, ...CLIENT_FAULTS, ...BROKER_FAULTS }
+const WITH_QUORUM = 'healthy-replication'
+
+async function play(name, cluster) {
+  const clients = []
+  const start = (family, role, options) => {
+    const client = startClient(family, role, { brokers: cluster.addresses('CLIENT'), ...options })
+    clients.push(client)
+    return client
+  }
+  const record = async (run, ports = cluster.ports('CLIENT')) => {
+    const packets = await capture(ports.map((port) => `tcp port ${port}`).join(' or '), run)
+    for (const path of [CACHE, `${homedir()}/`, `${tmpdir()}/`])
+      if (packets.includes(path)) throw new Error(`The recording contains the path ${path}.`)
+    const bytes = gzipSync(packets, { level: 9 })
+    writeFileSync(new URL(`../../../codec/testdata/incidents/${name}.pcap.gz`, import.meta.url), bytes)
+    console.log(`${name}: ${bytes.length} bytes`)
+  }
+  try {
+    await SCENES[name]({ cluster, start, record })
+  } catch (error) {
+    console.error(`${name} failed: ${error.message}`)
+    process.exitCode = 1
+  } finally {
+    await Promise.all(clients.map((client) => client.kill()))
+    await cluster.reset()
+  }
+}
+
+const prefixes = process.argv.length > 2 ? process.argv.slice(2) : ['']
+const selected = Object.keys(SCENES).filter((name) => prefixes.some((prefix) => name.startsWith(prefix)))
+if (selected.length === 0) throw new Error(`No such recording. There are: ${Object.keys(SCENES).join(', ')}.`)
+installClients()
+for (const controllers of [1, 3]) {
+  const names = selected.filter((name) => (name === WITH_QUORUM ? 3 : 1) === controllers)
+  if (names.length === 0) continue
+  const cluster = await startCluster(controllers)
+  try {
+    for (const name of names) await play(name, cluster)
+  } finally {
+    await cluster.stop()
+  }
+}
