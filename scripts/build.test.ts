@@ -3,7 +3,11 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { HAS_SH } from '../codec/testdata/shell.ts'
+
+// The stand-in is a shell script.
+const it = test.runIf(HAS_SH)
 
 const BUILT = { status: 0, stdout: '', stderr: 'build:site\nbuild:lib\nbuild:copy-site\n' }
 const REUSED = { status: 0, stdout: '', stderr: '' }

@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { captureForm, encodeFrame, encodeRecords } from '../../codec/index.ts'
 import { startCli } from '../../e2e/support/start-cli.ts'
 import packageJson from '../../package.json' with { type: 'json' }
+import { HAS_SH } from '../../codec/testdata/shell.ts'
 
 const HELLO = '0000000f001200000000000100056 8656c6c6f'.replace(' ', '')
 
@@ -164,7 +165,7 @@ describe('the packed command', () => {
     expect(JSON.parse(wirescope(['schema', 'FetchRequest']).out)).toMatchObject({ name: 'FetchRequest' })
   })
 
-  it.skipIf(process.platform === 'win32')('ends without a message when its reader goes away', () => {
+  it.runIf(HAS_SH)('ends without a message when its reader goes away', () => {
     const script = `"${process.execPath}" "${command()}" decode --format json | head -c 10`
     const { stdout, stderr } = spawnSync('sh', ['-c', script], { input: HELLO.repeat(3000), cwd: folder })
     expect([stdout.toString(), stderr.toString()]).toEqual(['{\n  "form"', ''])

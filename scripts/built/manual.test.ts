@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runWith } from '../../cli/fake-io.ts'
 import { listInputForms } from '../../codec/index.ts'
 import packageJson from '../../package.json' with { type: 'json' }
+import { HAS_SH } from '../../codec/testdata/shell.ts'
 
 const DOCS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).map((name) => join('docs', name))
 const PAGES = [...readdirSync('.'), ...DOCS].filter((path) => path.endsWith('.md'))
@@ -19,7 +20,7 @@ const findAll = (text: string, pattern: RegExp): string[] => [...text.matchAll(p
 const findInPages = (pattern: RegExp) =>
   PAGES.flatMap((page) => findAll(read(page), pattern).map((text) => ({ page, text })))
 
-describe.skipIf(process.platform === 'win32')('console examples', () => {
+describe.runIf(HAS_SH)('console examples', () => {
   // A command starts at a prompt, and continues on the next line after a pipe.
   const examples = findInPages(/^```console\n(.*?)^```$/gms).flatMap(({ page, text }) =>
     [...text.matchAll(/^\$ ((?:.*\|\n)*.*)\n((?:(?!\$ ).*\n)*)/gm)].map(

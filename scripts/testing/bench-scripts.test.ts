@@ -4,10 +4,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { HAS_SH } from '../../codec/testdata/shell.ts'
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> }
 
-it.each(Object.keys(scripts).filter((name) => name.startsWith('bench')))(
+it.runIf(HAS_SH).each(Object.keys(scripts).filter((name) => name.startsWith('bench')))(
   '%s writes its result to standard output, and not what the build says',
   (name) => {
     // Each program only says its name.
