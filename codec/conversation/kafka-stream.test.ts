@@ -123,3 +123,19 @@ it('does not take ZooKeeper for Kafka, whose answers have rising numbers too', (
   stream.end(20)
   expect(list.length).toBe(0)
 })
+
+it.each([3, 4, 7, 9, 13])('does not take the head of Fetch response %i for a Produce request', (id) => {
+  const partitions = [{ partitionIndex: 0, records: new Uint8Array(80) }]
+  const response = (correlationId: number): Uint8Array =>
+    frameOf('response', 1, 18, correlationId, { sessionId: 0x58abcdab, responses: [{ partitions }] })
+  const list = new FrameList()
+  const connection = list.connect()
+  const stream = new KafkaStream(list, connection)
+  const push = (peer: 0 | 1, bytes: Uint8Array): void =>
+    stream.push(peer, bytes, 0, bytes.length, { time: 0, place: 0, mark: 0 })
+  // The capture begins here. Head, records and tag buffers come in three segments.
+  for (const [start, end] of [[0, -83], [-83, -3], [-3]]) push(1, response(id).subarray(start, end))
+  push(0, frameOf('request', 1, 18, id + 1))
+  push(1, response(id + 1))
+  expect([connection.client, list.length, list.partner(1)]).toEqual([0, 3, 2])
+})

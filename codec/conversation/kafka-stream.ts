@@ -202,9 +202,14 @@ export class KafkaStream implements ByteStream {
   #examineFrame(half: PartialFrame, data: Uint8Array, at: number, end: number): void {
     const { client } = this.#connection
     half.clientId = lookAtClientId(data, at, end)
+    // Brokers send the head of a Fetch response on its own. With a small correlation id, it fits a Produce without a client id.
+    const mayBeResponse = (): boolean =>
+      int32At(data, at + SIZE_LENGTH) >> 16 === PRODUCE &&
+      half.clientId !== 'text' &&
+      at + SIZE_LENGTH + int32At(data, at) > end
     const isClear =
       client === undefined
-        ? isRequestStart(data, at, end, false) ||
+        ? (isRequestStart(data, at, end, false) && !mayBeResponse()) ||
           (half.peer === this.#likelyClient && isRequestHeader(data, at, end) && data[at + SIZE_LENGTH + 1] !== PRODUCE)
         : half.peer === client && half.clientId === 'text' && data[at] === 0
     if (isClear) this.#accept(half.peer)
