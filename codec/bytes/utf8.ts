@@ -2,7 +2,6 @@
 
 const encoder = new TextEncoder()
 const lenient = new TextDecoder('utf-8', { ignoreBOM: true })
-const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
 /** Lone surrogates become U+FFFD; Java's String.getBytes replaces them too. */
 export function utf8Encode(text: string): Uint8Array {
@@ -20,13 +19,18 @@ export function utf8Encode(text: string): Uint8Array {
 export const utf8Decode = (bytes: Uint8Array): string => lenient.decode(bytes)
 
 export function isUtf8(bytes: Uint8Array, start: number, end: number): boolean {
-  let at = start
-  while (at < end && bytes[at]! < 0x80) at++
-  if (at === end) return true
-  try {
-    strict.decode(bytes.subarray(at, end))
-    return true
-  } catch {
-    return false
+  // By hand (RFC 3629, section 4), because the exception of a strict TextDecoder costs microseconds.
+  const last = Math.min(end, bytes.length)
+  for (let at = start; at < last;) {
+    const first = bytes[at++]!
+    if (first < 0x80) continue
+    const next = at + (first < 0xe0 ? 1 : first < 0xf0 ? 2 : 3)
+    if (first < 0xc2 || first > 0xf4 || next > last) return false
+    // No overlong forms, no surrogates, and nothing beyond U+10FFFF.
+    const min = first === 0xe0 ? 0xa0 : first === 0xf0 ? 0x90 : 0x80
+    const max = first === 0xed ? 0x9f : first === 0xf4 ? 0x8f : 0xbf
+    if (bytes[at]! < min || bytes[at]! > max) return false
+    while (++at < next) if ((bytes[at]! & 0xc0) !== 0x80) return false
   }
+  return true
 }
