@@ -90,14 +90,22 @@ export type { Completion, FilterNames, TimeRange } from './analysis/filter/filte
 export { completeFilter, narrowFilter, timeRangeOf, withTimeRange } from './analysis/filter/filter-text.ts'
 export { findTopic, openValues, readHeaders, recordPartOf } from './inside/open-values.ts'
 export { loadCodecs } from './records/decompress.ts'
-export { detectHeader, detectPrefix } from './values/framing.ts'
-export { formatSchemaProblem, isSchemaFileName, loadSchemas, looksLikeSchema } from './values/load-schemas.ts'
+export { detectHeader, detectPrefix, type Framing } from './values/framing.ts'
+export { combineSchemas, subjectOf, toRegistryTarget } from './values/choice.ts'
+export {
+  emptySkipped,
+  formatSchemaProblem,
+  formatSchemaProblems,
+  isSchemaFileName,
+  loadSchemas,
+  looksLikeSchema,
+} from './values/load-schemas.ts'
 export { partitionKey } from './values/partitioners.ts'
 export { describeProblem } from './layout/format-problem.ts'
 export { isValueProblem, resolveValue } from './values/resolve.ts'
 export type { RecordPart, SchemaBinding, SchemaFile, Schemas, SchemaSources } from './values/types.ts'
 export { KIND_NAMES, MAX_SCHEMA_BYTES, MAX_SCHEMA_FILES, NO_SCHEMAS } from './values/types.ts'
-export { readSchemaFile } from './sources/schema-file.ts'
+export { readSchemaFile, toSkipReason } from './sources/schema-file.ts'
 export type { DecodedPart, ListedRecord } from './analysis/records/listed-record.ts'
 export {
   describeBareWord,

@@ -152,7 +152,10 @@ class RecordPrinter {
   async print(exchanges: readonly RecordExchange[]): Promise<void> {
     const { reader } = this.scan
     const { filter, supply, io } = this.options
-    reader.schemas = await supply.fetchFor(exchanges.flatMap(({ frames }) => frames))
+    reader.schemas = await supply.fetchFor(
+      exchanges.flatMap(({ frames }) => frames),
+      reader.topicNames,
+    )
     for (const exchange of exchanges) {
       const matches = createRecordTest(exchange, filter, this.notes)
       let origin: RecordOrigin | undefined

@@ -1,42 +1,36 @@
-/** Fetches schemas and their references from Confluent's Schema Registry API, each once. */
-import { MAX_SCHEMA_BYTES, MAX_SCHEMA_FILES, type SchemaFile } from '../../codec/index.ts'
+/** GET requests to a schema registry: authentication, limits, a short retry, and each response only once. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { MAX_SCHEMA_BYTES, MAX_SCHEMA_FILES } from '../../codec/index.ts'
 import { toInteger } from '../arguments.ts'
 import type { Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
 
 const DEFAULT_TIMEOUT_MS = 5000
-const MAX_REFERENCES = 500
-/** Binary values can look like prefixes, each with another id. */
-const MAX_NOT_FOUND = 200
+/** Confluent's client also retries three times. */
+const RETRY_DELAYS_MS = [100, 200, 400]
+const MAX_RETRY_AFTER_MS = 2000
 
 export class RegistryError extends Error {
   constructor(
     reason: string,
-    /** Whether only this schema is affected. */
-    readonly isLocal = false,
+    /** What fails: one schema for good, one schema for now, or every request. */
+    readonly scope: 'schema' | 'temporary' | 'registry',
+    readonly status?: number,
   ) {
     super(reason)
   }
 }
 
-interface Reference {
-  readonly subject: string
-  readonly version: number
-}
+const isRetriable = (status: number): boolean => status === 408 || status === 429 || status >= 500
 
-interface SchemaResponse {
-  readonly schema: string
-  readonly schemaType?: string
-  readonly references?: readonly Reference[] | null
-}
-
-export class Registry {
+export class RegistryHttp {
   /** Without credentials. */
   readonly url: string
-  readonly #headers: Record<string, string> = { accept: 'application/vnd.schemaregistry.v1+json, application/json' }
+  readonly #headers: Record<string, string> = {
+    accept: 'application/vnd.schemaregistry.v1+json, application/json, */*;q=0.5',
+  }
   readonly #timeoutMs: number
-  readonly #cache = new Map<string, SchemaResponse>()
-  #notFound = 0
+  readonly #cache = new Map<string, string | RegistryError>()
 
   /** Throws UsageError. */
   constructor(text: string, env: Io['env']) {
@@ -53,78 +47,76 @@ export class Registry {
     this.#timeoutMs = toInteger(timeout, 'WIRESCOPE_REGISTRY_TIMEOUT_MS', 1, 600_000)
   }
 
-  /** The schema, then all that it refers to, as saved responses. Rejects with RegistryError. */
-  async fetchSchema(id: number | string): Promise<SchemaFile[]> {
-    const key = typeof id === 'number' ? 'id' : 'guid'
-    const root = await this.#get(`schemas/${key}s/${id}`)
-    const responses = new Map<string, SchemaResponse>([[`${key}-${id}`, { ...root, [key]: id }]])
-    for (const { references } of responses.values())
-      for (const { subject, version } of references ?? []) {
-        const path = `subjects/${encodeURIComponent(subject)}/versions/${version}`
-        if (responses.size > MAX_REFERENCES)
-          throw new RegistryError(`schema ${id} has over ${MAX_REFERENCES} references`, true)
-        const response = { ...(await this.#get(path)), subject, version, isReference: true }
-        responses.set(`${subject}-v${version}`, response)
-      }
-    return [...responses].map(([name, response]) => ({ name: `registry/${name}.json`, text: JSON.stringify(response) }))
+  /** `base` is the URL of an API of this registry. Rejects with RegistryError. */
+  async getJson(base: string, path: string): Promise<unknown> {
+    const text = await this.getText(base, path)
+    try {
+      return JSON.parse(text)
+    } catch {
+      this.#cache.delete(`${base}/${path}`)
+      throw new RegistryError('the response is not JSON', 'temporary')
+    }
   }
 
-  async #get(path: string): Promise<SchemaResponse> {
-    const cached = this.#cache.get(path)
-    if (cached) return cached
-    if (this.#cache.size >= MAX_SCHEMA_FILES)
-      throw new RegistryError(`the limit of ${MAX_SCHEMA_FILES} schemas is reached`)
-    const body = await this.#request(path).catch((error: unknown) => {
-      throw error instanceof RegistryError ? error : new RegistryError(this.#describe(error as Error))
-    })
-    if (!isSchemaResponse(body)) throw new RegistryError('the response is not a schema')
-    const { schema, schemaType, references } = body
-    this.#cache.set(path, { schema, schemaType, references })
-    return this.#cache.get(path)!
+  async getText(base: string, path: string): Promise<string> {
+    const url = `${base}/${path}`
+    if (!this.#cache.has(url) && this.#cache.size >= MAX_SCHEMA_FILES)
+      throw new RegistryError(`the limit of ${MAX_SCHEMA_FILES} schemas is reached`, 'registry')
+    const result =
+      this.#cache.get(url) ??
+      (await this.#request(url, path).catch((error: unknown) =>
+        error instanceof RegistryError ? error : new RegistryError(this.#describe(error as Error), 'registry'),
+      ))
+    if (typeof result === 'string' || result.scope === 'schema') this.#cache.set(url, result)
+    if (typeof result !== 'string') throw result
+    return result
   }
 
-  async #request(path: string): Promise<unknown> {
+  async #request(url: string, path: string, retries = 0): Promise<string> {
     // Only the host that the user named is contacted.
     const options = {
       headers: this.#headers,
       redirect: 'manual',
       signal: AbortSignal.timeout(this.#timeoutMs),
     } as const
-    const { ok, status, body } = await fetch(`${this.url}/${path}`, options)
-    if (!ok || !body) {
-      await body?.cancel()
-      const advice =
-        status === 401 || status === 403
-          ? '; check WIRESCOPE_REGISTRY_AUTH=user:password'
-          : status < 400
-            ? '; redirects are not followed'
-            : ''
-      throw new RegistryError(
-        `HTTP ${status} for /${path}${advice}`,
-        status === 404 && ++this.#notFound < MAX_NOT_FOUND,
-      )
-    }
-    const chunks: Uint8Array[] = []
-    let length = 0
-    for await (const chunk of body as unknown as AsyncIterable<Uint8Array>) {
-      if ((length += chunk.length) > MAX_SCHEMA_BYTES) throw new RegistryError('a response exceeds the limit of 4 MiB')
-      chunks.push(chunk)
-    }
-    return JSON.parse(Buffer.concat(chunks).toString())
+    const { ok, status, headers, body } = await fetch(url, options)
+    if (ok && body) return readBody(body)
+    await body?.cancel()
+    const delay = isRetriable(status) ? RETRY_DELAYS_MS[retries] : undefined
+    if (delay === undefined) throw toStatusError(status, path)
+    await sleep(Math.max(delay, Math.min(MAX_RETRY_AFTER_MS, 1000 * Number(headers.get('retry-after')) || 0)))
+    return this.#request(url, path, retries + 1)
   }
 
   #describe({ name, message, cause }: Error): string {
     if (name === 'TimeoutError' || name === 'AbortError') return `timed out after ${this.#timeoutMs} ms`
-    if (name === 'SyntaxError') return 'the response is not JSON'
     const reason = cause as NodeJS.ErrnoException | undefined
-    return reason?.code ?? reason?.message ?? message
+    const code = reason?.code ?? reason?.message ?? message
+    return /SELF_SIGNED_CERT|UNABLE_TO_(?:GET_ISSUER|VERIFY_LEAF)|CERT_UNTRUSTED/.test(code)
+      ? `its certificate is not trusted (${code}); for a private CA, set NODE_EXTRA_CA_CERTS to its PEM file`
+      : code
   }
 }
 
-function isSchemaResponse(body: unknown): body is SchemaResponse {
-  const { schema, references } = (body ?? {}) as Record<string, unknown>
-  const list = references ?? []
-  const isReference = (one: Partial<Reference> | null): boolean =>
-    typeof one?.subject === 'string' && !/^\.*$|\p{Cs}/u.test(one.subject) && Number.isInteger(one.version)
-  return typeof schema === 'string' && Array.isArray(list) && list.every(isReference)
+function toStatusError(status: number, path: string): RegistryError {
+  const advice =
+    status === 401 || status === 403
+      ? '; check WIRESCOPE_REGISTRY_AUTH=user:password'
+      : status >= 300 && status < 400
+        ? '; redirects are not followed'
+        : ''
+  // Permissions are given by subject, so a 403 says nothing about the others.
+  const scope = isRetriable(status) ? 'temporary' : status === 401 || status < 400 ? 'registry' : 'schema'
+  return new RegistryError(`HTTP ${status} for /${path}${advice}`, scope, status)
+}
+
+async function readBody(body: AsyncIterable<Uint8Array>): Promise<string> {
+  const chunks: Uint8Array[] = []
+  let length = 0
+  for await (const chunk of body) {
+    if ((length += chunk.length) > MAX_SCHEMA_BYTES)
+      throw new RegistryError('a response exceeds the limit of 4 MiB', 'schema')
+    chunks.push(chunk)
+  }
+  return Buffer.concat(chunks).toString()
 }

@@ -1,27 +1,41 @@
 /** The schemas of a command: those of its files, and those that it fetches as their ids occur. */
 import {
+  combineSchemas,
   detectHeader,
   detectPrefix,
   formatSchemaProblem,
+  type Framing,
   loadSchemas,
   type RecordFrame,
   RecordReader,
   type SchemaFile,
   type Schemas,
+  subjectOf,
+  toRegistryTarget,
+  visibleText,
 } from '../../codec/index.ts'
 import { EXIT } from '../command.ts'
 import type { Io } from '../io.ts'
 import type { Routes } from '../tap/page/page-server.ts'
-import { type Registry, RegistryError } from './registry.ts'
+import { RegistryError } from './registry-http.ts'
+import type { Registry, SchemaRequest } from './registry.ts'
 
 /** After a failure, the registry is left alone for this long. A tap can run for days. */
 const RETRY_MS = 60_000
+/** Temporary failures in a row that mean the registry is down. */
+const MAX_FAILURES = 5
+/** Binary values can look like prefixes, each with another id. */
+const MAX_REFUSED = 200
+const MAX_NOTES = 20
 
 export class SchemaSupply {
   readonly #files: Map<string, SchemaFile>
-  readonly #requested = new Set<number | string>()
-  readonly #reader = new RecordReader()
+  /** When a target that failed can be requested again. */
+  readonly #failed = new Map<string, number>()
+  readonly #reader = new RecordReader({ ignoresTransactions: true })
+  readonly #noted = new Set<string>()
   #hasWarned = false
+  #failuresInRow = 0
   #retryAt = 0
 
   constructor(
@@ -58,47 +72,77 @@ export class SchemaSupply {
     },
   }
 
-  /** Fetches the schemas that the records of these frames name. Never rejects because of the registry. */
-  async fetchFor(frames: readonly RecordFrame[]): Promise<Schemas> {
+  /**
+   * Fetches the schemas that the records of these frames name. Never rejects because of the registry. Without `topicNames`,
+   * it learns the names of topic ids from the frames that it is given.
+   */
+  async fetchFor(frames: readonly RecordFrame[], topicNames?: ReadonlyMap<string, string>): Promise<Schemas> {
     if (!this.registry) return this.schemas
-    for (const id of new Set(this.#listIds(frames)))
-      if (!this.#requested.has(id) && !this.schemas.bound.has(`id:${id}`) && Date.now() >= this.#retryAt)
-        await this.#fetch(this.registry, id)
+    if (!topicNames) for (const frame of frames) this.#reader.learn(frame)
+    for (const [target, request] of this.#listRequests(frames, topicNames)) {
+      const { bound } = this.schemas
+      const isDue = Date.now() >= Math.max(this.#retryAt, this.#failed.get(target) ?? 0)
+      if (isDue && !bound.has(target) && !bound.has(`id:${request.id}`))
+        await this.#fetch(this.registry, target, request)
+    }
     return this.schemas
   }
 
-  *#listIds(frames: readonly RecordFrame[]): Generator<number | string> {
-    for (const framing of this.#listFramings(frames))
-      if (framing && framing.name !== 'glue' && framing.name !== 'avro-single-object') yield framing.id
-  }
-
-  *#listFramings(frames: readonly RecordFrame[]): Generator<ReturnType<typeof detectPrefix>> {
+  #listRequests(frames: readonly RecordFrame[], topicNames?: ReadonlyMap<string, string>): Map<string, SchemaRequest> {
+    const requests = new Map<string, SchemaRequest>()
+    const add = (framing: Framing | undefined, subject: string): void => {
+      if (framing && framing.name !== 'glue' && framing.name !== 'avro-single-object')
+        requests.set(toRegistryTarget(framing, subject), { id: framing.id, isGlobalId: framing.isGlobalId, subject })
+    }
     for (const frame of frames) {
-      if (frame.spec.format === 'reading:record-value') yield detectPrefix(frame.bytes, this.schemas)
-      for (const { raw, batch } of this.#reader.read([frame]))
+      if (frame.spec.format === 'reading:record-value' && !frame.printed)
+        add(detectPrefix(frame.bytes, this.schemas), subjectOf(frame.spec.topic, 'value'))
+      for (const { raw, batch } of this.#reader.read([frame])) {
+        const topic = batch.topic ?? topicNames?.get(batch.topicId ?? '')
         for (const part of ['key', 'value'] as const)
           if (raw[part] && !batch.formats)
-            yield detectHeader(raw.headers, part) ?? detectPrefix(raw[part], this.schemas)
+            add(detectHeader(raw.headers, part) ?? detectPrefix(raw[part], this.schemas), subjectOf(topic, part))
+      }
+    }
+    return requests
+  }
+
+  async #fetch(registry: Registry, target: string, request: SchemaRequest): Promise<void> {
+    try {
+      const files = await registry.fetchSchema(request)
+      const { bound, problems } = await loadSchemas({ files })
+      const schema = bound.get(target)
+      if (!schema) throw new RegistryError(problems.map(formatSchemaProblem).join(' ').replace(/\.$/, ''), 'schema')
+      for (const file of files) this.#files.set(file.name, file)
+      for (const problem of problems) this.#noteOnce(problem.message, formatSchemaProblem(problem))
+      const any = toRegistryTarget(request, '*')
+      const known = [this.schemas.bound.get(any) ?? schema, schema]
+      const added = new Map(this.schemas.bound).set(any, combineSchemas(known, `schema id ${request.id}`))
+      this.schemas = { ...this.schemas, bound: added.set(target, schema) }
+      this.#failuresInRow = 0
+    } catch (error) {
+      if (!(error instanceof RegistryError)) throw error
+      this.#fail(registry, target, error)
     }
   }
 
-  async #fetch(registry: Registry, id: number | string): Promise<void> {
-    try {
-      const files = await registry.fetchSchema(id)
-      const { bound, problems } = await loadSchemas({ files })
-      const schema = bound.get(`id:${id}`)
-      if (!schema) throw new RegistryError(problems.map(formatSchemaProblem).join(' ').replace(/\.$/, ''), true)
-      for (const file of files) this.#files.set(file.name, file)
-      this.schemas = { ...this.schemas, bound: new Map(this.schemas.bound).set(`id:${id}`, schema) }
-    } catch (error) {
-      if (!(error instanceof RegistryError)) throw error
-      if (error.isLocal) this.#requested.add(id)
-      else this.#retryAt = Date.now() + RETRY_MS
-      if (!this.#hasWarned)
-        this.io.note(
-          `The schema registry at ${registry.url} failed: ${error.message}. Keys and values without a schema are shown as bytes.`,
-        )
-      this.#hasWarned = true
-    }
+  #fail({ url }: Registry, target: string, { scope, status, message }: RegistryError): void {
+    const later = Date.now() + RETRY_MS
+    this.#failed.set(target, scope === 'schema' ? Infinity : later)
+    this.#failuresInRow = scope === 'temporary' ? this.#failuresInRow + 1 : 0
+    this.#hasWarned = true
+    this.#noteOnce(
+      `${scope} ${status ?? ''}`,
+      `The schema registry at ${url} failed: ${visibleText(message)}. Keys and values without a schema are shown as bytes.`,
+    )
+    const isTooMany = this.#failuresInRow >= MAX_FAILURES || this.#failed.size >= MAX_REFUSED
+    if (scope === 'registry' || isTooMany) this.#retryAt = later
+    if (isTooMany) this.#noteOnce('pause', 'After repeated failures, the registry is not asked for a minute.')
+  }
+
+  #noteOnce(kind: string, text: string): void {
+    if (this.#noted.has(kind) || this.#noted.size >= MAX_NOTES) return
+    this.#noted.add(kind)
+    this.io.note(text)
   }
 }

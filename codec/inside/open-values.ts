@@ -119,7 +119,7 @@ class ValuePass {
     const { maxRows = MAX_ROWS, topicNames } = this.options
     const parts = tape.shapes.map(recordPartOf)
     if (parts.every((part) => part === undefined)) return tape
-    const needsTopic = this.#schemas.all.length > 0
+    const needsTopic = this.#schemas.all.length + this.#schemas.bound.size > 0
     for (let row = 0; row < tape.length; row++) {
       const { role } = tape.shape(row)
       if (role === 'batch' || role === 'message') {

@@ -100,6 +100,7 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
     `does not follow its format: expected ${e}, but found ${a}. Check what these bytes are, or decode them in another format`,
   'schema-missing': (e, a) =>
     `needs the schema with id ${a}${e === 0 ? '' : ', and no given schema without an id fits'}. Drop its .avsc or .proto file on the page, or pass --schemas or --registry to the CLI`,
+  'schema-ambiguous': (e) => `is decoded with a guessed schema: ${e}`,
   'wrong-schema': (e, a) => `does not fit ${e}: ${a}. Likely cause: wrong schema, or a truncated value`,
   'bytes-left-over': (e, a) =>
     `has ${bytes(a)} left over after ${e}. Likely cause: wrong schema, such as an older version`,

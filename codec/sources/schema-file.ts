@@ -18,3 +18,7 @@ export async function readSchemaFile(name: string, chunks: AsyncIterable<Uint8Ar
     throw error instanceof InputError ? new InputError(`${name}: ${error.message}`) : error
   }
 }
+
+/** Why a file in a folder of schemas is left out, after reading it has failed. */
+export const toSkipReason = (error: Error): string =>
+  !(error instanceof InputError) ? 'unreadable' : error.message.includes('4 MiB') ? 'over 4 MiB' : 'not text'

@@ -48,3 +48,10 @@ export const mutationsOf = (bytes: Uint8Array): fc.Arbitrary<Uint8Array> =>
     .map((changes) =>
       Uint8Array.from(changes.reduce((all, [at, count, put]) => all.toSpliced(at, count, ...put), [...bytes])),
     )
+
+export const avroRecord = (name: string, fields: Readonly<Record<string, unknown>>): string =>
+  JSON.stringify({
+    type: 'record',
+    name,
+    fields: Object.entries(fields).map(([field, type]) => ({ name: field, type })),
+  })

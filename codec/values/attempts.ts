@@ -1,10 +1,11 @@
 /** Tries schemas on the bytes of a key or value, with each way in which a prefix can name a message. */
 import { findFieldsEnd, findSuffix, type Suffix } from './damage.ts'
 import { type Framing, listFaultyPrefixes, listMessagePrefixes, type MessagePrefix } from './framing.ts'
+import { indexOf } from './guess-index.ts'
 import { type Decoded, ValueError, type ValueSchema, type ValueType } from './types.ts'
 
-/** Schemas that are tried on a value for which none was chosen. */
-const MAX_GUESSES = 100
+/** Schemas whose errors are compared for a value that was given alone and fits none. */
+const MAX_COMPARED = 100
 
 export interface Attempt {
   readonly file: string
@@ -33,6 +34,22 @@ export function tryDecode(
   if (isComplete(usual)) return usual
   const faulty = tryPrefixes(bytes, schema, listFaultyPrefixes(bytes, start, framing))
   return isComplete(faulty) ? faulty : usual
+}
+
+/** The same for the schema of an id or a topic. If it has rivals, the first that reads all fields. */
+export function tryChosen(
+  bytes: Uint8Array,
+  start: number,
+  schema: ValueSchema,
+  framing?: Framing,
+): Attempt | undefined {
+  let best = tryDecode(bytes, start, schema, framing)
+  for (const rival of schema.rivals ?? []) {
+    if (best?.isExact === true) break
+    const attempt = tryDecode(bytes, start, rival, framing)
+    if (attempt?.isExact === true || (isComplete(attempt) && !isComplete(best))) best = attempt
+  }
+  return best
 }
 
 /** Whether all fields were read. */
@@ -81,12 +98,6 @@ function decodeOrFail(type: ValueType, bytes: Uint8Array, start: number): Decode
   }
 }
 
-/** JSON needs no schema, and Avro's `bytes` would fit everything. */
-const listGuessable = (schemas: readonly ValueSchema[]): ValueSchema[] =>
-  schemas
-    .slice(0, MAX_GUESSES)
-    .filter(({ kind, select }) => kind === 'protobuf' || (kind === 'avro' && select({})[0]?.name !== 'bytes'))
-
 /** The first exact reading. One with a sound prefix comes before one with a faulty prefix. */
 export function findFit(
   bytes: Uint8Array,
@@ -95,7 +106,8 @@ export function findFit(
   framing?: Framing,
 ): Attempt | undefined {
   let faulty: Attempt | undefined
-  for (const schema of listGuessable(among)) {
+  if (among.length === 0) return undefined
+  for (const schema of indexOf(among).listFitting(bytes, start, framing)) {
     const attempt = tryDecode(bytes, start, schema, framing)
     if (attempt?.isExact !== true) continue
     if (!attempt.prefix.fault) return attempt
@@ -111,18 +123,22 @@ export const readsMost = ({ result, prefix }: Attempt, bytes: Uint8Array): boole
   result.json.length > bytes.length / 2 &&
   result.json !== '{}'
 
-/** The reading that gets furthest. */
+/** The reading that gets furthest. Only with `withErrors` is it looked for among those that fail, which is slow. */
 export function findNearest(
   bytes: Uint8Array,
   start: number,
   among: readonly ValueSchema[],
-  framing?: Framing,
+  { framing, withErrors }: { readonly framing?: Framing; readonly withErrors: boolean },
 ): Attempt | undefined {
+  if (among.length === 0) return undefined
+  const compared = withErrors
+    ? among.filter(({ kind, steps }) => kind === 'protobuf' || steps).slice(0, MAX_COMPARED)
+    : []
   const reach = ({ result, suffix }: Attempt): number =>
     result instanceof ValueError
       ? result.offset - bytes.length / 2
       : result.end - (result.unknownFields?.length ?? 0) + (suffix ? bytes.length : 0)
-  return listGuessable(among)
+  return [...new Set([...compared, ...indexOf(among).listNearest(bytes, start, framing)])]
     .flatMap((schema) => tryDecode(bytes, start, schema, framing) ?? [])
     .sort((a, b) => reach(b) - reach(a))[0]
 }

@@ -24,6 +24,8 @@ export interface Framing {
   readonly name: keyof typeof FRAMING_NAMES
   /** A number, a GUID with dashes, or the bytes of a fingerprint in hex. */
   readonly id: number | string
+  /** Apicurio's id of a version. Its content ids, which Confluent's API serves, are other numbers. */
+  readonly isGlobalId?: boolean
   /** Bytes up to the end of the id; 0 if a header holds it. */
   readonly length: number
   /** The Protobuf message, if a header names it. */
@@ -42,7 +44,7 @@ export function readPrefix(bytes: Uint8Array): Framing | undefined {
   if (magic === 0 && length >= 5) {
     const id = int32At(bytes, 1)
     // Ids start at 1, so four zeros are the upper half of an 8-byte id.
-    if (id === 0 && length >= 9) return { name: 'apicurio-2', id: int64At(bytes, 1), length: 9 }
+    if (id === 0 && length >= 9) return { name: 'apicurio-2', id: int64At(bytes, 1), isGlobalId: true, length: 9 }
     return { name: 'confluent', id, length: 5 }
   }
   if (magic === 1 && length >= 17) return { name: 'confluent-guid', id: formatGuid(bytes.subarray(1, 17)), length: 17 }
@@ -60,7 +62,7 @@ export function detectPrefix(bytes: Uint8Array, { bound }: Schemas): Framing | u
   if (bytes[0] === 0 && bound.size > 0) {
     if (prefix.length === 9 && bound.has('id:0')) return { name: 'confluent', id: 0, length: 5 }
     const id = bytes.length >= 9 ? int64At(bytes, 1) : -1
-    if (bound.has(`id:${id}`)) return { name: 'apicurio-2', id, length: 9 }
+    if (bound.has(`id:${id}`)) return { name: 'apicurio-2', id, isGlobalId: true, length: 9 }
   }
   return isPlausible(prefix, bytes) ? prefix : undefined
 }
@@ -96,12 +98,14 @@ export function detectHeader(headers: readonly RecordHeader[], part: RecordPart)
   const prefix = confluent && confluent[0]! <= 1 ? readPrefix(confluent) : undefined
   if (confluent && prefix)
     return { name: 'confluent-header', id: prefix.id, length: 0, selector: readIndexes(confluent, prefix.length) }
-  const id = find(`apicurio.${part}.globalId`) ?? find(`apicurio.${part}.contentId`)
+  const globalId = find(`apicurio.${part}.globalId`)
+  const id = globalId ?? find(`apicurio.${part}.contentId`)
   if (id?.length !== 8 && id?.length !== 4) return undefined
   const name = findApicurioType(headers, part)
   return {
     name: 'apicurio-header',
     id: id.length === 8 ? int64At(id, 0) : int32At(id, 0),
+    isGlobalId: id === globalId,
     length: 0,
     ...(name !== undefined && { selector: { name } }),
   }

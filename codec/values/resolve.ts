@@ -2,8 +2,9 @@
 import type { Problem } from '../layout/problem.ts'
 import { decompressLoaded } from '../records/decompress.ts'
 import type { RecordHeader } from '../records/value.ts'
-import { type Attempt, findFit, findNearest, isComplete, readsMost, tryDecode, tryPrefixes } from './attempts.ts'
+import { type Attempt, findFit, findNearest, isComplete, readsMost, tryChosen, tryPrefixes } from './attempts.ts'
 import { isAvroContainer } from './avro/container.ts'
+import { findById } from './choice.ts'
 import { areReplacementsContent, findFieldsEnd, findReplacement, findSuffix, type Suffix } from './damage.ts'
 import {
   declaresJson,
@@ -94,11 +95,14 @@ function resolveAsIs(bytes: Uint8Array, context: ValueContext): ResolvedValue {
     return { format: 'bytes', framing, problem: content && warn('wrong-form', 'zlib data', 'a broken stream') }
   }
   const framed = resolvePayload(bytes, framing.length, framing, context)
-  if (framed.format !== 'bytes' || framed.match === 'id' || framing.length === 0) return framed
+  if (framed.format !== 'bytes' || isKnownId(framing, context) || framing.length === 0) return framed
   // Plain Avro can start like a prefix.
   const unframed = resolveUnframed(bytes, context)
   return unframed.format === 'avro' && unframed.problem?.severity !== 'warning' ? unframed : framed
 }
+
+const isKnownId = (framing: Framing, { schemas, part, topic }: ValueContext): boolean =>
+  findById(schemas, framing, part, topic) !== undefined
 
 /** The same for what follows a schema id at `start`. */
 export function resolvePayload(
@@ -107,10 +111,22 @@ export function resolvePayload(
   framing: Framing,
   context: ValueContext,
 ): ResolvedValue {
+  const byId = findById(context.schemas, framing, context.part, context.topic)
+  const value = resolveWith(byId, bytes, start, framing, context)
+  if (byId?.doubt === undefined) return value
+  return { ...value, match: 'fits', problem: value.problem ?? remark('schema-ambiguous', byId.doubt, '') }
+}
+
+function resolveWith(
+  byId: ValueSchema | undefined,
+  bytes: Uint8Array,
+  start: number,
+  framing: Framing,
+  context: ValueContext,
+): ResolvedValue {
   const { schemas, headers = [], part } = context
-  const byId = schemas.bound.get(`id:${framing.id}`)
   const chosen = byId ?? findTopicSchema(context)
-  const attempt = chosen && tryDecode(bytes, start, chosen, framing)
+  const attempt = chosen && tryChosen(bytes, start, chosen, framing)
   if (attempt?.isExact === true) return toResolved(attempt, framing, byId ? 'id' : 'fits')
   if (isAvroContainer(bytes, start)) return { ...explainContainer(bytes, start, true), framing }
   const json = resolveJson(bytes, start)
@@ -131,9 +147,9 @@ export function resolvePayload(
   }
   const guess = findFit(bytes, start, schemas.unbound, framing)
   if (guess) return toResolved(guess, framing, 'fits')
-  const nearest = attempt ?? findNearest(bytes, start, schemas.unbound, framing)
   // Schemas without any ids were given for this very value.
   const isMeant = attempt !== undefined || (context.isAlone === true && schemas.unbound.length === schemas.all.length)
+  const nearest = attempt ?? findNearest(bytes, start, schemas.unbound, { framing, withErrors: isMeant })
   if (nearest && (isMeant || readsMost(nearest, bytes))) return resolveMisfit(bytes, start, nearest, framing, schemas)
   const problem =
     findWrongWidth(bytes, framing, schemas) ?? remark('schema-missing', schemas.unbound.length, framing.id)
@@ -186,7 +202,7 @@ function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValu
     return { ...json, problem }
   }
   const text = readText(bytes)
-  const attempt = chosen && tryDecode(bytes, 0, chosen)
+  const attempt = chosen && tryChosen(bytes, 0, chosen)
   // Protobuf that consists of strings looks like text after a line break.
   const mayGuess = bytes.length > 0 && (isAlone || text === undefined || bytes[0] === 0x0a)
   const candidates = isAlone || bytes.length >= MIN_UNFRAMED_BYTES ? schemas.all : schemas.unbound
@@ -207,7 +223,7 @@ function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValu
       problem: own.suffix ? explainSuffix(bytes, own.suffix, name) : expectsPrefix ? lacksPrefix(name) : undefined,
     }
   }
-  const nearest = attempt ?? (isAlone ? findNearest(bytes, 0, schemas.all) : undefined)
+  const nearest = attempt ?? (isAlone ? findNearest(bytes, 0, schemas.all, { withErrors: true }) : undefined)
   // Protobuf that consists of strings is still text with a newline after it.
   if (text !== undefined && !(nearest?.suffix && bytes[0] === 0x0a))
     return { format: 'text', text, problem: lacksPrefix('text') }
@@ -322,6 +338,7 @@ export const remark = withSeverity('info')
 
 const VALUE_PROBLEMS: ReadonlySet<Problem['code']> = new Set([
   'schema-missing',
+  'schema-ambiguous',
   'wrong-schema',
   'bytes-left-over',
   'unknown-fields',

@@ -40,6 +40,32 @@ export interface Decoded {
   readonly unknownFields?: readonly number[]
 }
 
+/** The offset after a value that starts at `at`, or -1. */
+export type Skip = (bytes: Uint8Array, at: number, depth: number) => number
+
+/** One field of an Avro schema. Steps with the same key read alike. */
+export interface Step {
+  readonly key: string
+  readonly skip: Skip
+  /** The fewest and the most bytes that it can have. */
+  readonly sizes: readonly [min: number, max: number]
+}
+
+/** The fields of a Protobuf value, without their content. */
+export interface Outline {
+  readonly key: string
+  readonly fields: readonly FieldOutline[]
+}
+
+export interface FieldOutline {
+  readonly number: number
+  readonly wireType: number
+  /** What its content can be: a string, packed varints, a message. */
+  readonly isText: boolean
+  readonly endsVarint: boolean
+  readonly inner: Outline | undefined
+}
+
 /** An Avro schema, a Protobuf message, or a format without a schema. */
 export interface ValueType {
   readonly kind: ValueKind
@@ -48,6 +74,8 @@ export interface ValueType {
   readonly files: readonly string[]
   /** Throws ValueError. */
   readonly decode: (bytes: Uint8Array, start: number) => Decoded
+  /** Of a Protobuf message: the fields that it lacks, counted up to `most`; Infinity if `decode` would throw. */
+  readonly countUnknown?: (outline: Outline, most: number) => number
   /** Adds rows over exactly `[start, end)` below the open row. Never throws on bytes. */
   readonly addRows: (tape: Tape, start: number, end: number, region: Region) => void
 }
@@ -67,6 +95,14 @@ export interface MessageSelector {
 export interface ValueSchema {
   readonly kind: SchemaKind
   readonly file: string
+  /** The same for two schemas that decode alike. */
+  readonly signature: string
+  /** Why it may not be the schema that was meant: `schema id 12 differs between a.avsc and b.avsc`. */
+  readonly doubt?: string | undefined
+  /** Other schemas with the same id or topic. */
+  readonly rivals?: readonly ValueSchema[]
+  /** Of an Avro schema that can be guessed. */
+  readonly steps?: () => readonly Step[]
   /** The types that a value can have, the most likely first. */
   readonly select: (selector: MessageSelector) => readonly ValueType[]
 }
@@ -74,6 +110,10 @@ export interface ValueSchema {
 export interface SchemaFile {
   readonly name: string
   readonly text: string
+  /** Whether the user gave its folder, which can hold other JSON too. */
+  readonly isInFolder?: boolean
+  /** Why it was not read. Its name still counts, so that another file is not taken for it. */
+  readonly skipReason?: string
 }
 
 /** A user's choice of a schema. */
@@ -97,6 +137,8 @@ export interface SchemaProblem {
   readonly message: string
   /** After a warning, the schema is still used. */
   readonly severity: 'error' | 'warning'
+  /** Set if the whole file is left out, although that is no error. */
+  readonly skipReason?: string
 }
 
 export interface Schemas {

@@ -1,7 +1,14 @@
 /** The dialog in which schemas are added, chosen for an id or a topic, and removed. */
 import { useId, useRef, useState } from 'react'
 import { useStore } from 'zustand'
-import { formatSchemaProblem, isSchemaFileName, KIND_NAMES, type Schemas, visibleText } from '../../../codec/index.ts'
+import {
+  formatSchemaProblem,
+  formatSchemaProblems,
+  isSchemaFileName,
+  KIND_NAMES,
+  type Schemas,
+  visibleText,
+} from '../../../codec/index.ts'
 import { schemaStore } from '../../document/schema-store.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -99,7 +106,9 @@ function Choices() {
         const index = options.findIndex(
           ({ file, message }) => file === chosen?.file && (message === undefined || message === chosen.message),
         )
-        const automatic = (!chosen && schemas.bound.get(target)?.file) || 'the first schema that fits'
+        const bound = chosen ? undefined : schemas.bound.get(target)
+        const files = bound ? [bound, ...(bound.rivals ?? [])].map(({ file }) => file) : []
+        const automatic = files.join(' or ') || 'the first schema that fits'
         return (
           <label key={target} className="schemas-choice">
             <span>{describeTarget(target)}</span>
@@ -123,7 +132,8 @@ function Choices() {
 function Files() {
   const { sources, schemas } = useStore(schemaStore)
   const title = useRef<HTMLHeadingElement>(null)
-  const names = sources.files.map(({ name }) => name)
+  const names = sources.files.filter(({ skipReason }) => skipReason === undefined).map(({ name }) => name)
+  const errors = schemas.problems.filter(({ severity }) => severity === 'error')
   const remove = (removed: readonly string[]): void => {
     title.current?.focus()
     void removeFiles(removed)
@@ -134,12 +144,15 @@ function Files() {
         <h3 ref={title} tabIndex={-1}>
           {names.length === 0 ? 'No files yet' : 'Files'}
         </h3>
-        {names.length > 1 && <Button onClick={() => remove(names)}>Remove all</Button>}
+        {names.length > 1 && <Button onClick={() => remove(sources.files.map(({ name }) => name))}>Remove all</Button>}
       </header>
-      {schemas.problems.map((problem, i) => (
-        <p key={i} className={problem.severity === 'error' ? 'is-error' : undefined}>
+      {errors.map((problem, i) => (
+        <p key={i} className="is-error">
           {formatSchemaProblem(problem)}
         </p>
+      ))}
+      {formatSchemaProblems(schemas.problems.filter((problem) => !errors.includes(problem))).map((note, i) => (
+        <p key={i}>{note}</p>
       ))}
       <ul>
         {names.map((name) => {

@@ -65,13 +65,41 @@ export function borrow(set: SchemaSet): Promise<void> {
 export const returnBorrowed = async (): Promise<void> =>
   borrowed.origin === 'CLI' || borrowed.files.length === 0 ? undefined : borrow(EMPTY_SET)
 
-/** A file replaces one of the same name. */
-export function addFiles(added: readonly SchemaFile[]): Promise<void> {
-  const names = new Set(added.map(({ name }) => name))
-  return change((set) => ({
-    ...set,
-    files: [...(set === own ? added : []), ...set.files.filter(({ name }) => !names.has(name))],
-  }))
+export interface Displaced {
+  /** The stored files that had the name of a new one and other content. */
+  readonly names: readonly string[]
+  /** Where they are now; undefined if they were replaced. */
+  readonly folder?: string
+}
+
+const topOf = (name: string): string => name.split('/')[0]!
+
+/**
+ * A file replaces one of the same name. But an id never changes its schema, so a file with an id is not an older copy. It
+ * moves to a folder of its own, with the files that were dropped with it, and the two are then reported as ambiguous.
+ */
+export async function addFiles(added: readonly SchemaFile[]): Promise<Displaced> {
+  const texts = new Map(added.map(({ name, text }) => [name, text]))
+  const names = own.files.filter(({ name, text }) => (texts.get(name) ?? text) !== text).map(({ name }) => name)
+  const { all, unbound, problems } = await loadSchemas({ files: names.length > 0 ? own.files : [] })
+  const isSound = (name: string): boolean =>
+    !problems.some(({ file, severity }) => severity === 'error' && isOfFile(file, name))
+  const withId = all.filter((schema) => !unbound.includes(schema)).map(({ file }) => file)
+  const hasId = (name: string): boolean =>
+    /(?:^|\/)ids\.json$/.test(name) || withId.some((file) => isOfFile(file, name))
+  const tops = new Set(names.some((name) => hasId(name) && isSound(name)) ? names.map(topOf) : [])
+  let folder = 'earlier'
+  for (let n = 2; [...own.files, ...added].some(({ name }) => topOf(name) === folder); n++) folder = `earlier-${n}`
+  const move = (name: string): string => (tops.has(topOf(name)) ? `${folder}/${name}` : name)
+  await change((set) => {
+    const rename = set === own ? move : (name: string) => name
+    const others = set.files
+      .map((file) => ({ ...file, name: rename(file.name) }))
+      .filter(({ name }) => !texts.has(name))
+    const bindings = set.bindings.map((one) => (texts.has(one.file) ? one : { ...one, file: rename(one.file) }))
+    return { ...set, files: [...(set === own ? added : []), ...others], bindings }
+  })
+  return tops.size > 0 ? { names, folder } : { names }
 }
 
 /** A borrowed file can hide one of the user's own, which then stays. */

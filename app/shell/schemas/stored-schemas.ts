@@ -19,7 +19,7 @@ export function parseSchemaSet(json: string): SchemaSet | undefined {
   try {
     const { files, bindings = [], origin } = JSON.parse(json) as SchemaSources & Pick<SchemaSet, 'origin'>
     const isValid =
-      isListOf(files, ({ name, text }) => areStrings(name, text)) &&
+      isListOf(files, ({ name, text, skipReason = '' }) => areStrings(name, text, skipReason)) &&
       isListOf(bindings, ({ target, file, message = '' }) => areStrings(target, file, message))
     return isValid ? { files, bindings, origin } : undefined
   } catch {

@@ -1,14 +1,18 @@
 /** Takes the schemas among dropped files and pasted text. */
 import {
   formatSchemaProblem,
+  formatSchemaProblems,
   InputError,
   isSchemaFileName,
   loadSchemas,
   looksLikeSchema,
   MAX_SCHEMA_FILES,
+  emptySkipped,
   readSchemaFile,
+  toSkipReason,
   type SchemaFile,
   textInBytes,
+  visibleText,
 } from '../../../codec/index.ts'
 import { schemaStore, showSchemaDialog } from '../../document/schema-store.ts'
 import { loadCode } from '../../ui/load-code.ts'
@@ -21,7 +25,7 @@ const CHUNK_BYTES = 1 << 20
 const pathOf = (file: File): string => file.webkitRelativePath || file.name
 
 async function isSchemaFile(file: File): Promise<boolean> {
-  if (/\.(?:avsc|proto|schema\.json)$|(?:^|\/)ids\.json$/i.test(file.name)) return true
+  if (/\.(?:avsc|avdl|proto|schema\.json)$|(?:^|\/)ids\.json$/i.test(file.name)) return true
   return looksLikeSchema(textInBytes(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer())) ?? '')
 }
 
@@ -48,20 +52,33 @@ export async function addSchemaFiles(files: readonly File[]): Promise<void> {
     return
   }
   const read: SchemaFile[] = []
-  for (const file of files)
+  for (const file of files) {
+    const name = pathOf(file)
+    const isInFolder = name.includes('/')
     try {
-      read.push(await readSchemaFile(pathOf(file), chunksOf(file)))
+      read.push({ ...(await readSchemaFile(name, chunksOf(file))), ...(isInFolder && { isInFolder }) })
     } catch (error) {
       if (!(error instanceof InputError || error instanceof DOMException)) throw error
-      warn(error.message)
+      if (isInFolder) read.push({ name, text: '', isInFolder, skipReason: toSkipReason(error) })
+      else warn(error.message)
     }
-  if (read.length > 0) await addAndReport(read)
+  }
+  if (read.length > 0) await addAndReport(await loadCode(() => emptySkippedFiles(read), 'The schema reader'))
 }
+
+/** With the stored files, because a union of their types looks like any list of strings. */
+const emptySkippedFiles = async (files: readonly SchemaFile[]): Promise<SchemaFile[]> =>
+  files.some(({ name }) => /\/.*\.(?:json|avdl)$/i.test(name))
+    ? emptySkipped(files, await loadSchemas({ files: [...files, ...listOtherFiles(files)] }))
+    : [...files]
+
+const listOtherFiles = (files: readonly SchemaFile[]): SchemaFile[] =>
+  schemaStore.getState().sources.files.filter(({ name }) => !files.some((file) => file.name === name))
 
 /** Resolves to the error of a schema that was refused. */
 export async function addPastedSchema(text: string): Promise<string | undefined> {
   const { files } = schemaStore.getState().sources
-  const isJson = /^\s*["[{]/.test(text)
+  const isJson = /^\s*(?:(?:```|~~~).*\s*)?["[{]/.test(text)
   const stem = (isJson ? /"name\\?"\s*:\s*\\?"([\w.]{1,60})/ : /\bmessage\s+(\w{1,60})/).exec(text)?.[1] ?? 'schema'
   const nameOf = (n: number): string => `pasted-${stem}${n === 1 ? '' : `-${n}`}.${isJson ? 'json' : 'proto'}`
   let n = 1
@@ -76,10 +93,24 @@ export async function addPastedSchema(text: string): Promise<string | undefined>
 }
 
 async function addAndReport(files: readonly SchemaFile[]): Promise<void> {
-  await (await loadSchemaLibrary()).addFiles(files)
+  const before = new Set(schemaStore.getState().schemas.problems.map(formatSchemaProblem))
+  const { names, folder } = await (await loadSchemaLibrary()).addFiles(files)
   const { schemas, targets } = schemaStore.getState()
-  const hasProblems = schemas.problems.some(({ file }) => files.some(({ name }) => file.startsWith(name)))
-  if (!hasProblems) say(files.length === 1 ? `Added ${files[0]!.name}` : `Added ${files.length} schema files`)
+  // A new file can also make an older one ambiguous.
+  const problems = schemas.problems.filter(
+    (problem) => !before.has(formatSchemaProblem(problem)) || files.some(({ name }) => problem.file.startsWith(name)),
+  )
+  const hasProblems = problems.some(({ skipReason }) => skipReason === undefined)
+  const added = files.filter(({ name }) => !problems.some(({ file, skipReason }) => skipReason && file === name))
+  const describe = (all: readonly string[]): string =>
+    all.length === 1 ? visibleText(all[0]!) : `${all.length} schema files`
+  const what = describe(added.map(({ name }) => name))
+  if (folder !== undefined) warn(`Added ${what}. The earlier version of ${describe(names)} is kept in ${folder}/.`)
+  else if (names.length > 0)
+    say(
+      `Replaced ${describe(names)}${added.length > names.length ? `, and added ${added.length - names.length} more` : ''}`,
+    )
+  else if (!hasProblems) say([`Added ${what}`, ...formatSchemaProblems(problems)].join('. '))
   // Where no records are shown, the dialog is the only sign of the new schemas.
   if (hasProblems || !document.querySelector('.pane, .conversation')) showSchemaDialog(targets)
 }

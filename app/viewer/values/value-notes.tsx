@@ -25,6 +25,7 @@ const MAX_IDS = 4
 /** Problems that another schema can solve. */
 const SCHEMA_CODES: readonly ProblemCode[] = [
   'schema-missing',
+  'schema-ambiguous',
   'wrong-schema',
   'bytes-left-over',
   'unknown-fields',

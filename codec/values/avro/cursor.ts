@@ -3,8 +3,8 @@ import { unzigzag64, uvarlongAt } from '../../bytes/varint.ts'
 import { MAX_VALUE_DEPTH, ValueError } from '../types.ts'
 
 /** Nulls and empty records take no bytes, so the length of a value does not limit their number. */
-const FREE_ITEMS = 10_000
-const ITEMS_PER_BYTE = 16
+export const FREE_ITEMS = 10_000
+export const ITEMS_PER_BYTE = 16
 
 const SCRATCH = new DataView(new ArrayBuffer(8))
 

@@ -1,14 +1,16 @@
-/** Parses Avro schemas. A name that a document does not define is looked up in its references, then in all others. */
+/** Parses Avro schemas. A name that a document does not define is looked up in its references, then in the nearest file. */
 import type { Node } from 'jsonc-parser'
-import { quotedText } from '../../bytes/visible-text.ts'
-import { failAt, integerOf, member, type SchemaDocument, stringOf, withReferences } from '../schemas/document.ts'
+import { quotedText, visibleText } from '../../bytes/visible-text.ts'
+import { baseName, failAt, integerOf, member, type SchemaDocument, stringOf } from '../schemas/document.ts'
+import { addTo, findNearest, linkNearest, Links } from '../schemas/nearest.ts'
 import { findLogicalType } from './logical-types.ts'
+import { toSignature } from './schema.ts'
 import { type AvroField, type AvroType, PRIMITIVES } from './types.ts'
 
 const MAX_DEPTH = 400
 const NAMED = ['record', 'error', 'enum', 'fixed']
-/** More than the specification allows, as in Java. Dots and brackets would break paths. */
-const NAME = /^[\p{L}\p{N}_$@-]+$/u
+/** Confluent's registry does not check the names of the schemas that it reads, so any visible text is a name. */
+const isName = (name: string): boolean => name !== '' && visibleText(name) === name
 
 interface Scope {
   readonly document: SchemaDocument
@@ -40,27 +42,35 @@ function collectDefinitions(node: Node | undefined, scope: Scope, found: Definit
 }
 
 export class AvroParser {
-  readonly #definitions: Map<SchemaDocument, Definitions>
+  readonly #definitions = new Map<SchemaDocument, Definitions>()
+  readonly #byName = new Map<string, SchemaDocument[]>()
+  readonly #byVersion = new Map<string | undefined, SchemaDocument[]>()
+  readonly #bad: readonly SchemaDocument[]
+  #links = new Links()
   #named = new Map<Node, AvroType>()
   #files = new Set<string>()
   #depth = 0
 
-  constructor(readonly documents: readonly SchemaDocument[]) {
-    this.#definitions = new Map(
-      documents.map((document) => [
-        document,
-        collectDefinitions(document.tree, { document, namespace: '' }, new Map()),
-      ]),
-    )
+  constructor(documents: readonly SchemaDocument[]) {
+    this.#bad = documents.filter(({ error }) => error)
+    for (const document of documents) {
+      const definitions = collectDefinitions(document.tree, { document, namespace: '' }, new Map())
+      this.#definitions.set(document, definitions)
+      addTo(this.#byVersion, document.version, document)
+      if (document.isReference !== true) for (const name of definitions.keys()) addTo(this.#byName, name, document)
+    }
   }
 
   /** Throws InvalidSchema. */
-  parse(document: SchemaDocument): { type: AvroType; files: string[] } {
-    this.#files = new Set()
-    this.#named = new Map()
-    this.#depth = 0
-    const type = this.#type(document.tree!, { document, namespace: '' })
-    return { type, files: [...this.#files] }
+  parse(document: SchemaDocument): { type: AvroType; files: string[]; signature: string; doubt: string | undefined } {
+    return linkNearest((links) => {
+      this.#links = links
+      this.#files = new Set()
+      this.#named = new Map()
+      this.#depth = 0
+      const type = this.#type(document.tree!, { document, namespace: '' })
+      return { type, files: [...this.#files], signature: toSignature(type) }
+    })
   }
 
   #type(node: Node, scope: Scope): AvroType {
@@ -81,16 +91,51 @@ export class AvroParser {
     const name = node.value as string
     const primitive = PRIMITIVES.find((kind) => kind === name)
     if (primitive) return { kind: primitive, name }
-    for (const other of [...withReferences(document, this.documents), ...this.documents]) {
-      const definitions = this.#definitions.get(other)!
-      const found = definitions.get(qualify(name, namespace)) ?? definitions.get(name)
-      if (found) return this.#type(found.node, found)
-    }
+    const fullName = qualify(name, namespace)
+    const definitionIn = (other: SchemaDocument) =>
+      this.#definitions.get(other)!.get(fullName) ?? this.#definitions.get(other)!.get(name)
+    const own = definitionIn(document)
+    if (own) return this.#type(own.node, own)
+    const referenced = this.#findReferenced(document, (other) => definitionIn(other) !== undefined)
+    const candidates = referenced.length > 0 ? referenced : this.#findDefining(document, fullName, name)
+    const found = candidates.length > 0 ? definitionIn(this.#links.pick(document, fullName, candidates)) : undefined
+    if (found) return this.#type(found.node, found)
     return failAt(
       document,
       node,
       `Unknown type ${quotedText(name, 80)}. Check its spelling, or add the file that defines it.`,
     )
+  }
+
+  /** The document's own references come before theirs. */
+  #findReferenced(document: SchemaDocument, defines: (other: SchemaDocument) => boolean): SchemaDocument[] {
+    const seen = new Set([document])
+    for (let level = [document]; level.length > 0;) {
+      const next = level.flatMap((from) =>
+        [...(from.references?.values() ?? [])].flatMap((version) =>
+          findNearest(this.#byVersion.get(version) ?? [], from),
+        ),
+      )
+      level = next.filter((other) => !seen.has(other) && seen.add(other))
+      if (level.some(defines)) return level.filter(defines)
+    }
+    return []
+  }
+
+  #findDefining(from: SchemaDocument, fullName: string, name: string): SchemaDocument[] {
+    const simple = name.slice(name.lastIndexOf('.') + 1)
+    // What a bad file defines is unknown, but it may be the one that is meant.
+    const bad = this.#bad.filter(
+      ({ text, name: file }) =>
+        baseName(file).toLowerCase() === `${simple.toLowerCase()}.avsc` ||
+        /"name"\s*:\s*"(?:[^"]*\.)?([^".]*)"/.exec(text)?.[1] === simple,
+    )
+    const qualified = this.#byName.get(fullName) ?? []
+    const nearest = findNearest([...new Set([...qualified, ...(this.#byName.get(name) ?? []), ...bad])], from)
+    // A name without a namespace is only the fallback.
+    return nearest.some((one) => qualified.includes(one))
+      ? nearest.filter((one) => one.error ?? qualified.includes(one))
+      : nearest
   }
 
   #union(node: Node, scope: Scope): AvroType {
@@ -124,8 +169,7 @@ export class AvroParser {
   #define(node: Node, kind: string, { document, namespace }: Scope): AvroType {
     const nameNode = required(document, node, 'name', 'string')
     const name = fullNameOf(node, namespace)
-    if (!name.split('.').every((part) => NAME.test(part)))
-      failAt(document, nameNode, `${quotedText(name, 80)} is not a valid name.`)
+    if (!isName(name)) failAt(document, nameNode, `${quotedText(name, 80)} is not a valid name.`)
     if (this.#definitions.get(document)!.get(name)?.node !== node)
       failAt(document, nameNode, `${name} is defined twice.`)
     const define = (type: AvroType): AvroType => {
@@ -168,7 +212,7 @@ function readNames(document: SchemaDocument, nodes: readonly Node[]): string[] {
   const names = new Set<string>()
   for (const node of nodes) {
     const name = node.type === 'string' ? (node.value as string) : ''
-    if (!NAME.test(name)) failAt(document, node, `${quotedText(name, 80)} is not a valid name.`)
+    if (!isName(name)) failAt(document, node, `${quotedText(name, 80)} is not a valid name.`)
     if (names.has(name)) failAt(document, node, `${name} is defined twice.`)
     names.add(name)
   }

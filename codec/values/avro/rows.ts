@@ -1,4 +1,6 @@
 /** Puts a row on each field, length, union index and block count of an Avro value. */
+import { hexEncode } from '../../bytes/hex.ts'
+import { utf8Encode } from '../../bytes/utf8.ts'
 import { varintEnd } from '../../bytes/varint.ts'
 import type { Region } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
@@ -11,6 +13,12 @@ import type { AvroField, AvroType } from './types.ts'
 const MAX_ROWS = 2 ** 20
 /** Below the 255 levels of a tape. */
 const MAX_ROW_DEPTH = 250
+/** Dots and brackets would break paths. */
+function toRowName(label: string): { name: string; label?: string } {
+  const name = label.replace(/[^\p{L}\p{N}_$@-]/gu, (character) => `%${hexEncode(utf8Encode(character))}`)
+  return name === label ? { name } : { name, label }
+}
+
 const MAP_KEY: AvroField = { name: 'key', type: { kind: 'string', name: 'string' } }
 
 /** What cannot be read becomes one row. `resolveValue` reports why. */
@@ -54,14 +62,14 @@ class AvroWalk {
     }
     const shape = this.#shape(field ?? type, name ?? '', () => ({
       ...describeAvroType(type),
-      name: name ?? 'item',
+      ...toRowName(name ?? 'item'),
       role: name === undefined ? 'element' : 'field',
       ...(field?.doc !== undefined && { about: field.doc }),
     }))
     let start = cursor.at
     if (hasLength(type)) {
       const length = cursor.length()
-      tape.leaf(this.#number(`${name ?? ''}.length`, 'prefix', 'avro.length'), start, cursor.at)
+      tape.leaf(this.#number(`${toRowName(name ?? '').name}.length`, 'prefix', 'avro.length'), start, cursor.at)
       start = cursor.skip(length)
     } else if (!this.#skipScalar(type)) {
       const row = tape.open(shape, start)

@@ -4,10 +4,11 @@ import { utf8Encode } from '../../bytes/utf8.ts'
 import type { ValueSchema, ValueType } from '../types.ts'
 import { AvroCursor } from './cursor.ts'
 import { addAvroRows } from './rows.ts'
+import { listSteps } from './steps.ts'
 import { compileReader } from './to-json.ts'
 import type { AvroType } from './types.ts'
 
-export function createAvroSchema(files: readonly string[], type: AvroType): ValueSchema {
+export function createAvroSchema(files: readonly string[], type: AvroType): Omit<ValueSchema, 'signature'> {
   const file = files[0]!
   const read = compileReader(type)
   const standard: ValueType = {
@@ -21,7 +22,8 @@ export function createAvroSchema(files: readonly string[], type: AvroType): Valu
     addRows: (...args) => addAvroRows(type, ...args),
   }
   const types = [standard]
-  if (type.kind !== 'bytes') return { kind: 'avro', file, select: () => types }
+  // Top-level bytes would fit everything, so they are never guessed.
+  if (type.kind !== 'bytes') return { kind: 'avro', file, select: () => types, steps: () => listSteps(type) }
   // Confluent's serializer writes top-level bytes without their length.
   const bare: ValueType = {
     ...standard,
@@ -62,6 +64,16 @@ function toCanonical(type: AvroType, seen: Set<AvroType>): unknown {
     default:
       return name
   }
+}
+
+/** The canonical form, and the logical types, which change how a value is shown. */
+export function toSignature(root: AvroType): string {
+  const types = new Set([root])
+  for (const type of types)
+    if (type.kind === 'record') for (const field of type.fields) types.add(field.type)
+    else if (type.kind === 'union') for (const branch of type.branches) types.add(branch)
+    else if ('items' in type) types.add(type.items)
+  return JSON.stringify([toCanonical(root, new Set()), [...types].map(({ logical }) => logical?.name ?? 0)])
 }
 
 const EMPTY_FINGERPRINT = 0xc15d213aa4d7a795n

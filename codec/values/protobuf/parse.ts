@@ -3,92 +3,62 @@
  * versions of a file can be loaded together and a missing import leaves only its own fields unnamed.
  */
 import protobuf from 'protobufjs'
-import type { ProtobufField, ProtobufMessage } from '../../payloads/protobuf-schema.ts'
 import { isScalarKind } from '../../payloads/protobuf-shapes.ts'
-import { readProtobuf } from '../../payloads/protobuf.ts'
-import { failAt, findByPath, InvalidSchema, lineAt, type SchemaDocument } from '../schemas/document.ts'
+import { failAt, InvalidSchema, lineAt, type SchemaDocument } from '../schemas/document.ts'
+import { addTo, findNearest, foldersOf, linkNearest, type Links, PathIndex } from '../schemas/nearest.ts'
 import type { MessageSelector, SchemaProblem, ValueSchema, ValueType } from '../types.ts'
 import { isBuiltInImport, parseBuiltIns } from './built-in.ts'
-import { rewriteGroups } from './groups.ts'
-import { decodeMessage } from './to-json.ts'
-
-type Declaration = protobuf.ReflectionObject
-
-interface ProtoFile {
-  readonly imports: readonly string[]
-  readonly declarations: readonly Declaration[]
-}
-
-/** protobufjs silently drops whatever is named `__proto__`. */
-const PROTO_ALIAS = '__proto__alias__'
-const restoreName = (name: string): string => name.replaceAll(PROTO_ALIAS, '__proto__')
-const fullNameOf = ({ fullName }: Declaration): string => restoreName(fullName.slice(1))
+import { describeDeclaration, MessageTable } from './message-table.ts'
+import {
+  type Declaration,
+  fullNameOf,
+  isMessage,
+  isType,
+  listDeclarations,
+  listMeanings,
+  parseFile,
+  type ProtoFile,
+  restoreName,
+} from './proto-file.ts'
 
 const MAX_FIELD_NUMBER = 2 ** 29 - 1
 /** Messages that are tried on a value whose prefix names none. */
 const MAX_CANDIDATES = 200
 
-const isMessage = (declaration: Declaration | null | undefined): declaration is protobuf.Type =>
-  declaration instanceof protobuf.Type
-
-const listDeclarations = (parent: Declaration): Declaration[] =>
-  parent instanceof protobuf.Namespace ? parent.nestedArray.flatMap((child) => [child, ...listDeclarations(child)]) : []
-
 const BUILT_IN = parseBuiltIns().flatMap(listDeclarations)
 
-function parseFile({ name, text }: SchemaDocument): ProtoFile {
-  const parse = (source: string) =>
-    protobuf.parse(rewriteGroups(source).replace(/\b__proto__\b/g, PROTO_ALIAS), {
-      keepCase: true,
-      alternateCommentMode: true,
-    })
-  try {
-    const { root, imports = [], weakImports = [] } = parse(text)
-    return { imports: [...imports, ...weakImports], declarations: listDeclarations(root) }
-  } catch (error) {
-    const { message } = error as Error
-    const stated = /line (\d+)\)$/.exec(message)?.[1]
-    const line = stated === undefined ? findFailingLine(text, message, parse) : Number(stated)
-    const reason = message.replace(/ \(line \d+\)$/, '').replace(/illegal \w+ 'null'/, 'unexpected end of file')
-    throw new InvalidSchema(name, line, `Invalid Protobuf: ${restoreName(reason).slice(0, 200)}.`)
-  }
-}
-
-/** Errors such as a duplicate number have no line. It ends the shortest start of the text that fails in the same way. */
-function findFailingLine(text: string, message: string, parse: (source: string) => unknown): number {
-  const lines = text.split('\n')
-  const fails = (count: number): boolean => {
-    try {
-      parse(lines.slice(0, count).join('\n'))
-      return false
-    } catch (error) {
-      return (error as Error).message === message
-    }
-  }
-  let [low, high] = [1, lines.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (fails(middle)) high = middle
-    else low = middle + 1
-  }
-  return low
+interface Linked {
+  /** The document, then all that it imports, each with its imports that are missing. */
+  readonly files: ReadonlyMap<SchemaDocument, readonly string[]>
+  readonly messages: protobuf.Type[]
+  readonly table: MessageTable
+  readonly signature: string
 }
 
 export class ProtoParser {
-  readonly #files = new Map<SchemaDocument, ProtoFile>()
+  readonly #files = new Map<SchemaDocument, ProtoFile | InvalidSchema>()
+  readonly #byVersion = new Map<string | undefined, SchemaDocument[]>()
+  readonly #index: PathIndex
+  readonly #pasted: readonly SchemaDocument[]
 
   /** Warnings are added to `problems`. */
   constructor(
-    readonly documents: readonly SchemaDocument[],
+    documents: readonly SchemaDocument[],
     readonly problems: SchemaProblem[],
-  ) {}
+  ) {
+    this.#index = new PathIndex(documents)
+    this.#pasted = documents.filter(({ name }) => name.startsWith('pasted-'))
+    for (const document of documents) addTo(this.#byVersion, document.version, document)
+  }
 
   /** Throws InvalidSchema. */
   parse(document: SchemaDocument): ValueSchema {
-    const { declarations, files, missing } = this.#link(document)
-    const table = new MessageTable(declarations)
-    const messages = this.#file(document).declarations.filter(isMessage)
-    this.#check(document, messages, table, missing)
+    const { files: linked, messages, table, signature, doubt } = linkNearest((links) => this.#link(document, links))
+    // Any other imported file is checked as a schema of its own.
+    for (const one of linked.keys())
+      if (one === document || one.isReference === true) this.#check(one, table, [...linked.values()].flat())
+    this.#checkNamesakes(document, linked.get(document)!)
+    const files = [...linked.keys()].map(({ name }) => name)
     const types = new Map(messages.map((message) => [message, table.toValueType(message, files)]))
     const selected = new Map<string, ValueType[]>()
     const select = (selector: MessageSelector): ValueType[] => {
@@ -97,46 +67,132 @@ export class ProtoParser {
       if (selected.size < MAX_CANDIDATES) selected.set(key, found)
       return found
     }
-    return { kind: 'protobuf', file: document.name, select }
+    return { kind: 'protobuf', file: document.name, signature, doubt, select }
   }
 
-  #file(document: SchemaDocument): ProtoFile {
-    if (!this.#files.has(document)) this.#files.set(document, parseFile(document))
+  #tryFile(document: SchemaDocument): ProtoFile | InvalidSchema {
+    try {
+      if (!this.#files.has(document)) this.#files.set(document, document.error ?? parseFile(document))
+    } catch (error) {
+      if (!(error instanceof InvalidSchema)) throw error
+      this.#files.set(document, error)
+    }
     return this.#files.get(document)!
   }
 
-  /** The declarations of a document and of all that it imports. Later ones win. */
-  #link(document: SchemaDocument): { declarations: Declaration[]; files: string[]; missing: string[] } {
-    const linked = new Set([document])
-    const missing: string[] = []
-    for (const importer of linked)
-      for (const path of this.#file(importer).imports) {
-        const version = importer.references?.get(path)
-        const others = this.documents.filter((other) => other !== importer)
-        const found =
-          others.find((other) => version !== undefined && other.version === version) ??
-          // Any money.proto is not that of google/type.
-          findByPath(
-            isBuiltInImport(path) ? others.filter(({ name }) => `/${name}`.endsWith(`/${path}`)) : others,
-            importer.name.replace(/[^/]*$/, '') + path,
-          )
-        if (found) linked.add(found)
-        else missing.push(path)
-      }
-    // A pasted file has no name by which an import could find it, so it is found by a type that is used.
-    const used = this.#file(document)
-      .declarations.filter(isMessage)
-      .flatMap(({ fieldsArray }) => fieldsArray.map(({ type }) => type.split('.').at(-1)))
-    for (const other of missing.some((path) => !isBuiltInImport(path)) ? this.documents : [])
-      if (other.name.startsWith('pasted-') && this.#file(other).declarations.some(({ name }) => used.includes(name)))
-        linked.add(other)
-    const own = [...linked].reverse().flatMap((one) => this.#file(one).declarations)
-    return { declarations: [...BUILT_IN, ...own], files: [...linked].map(({ name }) => name), missing }
+  #file(document: SchemaDocument): ProtoFile {
+    const file = this.#tryFile(document)
+    if (file instanceof InvalidSchema) throw file
+    return file
   }
 
-  #check(document: SchemaDocument, messages: readonly protobuf.Type[], table: MessageTable, missing: string[]): void {
+  #link(document: SchemaDocument, links: Links): Linked {
+    const files = new Map<SchemaDocument, string[]>([[document, []]])
+    const imported = new Map<SchemaDocument, SchemaDocument>()
+    for (const [importer, missing] of files) {
+      const add = (what: string, candidates: readonly SchemaDocument[]): void => {
+        const found = links.pick(importer, what, candidates)
+        if (!files.has(found)) files.set(found, [])
+        if (this.#file(importer).publicImports.includes(what)) imported.set(importer, found)
+      }
+      for (const path of this.#file(importer).imports) {
+        const candidates = this.#findImport(importer, path)
+        if (candidates.length > 0) add(path, candidates)
+        else missing.push(path)
+      }
+      // A pasted file has no name by which an import could find it, so it is found by a type that is used.
+      const isLacking = this.#pasted.length > 0 && missing.some((path) => !isBuiltInImport(path))
+      for (const name of isLacking ? this.#listWanted(importer) : []) {
+        const candidates = this.#pasted.filter((other) => this.#declares(other, new Set([name])))
+        if (candidates.length > 0 && !this.#declares(importer, new Set([name]))) add(name.slice(1), candidates)
+      }
+    }
+    // Later ones win.
+    const own = [...files.keys()].reverse().flatMap((one) => this.#file(one).declarations)
+    const table = new MessageTable([...BUILT_IN, ...own])
+    const messages = this.#file(this.#findEffective(document, imported)).declarations.filter(isMessage)
+    const reachable = [...table.listReachable(messages)]
+    links.doubt ??= this.#findClash([...files.keys()], reachable)
+    return { files, messages, table, signature: reachable.map(describeDeclaration).join() }
+  }
+
+  /** A file with no types and one public import stands for the imported file, as in Confluent's ProtobufSchema. */
+  #findEffective(document: SchemaDocument, imported: ReadonlyMap<SchemaDocument, SchemaDocument>): SchemaDocument {
+    const chain = new Set([document])
+    for (const one of chain) {
+      const { declarations, publicImports } = this.#file(one)
+      if (publicImports.length === 1 && !declarations.some(isType)) chain.add(imported.get(one) ?? one)
+    }
+    return [...chain].at(-1)!
+  }
+
+  /** Two imports can lead to two versions of one type. */
+  #findClash(files: readonly SchemaDocument[], used: readonly Declaration[]): string | undefined {
+    const byName = new Map(used.map((type) => [type.fullName, type]))
+    for (const file of files.slice(1))
+      for (const other of this.#file(file).declarations.filter(isType)) {
+        const type = byName.get(other.fullName) ?? other
+        if (type === other || describeDeclaration(type) === describeDeclaration(other)) continue
+        const first = files.find((one) => this.#file(one).declarations.includes(type))!
+        return `${fullNameOf(type)} differs between ${first.name} and ${file.name}`
+      }
+    return undefined
+  }
+
+  #findImport(importer: SchemaDocument, path: string): readonly SchemaDocument[] {
+    const version = importer.references?.get(path)
+    const referenced = version === undefined ? undefined : this.#byVersion.get(version)
+    if (referenced) return findNearest(referenced, importer)
+    let wanted: ReadonlySet<string> | undefined
+    // Any money.proto is not that of google/type: it must have a type that is used.
+    const isPlausible = (other: SchemaDocument): boolean => {
+      const file = this.#tryFile(other)
+      const mayHaveAny = file instanceof InvalidSchema || file.publicImports.length > 0
+      return (mayHaveAny && !isBuiltInImport(path)) || this.#declares(other, (wanted ??= this.#listWanted(importer)))
+    }
+    const isPublic = this.#file(importer).publicImports.includes(path) && !isBuiltInImport(path)
+    return this.#index.find(path, importer, (other) => isPublic || isPlausible(other)).candidates
+  }
+
+  /** The full names that the types in a file can mean. */
+  #listWanted(document: SchemaDocument): Set<string> {
+    const fields = this.#file(document).declarations.flatMap((one) =>
+      isMessage(one) ? one.fieldsArray : one instanceof protobuf.Field ? [one] : [],
+    )
+    return new Set(
+      fields.flatMap((field) =>
+        [field.type, field.extend ?? field.type].flatMap((name) =>
+          isScalarKind(name) ? [] : listMeanings(name, field),
+        ),
+      ),
+    )
+  }
+
+  #declares(document: SchemaDocument, names: ReadonlySet<string>): boolean {
+    const file = this.#tryFile(document)
+    return !(file instanceof InvalidSchema) && file.declarations.some((one) => isType(one) && names.has(one.fullName))
+  }
+
+  /** Imports are also found beside the file, so the user may expect that one to be used. */
+  #checkNamesakes(document: SchemaDocument, missing: readonly string[]): void {
+    const folder = foldersOf(document).join('/')
+    for (const path of missing.filter(isBuiltInImport)) {
+      const other = this.#index
+        .withBaseName(path)
+        .find((one) => one !== document && foldersOf(one).join('/') === folder)
+      if (!other) continue
+      const message = `The import ${path} is missing, so the built-in file is used. ${other.name} has other types.`
+      this.problems.push({ file: document.name, severity: 'warning', message })
+    }
+  }
+
+  #check(document: SchemaDocument, table: MessageTable, missing: readonly string[]): void {
     const { name: file, text } = document
-    const fields = messages.flatMap(({ fieldsArray }) => fieldsArray)
+    const { declarations, publicImports } = this.#file(document)
+    const lost = declarations.some(isType) ? undefined : publicImports.find((path) => missing.includes(path))
+    if (lost !== undefined)
+      this.problems.push({ file, severity: 'warning', message: `It has no messages, because ${lost} is missing.` })
+    const fields = declarations.filter(isMessage).flatMap(({ fieldsArray }) => fieldsArray)
     const locate = ({ name, id }: protobuf.Field) => ({
       offset: Math.max(0, text.search(new RegExp(`\\b${restoreName(name)}\\s*=\\s*${id}\\b`))),
     })
@@ -155,82 +211,6 @@ export class ProtoParser {
       )
     const message = `The fields of ${unknown.type} have no names, because ${lacking.join(' or ')} is missing.`
     this.problems.push({ file, line: lineAt(text, locate(unknown).offset), severity: 'warning', message })
-  }
-}
-
-class MessageTable {
-  readonly #types: Map<string, Declaration>
-  readonly #extensions: protobuf.Field[]
-  readonly #messages = new Map<protobuf.Type, ProtobufMessage>()
-
-  constructor(declarations: readonly Declaration[]) {
-    const types = declarations.filter((one) => isMessage(one) || one instanceof protobuf.Enum)
-    this.#types = new Map(types.map((type) => [type.fullName, type]))
-    this.#extensions = declarations.filter((one) => one instanceof protobuf.Field)
-  }
-
-  /** Looks a name up from the innermost scope outwards. */
-  resolve(name: string, field: protobuf.Field): Declaration | undefined {
-    if (name.startsWith('.')) return this.#types.get(name)
-    for (let scope = (field.declaringField ?? field).parent; scope; scope = scope.parent) {
-      const found = this.#types.get(`${scope.fullName}.${name}`)
-      if (found) return found
-    }
-    return undefined
-  }
-
-  toValueType(type: protobuf.Type, files: readonly string[]): ValueType {
-    const name = fullNameOf(type)
-    const findMessage = (wanted: string): ProtobufMessage | undefined => {
-      const found = this.#types.get(`.${wanted}`)
-      return isMessage(found) ? this.#message(found) : undefined
-    }
-    return {
-      kind: 'protobuf',
-      name,
-      files,
-      decode: (bytes, start) => decodeMessage(bytes, start, name, this.#message(type), findMessage),
-      addRows: (...args) => readProtobuf(...args, this.#message(type)),
-    }
-  }
-
-  #message(type: protobuf.Type): ProtobufMessage {
-    let message = this.#messages.get(type)
-    if (!message) {
-      const extensions = this.#extensions.filter((field) => this.resolve(field.extend ?? '', field) === type)
-      message = Object.fromEntries([...type.fieldsArray, ...extensions].map((field) => [field.id, this.#field(field)]))
-      this.#messages.set(type, message)
-    }
-    return message
-  }
-
-  #field(field: protobuf.Field): ProtobufField {
-    const type = this.resolve(field.type, field)
-    const common = {
-      name: restoreName(field.name),
-      repeated: field.repeated,
-      about: field.comment ?? undefined,
-      oneof: field.options?.proto3_optional === true ? undefined : field.partOf?.name,
-      jsonName: field.extend === undefined ? undefined : `[${fullNameOf(field)}]`,
-    }
-    const value = this.#describeType(field.type, type)
-    if (!field.map) return { ...common, ...value }
-    const { keyType } = field as unknown as protobuf.MapField
-    const entry = {
-      1: { name: 'key', repeated: false, ...this.#describeType(keyType, undefined) },
-      2: { name: 'value', repeated: false, ...value },
-    }
-    return { ...common, repeated: true, isMap: true, kind: 'message', message: 'map entry', fields: () => entry }
-  }
-
-  #describeType(name: string, type: Declaration | undefined): Omit<ProtobufField, 'name' | 'repeated'> {
-    if (isScalarKind(name)) return { kind: name }
-    if (isMessage(type)) return { kind: 'message', message: fullNameOf(type), fields: () => this.#message(type) }
-    if (!(type instanceof protobuf.Enum)) return { kind: 'message', message: name }
-    // The first of several aliases is the name of a number.
-    const values = Object.entries(type.values).reverse()
-    const names = Object.fromEntries(values.map(([symbol, number]) => [number, restoreName(symbol)]))
-    return { kind: 'int32', message: fullNameOf(type), names }
   }
 }
 

@@ -2,88 +2,110 @@
 import { AvroParser } from '../avro/parse.ts'
 import { computeFingerprint, createAvroSchema } from '../avro/schema.ts'
 import { JSON_TYPE } from '../json.ts'
-import type { SchemaBinding, SchemaFile, SchemaProblem, Schemas, SchemaSources, ValueSchema } from '../types.ts'
+import { looksLikeSchema } from '../load-schemas.ts'
+import type { SchemaFile, SchemaProblem, Schemas, SchemaSources, ValueSchema } from '../types.ts'
 import { MAX_SCHEMA_BYTES, MAX_SCHEMA_FILES } from '../types.ts'
-import { baseName, findByPath, InvalidSchema, type SchemaDocument } from './document.ts'
-import { readDocuments, readIds } from './read-documents.ts'
+import { Binder, type IdsFile, toDoubtProblem } from './bind.ts'
+import { baseName, InvalidSchema, type SchemaDocument } from './document.ts'
+import { isIdsFile, readDocuments, readIds, toBadDocument } from './read-documents.ts'
+import { cleanText } from './saved-text.ts'
 
 export async function compileSchemas({ files, bindings = [] }: SchemaSources): Promise<Schemas> {
   const problems: SchemaProblem[] = []
-  const { documents, ids } = readFiles(files, problems)
+  const { documents, idsFiles } = readFiles(files, problems)
   const protos = documents.filter(({ kind }) => kind === 'protobuf')
   const avro = new AvroParser(documents.filter(({ kind }) => kind === 'avro'))
   const protobuf =
     protos.length > 0 ? new (await import('../protobuf/parse.ts')).ProtoParser(protos, problems) : undefined
-  const compiled = new Map<SchemaDocument, ValueSchema>()
-  const bound = new Map<string, ValueSchema>()
-  const usable = documents.filter(({ isReference }) => isReference !== true)
-  for (const document of usable)
-    collectProblem(problems, () => {
-      const { kind, name: file } = document
-      if (kind === 'avro') {
-        const { type, files: used } = avro.parse(document)
-        compiled.set(document, createAvroSchema(used, type))
-        bound.set(`id:${computeFingerprint(type)}`, compiled.get(document)!)
-      } else
-        compiled.set(document, kind === 'json' ? { kind, file, select: () => [JSON_TYPE] } : protobuf!.parse(document))
-    })
-  const unbound = new Set(compiled.values())
-  const declared = usable.flatMap(({ name, targets }) => targets.map((target) => ({ target, file: name })))
-  const chosen = new Set(bindings)
-  for (const binding of [...declared, ...ids, ...bindings] as SchemaBinding[]) {
-    const { target, file, message } = binding
-    const document = findByPath(documents, file)
-    const schema = document && compiled.get(document)
-    if (schema) bound.set(target, message === undefined ? schema : withMessage(schema, message))
-    else if (!problems.some((problem) => baseName(problem.file) === baseName(file)))
-      problems.push({ file, severity: 'warning', message: `The file for ${target.replace(':', ' ')} is missing.` })
-    // A choice for one id says nothing about the others.
-    if (schema && target.startsWith('id:') && !chosen.has(binding)) unbound.delete(schema)
+  const fingerprints = new Map<string, ValueSchema>()
+  const compile = (document: SchemaDocument): ValueSchema => {
+    const { kind, name: file, text } = document
+    if (kind === 'protobuf') return protobuf!.parse(document)
+    // JSON is read without its schema, so `$ref` is not followed.
+    if (kind === 'json') return { kind, file, signature: text.replace(/\s+/g, ''), select: () => [JSON_TYPE] }
+    const { type, files: used, signature, doubt } = avro.parse(document)
+    const schema = { ...createAvroSchema(used, type), signature }
+    // A fingerprint covers the types of other files, so it leaves no doubt.
+    fingerprints.set(`id:${computeFingerprint(type)}`, schema)
+    return { ...schema, doubt }
   }
-  return { all: [...compiled.values()], unbound: [...unbound], bound, problems }
+  const compiled = new Map<SchemaDocument, ValueSchema>()
+  const skipped = new Set<SchemaDocument>()
+  for (const document of documents.filter(({ isReference, error }) => isReference !== true && !error)) {
+    const schema = attempt(() => compile(document))
+    if (!(schema instanceof InvalidSchema)) {
+      const doubt = schema.doubt ?? document.doubt
+      compiled.set(document, { ...schema, doubt })
+      if (doubt !== undefined && document.doubt === undefined) problems.push(toDoubtProblem(document.name, doubt))
+    } else if (document.mayBeData === true) {
+      skipped.add(document)
+      problems.push(toSkipped(document.name))
+    } else problems.push(schema.problem)
+  }
+  const binder = new Binder(
+    documents.filter((document) => !skipped.has(document)),
+    compiled,
+    problems,
+  )
+  const { bound, unbound } = binder.bind(idsFiles, bindings)
+  // Each schema that imports a bad file fails with its error.
+  const distinct = new Map(problems.map((problem) => [`${problem.file} ${problem.message}`, problem]))
+  return {
+    all: [...compiled.values()],
+    unbound,
+    bound: new Map([...fingerprints, ...bound]),
+    problems: [...distinct.values()],
+  }
 }
 
-const withMessage = (schema: ValueSchema, name: string): ValueSchema => ({
-  ...schema,
-  select: (selector) =>
-    schema.select((selector.indexes ?? selector.name ?? selector.sortedIndex) === undefined ? { name } : selector),
+const toSkipped = (file: string, reason = 'neither a schema nor a registry response'): SchemaProblem => ({
+  file,
+  severity: 'warning',
+  message: `Skipped: ${reason}.`,
+  skipReason: reason,
 })
 
+/** A folder can hold other JSON, such as package.json. Its errors are not those of a schema. */
+const mayBeData = ({ name, text, isInFolder }: SchemaFile): boolean =>
+  isInFolder === true &&
+  /\.json$/i.test(name) &&
+  !(isIdsFile(name)
+    ? /"file"|\.(?:avsc|proto|json)"/i.test(text)
+    : /\.schema\.json$/i.test(name) || looksLikeSchema(text))
+
 function readFiles(files: readonly SchemaFile[], problems: SchemaProblem[]) {
-  let documents: SchemaDocument[] = []
-  let ids: SchemaBinding[] = []
-  for (const { name, text } of files)
-    collectProblem(problems, () => {
-      if (text.length > MAX_SCHEMA_BYTES) throw new InvalidSchema(name, undefined, 'It exceeds the limit of 4 MiB.')
-      const file = { name, text: text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n') }
-      if (file.text.trim() === '') throw new InvalidSchema(name, 1, 'The file is empty.')
-      if (baseName(name).toLowerCase() === 'ids.json') {
-        ids = ids.concat(readIds(file))
-        return
-      }
-      const found = readDocuments(file)
-      if (documents.length + found.length > MAX_SCHEMA_FILES)
-        throw new InvalidSchema(name, undefined, `There are more than ${MAX_SCHEMA_FILES} schemas.`)
-      if (found.length === 0)
-        problems.push({
-          file: name,
-          line: 1,
-          severity: 'warning',
-          message: 'Skipped: neither a schema nor a registry response.',
-        })
-      documents = documents.concat(found)
-    })
-  return { documents, ids }
+  const documents: SchemaDocument[] = []
+  const idsFiles: IdsFile[] = []
+  const read = (file: SchemaFile, isData: boolean): void => {
+    const { name, text } = file
+    if (file.skipReason !== undefined) throw new InvalidSchema(name, undefined, file.skipReason)
+    if (text.length > MAX_SCHEMA_BYTES) throw new InvalidSchema(name, undefined, 'It exceeds the limit of 4 MiB.')
+    if (text.trim() === '') throw new InvalidSchema(name, 1, 'The file is empty.')
+    if (isIdsFile(name) && !isData) return void idsFiles.push({ name, entries: readIds(file) })
+    const found = readDocuments(file, problems)
+    if (documents.length + found.length > MAX_SCHEMA_FILES)
+      throw new InvalidSchema(name, undefined, `There are more than ${MAX_SCHEMA_FILES} schemas.`)
+    if (found.length === 0) problems.push(toSkipped(name))
+    for (const document of found) documents.push({ ...document, mayBeData: isData })
+  }
+  for (const given of files) {
+    const file = given.text.length > MAX_SCHEMA_BYTES ? given : { ...given, text: cleanText(given.text) }
+    const isData = mayBeData(file)
+    const error = attempt(() => read(file, isData))
+    if (!error) continue
+    const isIdl = file.isInFolder === true && /\.avdl$/i.test(baseName(file.name))
+    const reason = file.skipReason ?? (isIdl ? 'Avro IDL, which "avro-tools idl2schemata" converts' : undefined)
+    problems.push(isData || reason !== undefined ? toSkipped(file.name, reason) : error.problem)
+    if (!isData && !isIdl) documents.push(toBadDocument(file, error))
+  }
+  return { documents, idsFiles }
 }
 
-function collectProblem(problems: SchemaProblem[], work: () => void): void {
+function attempt<T>(work: () => T): T | InvalidSchema {
   try {
-    work()
+    return work()
   } catch (error) {
-    if (!(error instanceof InvalidSchema)) throw error
-    const { problem } = error
-    // Each schema that imports a bad file fails with its error.
-    if (!problems.some(({ file, message }) => file === problem.file && message === problem.message))
-      problems.push(problem)
+    if (error instanceof InvalidSchema) return error
+    throw error
   }
 }

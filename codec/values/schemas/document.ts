@@ -14,6 +14,12 @@ export interface SchemaDocument extends SchemaFile {
   readonly version?: string
   /** The `version` of other documents, by the name under which they are imported. */
   readonly references?: ReadonlyMap<string, string>
+  /** Why the registry may have supplied another schema than the one that was meant. */
+  readonly doubt?: string | undefined
+  /** Whether it is JSON in a folder that is skipped unless it compiles. */
+  readonly mayBeData?: boolean
+  /** Of a file that could not be read. It stays a candidate, so that another file is not taken for it. */
+  readonly error?: InvalidSchema
 }
 
 export class InvalidSchema extends Error {
@@ -33,28 +39,17 @@ export function failAt({ name, text }: SchemaFile, { offset }: { readonly offset
 
 export const baseName = (path: string): string => path.split(/[/\\]/).at(-1)!
 
-/** The document with this path, or else the one whose path shares the longest ending with it, at least the base name. */
-export function findByPath(documents: readonly SchemaDocument[], path: string): SchemaDocument | undefined {
-  const exact = documents.find(({ name }) => name === path)
-  if (exact) return exact
-  for (const parts = path.split(/[/\\]/); parts.length > 0; parts.shift()) {
-    const found = documents.find(({ name }) => `/${name}`.endsWith(`/${parts.join('/')}`))
-    if (found) return found
-  }
-  return undefined
-}
-
-/** The document, and all that it refers to directly or indirectly. */
-export function withReferences(document: SchemaDocument, all: readonly SchemaDocument[]): Set<SchemaDocument> {
-  const found = new Set([document])
-  for (const { references } of found)
-    for (const version of references?.values() ?? [])
-      for (const other of all) if (other.version === version) found.add(other)
-  return found
-}
-
 /** The parser is recursive. */
 const MAX_JSON_DEPTH = 500
+
+function describeJsonError(text: string, code: string, offset: number): string {
+  const column = offset - text.slice(0, offset).lastIndexOf('\n')
+  if (code !== 'InvalidSymbol') return `${code.replace(/\B[A-Z]/g, ' $&').toLowerCase()} at column ${column}`
+  const point = text.codePointAt(offset)!
+  const character = String.fromCodePoint(point)
+  const advice = /['`\p{Pi}\p{Pf}„]/u.test(character) ? '. Use straight double quotes' : ''
+  return `unexpected ${character} (U+${point.toString(16).toUpperCase().padStart(4, '0')}) at column ${column}${advice}`
+}
 
 /** Comments are allowed, as in Avro's Java parser. Throws InvalidSchema. */
 export function parseJson(file: SchemaFile): Node {
@@ -65,7 +60,7 @@ export function parseJson(file: SchemaFile): Node {
   }
   const leave = (): number => depth--
   const onError = (code: ParseError['error'], offset: number): never =>
-    failAt(file, { offset }, `Invalid JSON:${printParseErrorCode(code).replace(/[A-Z]/g, ' $&').toLowerCase()}.`)
+    failAt(file, { offset }, `Invalid JSON: ${describeJsonError(file.text, printParseErrorCode(code), offset)}.`)
   visit(file.text, { onObjectBegin: enter, onArrayBegin: enter, onObjectEnd: leave, onArrayEnd: leave, onError })
   return parseTree(file.text)!
 }

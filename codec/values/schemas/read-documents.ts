@@ -1,32 +1,83 @@
 /** Finds out what a file is: a schema, a registry's response with schemas in it, or ids.json. */
 import type { Node } from 'jsonc-parser'
-import type { SchemaBinding, SchemaFile, SchemaKind } from '../types.ts'
-import { baseName, failAt, integerOf, member, parseJson, type SchemaDocument, stringOf } from './document.ts'
+import { isRegistryTarget } from '../choice.ts'
+import type { SchemaBinding, SchemaFile, SchemaKind, SchemaProblem } from '../types.ts'
+import {
+  baseName,
+  failAt,
+  integerOf,
+  InvalidSchema,
+  member,
+  parseJson,
+  type SchemaDocument,
+  stringOf,
+} from './document.ts'
+import { refuseAvroIdl, splitJsonValues } from './saved-text.ts'
 
-/** Throws InvalidSchema. Empty for JSON that is no schema. */
-export function readDocuments(file: SchemaFile): SchemaDocument[] {
-  const stem = baseName(file.name).replace(/\.(?:avsc|proto|(?:schema\.)?json)$/i, '')
-  const targets = /^(?:\d+|[\da-f-]{36})$/i.test(stem) ? [`id:${stem.toLowerCase()}`] : targetsOfSubject(stem)
-  const isJson = /\.(?:avsc|json)$/i.test(file.name) || /^\s*["[{]/.test(file.text)
-  if (!isJson) return [{ ...file, kind: 'protobuf', targets }]
-  const tree = parseJson(file)
-  const responses = (tree.type === 'array' ? tree.children! : [tree]).filter((node) => schemaTextOf(node) !== undefined)
-  if (responses.length === 1) return [readResponse(file, responses[0]!, file.name, targets)]
-  if (responses.length > 1) return responses.map((node, i) => readResponse(file, node, `${file.name}#${i + 1}`, []))
-  if (/\.avsc$/i.test(file.name)) return [{ ...file, kind: 'avro', tree, targets }]
-  if (isJsonSchema(tree)) return [{ ...file, kind: 'json', targets }]
-  const first = tree.type === 'array' ? tree.children![0] : tree
-  return first && (first.type === 'string' || member(first, 'type')) ? [{ ...file, kind: 'avro', tree, targets }] : []
+export const isIdsFile = (name: string): boolean => baseName(name).toLowerCase() === 'ids.json'
+
+function targetsOfName(name: string): string[] {
+  const stem = baseName(name).replace(/\.(?:avsc|proto|(?:schema\.)?json)$/i, '')
+  return /^(?:\d+|[\da-f-]{36})$/i.test(stem) ? [`id:${stem.toLowerCase()}`] : targetsOfSubject(stem)
 }
 
+export const toBadDocument = (file: SchemaFile, error: InvalidSchema): SchemaDocument => ({
+  ...file,
+  kind: /\.proto$/i.test(file.name) ? 'protobuf' : 'avro',
+  targets: targetsOfName(file.name),
+  error,
+})
+
+/** Throws InvalidSchema. Empty for JSON that is no schema. Warnings are added to `problems`. */
+export function readDocuments(file: SchemaFile, problems: SchemaProblem[]): SchemaDocument[] {
+  const { name } = file
+  const targets = targetsOfName(name)
+  if (!/^\s*["[{]/.test(file.text)) {
+    refuseAvroIdl(file)
+    // A saved response says what its schema is, but the output of `jq .schema` does not.
+    const isProtobuf = !/\.(?:avsc|json)$/i.test(name) || /^syntax\s*=/.test(file.text)
+    if (isProtobuf) return [{ ...file, kind: 'protobuf', targets }]
+  }
+  const documents = splitJsonValues(file.text).flatMap(({ text, line }, _, { length }) => {
+    try {
+      const found = readJson({ ...file, text })
+      if (found.length === 0 && length > 1 && /"error_code"/.test(text))
+        problems.push({ file: name, line, severity: 'warning', message: `Line ${line} is an error, not a schema.` })
+      return found
+    } catch (error) {
+      if (!(error instanceof InvalidSchema)) throw error
+      throw new InvalidSchema(name, (error.problem.line ?? 1) + line - 1, error.message)
+    }
+  })
+  if (documents.length !== 1) return documents.map((document, i) => ({ ...document, name: `${name}#${i + 1}` }))
+  const [document] = documents as [SchemaDocument]
+  const hasId = document.targets.some((target) => target.startsWith('id:'))
+  return [hasId ? document : { ...document, targets: [...new Set([...targets, ...document.targets])] }]
+}
+
+function readJson(file: SchemaFile): SchemaDocument[] {
+  const tree = parseJson(file)
+  const responses = (tree.type === 'array' ? tree.children! : [tree]).filter((node) => schemaTextOf(node) !== undefined)
+  if (responses.length > 0) return responses.map((node) => readResponse(file, node))
+  if (member(tree, 'error_code')) return []
+  if (/\.avsc$/i.test(file.name)) return [{ ...file, kind: 'avro', tree, targets: [] }]
+  if (isJsonSchema(tree)) return [{ ...file, kind: 'json', targets: [] }]
+  const first = tree.type === 'array' ? tree.children![0] : tree
+  return first && (first.type === 'string' || member(first, 'type'))
+    ? [{ ...file, kind: 'avro', tree, targets: [] }]
+    : []
+}
+
+/** Configuration files have a `$schema` too, which names their own format. */
 const isJsonSchema = (tree: Node): boolean =>
   !member(tree, 'fields') &&
   (['object', 'integer', 'number'].includes(stringOf(tree, 'type') ?? '') ||
-    ['$schema', '$ref', 'properties', 'oneOf', 'anyOf', 'allOf'].some((key) => member(tree, key)))
+    /json-schema\.org/.test(stringOf(tree, '$schema') ?? '') ||
+    ['$ref', 'properties', 'oneOf', 'anyOf', 'allOf'].some((key) => member(tree, key)))
 
-/** Subjects are named `orders-value` by default (TopicNameStrategy). */
+/** Subjects are named `orders-value` by default (TopicNameStrategy), in a context `:.prod:orders-value`. */
 function targetsOfSubject(subject: string): string[] {
-  const [, topic, part] = /^(.+)-(key|value)$/.exec(subject) ?? []
+  const [, topic, part] = /^(?::\.[^:]*:)?(.+)-(key|value)$/.exec(subject) ?? []
   return topic === undefined ? [] : [`${part!}:${topic}`]
 }
 
@@ -38,7 +89,8 @@ const versionOf = (node: Node): string => `${stringOf(node, 'subject') ?? ''}/${
 
 const KINDS: readonly SchemaKind[] = ['avro', 'protobuf', 'json']
 
-function readResponse(file: SchemaFile, node: Node, name: string, targets: readonly string[]): SchemaDocument {
+function readResponse(file: SchemaFile, node: Node): SchemaDocument {
+  const { name } = file
   const text = schemaTextOf(node)!
   const type = (stringOf(node, 'schemaType') ?? stringOf(node, 'DataFormat') ?? 'avro').toLowerCase()
   const kind =
@@ -46,13 +98,19 @@ function readResponse(file: SchemaFile, node: Node, name: string, targets: reado
   const ids = [integerOf(node, 'id'), stringOf(node, 'guid'), stringOf(node, 'SchemaVersionId')].flatMap((id) =>
     id === undefined ? [] : [`id:${id}`.toLowerCase()],
   )
+  // Only what the CLI has fetched has `targets`, `doubt` and `isReference`.
+  const fetched =
+    member(node, 'targets')
+      ?.children?.map(({ value }) => String(value))
+      .filter(isRegistryTarget) ?? []
   const references = member(node, 'references')?.children ?? []
   return {
     name,
     text,
     kind,
     ...(kind === 'avro' && { tree: parseJson({ name, text }) }),
-    targets: [...(ids.length > 0 ? ids : targets), ...targetsOfSubject(stringOf(node, 'subject') ?? '')],
+    targets: fetched.length > 0 ? fetched : [...ids, ...targetsOfSubject(stringOf(node, 'subject') ?? '')],
+    doubt: stringOf(node, 'doubt'),
     isReference: member(node, 'isReference')?.value === true,
     version: versionOf(node),
     references: new Map(references.map((reference) => [stringOf(reference, 'name') ?? '', versionOf(reference)])),

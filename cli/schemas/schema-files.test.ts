@@ -1,0 +1,86 @@
+/** `--schemas` with folders as people have them. */
+import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { runWith } from '../fake-io.ts'
+import { processIo } from '../io.ts'
+
+const FOLDER = 'codec/testdata/values/faults'
+const { read, chunks, filesIn, isFile } = processIo()
+const PRICE = { net: 100, tax: 19 }
+
+async function list(input: string, paths: readonly string[], folder = FOLDER) {
+  const args = [
+    'records',
+    `${FOLDER}/${input}.hex`,
+    '-f',
+    'jsonl',
+    ...paths.flatMap((path) => ['--schemas', join(folder, path)]),
+  ]
+  const { out, notes, status } = await runWith(args, '', { read, chunks, filesIn, isFile })
+  const { value, valueMatch } = JSON.parse(out || '{}') as Record<string, unknown>
+  return { value, valueMatch, notes, status }
+}
+
+it.each([
+  ['price', ['two-teams'], PRICE],
+  ['price', ['two-teams/clicks', 'two-teams/prices'], PRICE],
+  ['price', ['two-teams/clicks/ids.json', 'two-teams/prices/ids.json'], PRICE],
+  ['price', ['one-id-twice/prod', 'project/12.avsc'], PRICE],
+  ['state', ['avro-versions'], { id: 7, state: 'CANCELLED' }],
+  ['state', ['avro-versions/v1', 'avro-versions'], { id: 7, state: 'CANCELLED' }],
+  ['total', ['proto-versions'], { total: { cents: '50' } }],
+  ['total', ['proto-versions/v1/shop/money.proto', 'proto-versions'], { total: { cents: '50' } }],
+  ['price', ['two-responses.json'], PRICE],
+])('is certain of %s with %j, in any order', async (input, paths, value) => {
+  for (const order of [paths, paths.toReversed()])
+    expect(await list(input, order)).toEqual({ value, valueMatch: 'id', notes: '', status: 0 })
+})
+
+it.each([
+  ['price', ['nbsp.avsc'], PRICE],
+  ['price', ['quoted.avsc'], PRICE],
+  ['total', ['proto-versions/v2/shop/order.proto'], { total: { cents: '50' } }],
+])('reads %s with %j', async (input, paths, value) => {
+  expect(await list(input, paths)).toMatchObject({ value, valueMatch: 'fits', status: 0 })
+})
+
+it('names both files of an id, and gives the same result in any order', async () => {
+  const whole = await list('price', ['one-id-twice'])
+  expect(whole).toMatchObject({ valueMatch: 'fits', status: 0 })
+  expect(whole.notes).toContain('schema id 12 differs between prod/12.avsc and test/12.avsc')
+  const paths = ['one-id-twice/prod', 'one-id-twice/test/12.avsc']
+  for (const order of [paths, paths.toReversed()]) expect(await list('price', order)).toEqual(whole)
+})
+
+it('does not take any money.proto for that of google/type', async () => {
+  const { notes, ...result } = await list('id', ['other-money'])
+  expect(result).toEqual({ value: { id: 5 }, valueMatch: 'id', status: 0 })
+  expect(notes).toContain('google/type/money.proto is missing')
+})
+
+it('says what to do with Avro IDL', async () => {
+  const { notes, status } = await list('price', ['price.avdl'])
+  expect([notes, status]).toEqual([expect.stringMatching(/Avro IDL.*idl2schemata/), 1])
+})
+
+it('skips and counts the other files of a project, but not one that is named', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'wirescope-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  cpSync(`${FOLDER}/project`, folder, { recursive: true })
+  const files = {
+    'big.json': `[${'1,'.repeat(3 << 20)}1]`,
+    'binary.json': Uint8Array.of(0, 1, 2, 255, 0),
+    'broken.json': '{"a":',
+  }
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content)
+  symlinkSync(join(folder, 'nowhere'), join(folder, 'link.avsc'), 'junction')
+  const { notes, ...result } = await list('price', ['.'], folder)
+  expect(result).toEqual({ value: PRICE, valueMatch: 'id', status: 0 })
+  for (const name of [...Object.keys(files), 'link.avsc', 'package.json', 'examples/event.json'])
+    expect(notes).toContain(name)
+  expect(notes).toContain('Skipped 3 files (neither a schema')
+  for (const name of [...Object.keys(files), 'link.avsc', 'package.json'])
+    expect((await list('price', ['.', name], folder)).status).not.toBe(0)
+})
