@@ -93,6 +93,7 @@ export { loadCodecs } from './records/decompress.ts'
 export { detectHeader, detectPrefix, type Framing } from './values/framing.ts'
 export { combineSchemas, subjectOf, toRegistryTarget } from './values/choice.ts'
 export {
+  countSkippedFiles,
   emptySkipped,
   formatSchemaProblem,
   formatSchemaProblems,

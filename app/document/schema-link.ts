@@ -18,7 +18,9 @@ export function linkSchemas(states: readonly WithLayouts[]): LinkedSchemas {
   const names = new Set(uses.flatMap(({ files }) => files.map((name) => name.replace(/#\d+$/, ''))))
   const files = sources.files.filter(({ name }) => names.has(name))
   const chosen = uses.filter(({ isChosen }) => isChosen)
-  const bindings = new Map(chosen.map(({ target, files: [file], message }) => [target, { target, file, message }]))
+  const bindings = new Map(
+    chosen.map(({ target, files: [file], message, isGuess }) => [target, { target, file, message, isGuess }]),
+  )
   const json = JSON.stringify({ files, bindings: [...bindings.values()] })
   return { files: [...names], fragment: files.length === 0 ? '' : encodeFragment({ request: utf8Encode(json) }) }
 }

@@ -77,7 +77,7 @@ async function frames(args: Arguments, io: Io): Promise<number> {
     await printer.end()
   })
   progress.clear()
-  noteCoverage(io, list, writer.caveats)
+  noteCoverage(io, list, writer.caveats, supply.caveats)
   for (const note of writer.listNotes(supply.advice)) io.note(note)
   if (list.length === 0) io.note('The input has no Kafka frame.')
   return hasUnreadableInput(list.skipped) || list.connections.length === 0 ? EXIT.broken : supply.status

@@ -102,7 +102,7 @@ async function records(args: Arguments, io: Io): Promise<number> {
   })
   // Ctrl+C truncates the frames that are in flight.
   if (!isWhole || io.isInterrupted?.() !== true) hasLostRecords = reader.hasLostRecords
-  noteCoverage(io, list, printer.notes.counts)
+  noteCoverage(io, list, printer.notes.counts, supply.caveats)
   for (const note of printer.listNotes()) io.note(note)
   return hasLostRecords || reader.hasCorruptRecords || hasUnreadableInput(list.skipped) || list.connections.length === 0
     ? EXIT.broken

@@ -80,6 +80,7 @@ it('skips and counts the other files of a project, but not one that is named', a
   expect(result).toEqual({ value: PRICE, valueMatch: 'id', status: 0 })
   for (const name of [...Object.keys(files), 'link.avsc', 'package.json', 'examples/event.json'])
     expect(notes).toContain(name)
+  expect(notes).toContain('Skipped: 6 files are not readable schemas.')
   expect(notes).toContain('Skipped 3 files (neither a schema')
   for (const name of [...Object.keys(files), 'link.avsc', 'package.json'])
     expect((await list('price', ['.', name], folder)).status).not.toBe(0)

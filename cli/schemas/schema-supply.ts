@@ -1,6 +1,7 @@
 /** The schemas of a command: those of its files, and those that it fetches as their ids occur. */
 import {
   combineSchemas,
+  countSkippedFiles,
   detectHeader,
   detectPrefix,
   formatSchemaProblem,
@@ -54,6 +55,11 @@ export class SchemaSupply {
   /** A bad file among good ones does not stop a command, but shows in its exit status. */
   get status(): number {
     return this.schemas.problems.some(({ severity }) => severity === 'error') ? EXIT.broken : EXIT.decoded
+  }
+
+  /** For `noteCoverage`. */
+  get caveats(): ReturnType<typeof countSkippedFiles> {
+    return countSkippedFiles(this.schemas)
   }
 
   /** How to supply missing schemas; undefined if the registry's failure has explained them. */

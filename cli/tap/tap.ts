@@ -130,7 +130,7 @@ async function print(kept: KeptFrames, writer: ConversationWriter, supply: Schem
       } else if (step.closed) writer.close(step.closed)
   }
   await printer.end()
-  noteCoverage(io, undefined, writer.caveats)
+  noteCoverage(io, undefined, writer.caveats, supply.caveats)
   for (const note of writer.listNotes(supply.advice)) io.note(note)
 }
 

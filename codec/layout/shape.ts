@@ -146,6 +146,8 @@ export interface NodeShape {
     readonly files: readonly string[]
     readonly message?: string | undefined
     readonly isChosen: boolean
+    /** Whether its id has other candidates too. */
+    readonly isGuess?: boolean
   }
   /** For compressed data in a key or value: adds the rows of the decompressed bytes. */
   readonly readInflated?: (tape: Tape) => void

@@ -23,6 +23,11 @@ export function formatSchemaProblems(problems: readonly SchemaProblem[]): string
   return [...problems.filter(({ skipReason }) => skipReason === undefined).map(formatSchemaProblem), ...skipped]
 }
 
+/** For `measureCoverage`. */
+export const countSkippedFiles = ({ problems }: Schemas): { 'schema-file': number } => ({
+  'schema-file': problems.filter(({ skipReason }) => skipReason !== undefined).length,
+})
+
 /** The files without the content of those that were skipped, which may be large or private. */
 export function emptySkipped(files: readonly SchemaFile[], { problems }: Schemas): SchemaFile[] {
   const reasons = new Map(problems.map(({ file, skipReason }) => [file, skipReason]))

@@ -123,6 +123,8 @@ export interface SchemaBinding {
   readonly file: string
   /** The full name of a Protobuf message, for values whose prefix names none. */
   readonly message?: string
+  /** In a link, which carries only the candidate that its sender saw. */
+  readonly isGuess?: boolean
 }
 
 /** What schemas are compiled from: plain data, which can be stored and sent to a worker. */

@@ -184,6 +184,7 @@ function addDataRows(
       files: type?.files ?? [],
       message: type?.kind === 'protobuf' ? type.name : undefined,
       isChosen: context.schemas.bound.has(target),
+      ...(context.schemas.bound.get(target)?.doubt !== undefined && { isGuess: true }),
     },
   })
   const shape = shapeOn(tape, `payload ${target} ${carries ?? ''}`, createShape, type)

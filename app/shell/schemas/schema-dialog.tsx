@@ -106,7 +106,7 @@ function Choices() {
         const index = options.findIndex(
           ({ file, message }) => file === chosen?.file && (message === undefined || message === chosen.message),
         )
-        const bound = chosen ? undefined : schemas.bound.get(target)
+        const bound = chosen ? undefined : (schemas.bound.get(target) ?? schemas.bound.get(`${target}@*`))
         const files = bound ? [bound, ...(bound.rivals ?? [])].map(({ file }) => file) : []
         const automatic = files.join(' or ') || 'the first schema that fits'
         return (

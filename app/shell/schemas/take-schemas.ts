@@ -45,7 +45,8 @@ async function* chunksOf(file: File): AsyncGenerator<Uint8Array> {
     yield new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer())
 }
 
-export async function addSchemaFiles(files: readonly File[]): Promise<void> {
+export async function addSchemaFiles(given: readonly File[]): Promise<void> {
+  const files = given.filter((file) => !/\/(?:\.|node_modules\/)/.test(pathOf(file)))
   if (files.length === 0) warn('The folder has no .avsc, .proto or .json file.')
   if (files.length > MAX_SCHEMA_FILES) {
     warn(`These are more than ${MAX_SCHEMA_FILES} schema files. Choose a smaller folder.`)

@@ -1,5 +1,6 @@
 /** The Records view in the worker: keeps an index for the current filter, and gives rows and exports. */
 import {
+  countSkippedFiles,
   describeCoverage,
   describePartProblem,
   describeSchema,
@@ -181,6 +182,7 @@ export class RecordList {
       phase === 'reading' ||
       phase === 'searching' ||
       (this.#advancing === run && (phase !== 'live' || run.next < stored.list.length))
+    const skippedFiles = countSkippedFiles(run.contents.records.schemas)
     const inHead = describeCoverage(measureCoverage(stored.list))
     run.dropOld()
     this.#emittedAt = performance.now()
@@ -192,7 +194,9 @@ export class RecordList {
       progress: run.next / Math.max(1, stored.list.length),
       status: run.isStopped ? 'cancelled' : isListing ? 'listing' : 'done',
       notes: [
-        ...describeCoverage(measureCoverage(undefined, run.notes.counts)).filter((text) => !inHead.includes(text)),
+        ...describeCoverage(measureCoverage(undefined, run.notes.counts, skippedFiles)).filter(
+          (text) => !inHead.includes(text),
+        ),
         ...run.notes.format(SCHEMA_ADVICE),
         ...describeUnnamedTopics(this.#filter.usesTopics === true ? [...run.unnamedIds] : []),
       ],

@@ -47,7 +47,10 @@ export class Binder {
     for (const choice of choices) {
       const [document] = this.#index.find(choice.file, { name: '' }, () => true).candidates
       const schema = document && this.compiled.get(document)
-      if (schema) bound.set(choice.target, withMessage(schema, choice.message))
+      const guess = choice.isGuess === true && {
+        doubt: `${choice.file} was one of several candidates of the link's sender`,
+      }
+      if (schema) bound.set(choice.target, withMessage({ ...schema, ...guess }, choice.message))
       else if (!document) this.#reportMissing(choice)
     }
     for (const [target, claims] of this.#claims) {
