@@ -1,0 +1,105 @@
+import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
+import { describe, expect, it } from 'vitest'
+import { encodeFrame, encodeRecords, type Summary, utf8Encode } from '../codec/index.ts'
+import { pcapFile } from '../codec/testdata/traffic/files.ts'
+import { heartbeat, scripted, toPackets } from '../codec/testdata/traffic/scripted.ts'
+import { runWith } from './fake-io.ts'
+
+const fixture = (path: string) => readFileSync(new URL(`../codec/testdata/${path}`, import.meta.url))
+const run = (command: string, input: Uint8Array) => runWith(command.split(' '), input)
+const SNAPPED = fixture('faults/snaplen-hides-error.pcap')
+const WRONG_CRC = fixture('faults/wrong-crc.pcap')
+const ENCRYPTED = gunzipSync(fixture('captures/kcat-tls-opaque.pcap.gz'))
+
+const produce = (topic: string, records: Uint8Array): Uint8Array =>
+  encodeFrame({
+    ...{ side: 'request', apiKey: 0, version: 7, header: { correlationId: 1, clientId: 'app' } },
+    body: { acks: 0, topicData: [{ name: topic, partitionData: [{ index: 0, records }] }] },
+  })
+
+describe.each(['summary', 'summary -f json', 'frames', 'records', 'decode', 'versions -'])('%s', (command) => {
+  it('counts truncated frames on standard error, and names the remedy', async () => {
+    expect((await run(command, SNAPPED)).notes).toMatch(/^Not fully read: 1 frame is truncated; .*tcpdump -s 0/m)
+  })
+
+  it('counts encrypted connections', async () => {
+    expect((await run(command, ENCRYPTED)).notes).toMatch(/^Skipped: \d+ connections? uses? TLS/m)
+  })
+})
+
+describe('a summary', () => {
+  it.each(['text', 'markdown'])('as %s says how much it has checked', async (format) => {
+    const { out, status } = await run(`summary -f ${format} --fail-on warning`, SNAPPED)
+    expect(status).toBe(0)
+    expect(out).toMatch(/1 frame is truncated[^]*No findings\. Checked 1 request and 1 response\./)
+  })
+
+  it('has the counts in JSON', async () => {
+    const { coverage } = JSON.parse((await run('summary -f json', WRONG_CRC)).out) as Summary
+    expect(coverage).toEqual({
+      ...{ requests: 1, responses: 1, batches: 0, records: 0 },
+      ...{ truncated: {}, encrypted: {}, corrupt: { 'wrong-crc': 1 }, guessed: {}, skipped: {} },
+    })
+  })
+
+  it('does not repeat itself on a terminal, and has no note if all was read', async () => {
+    expect((await runWith(['summary'], SNAPPED, { outIsTerminal: true })).notes).toBe('')
+    expect((await run('summary', fixture('faults/denied.pcap'))).notes).toBe('')
+  })
+
+  const responses = [1, 2, 3].map((id) => ['broker', heartbeat('response', id)] as const)
+  it.each([
+    ['no packets', pcapFile([])],
+    ['only TLS', ENCRYPTED],
+    ['only responses', pcapFile(toPackets(scripted(responses, { hasHandshake: false })))],
+  ])('of %s fails only --fail-on', async (_, input) => {
+    const { status, out } = await run('summary --fail-on error', input)
+    expect([status, (await run('summary', input)).status]).toEqual([1, 0])
+    expect(out).toContain('Nothing was checked')
+  })
+})
+
+describe('the records of a batch with a wrong CRC', () => {
+  it.each([
+    ['text', /value="P@ID" \[wrong CRC\]/],
+    ['jsonl', /"wrongCrc":true/],
+    ['csv', /,"wrong CRC"\r\n/],
+  ])('are marked in %s', async (format, mark) => {
+    const { status, out, notes } = await run(`records -f ${format}`, WRONG_CRC)
+    expect([status, notes]).toEqual([1, 'Corrupt: 1 batch has a wrong CRC.'])
+    expect(out).toMatch(mark)
+  })
+
+  it.each([
+    [0, 'none'],
+    [1, 'gzip'],
+    [2, 'zstd'],
+  ] as const)('are the only marked ones, with magic %i and %s', async (magic, compression) => {
+    const encode = (value: string) =>
+      encodeRecords([{ magic, compression, records: [{ key: null, value: utf8Encode(value) }] }])
+    const [bad, good] = [await encode('bad'), await encode('good')]
+    bad[magic === 2 ? 18 : 13]! ^= 1
+    const { status, out } = await run('records', produce('orders', Buffer.concat([bad, good])))
+    expect(status).toBe(1)
+    expect(out).toMatch(/"bad" \[wrong CRC\]\n.*"good"\n$/)
+  })
+
+  it('are not marked if masking has changed them', async () => {
+    const value = utf8Encode('{"properties":{"db.password":"hunter2"}}')
+    const frame = produce('connect-configs', await encodeRecords([{ records: [{ key: null, value }] }]))
+    const { status, out } = await run('records', (await run('frames -f pcapng', frame)).bytes)
+    expect([status, out.includes('****'), out.includes('CRC')]).toEqual([0, true, false])
+  })
+})
+
+it('keeps ordinary text in CSV, and escapes control and bidirectional characters', async () => {
+  expect((await run('records -f csv', fixture('faults/csv-text.hex'))).out).toContain('10\u00a0000 €')
+  const values = ['a\u200cb\\c\u001b\u202e', '{"a":"1\u00a0€\u202e"}'].map((text) => ({
+    key: null,
+    value: utf8Encode(text),
+  }))
+  const { out } = await run('records -f csv', produce('orders', await encodeRecords([{ records: values }])))
+  expect(out).toContain('a\u200cb\\c\\u001b\\u202e')
+  expect(out).toContain('""1\u00a0€\\u202e""')
+})
