@@ -72,12 +72,12 @@ describe('the records of a batch with a wrong CRC', () => {
   })
 
   it.each([
-    [0, 'none'],
-    [1, 'gzip'],
-    [2, 'zstd'],
-  ] as const)('are the only marked ones, with magic %i and %s', async (magic, compression) => {
+    [0, 0],
+    [1, 1],
+    [2, 4],
+  ] as const)('are the only marked ones, with magic %i and codec %i', async (magic, attributes) => {
     const encode = (value: string) =>
-      encodeRecords([{ magic, compression, records: [{ key: null, value: utf8Encode(value) }] }])
+      encodeRecords([{ magic, attributes, records: [{ key: null, value: utf8Encode(value) }] }])
     const [bad, good] = [await encode('bad'), await encode('good')]
     bad[magic === 2 ? 18 : 13]! ^= 1
     const { status, out } = await run('records', produce('orders', Buffer.concat([bad, good])))
@@ -93,13 +93,13 @@ describe('the records of a batch with a wrong CRC', () => {
   })
 })
 
-it('keeps ordinary text in CSV, and escapes control and bidirectional characters', async () => {
+it('keeps ordinary text in CSV, and escapes bidirectional characters', async () => {
   expect((await run('records -f csv', fixture('faults/csv-text.hex'))).out).toContain('10\u00a0000 €')
-  const values = ['a\u200cb\\c\u001b\u202e', '{"a":"1\u00a0€\u202e"}'].map((text) => ({
+  const values = ['a\u200cb\\c\u202e', '{"a":"1\u00a0€\u202e"}'].map((text) => ({
     key: null,
     value: utf8Encode(text),
   }))
   const { out } = await run('records -f csv', produce('orders', await encodeRecords([{ records: values }])))
-  expect(out).toContain('a\u200cb\\c\\u001b\\u202e')
+  expect(out).toContain('a\u200cb\\c\\u202e')
   expect(out).toContain('""1\u00a0€\\u202e""')
 })

@@ -1,7 +1,7 @@
 /** Takes frames to the page of their API, where they can be edited beside their partner and shared by a link. */
 import { getApi, headerVersionOf, type FrameSpec, type Side } from '../../codec/index.ts'
 import type { Attempt } from '../document/broker-store.ts'
-import { NO_FORMATS, type Source } from '../document/source.ts'
+import { sourceOfResponse, type Source } from '../document/source.ts'
 import { apiHref, navigate } from './router.ts'
 
 /** A frame that the page of an API can show. */
@@ -44,7 +44,7 @@ export function openSentExchange(request: Source, attempt: Attempt): void {
   const version = Math.min(request.spec.version ?? 0, api.versions.hi)
   navigate(apiHref(api.name, `?v=${version}&side=response`), {
     request: { bytes: attempt.bytes, spec: { ...spec, side: 'request', version }, formats: request.formats },
-    response: { bytes, spec, formats: NO_FORMATS },
+    response: sourceOfResponse(attempt.bytes, { bytes, spec }),
     attempt,
   })
 }

@@ -1,5 +1,13 @@
 /** `wirescope send`: sends the requests of a file to a broker, and prints the responses as `decode` does. */
-import { findFrames, findSendRefusal, type FoundFrame, InputError, plural } from '../../codec/index.ts'
+import {
+  decodeRequest,
+  findFrames,
+  findSendRefusal,
+  KnownSecrets,
+  type FoundFrame,
+  InputError,
+  plural,
+} from '../../codec/index.ts'
 import { sizeOption, textOption } from '../arguments.ts'
 import type { Arguments, Command } from '../command.ts'
 import { decodeFrames } from '../decode/decode-frames.ts'
@@ -120,6 +128,7 @@ async function* sendAll(
   const cancel = new AbortController()
   void io.stopped().then(() => cancel.abort())
   let remaining = requests.length
+  const secrets = new KnownSecrets()
   // A login in the input holds only for its own connection.
   const senders = new Map<number | undefined, Sender>()
   const lastIndexes = new Map(requests.map(({ connectionId }, index) => [connectionId, index]))
@@ -144,7 +153,12 @@ async function* sendAll(
       report(
         `${label(index, requests)}${message}${redirect ? ` To send it there, use --node ${redirect.nodeId}.` : ''}`,
       )
-      if (response) yield* (await findFrames(response.bytes, { form: 'binary', spec: response.spec })).frames
+      secrets.learn(decodeRequest(bytes))
+      if (!response) continue
+      for await (const frame of (await findFrames(response.bytes, { form: 'binary', spec: response.spec })).frames) {
+        const echoes = secrets.findEchoes(frame.layout).map(({ path }) => path)
+        yield echoes.length === 0 ? frame : { ...frame, echoes, hasSecrets: true }
+      }
       if (hasWrongId === true) return
     }
   } finally {

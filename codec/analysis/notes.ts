@@ -3,6 +3,7 @@ import { API } from '../catalog/api-keys.ts'
 import { FactReader, type FrameDetails } from './facts/fact-reader.ts'
 import type { FrameFacts } from './facts/frame-facts.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
+import { learnSecrets } from '../conversation/frame-secrets.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
 import { Rebalances } from './rebalances.ts'
 import { remember, ShortLived } from '../conversation/remember.ts'
@@ -96,6 +97,7 @@ export class ConversationNotes {
   /** Takes the next frame of the list, and returns what it is about. */
   take(index: number, bytes: Uint8Array, gaps?: readonly Gap[]): FrameFacts {
     const list = this.#list
+    learnSecrets(list, index, bytes)
     const read = this.#reader.read(index, bytes, gaps)
     const apiKey = list.apiKey(index)
     this.retryCause = undefined

@@ -23,9 +23,9 @@ import { chunksOf } from '../testdata/traffic/found-frames.ts'
 const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1')
 
 /** Masks a frame that is alone in its list. */
-function masked(bytes: Uint8Array, side: Side, apiKey: number, version: number, list = new FrameList()): Uint8Array {
-  const connection = list.connections.length
-  list.connect()
+function masked(bytes: Uint8Array, side: Side, apiKey: number, version: number): Uint8Array {
+  const list = new FrameList()
+  const connection = list.connect().index
   const index = list.add({
     ...{ connection, isResponse: side === 'response', isComplete: true, time: 0, size: bytes.length },
     ...{ apiKey, version, correlationId: 0, place: 0, mark: 0 },
@@ -45,7 +45,6 @@ describe('a masked frame', () => {
   it('has asterisks exactly where a secret is found when every frame is read row by row', () => {
     let count = 0
     const wrong: string[] = []
-    const list = new FrameList()
     for (const vector of messageVectors()) {
       const { type, apiKey, version, frame } = vector
       if (frame === undefined || (type !== 'request' && type !== 'response')) continue
@@ -53,7 +52,7 @@ describe('a masked frame', () => {
       const expected = bytes.slice()
       const layout = decodeAs(bytes, { format: 'size+header+body', side: type, apiKey: apiKey!, version })
       for (const { start, end } of secretsIn(layout)) expected.fill(0x2a, start, end)
-      if (textOf(masked(bytes, type, apiKey!, version, list)) !== textOf(expected)) wrong.push(nameOf(vector))
+      if (textOf(masked(bytes, type, apiKey!, version)) !== textOf(expected)) wrong.push(nameOf(vector))
       if (textOf(bytes) !== textOf(expected)) count++
     }
     expect(wrong).toEqual([])

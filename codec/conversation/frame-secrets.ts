@@ -1,5 +1,6 @@
 /** The secrets of the frames in a list. Decoding marks them; this file only avoids decoding frames that cannot have any. */
 import type { Range } from '../bytes/range.ts'
+import { API } from '../catalog/api-keys.ts'
 import { getApi, listApis } from '../catalog/apis.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
 import { mayFit } from '../diagnose/may-fit.ts'
@@ -7,6 +8,7 @@ import { readAs } from '../inside/choose-format.ts'
 import { decodeAs } from '../inside/decode.ts'
 import type { Layout } from '../layout/layout.ts'
 import { findSecrets, maskBytes } from '../layout/secrets.ts'
+import { KnownSecrets } from '../payloads/echoed-secrets.ts'
 import { SASL_FRAME } from '../payloads/sasl-frame.ts'
 import { CONFIG_MESSAGES, SECRET_FIELDS } from '../payloads/secret-fields.ts'
 import { isSecretTopic, mayHaveSecretRecords, RECORD_MESSAGES } from '../payloads/secret-records.ts'
@@ -22,6 +24,21 @@ const SECRET_MESSAGES: ReadonlySet<string> = new Set([
   'EnvelopeResponse',
 ])
 
+const knownByList = new WeakMap<FrameList, KnownSecrets>()
+
+/** Those of the frames that `findFrameSecrets` and `learnSecrets` were given. */
+export function knownSecretsOf(list: FrameList): KnownSecrets {
+  let known = knownByList.get(list)
+  if (!known) knownByList.set(list, (known = new KnownSecrets()))
+  return known
+}
+
+/** Remembers the secrets of a login or a configuration, because a later error message can repeat them. */
+export function learnSecrets(list: FrameList, index: number, bytes: Uint8Array): void {
+  const message = getApi(list.apiKey(index))?.[list.isResponse(index) ? 'response' : 'request']
+  if (SECRET_MESSAGES.has(message ?? '') || list.kind(index) === 'sasl-token') findFrameSecrets(list, index, bytes)
+}
+
 /** The secret bytes of a frame, in order. */
 export function findFrameSecrets(
   list: FrameList,
@@ -31,7 +48,15 @@ export function findFrameSecrets(
 ): Range[] {
   const layout = decodeIfSuspect(list, index, bytes)
   if (!layout) return []
+  const known = knownSecretsOf(list)
+  // Of an error message, only the secrets are masked.
+  const echoes = known.findEchoes(layout)
+  const texts = new Set(echoes.map(({ text }) => text.start))
   const secrets = findSecrets(layout)
+    .filter(({ start }) => !texts.has(start))
+    .concat(echoes.flatMap((echo) => echo.secrets))
+    .sort((a, b) => a.start - b.start)
+  if (!RECORD_MESSAGES.includes(layout.subject.schema?.name ?? '')) known.learn(layout)
   const gap = gaps[0]?.at ?? bytes.length
   if (gap >= bytes.length || (secrets.length === 0 && !SECRET_MESSAGES.has(layout.subject.schema?.name ?? '')))
     return secrets
@@ -68,7 +93,11 @@ function decodeIfSuspect(list: FrameList, index: number, bytes: Uint8Array): Lay
     const isSuspect = !isKnown || canHaveSecrets(api.request, bytes) || !mayFit(bytes, spec)
     return isSuspect ? decodeAs(bytes, spec) : undefined
   }
-  if (api) return canHaveSecrets(api.response, bytes) ? decodeAs(bytes, spec) : undefined
+  if (api) {
+    // Fetch responses are large, and have no error message.
+    const mayEcho = api.apiKey !== API.Fetch && knownSecretsOf(list).occursIn(bytes)
+    return mayEcho || canHaveSecrets(api.response, bytes) ? decodeAs(bytes, spec) : undefined
+  }
   // Without its request, a response can be of any API.
   return !list.isComplete(index) || fitsWithSecrets(bytes) ? diagnose(bytes, spec).layout : undefined
 }
@@ -83,4 +112,6 @@ const fitsWithSecrets = (bytes: Uint8Array): boolean =>
   })
 
 const canHaveSecrets = (message: string, bytes: Uint8Array): boolean =>
-  SECRET_MESSAGES.has(message) || (RECORD_MESSAGES.includes(message) && mayHaveSecretRecords(bytes))
+  SECRET_MESSAGES.has(message) ||
+  message.endsWith('AlterConfigsResponse') ||
+  (RECORD_MESSAGES.includes(message) && mayHaveSecretRecords(bytes))

@@ -3,8 +3,10 @@ import { sameBytes } from '../bytes/byte-arrays.ts'
 import { decodePlain } from '../inside/decode.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
+import { maskBytes } from '../layout/secrets.ts'
 import { structValue } from '../message/value.ts'
 import type { FrameList } from './frame-list.ts'
+import { knownSecretsOf } from './frame-secrets.ts'
 import { specOf } from './frame-spec-of.ts'
 import { REQUEST_HEAD, RESPONSE_HEAD } from './frame-start.ts'
 import { hashOf } from './names.ts'
@@ -16,7 +18,15 @@ export interface ListedFrame {
   readonly bytes: Uint8Array
 }
 
-export const layoutOf = ({ list, index, bytes }: ListedFrame): Layout => decodePlain(bytes, specOf(list, index, bytes))
+/** Secrets in error messages are masked, because findings quote these. */
+export function layoutOf({ list, index, bytes }: ListedFrame): Layout {
+  const spec = specOf(list, index, bytes)
+  const layout = decodePlain(bytes, spec)
+  const secrets = knownSecretsOf(list)
+    .findEchoes(layout)
+    .flatMap((echo) => echo.secrets)
+  return secrets.length === 0 ? layout : decodePlain(maskBytes(bytes, secrets), spec)
+}
 
 /** A member's heartbeats differ only in their correlation id, and several parts of the analysis ask for each. */
 const recentBodies = new Map<number, { readonly rest: Uint8Array; readonly body: object }>()

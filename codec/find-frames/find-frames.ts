@@ -23,6 +23,7 @@ import type {
 } from '../input/parsed-input.ts'
 import { isInputProblem } from '../input/parsed-input.ts'
 import { textInBytes } from '../input/text-in-bytes.ts'
+import { withEchoes } from '../inside/choose-format.ts'
 import { decodePlain } from '../inside/decode.ts'
 import type { Format, FrameSpec } from '../inside/frame-spec.ts'
 import { bareSpec } from '../inside/frame-spec.ts'
@@ -30,6 +31,7 @@ import { opened } from '../inside/nested-formats.ts'
 import type { Layout } from '../layout/layout.ts'
 import { worstOf } from '../layout/problem.ts'
 import { hasSecrets } from '../layout/secrets.ts'
+import { KnownSecrets } from '../payloads/echoed-secrets.ts'
 import { isJsonDocument } from '../values/is-json.ts'
 import { findKafkaJsonFits } from '../values/kafka-json.ts'
 import { NO_SCHEMAS } from '../values/types.ts'
@@ -56,6 +58,7 @@ export class FrameFinder {
   readonly turns: Turns
   readonly state = new IdentifyState()
   readonly loggedRequests = new PendingByConnection<{ readonly index: number } & ApiVersion>()
+  readonly secrets = new KnownSecrets()
   readonly #connections = new Map<string, InputConnection>()
   #chunks = 0
 
@@ -95,11 +98,12 @@ export function diagnoseFound(frame: FoundFrame, chosen: Partial<FrameSpec> = {}
   if (frame.foreign) return diagnose(frame.bytes, chosen)
   if (frame.printed?.part === 'key') return diagnose(frame.bytes, frame.spec, frame)
   // A request names its API and version itself; if others were asked for, the diagnosis says so.
-  const diagnosis = diagnose(
+  const found = diagnose(
     frame.bytes,
     { ...frame.spec, ...chosen, expectedCorrelationId: frame.expectedCorrelationId },
     frame,
   )
+  const diagnosis = frame.echoes ? { ...found, layout: withEchoes(found.layout, frame.echoes) } : found
   if (!frame.spec.holes) return diagnosis
   // Bytes that are missing in the text are no mistake in the frame.
   const { rootCause: _, consequences: __, ...rest } = diagnosis
@@ -145,7 +149,7 @@ const itself = (bytes: Uint8Array): ParsedInput => ({
 /** Reads that may explain the mistakes of all frames. */
 const MOST_READS = 60_000
 
-function framesIn(input: ParsedInput, firstChunk: number, { options, turns, state }: FrameFinder): FoundInput {
+function framesIn(input: ParsedInput, firstChunk: number, { options, turns, state, secrets }: FrameFinder): FoundInput {
   const { spec = {}, schemas, onProgress } = options
   const chunks = input.chunks.map((chunk) => withReplacements(chunk, spec, schemas))
   const parts = partsOf(chunks, spec, schemas)
@@ -155,7 +159,7 @@ function framesIn(input: ParsedInput, firstChunk: number, { options, turns, stat
       if (found) {
         onProgress?.({ stage: 'frames', done: done++, total: parts.length })
         yield {
-          ...frameOf(found, chunks[found.frame.chunk]!, spec),
+          ...frameOf(found, chunks[found.frame.chunk]!, spec, secrets),
           chunk: firstChunk + found.frame.chunk,
           reads: Math.min(MOST_TRIED, Math.ceil(MOST_READS / parts.length)),
         }
@@ -197,7 +201,12 @@ function framesOfRecords(input: ParsedInput, firstChunk: number, { options, turn
 /** Protocols that are not text; their bytes are shown as Kafka would read them. */
 const BINARY: readonly Foreign['protocol'][] = ['tls', 'proxy', 'postgres', 'amqp', 'http2']
 
-function frameOf({ frame, layout: known }: Identified, input: InputChunk, stated: Partial<FrameSpec>): FoundFrame {
+function frameOf(
+  { frame, layout: known }: Identified,
+  input: InputChunk,
+  stated: Partial<FrameSpec>,
+  secrets: KnownSecrets,
+): FoundFrame {
   const { bytes: all, direction, holes } = input
   const { chunk, start, end, sure, candidates, foreign, correlationId, expectedCorrelationId, partner } = frame
   const bytes = all.subarray(start, end)
@@ -212,7 +221,7 @@ function frameOf({ frame, layout: known }: Identified, input: InputChunk, stated
   const layout = known ?? decodePlain(bytes, spec)
   return {
     ...{ bytes, start, chunk, spec, sure, candidates, layout },
-    ...lookInside(layout),
+    ...lookInside(layout, secrets),
     ...(foreign && { worst: 'error' as const }),
     holes: holes.filter(({ at }) => at >= start && at <= end).map(({ at }) => at - start),
     leftOut: [],
@@ -235,10 +244,16 @@ const contextOf = ({ connection, time, closed }: InputContext, isLast = true): I
   ...(closed && isLast && { closed }),
 })
 
-/** What only the nested formats show. */
-function lookInside(plain: Layout): Pick<FoundFrame, 'worst' | 'hasSecrets'> {
+/** What only the nested formats and earlier frames show. */
+function lookInside(plain: Layout, known: KnownSecrets): Pick<FoundFrame, 'worst' | 'hasSecrets' | 'echoes'> {
   const layout = opened(plain)
-  return { worst: worstOf(layout.problems), hasSecrets: hasSecrets(layout) }
+  const echoes = known.findEchoes(layout).map(({ path }) => path)
+  known.learn(layout)
+  return {
+    worst: worstOf(layout.problems),
+    hasSecrets: hasSecrets(layout),
+    ...(echoes.length > 0 && { hasSecrets: true, echoes }),
+  }
 }
 
 interface LoggedEntryFrame extends LoggedFrame, Partial<Omit<InputChunk, 'bytes' | 'holes'>> {
@@ -273,7 +288,7 @@ const STEPS_AN_ENTRY = 10_000
 async function* framesOfLog(
   logged: readonly LoggedEntryFrame[],
   firstChunk: number,
-  { turns, state, loggedRequests }: FrameFinder,
+  { turns, state, loggedRequests, secrets }: FrameFinder,
 ): AsyncGenerator<FoundFrame> {
   const first = state.count
   state.count += logged.length
@@ -308,7 +323,7 @@ async function* framesOfLog(
       }
     }
     yield {
-      ...{ start: 0, sure: true, candidates: [], ...lookInside(layout), leftOut },
+      ...{ start: 0, sure: true, candidates: [], ...lookInside(layout, secrets), leftOut },
       ...{ bytes, chunk: firstChunk + entry, spec, correlationId, layout, holes: holes.map(({ at }) => at) },
       ...(frame.size !== undefined && { incomplete: { size: frame.size, holes } }),
       ...(direction !== undefined && { direction }),

@@ -42,6 +42,8 @@ export interface FoundFrame extends InputContext {
   readonly worst: Severity | 'none'
   /** Whether a password, a token or a key is in it. In doubt there is. */
   readonly hasSecrets: boolean
+  /** Paths of the error messages that repeat a secret of an earlier frame. */
+  readonly echoes?: readonly string[]
   /** The bytes of a line break after it, which belong to no frame. */
   readonly newline?: number
   /** Offsets in the frame at which the input left bytes out. */

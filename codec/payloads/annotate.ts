@@ -10,6 +10,7 @@ import { layOut } from '../records/later-records.ts'
 import type { FieldFormats, RecordFormats } from './carriers.ts'
 import { recordFormats, REMEMBERED, topicOf } from './carriers.ts'
 import { contentOf, hasContent, leadOf } from './carrying-rows.ts'
+import { SECRET_FORMAT } from './echoed-secrets.ts'
 import { markSecrets } from './mark-secrets.ts'
 import { readsToEnd } from './payload-rows.ts'
 import { isSecretTopic } from './secret-records.ts'
@@ -26,7 +27,7 @@ export interface Readers {
 
 /**
  * Nested formats chosen by hand, by path. `bytes` leaves a field as it is; `topic:<name>` gives the topic of the
- * records at a path.
+ * records at a path; `secret` marks an error message that repeats a secret.
  */
 export type ChosenFormats = ReadonlyMap<string, string>
 
@@ -50,8 +51,9 @@ export function annotate(plain: Layout, readers: Readers, chosen: ChosenFormats 
     origin?.layout.shape(origin.row).secret === true ||
     (found?.sure === true && isSecretTopic(found.name)) ||
     [...chosen.values()].some((name) => name.startsWith(TOPIC) && isSecretTopic(name.slice(TOPIC.length)))
+  const echoes = [...chosen].flatMap(([path, name]) => (name === SECRET_FORMAT ? rowOf(tape, path) : []))
   return new Layout(
-    markSecrets(tape, { isRecords: subject.kind === 'records', inSecretTopic }),
+    markSecrets(tape, { isRecords: subject.kind === 'records', inSecretTopic, echoes }),
     {
       ...subject,
       read: (bytes, rowsAtOnce) => annotate(subject.read(bytes, rowsAtOnce), readers, chosen),

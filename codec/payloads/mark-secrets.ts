@@ -5,20 +5,23 @@ import { messageOf } from '../layout/message-of.ts'
 import { readContent } from '../layout/read-value.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
+import { findNamedSecrets, isErrorMessage } from './echoed-secrets.ts'
 import { loginRows } from './login-bytes.ts'
 import { isPlainText } from './payload-rows.ts'
 import { secretConfigs } from './secret-configs.ts'
 import { CONFIG_MESSAGES, SECRET_FIELDS, SECRET_WORD } from './secret-fields.ts'
 import { findSecretRecords, RECORD_MESSAGES } from './secret-records.ts'
 
-/** What is known of records without a frame around them. */
+/** What the bytes themselves do not show. */
 interface RecordContext {
   readonly isRecords: boolean
   readonly inSecretTopic: boolean
+  /** Rows that repeat a secret of another frame. */
+  readonly echoes: readonly number[]
 }
 
 /** The same tape if it has no secrets, otherwise a copy in which their rows are marked. Nothing else decides what is secret. */
-export function markSecrets(tape: Tape, { isRecords, inSecretTopic }: RecordContext): Tape {
+export function markSecrets(tape: Tape, { isRecords, inSecretTopic, echoes }: RecordContext): Tape {
   const messages = new Set(tape.shapes.map(nameOf))
   const hasConfigs = CONFIG_MESSAGES.some((name) => messages.has(name))
   const isBroken = tape.problems.length > 0
@@ -31,10 +34,11 @@ export function markSecrets(tape: Tape, { isRecords, inSecretTopic }: RecordCont
   )
   const hasRecords = isRecords || RECORD_MESSAGES.some((name) => messages.has(name))
   const records = hasRecords ? findSecretRecords(tape, inSecretTopic) : undefined
-  if (!mayHold && !hasConfigs && !isBroken && !login && (records?.size ?? 0) === 0) return tape
+  const hasMessages = tape.shapes.some(isErrorMessage)
+  if (!mayHold && !hasConfigs && !isBroken && !login && !hasMessages && (records?.size ?? 0) === 0) return tape
   const configs = hasConfigs ? secretConfigs(tape) : undefined
   const tests = tape.shapes.map((shape) => testFor(shape, mayHold))
-  const rows: number[] = []
+  const rows = echoes.filter((row) => row >= 0)
   for (let row = 0; row < tape.length; row++) {
     if (tape.subtreeEnd(row) > row + 1) continue
     const test = configs?.has(row) === true ? always : tests[shapeIndex(tape, row)]
@@ -74,8 +78,11 @@ const FIELDS: ReadonlySet<string> = new Set(Object.values(SECRET_FIELDS).flat())
 const always: Test = () => true
 
 /** The test for the rows of a shape; undefined if they hold no secrets. `mayHold`: the message has fields for them. */
-function testFor({ role, code, name, field, secret }: NodeShape, mayHold: boolean): Test | undefined {
+function testFor(shape: NodeShape, mayHold: boolean): Test | undefined {
+  const { role, code, name, field, secret } = shape
   if (secret === true) return undefined
+  if (isErrorMessage(shape))
+    return (content) => findNamedSecrets(content).length > 0 || (mayHold && hasControls(content))
   if (role === 'undecoded') return mayHold ? always : endsWithToken
   if (!mayHold) return undefined
   if (role === 'tagData' || (field && FIELDS.has(name))) return always

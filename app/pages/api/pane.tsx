@@ -3,7 +3,7 @@ import { useCallback, useMemo } from 'react'
 import { SIDES, type Side } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
-import { NO_FORMATS } from '../../document/source.ts'
+import { NO_FORMATS, sourceOfResponse } from '../../document/source.ts'
 import { isWhole, openExchange } from '../../shell/open-exchange.ts'
 import { pasteStore } from '../../shell/paste/paste-store.ts'
 import { navigate, PASTE_HREF } from '../../shell/router.ts'
@@ -30,10 +30,11 @@ export const shownSide = (exchange: Exchange, side: Side): ShownBytes => ({
 /** Sends the request, and puts the broker's response in place of the shown one, as a step that can be undone. */
 async function sendExchange(exchange: Exchange): Promise<void> {
   const version = exchange.version()
+  const { bytes } = exchange.request.store.getState()
   const { response } = (await sendRequest(exchange.request)) ?? {}
   // After a version step it no longer fits the page, and is only in the conversation.
   if (!response || exchange.version() !== version) return
-  exchange.response.replace({ bytes: response.bytes, spec: response.spec })
+  exchange.response.replace(sourceOfResponse(bytes, response))
   exchange.view.loadTree([exchange.request, exchange.response])
   // Outside Both the request is hidden next, and must keep neither the focus nor the selection.
   const tab = document.querySelector<HTMLElement>('.frame-pane:not([data-both]) [role="tab"]:nth-child(2)')

@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent, useState, type DragEvent } from 'react'
 import { useStore } from 'zustand'
 import { borrowSpec, describeCoverage, formatInputProblem, plural, specWords } from '../../../codec/index.ts'
-import { NO_FORMATS } from '../../document/source.ts'
+import { formatsOf } from '../../document/source.ts'
 import type { Conversation } from '../../shell/conversation/conversation-store.ts'
 import { SpecChoice } from '../../shell/paste/spec-choice.tsx'
 import { take } from '../../shell/paste/take.ts'
@@ -39,7 +39,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
     if (!frame) return
     const other = comparison.store.getState()[otherSlot(slot)]?.store.getState()
     const spec = (other && borrowSpec(frame, other)) ?? frame.spec
-    comparison.show(slot, { bytes: frame.bytes, spec, formats: NO_FORMATS })
+    comparison.show(slot, { bytes: frame.bytes, spec, formats: formatsOf(frame) })
   }
   const onRead = useEffectEvent((read: ReadText) => {
     setResult({ input, read, message: describeInput(read) })

@@ -1,6 +1,6 @@
 /** The documents of the frames of a conversation: made when somebody first looks at a frame. */
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
-import { NO_FORMATS } from '../../document/source.ts'
+import { formatsOf } from '../../document/source.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 
 const documents = new WeakMap<FoundFrame, ByteDocument>()
@@ -34,13 +34,11 @@ export function documentOf(frame: FoundFrame): ByteDocument {
   const known = documents.get(frame)
   if (known) return known
   const { bytes, spec } = frame
-  // A log segment's folder names the topic, by which the secrets of Kafka's own topics are known.
-  const formats = 'topic' in spec ? new Map([['', `topic:${String(spec.topic)}`]]) : NO_FORMATS
   const made = createByteDocument({
     id: `frame-${String(++opened)}`,
     bytes,
     spec,
-    formats,
+    formats: formatsOf(frame),
     topics: frame.topics,
     printed: frame.printed,
   })

@@ -4,7 +4,7 @@ import { bytesInAddress } from '../../shell/link/bytes-in-address.ts'
 import { formatNumber, crc32c, plural, specWords, visibleText } from '../../../codec/index.ts'
 import { createKeeper, type Draft } from '../../document/keeper.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
-import { NO_FORMATS, type Source } from '../../document/source.ts'
+import { formatsOf, type Source } from '../../document/source.ts'
 import { claimDocument, keptDocuments } from '../../shell/kept.ts'
 import { renameDocument } from '../../shell/open-documents.ts'
 import { NOTHING, pasteStore, type Pasted } from '../../shell/paste/paste-store.ts'
@@ -113,7 +113,7 @@ function draftOf(one: Conversation): Draft | null | 'secret' {
   if (hasSecrets) return 'secret'
   if (!first) return null
   const edited = frames.flatMap((frame, index): EditedFrame[] => {
-    const { bytes, spec, formats } = states[index] ?? { ...frame, formats: NO_FORMATS }
+    const { bytes, spec, formats } = states[index] ?? { ...frame, formats: formatsOf(frame) }
     const isEdited = bytes !== frame.bytes || spec !== frame.spec || formats.size > 0
     return isEdited ? [{ index, found: crc32c(frame.bytes), bytes, spec, formats }] : []
   })

@@ -5,6 +5,7 @@ import {
   framesOf,
   hasSecrets,
   isFirst,
+  knownSecretsOf,
   sidesOf,
   specOf,
   toRecordFrame,
@@ -50,12 +51,16 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
   const spec = specOf(list, index, bytes)
   const isMessage = list.kind(index) === 'message'
   const layout = decodeAs(bytes, spec)
+  const known = knownSecretsOf(list)
+  const echoes = known.findEchoes(layout).map(({ path }) => path)
+  // The search may not have come to this exchange yet.
+  if (!list.isResponse(index)) known.learn(layout)
   return {
     ...{ bytes, spec, start: 0, chunk: 0 },
     printed: list.printed.get(index),
     direction: list.isResponse(index) ? 'server' : 'client',
     ...{ sure: !isMessage || spec.apiKey !== undefined, candidates: [], leftOut: [], holes: gaps.map(({ at }) => at) },
     ...(isMessage && { correlationId: list.correlationId(index) }),
-    ...{ worst: worstOf(layout.problems), hasSecrets: hasSecrets(layout) },
+    ...{ worst: worstOf(layout.problems), hasSecrets: hasSecrets(layout) || echoes.length > 0, echoes },
   }
 }
