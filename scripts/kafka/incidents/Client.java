@@ -76,7 +76,10 @@ public class Client {
     }
   }
 
-  /** `workMs`: for each record. `poison`: an offset that always fails. `commit`: after each `batch`, or after every `poll`. */
+  /**
+   * `workMs`: for each record. `pollMs`, `pauseMs`: in and after each poll. `poison`: an offset that always fails.
+   * `commit`: after each `batch`, or after every `poll`.
+   */
   static void consume() throws Exception {
     config.put("group.id", options.get("group"));
     config.putIfAbsent("auto.offset.reset", "earliest");
@@ -86,6 +89,7 @@ public class Client {
       consumer.subscribe(List.of(topic));
       while (running) {
         var records = consumer.poll(Duration.ofMillis(number("pollMs", 100)));
+        Thread.sleep(number("pauseMs", 0));
         if (!consumer.assignment().isEmpty()) ready();
         for (var record : records) {
           if (record.offset() == number("poison", -1)) {

@@ -12,7 +12,7 @@ if (role === 'produce') {
   const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner })
   await producer.connect()
   for (let i = 0; !process.stdin.readableEnded; i++) {
-    await producer.send({ topic, messages: [{ key: `key-${i}`, value: `item-${i}` }] })
+    await producer.send({ topic, messages: [{ key: `${client}-${i}`, value: `item-${i}` }] })
     console.log('ready')
     await sleep(1000 / rate)
   }

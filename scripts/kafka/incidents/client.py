@@ -17,7 +17,7 @@ def ready(*_):
 
 def records():
     for i in itertools.count():
-        yield f"key-{i}".encode(), f"item-{i}".encode()
+        yield f"{options['client']}-{i}".encode(), f"item-{i}".encode()
         if stopped.wait(1 / int(options.get("rate", 3))):
             return
 

@@ -103,7 +103,7 @@ export const CLIENT_FAULTS = {
       await consumer.stop()
     })
   },
-  'poll-interval-kip848': slowMember('java', 'reports', { 'group.protocol': 'consumer' }),
+  'poll-interval-kip848': slowMember('java', 'reports', { 'group.protocol': 'consumer', 'max.poll.records': 1 }),
   'poll-interval-librdkafka': slowMember('librdkafka', 'exports', {
     'session.timeout.ms': 6000,
     'heartbeat.interval.ms': 1500,
@@ -121,11 +121,12 @@ export const CLIENT_FAULTS = {
       }
     })
   },
+  // Without the pause, each second on loopback would take 200 kB.
   'busy-polling': alone(
     'java',
     'consume',
-    { client: 'ticker', topic: 'quotes', group: 'ticker', 'fetch.max.wait.ms': 0 },
-    1500,
+    { client: 'ticker', topic: 'quotes', group: 'ticker', pollMs: 0, pauseMs: 5, 'fetch.max.wait.ms': 0 },
+    5000,
   ),
   'consumer-lag-java': async (scene) => {
     const { cluster, start, record } = scene
