@@ -28,6 +28,11 @@ describe.each(['summary', 'summary -f json', 'frames', 'records', 'decode', 'ver
   })
 })
 
+it('does not blame the snap length for a file that ends inside a packet', async () => {
+  const { notes } = await run('frames', WRONG_CRC.subarray(0, -5))
+  expect(notes).toContain('Not fully read: 1 frame is truncated.\n')
+})
+
 describe('a summary', () => {
   it.each(['text', 'markdown'])('as %s says how much it has checked', async (format) => {
     const { out, status } = await run(`summary -f ${format} --fail-on warning`, SNAPPED)

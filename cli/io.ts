@@ -35,7 +35,7 @@ export interface Io {
   /** From now on, the first Ctrl+C ends the input of a pipe instead of the process. */
   readonly endInputOnSignal?: () => void
   /** Whether that has happened. */
-  readonly isInterrupted?: () => boolean
+  readonly isInterrupted?: () => Promise<boolean>
   /** Whether output is discarded, so that it need not be made. */
   readonly isOutputClosed?: () => boolean
   /** Opens an address in the browser. Resolves to whether that could be tried. */
@@ -134,7 +134,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
           })
       }),
     endInputOnSignal: () => void (interrupt.isEnabled = true),
-    isInterrupted: () => interrupt.hasHappened,
+    isInterrupted: () => interrupt.hasHappened(),
     closePipes: () => interrupt.closePipes(),
     isGivenUp: () => closed && stdout.writableLength > 0,
     openAddress,

@@ -18,33 +18,37 @@ export async function openPipe(name: string): Promise<Readable> {
 
 export class Interrupt {
   isEnabled = false
-  hasHappened = false
+  #hasHappened = false
+  #hasReadPipe = false
   readonly #pipes = new Set<Readable>()
-
-  constructor(readonly signals: Pick<NodeJS.EventEmitter, 'on' | 'off'> = process) {}
 
   /** The chunks of a pipe. Without a listener, a signal ends the process, so there is one only around the reading. */
   async *follow(pipe: Readable): AsyncGenerator {
     this.#pipes.add(pipe)
-    const stopListening = (): void => void this.signals.off('SIGINT', onSignal)
+    const stopListening = (): void => void process.off('SIGINT', onSignal)
     const endSoon = (): void => void setTimeout(() => this.#end(pipe), FLUSH_MS).unref()
     const onSignal = (): void => {
-      this.hasHappened = true
+      this.#hasHappened = true
       setTimeout(stopListening, ECHO_MS).unref()
       endSoon()
     }
-    if (this.hasHappened) endSoon()
-    else if (this.isEnabled) this.signals.on('SIGINT', onSignal)
+    this.#hasReadPipe = true
+    if (this.#hasHappened) endSoon()
+    else if (this.isEnabled) process.on('SIGINT', onSignal)
     try {
       yield* pipe
-      // The writer can be gone before this process has handled the same signal.
-      await new Promise(setImmediate)
     } catch (error) {
       if (this.#pipes.has(pipe)) throw error
     } finally {
       this.#pipes.delete(pipe)
       setTimeout(stopListening, FLUSH_MS).unref()
     }
+  }
+
+  /** The writer can be gone before this process has handled the same signal, so a no takes a moment. */
+  async hasHappened(): Promise<boolean> {
+    if (this.#hasReadPipe && !this.#hasHappened) await new Promise((resolve) => setTimeout(resolve, FLUSH_MS))
+    return this.#hasHappened
   }
 
   /** A pending read would keep the process alive. */

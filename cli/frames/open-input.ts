@@ -78,22 +78,23 @@ export async function readInputs(
     let atLastChunk = { ...list.skipped }
     const chunks = afterEach(() => void (atLastChunk = { ...list.skipped }))(input.chunks)
     await sequence.read({ ...input, chunks: follow?.(chunks) ?? chunks })
-    if (io.isInterrupted?.() === true && io.isFile?.(input.name) !== true) excuseTruncation(list, atLastChunk)
+    if (io.isFile?.(input.name) !== true) await excuseTruncation(list, atLastChunk, io)
   }
   sequence.end()
   progress.clear()
 }
 
 /** Ctrl+C can stop the writer inside a packet or line, which is no damage. A compressed stream breaks off too. */
-function excuseTruncation(list: FrameList, before: FrameList['skipped']): void {
+async function excuseTruncation(list: FrameList, before: FrameList['skipped'], io: Io): Promise<void> {
   const { skipped } = list
   const reasons = (['damaged-file', 'damaged-line', 'unparsed-line'] as const).filter(
     (reason) => (skipped[reason] ?? 0) > (before[reason] ?? 0),
   )
+  if (reasons.length === 0 || (await io.isInterrupted?.()) !== true) return
   for (const reason of reasons)
     skipped[reason] = reason === 'damaged-file' ? (before[reason] ?? 0) : skipped[reason]! - 1
   for (const reason of reasons) if (skipped[reason] === 0) Reflect.deleteProperty(skipped, reason)
-  if (reasons.length > 0) list.addCaveat('interrupted')
+  list.addCaveat('interrupted')
 }
 
 /** The files in the order in which they are read, with each folder replaced by its captures or its files of a broker. */

@@ -101,7 +101,7 @@ async function records(args: Arguments, io: Io): Promise<number> {
     await print(scan.drain())
   })
   // Ctrl+C truncates the frames that are in flight.
-  if (!isWhole || io.isInterrupted?.() !== true) hasLostRecords = reader.hasLostRecords
+  hasLostRecords ||= reader.hasLostRecords && (!isWhole || (await io.isInterrupted?.()) !== true)
   noteCoverage(io, list, printer.notes.counts, supply.caveats)
   for (const note of printer.listNotes()) io.note(note)
   return hasLostRecords || reader.hasCorruptRecords || hasUnreadableInput(list.skipped) || list.connections.length === 0

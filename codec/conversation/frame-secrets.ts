@@ -33,10 +33,11 @@ export function knownSecretsOf(list: FrameList): KnownSecrets {
   return known
 }
 
-/** Remembers the secrets of a login or a configuration, because a later error message can repeat them. */
+/** Remembers the secrets of a request, because a later error message can repeat them. */
 export function learnSecrets(list: FrameList, index: number, bytes: Uint8Array): void {
-  const message = getApi(list.apiKey(index))?.[list.isResponse(index) ? 'response' : 'request']
-  if (SECRET_MESSAGES.has(message ?? '') || list.kind(index) === 'sasl-token') findFrameSecrets(list, index, bytes)
+  if (list.isResponse(index)) return
+  if (SECRET_MESSAGES.has(getApi(list.apiKey(index))?.request ?? '') || list.kind(index) === 'sasl-token')
+    findFrameSecrets(list, index, bytes)
 }
 
 /** The secret bytes of a frame, in order. */

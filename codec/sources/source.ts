@@ -66,8 +66,16 @@ export interface PacketSink {
   hasStart: boolean
   /** Gets the TLS secrets that are embedded in the capture. */
   readonly keys?: KeyLog
-  /** `time` is in microseconds since the start of the list, `place` is where the packet's record begins in its file. */
-  readonly take: (bytes: Uint8Array, start: number, end: number, link: number, time: number, place: number) => void
+  /** `time` is in microseconds since the start of the list, `place` is where the packet's record begins in its file. With `isPartial`, the file ends inside it. */
+  readonly take: (
+    bytes: Uint8Array,
+    start: number,
+    end: number,
+    link: number,
+    time: number,
+    place: number,
+    isPartial?: boolean,
+  ) => void
   /** Takes an address of this length followed by a zero-terminated name. Later connections have the name. */
   readonly nameHost: (bytes: Uint8Array, addressLength: number) => void
 }

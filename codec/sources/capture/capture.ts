@@ -56,12 +56,20 @@ export class CaptureReader implements PacketSink {
     if (/^[\w.-]{1,255}$/.test(name)) this.#hosts.set(addressText(bytes.subarray(0, addressLength)), name)
   }
 
-  take(bytes: Uint8Array, start: number, end: number, link: number, time: number, place: number): void {
+  take(
+    bytes: Uint8Array,
+    start: number,
+    end: number,
+    link: number,
+    time: number,
+    place: number,
+    isPartial = false,
+  ): void {
     if (this.#isFirstOfFile) this.#joinFile(time)
     const parser = this.#parser
     const result = parser.parse(bytes, start, end, link, this.#fileOffset + place)
     if (result === 'tcp') {
-      if (parser.segment.missing > 0 && !this.#options.segments) this.#list.addCaveat('truncated-packet')
+      if (parser.segment.missing > 0 && !isPartial && !this.#options.segments) this.#list.addCaveat('truncated-packet')
       this.#origin.time = time
       this.#origin.place = parser.place
       this.#tcp.take(parser.bytes, parser.segment, this.#origin)

@@ -137,7 +137,7 @@ const FORMAT: PacketFormat = {
         excess = Math.max(0, difference)
         if (difference < 0) cutLength = stop - start
         time = (seconds - first.seconds) * 1e6 + (micros - first.micros)
-        capture.take(bytes, start, Math.min(stop, end), link, time, place)
+        capture.take(bytes, start, Math.min(stop, end), link, time, place, stop > end)
         return Math.min(stop, end)
       },
       options,

@@ -160,7 +160,8 @@ const FORMAT: PacketFormat = {
           time = timeOf(one, uint32(bytes, at + 12), uint32(bytes, at + 16))
           const start = at + 28
           const length = uint32(bytes, at + 20)
-          if (length > 0) capture.take(bytes, start, Math.min(start + length, limit), one.link, time, place)
+          if (length > 0)
+            capture.take(bytes, start, Math.min(start + length, limit), one.link, time, place, found !== 'record')
           // A packet without bytes is there for its comment, as `PcapngWriter.remark` writes it.
           else if (type === PACKET && start + 8 <= limit && uint16(bytes, start) === COMMENT_OPTION) {
             const comment = bytes.subarray(start + 4, Math.min(start + 4 + uint16(bytes, start + 2), limit))
@@ -169,7 +170,7 @@ const FORMAT: PacketFormat = {
         } else if (type === SIMPLE_PACKET && interfaces[0]) {
           const { link, snapLength } = interfaces[0]
           const length = Math.min(uint32(bytes, at + 8), snapLength || Infinity)
-          capture.take(bytes, at + 12, Math.min(at + 12 + length, limit), link, time, place)
+          capture.take(bytes, at + 12, Math.min(at + 12 + length, limit), link, time, place, found !== 'record')
         }
         return limit
       },
