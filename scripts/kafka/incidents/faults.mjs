@@ -38,11 +38,11 @@ const slowMember = (family, topic, settings) => async (scene) => {
   await feed(scene, topic, { rate: 2 })
   const options = { topic, group: `${topic}-group`, ...settings }
   await record(async () => {
-    await start(family, 'consume', { ...options, client: `${topic}-1` }).ready()
+    await start(family, 'consume', { ...options, client: `${topic}-1`, workMs: 0 }).ready()
     await start(family, 'consume', {
+      workMs: 6500,
       ...options,
       client: `${topic}-2`,
-      workMs: 6500,
       'max.poll.interval.ms': 6000,
     }).ready()
     await sleep(30_000)
@@ -103,7 +103,11 @@ export const CLIENT_FAULTS = {
       await consumer.stop()
     })
   },
-  'poll-interval-kip848': slowMember('java', 'reports', { 'group.protocol': 'consumer', 'max.poll.records': 1 }),
+  'poll-interval-kip848': slowMember('java', 'reports', {
+    'group.protocol': 'consumer',
+    'max.poll.records': 1,
+    workMs: 8000,
+  }),
   'poll-interval-librdkafka': slowMember('librdkafka', 'exports', {
     'session.timeout.ms': 6000,
     'heartbeat.interval.ms': 1500,
