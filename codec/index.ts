@@ -92,6 +92,7 @@ export type { Completion, FilterNames, TimeRange } from './analysis/filter/filte
 export { completeFilter, narrowFilter, timeRangeOf, withTimeRange } from './analysis/filter/filter-text.ts'
 export { findTopic, openValues, readHeaders, recordPartOf } from './inside/open-values.ts'
 export { loadCodecs } from './records/decompress.ts'
+export { isSchemaFileName, looksLikeSchema } from './values/detect-schema.ts'
 export { detectHeader, detectPrefix, type Framing } from './values/framing.ts'
 export { combineSchemas, subjectOf, toRegistryTarget } from './values/choice.ts'
 export {
@@ -99,9 +100,7 @@ export {
   emptySkipped,
   formatSchemaProblem,
   formatSchemaProblems,
-  isSchemaFileName,
   loadSchemas,
-  looksLikeSchema,
 } from './values/load-schemas.ts'
 export { partitionKey } from './values/partitioners.ts'
 export { describeProblem } from './layout/format-problem.ts'

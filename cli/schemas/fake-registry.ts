@@ -5,12 +5,11 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { onTestFinished } from 'vitest'
 
 /** A status, or the body of a 200. */
 export type Respond = (path: string, query: URLSearchParams) => number | string | object
 
-export async function startRegistry(respond: Respond): Promise<{ url: string; requests: string[] }> {
+export async function listen(respond: Respond): Promise<{ url: string; requests: string[]; close: () => void }> {
   const requests: string[] = []
   const server = createServer(({ url = '' }, response) => {
     requests.push(url)
@@ -20,8 +19,8 @@ export async function startRegistry(respond: Respond): Promise<{ url: string; re
     else response.end(typeof result === 'string' ? result : JSON.stringify(result))
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  onTestFinished(() => server.close().closeAllConnections())
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, requests }
+  const close = (): void => server.close().closeAllConnections()
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, requests, close }
 }
 
 export interface Version {

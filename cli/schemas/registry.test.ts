@@ -4,7 +4,7 @@ import { concat } from '../../codec/bytes/byte-arrays.ts'
 import { encodeFrame, encodeRecords, hexDecode, loadSchemas, resolveValue, type SchemaFile } from '../../codec/index.ts'
 import { avroRecord } from '../../codec/testdata/values.ts'
 import { runWith } from '../fake-io.ts'
-import { apicurio, confluent, type Respond, startRegistry } from './fake-registry.ts'
+import { apicurio, confluent, listen, type Respond } from './fake-registry.ts'
 import { Registry } from './registry.ts'
 
 const USER = avroRecord('User', { age: 'int' })
@@ -15,6 +15,12 @@ const STATE = [{ name: 'State', subject: 'state', version: 1 }]
 const env = { WIRESCOPE_REGISTRY_TIMEOUT_MS: '120000' }
 
 const withId = (id: number, data = '02'): string => `00${id.toString(16).padStart(8, '0')}${data}`
+
+async function startRegistry(respond: Respond) {
+  const registry = await listen(respond)
+  onTestFinished(registry.close)
+  return registry
+}
 
 async function produce(topic: string, hex: string, header?: string): Promise<Uint8Array> {
   const headers = header === undefined ? [] : [{ key: header, value: hexDecode('0000000000000001')! }]

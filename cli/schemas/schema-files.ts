@@ -15,6 +15,9 @@ import { UsageError } from '../usage-error.ts'
 const MAX_FOLDER_DEPTH = 24
 const MAX_FOLDERS = 10_000
 
+/** What a shell makes of `<(curl ...)`. Its number is no schema id. */
+const PIPE = /^\/(?:dev|proc\/self)\/fd\//
+
 interface FoundFile extends Pick<SchemaFile, 'isInFolder' | 'skipReason'> {
   readonly path: string
 }
@@ -29,7 +32,7 @@ export async function readSchemaFiles(given: readonly string[], io: Io): Promise
     const inside = await listFolder(root, io)
     if (inside?.some((file) => isSchemaFileName(file.path)) === false)
       throw new UsageError(`${path} has no .avsc, .proto or .json file`)
-    folders.push(inside ? root : dirname(root))
+    if (!PIPE.test(root)) folders.push(inside ? root : dirname(root))
     for (const file of inside ?? []) if (!found.has(resolve(file.path))) found.set(resolve(file.path), file)
     if (!inside || root !== path) found.set(resolve(path), { path })
   }
@@ -43,7 +46,10 @@ export async function readSchemaFiles(given: readonly string[], io: Io): Promise
     }
   }
   const toName = createNamer(folders)
-  return files.map((file) => ({ ...file, name: toName(file.name) }))
+  return files.map((file) => ({
+    ...file,
+    name: PIPE.test(file.name) ? file.name.replace(PIPE, 'pipe-') : toName(file.name),
+  }))
 }
 
 async function readFile({ path, ...found }: FoundFile, io: Io): Promise<SchemaFile> {

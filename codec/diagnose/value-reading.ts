@@ -28,6 +28,7 @@ const MIN_STRING = 4
 
 /** Problems of a value whose fields were all read. */
 const INTACT: readonly string[] = [
+  'schema-ambiguous',
   'prefix-missing',
   'trailing-newline',
   'trailing-zeros',
@@ -62,7 +63,7 @@ export function splitValues(bytes: Uint8Array, schemas: Schemas): Range[] {
   const endsValue = (end: number): boolean => {
     if (all.length === 0 || failed === MAX_FAILED_SPLITS) return false
     const { type, problem } = resolveValue(bytes.subarray(starts.at(-1), end), { schemas, part: 'value' })
-    const isExact = type !== undefined && !problem
+    const isExact = type !== undefined && (!problem || problem.code === 'schema-ambiguous')
     if (!isExact) failed++
     return isExact
   }
@@ -78,6 +79,7 @@ export function splitValues(bytes: Uint8Array, schemas: Schemas): Range[] {
 
 function scoreValue(bytes: Uint8Array, { format, framing, match, type, problem }: ResolvedValue): number {
   if (format === 'json' || problem?.code === 'avro-container') return CONCLUSIVE
+  if (problem?.code === 'schema-ambiguous' && problem.actual !== '') return CONCLUSIVE
   const fits = type !== undefined && (!problem || INTACT.includes(problem.code))
   if (match === 'id') return fits ? CONCLUSIVE : PROVEN_VALUE
   // A few bytes fit some schema by chance, and zeros fit many.

@@ -74,7 +74,7 @@ export type ProblemCode =
   | 'not-opened' // format that is shown as it is; its name
   | 'wrong-form' // what belongs here; what is here
   | 'schema-missing' // schemas that were tried; the schema id
-  | 'schema-ambiguous' // why its id does not settle the schema; none
+  | 'schema-ambiguous' // why the schema is not settled; its id, if that has a schema
   | 'wrong-schema' // the schema; why the bytes do not fit
   | 'bytes-left-over' // the schema; bytes after its last field
   | 'unknown-fields' // the schema; the numbers of Protobuf fields

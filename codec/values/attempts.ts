@@ -116,6 +116,27 @@ export function findFit(
   return faulty
 }
 
+/** Other versions of a guessed type that are compared with it. The value is called a guess in any case. */
+const MAX_VERSIONS = 4
+
+/** An exact reading with a type of the same name that gives another value. */
+export function findOtherVersion(
+  bytes: Uint8Array,
+  start: number,
+  { file, type, prefix, result }: Attempt,
+  among: readonly ValueSchema[],
+  framing: Framing,
+): Attempt | undefined {
+  if (among.length < 2) return undefined
+  const jsonOf = (decoded: Attempt['result']): string => (decoded instanceof ValueError ? '' : decoded.json)
+  return indexOf(among)
+    .listFitting(bytes, start, framing)
+    .filter((schema) => schema.file !== file && schema.select(prefix).some(({ name }) => name === type.name))
+    .slice(0, MAX_VERSIONS)
+    .map((schema) => tryDecode(bytes, start, schema, framing))
+    .find((other) => other?.isExact === true && jsonOf(other.result) !== jsonOf(result))
+}
+
 /** As an older version of the right schema does. */
 export const readsMost = ({ result, prefix }: Attempt, bytes: Uint8Array): boolean =>
   !(result instanceof ValueError) &&

@@ -2,7 +2,16 @@
 import type { Problem } from '../layout/problem.ts'
 import { decompressLoaded } from '../records/decompress.ts'
 import type { RecordHeader } from '../records/value.ts'
-import { type Attempt, findFit, findNearest, isComplete, readsMost, tryChosen, tryPrefixes } from './attempts.ts'
+import {
+  type Attempt,
+  findFit,
+  findNearest,
+  findOtherVersion,
+  isComplete,
+  readsMost,
+  tryChosen,
+  tryPrefixes,
+} from './attempts.ts'
 import { isAvroContainer } from './avro/container.ts'
 import { findById } from './choice.ts'
 import { areReplacementsContent, findFieldsEnd, findReplacement, findSuffix, type Suffix } from './damage.ts'
@@ -114,7 +123,7 @@ export function resolvePayload(
   const byId = findById(context.schemas, framing, context.part, context.topic)
   const value = resolveWith(byId, bytes, start, framing, context)
   if (byId?.doubt === undefined) return value
-  return { ...value, match: 'fits', problem: value.problem ?? remark('schema-ambiguous', byId.doubt, '') }
+  return { ...value, match: 'fits', problem: value.problem ?? remark('schema-ambiguous', byId.doubt, framing.id) }
 }
 
 function resolveWith(
@@ -146,7 +155,13 @@ function resolveWith(
     return { format: 'bytes', framing, match: 'id', problem }
   }
   const guess = findFit(bytes, start, schemas.unbound, framing)
-  if (guess) return toResolved(guess, framing, 'fits')
+  if (guess) {
+    const value = toResolved(guess, framing, 'fits')
+    const other = value.problem ? undefined : findOtherVersion(bytes, start, guess, schemas.unbound, framing)
+    if (!other) return value
+    const doubt = `${guess.type.name} differs between ${guess.file} and ${other.file}, and both fit`
+    return { ...value, problem: remark('schema-ambiguous', doubt, '') }
+  }
   // Schemas without any ids were given for this very value.
   const isMeant = attempt !== undefined || (context.isAlone === true && schemas.unbound.length === schemas.all.length)
   const nearest = attempt ?? findNearest(bytes, start, schemas.unbound, { framing, withErrors: isMeant })

@@ -2,7 +2,7 @@
 import { AvroParser } from '../avro/parse.ts'
 import { computeFingerprint, createAvroSchema } from '../avro/schema.ts'
 import { JSON_TYPE } from '../json.ts'
-import { looksLikeSchema } from '../load-schemas.ts'
+import { looksLikeSchema } from '../detect-schema.ts'
 import type { SchemaFile, SchemaProblem, Schemas, SchemaSources, ValueSchema } from '../types.ts'
 import { MAX_SCHEMA_BYTES, MAX_SCHEMA_FILES } from '../types.ts'
 import { Binder, type IdsFile, toDoubtProblem } from './bind.ts'

@@ -158,6 +158,28 @@ it('decodes with the candidate that fits, and lets the user settle an id', async
   expect(resolveValue(hexDecode('000000000102')!, { schemas, part: 'value' })).toMatchObject({ text: ONE, match: 'id' })
 })
 
+it('names two versions of a type that both fit a value without a known id', async () => {
+  const resolve = async (other: unknown) => {
+    const schemas = await schemasOf({ 'a/o.avsc': ORDER, 'a/s.avsc': OLD, 'b/o.avsc': ORDER, 'b/s.avsc': other })
+    return resolveValue(hexDecode('000000000102')!, { schemas, part: 'value' })
+  }
+  expect((await resolve(NEW)).problem?.expected).toContain('Order differs between a/o.avsc and b/o.avsc')
+  expect((await resolve(OLD)).problem).toBeUndefined()
+})
+
+it('knows the types of all imports for which Confluent registers no reference', async () => {
+  const types = {
+    'google.type':
+      'CalendarPeriod Color Date DateTime DayOfWeek Decimal Expr Fraction Interval LatLng Money Month PhoneNumber PostalAddress Quaternion TimeOfDay',
+    'google.protobuf':
+      'Any Api FileDescriptorProto Duration Empty FieldMask SourceContext Struct Timestamp Type BoolValue',
+    confluent: 'Meta type.Decimal',
+  }
+  const names = Object.entries(types).flatMap(([scope, list]) => list.split(' ').map((name) => `${scope}.${name}`))
+  const fields = names.map((name, i) => `${name} f${i} = ${i + 1};`).join(' ')
+  expect((await schemasOf({ '1.proto': proto(`message M { ${fields} }`) })).problems).toEqual([])
+})
+
 it('tries the versions of a subject from the newest, but reports two files of one subject', async () => {
   const history = { 'all.json': [response('t-value', 1, B), response('t-value', 2, A)] }
   expect(await decode(history, '02', 't')).toEqual({ text: ONE, match: 'fits', notes: '' })
