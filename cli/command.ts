@@ -12,7 +12,7 @@ export interface Command {
   /** The text that `--help` prints. */
   readonly help: string
   readonly options: NonNullable<ParseArgsConfig['options']>
-  /** Whether it talks to brokers or browsers. Then Ctrl+C and a closed output stop it at once, with no result to wait for. */
+  /** Whether it talks to brokers or browsers. Then it handles Ctrl+C and a closed output itself. */
   readonly usesNetwork?: true
   /** Resolves to the exit status; rejects with UsageError. */
   readonly run: (args: Arguments, io: Io) => Promise<number>

@@ -29,7 +29,7 @@ describe.each(['summary', 'summary -f json', 'frames', 'records', 'decode', 'ver
 })
 
 it('does not blame the snap length for a file that ends inside a packet', async () => {
-  const { notes } = await run('frames', WRONG_CRC.subarray(0, -5))
+  const { notes } = await run('frames', WRONG_CRC.subarray(0, -80))
   expect(notes).toContain('Not fully read: 1 frame is truncated.\n')
 })
 

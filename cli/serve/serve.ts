@@ -73,6 +73,7 @@ async function serve(args: Arguments, io: Io): Promise<number> {
   const supply = await openSchemas(args, io)
   const inputs = await resolveInputs(args, io)
   if (inputs.names.length === 0 && !inputs.tls.keys.isEmpty) throw new UsageError('--keylog needs a capture to decrypt')
+  io.endInputOnSignal?.()
   const files: ServedFile[] = []
   for await (const path of listInputs(inputs.names, io, inputs.keyLogs)) files.push(await openFile(path, io))
   if (supply.registry && files.length > 0) await fetchSchemas(files, inputs, supply, io)

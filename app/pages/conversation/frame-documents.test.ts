@@ -1,5 +1,15 @@
 import { expect, it } from 'vitest'
-import { encodeRecords, secretsIn, utf8Encode } from '../../../codec/index.ts'
+import {
+  encodeFrame,
+  encodeRecords,
+  findFrames,
+  maskSecrets,
+  secretsIn,
+  type Side,
+  type StructValue,
+  utf8Decode,
+  utf8Encode,
+} from '../../../codec/index.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { documentOf } from './frame-documents.ts'
 
@@ -12,4 +22,15 @@ it('masks a compressed batch of a log segment by the topic of its folder', async
     )
   expect(secretsOf('__cluster_metadata')).toEqual([{ start: 61, end: bytes.length }])
   expect(secretsOf('orders')).toEqual([])
+})
+
+it('masks an error message that repeats the secret of an earlier frame', async () => {
+  const frame = (side: Side, body: StructValue) =>
+    encodeFrame({ side, apiKey: 36, version: 2, header: { correlationId: 1 }, body })
+  const request = frame('request', { authBytes: utf8Encode('\0alice\0hunter22') })
+  const { frames } = await findFrames(Buffer.concat([request, frame('response', { errorMessage: 'Not hunter22' })]))
+  const masked: string[] = []
+  for await (const found of frames) masked.push(utf8Decode(maskSecrets(documentOf(found).store.getState().layout)))
+  expect(masked).toHaveLength(2)
+  expect(masked.join()).not.toContain('hunter22')
 })

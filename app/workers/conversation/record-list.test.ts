@@ -1,4 +1,5 @@
 /** The worker's list of records: the same as the CLI's, with filters, notes and cancelling. */
+import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { runWith } from '../../../cli/fake-io.ts'
 import { encodeRecords, RECORD_FORMATS, utf8Encode } from '../../../codec/index.ts'
@@ -47,4 +48,17 @@ it('reads any rows of a segment, and can be cancelled', async () => {
     { topic: 'orders', partition: 2, offset: '1999', index: 99 },
     { offset: '2000', value: { text: 'v0' } },
   ])
+})
+
+it('marks the records of a batch with a wrong CRC, counts it once, and starts CSV with a BOM', async () => {
+  const { reader, seen, listed } = await open(
+    readFileSync(new URL('../../../codec/testdata/faults/wrong-crc.pcap', import.meta.url)),
+  )
+  await listed(1)
+  expect(await reader.records.rows(0, 1)).toMatchObject([{ marks: ['wrong CRC'] }])
+  expect([seen.state!.coverage.corrupt, seen.records!.notes]).toEqual([{ 'wrong-crc': 1 }, []])
+  const part = async (isFirst: boolean) =>
+    Buffer.from(await (await reader.records.export(seen.records!.run, 0, 1, 'csv', isFirst)).arrayBuffer()).toString()
+  expect(await part(true)).toMatch(/^\ufefftopic,[^]*"wrong CRC"/)
+  expect(await part(false)).toMatch(/^orders,/)
 })
