@@ -56,8 +56,8 @@ async function printVersions(args: Arguments, io: Io): Promise<number> {
     await io.write(`${isJson ? visibleJson({ version: 1, ...release }, 2) : formatRelease(release)}\n`)
     return EXIT.decoded
   }
-  const { list, profiles, cluster } = await inspectInputs(args, io)
-  const all = profiles.report(cluster.software)
+  const { list, profiles, model } = await inspectInputs(args, io)
+  const all = profiles.report(model.parties.software)
   const clients = findRefusals(all, release)
   const lines = [
     `Kafka ${release.release} refuses versions used by ${clients.length} of ${plural(all.length, 'client')}.`,

@@ -45,6 +45,7 @@ export class ConversationAnalysis {
       this.#count(exchange, 1)
     })
     this.notes = this.#tracker.notes
+    this.notes.model.keepHistory()
     this.inspection = new Inspection(list, this.notes)
   }
 
@@ -65,7 +66,8 @@ export class ConversationAnalysis {
 
   /** Takes the next frame with its bytes. */
   search(index: number, bytes: Uint8Array, gaps: readonly Gap[]): void {
-    this.inspection.takeNoted(index, bytes, this.#tracker.take(index, bytes, gaps, this.#canBeAnswered(index)))
+    this.#tracker.take(index, bytes, gaps, this.#canBeAnswered(index))
+    this.inspection.takeNoted()
     this.hasSecrets ||= frameHasSecrets(this.list, index, bytes, gaps)
   }
 

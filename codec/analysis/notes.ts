@@ -1,15 +1,17 @@
 /** What deserves attention in a conversation and needs more than one frame to be seen: retries, changes, rebalances. */
 import { API } from '../catalog/api-keys.ts'
-import { FactReader, type FrameDetails } from './facts/fact-reader.ts'
-import type { FrameFacts } from './facts/frame-facts.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 import { learnSecrets } from '../conversation/frame-secrets.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
-import { Rebalances } from './rebalances.ts'
-import { remember, ShortLived } from '../conversation/remember.ts'
-import { type Attempt, Retries, type RetryCause } from './retries.ts'
-import { FetchSessions } from './fetch-sessions.ts'
+import { remember } from '../conversation/remember.ts'
 import { formatCount } from '../conversation/wording.ts'
+import type { FrameDetails } from './facts/frame-details.ts'
+import type { FrameFacts } from './facts/frame-facts.ts'
+import { ClusterModel } from './model/model.ts'
+import { NO_LEADER } from './model/partitions.ts'
+import { Rebalances } from './model/rebalances.ts'
+import type { RetryCause } from './model/retries.ts'
+import type { SeenFrame } from './model/seen-frame.ts'
 
 /** Filters have the same words. */
 export const NOTE_KINDS = ['retry', 'rebalance', 'leader', 'coordinator', 'session', 'transaction'] as const
@@ -20,14 +22,6 @@ export interface Note {
   readonly text: string
 }
 
-/** A request without an answer yet. */
-interface Asked {
-  readonly facts: FrameFacts
-  readonly attempt: Attempt | undefined
-  /** Whether FindCoordinator asks for a group or a transaction. */
-  readonly keyType: number
-}
-
 const NOTHING: readonly Note[] = []
 
 export interface Leader {
@@ -36,52 +30,46 @@ export interface Leader {
   readonly since: number
 }
 
-const partitionId = (topic: number, partition: number): number => topic * 2 ** 24 + partition
-
+/** Feeds the model, and words what each exchange has changed in it. */
 export class ConversationNotes {
+  readonly model: ClusterModel
   readonly rebalances: Rebalances
   /** Of the frame that was taken last. `topicOf` names the topics in them. */
   readonly details: FrameDetails
-  readonly topicOf: FactReader['topicOf']
-  readonly topicName: FactReader['topicName']
+  readonly topicOf: (id: number) => string
+  /** The name of a topic id if any frame so far has given it; otherwise the text itself. */
+  readonly topicName: (text: string) => string
   /** If the request that was taken last is a retry: what the attempt before it got. */
   retryCause: RetryCause | undefined
+  /** The frame that was taken last. */
+  frame: SeenFrame | undefined
   readonly #list: FrameList
-  readonly #reader: FactReader
-  readonly #sessions: FetchSessions
   readonly #notes = new Map<number, readonly Note[]>()
   #newestNoted = -1
-  readonly #asked = new ShortLived<Asked>()
-  readonly #retries: Retries
-  readonly #leaders = new Map<number, Leader>()
-  readonly #partitionCounts = new Map<number, number>()
   readonly #coordinators = new Map<string, string>()
-  /** By topic. */
-  readonly #transactions = new Map<string, { readonly id: string; readonly time: number }>()
 
   constructor(list: FrameList) {
     this.#list = list
-    this.#reader = new FactReader(list)
+    this.model = new ClusterModel(list)
     this.rebalances = new Rebalances(list)
-    this.#sessions = new FetchSessions(list, this.#reader)
-    this.details = this.#reader.details
-    this.topicOf = this.#reader.topicOf
-    this.topicName = this.#reader.topicName
-    this.#retries = new Retries(list, this.details)
+    this.details = this.model.reader.details
+    this.topicOf = this.model.reader.topicOf
+    this.topicName = this.model.topics.nameOf
   }
 
   /** By topic id. */
   get topicNames(): ReadonlyMap<string, string> {
-    return this.#reader.topicNames
+    return this.model.topics.names
   }
 
   leaderOf(topic: number, partition: number): Leader | undefined {
-    return this.#leaders.get(partitionId(topic, partition))
+    const { value = NO_LEADER, frame = -1 } = this.model.partitions.find(topic, partition)?.leader ?? {}
+    return value === NO_LEADER ? undefined : { node: value, since: frame }
   }
 
   /** 0 without a Metadata response for the topic. */
   partitionCount(topic: number): number {
-    return this.#partitionCounts.get(topic) ?? 0
+    return this.model.topics.partitionCounts.get(this.topicOf(topic)) ?? 0
   }
 
   /** What is noted of an exchange; `frame` is its request, or a response without one. */
@@ -96,71 +84,34 @@ export class ConversationNotes {
 
   /** Takes the next frame of the list, and returns what it is about. */
   take(index: number, bytes: Uint8Array, gaps?: readonly Gap[]): FrameFacts {
-    const list = this.#list
-    learnSecrets(list, index, bytes)
-    const read = this.#reader.read(index, bytes, gaps)
-    const apiKey = list.apiKey(index)
-    this.retryCause = undefined
-    if (apiKey < 0) return read
-    const request = list.isResponse(index) ? list.partner(index) : index
-    if (request < 0) return read
-    const facts = apiKey === API.Fetch ? this.#takeFetch(index, request, read) : read
-    if (index === request) this.#takeRequest(index, facts, bytes)
-    else this.#takeResponse(request, facts)
+    learnSecrets(this.#list, index, bytes)
+    const { model } = this
+    const frame = (this.frame = model.take(index, bytes, gaps))
+    const { apiKey, request, facts } = frame
+    const cause = (this.retryCause = model.retryCause)
+    if (apiKey < 0 || request < 0) return facts
+    const session = apiKey === API.Fetch ? model.fetchSessions.event : undefined
+    if (session)
+      this.#add(request, 'session', `${session.isEnd ? 'Ends' : 'Begins'} fetch session ${session.sessionId}`)
+    if (cause) this.#add(index, 'retry', `Retry after ${cause === 'no response' ? cause : cause.name}`)
+    if (facts.openOffsets > 0 && frame.asked?.facts.isReadCommitted === true) this.#noteHeldBack(frame)
+    if (model.partitions.announced.length > 0) this.#noteLeaders(request)
+    if (apiKey === API.FindCoordinator && index !== request) this.#noteCoordinators(frame)
     const rebalance = this.rebalances.take(index, facts, bytes)
     if (rebalance !== undefined) this.#add(request, 'rebalance', rebalance)
     return facts
   }
 
-  #takeFetch(index: number, request: number, facts: FrameFacts): FrameFacts {
-    const { facts: whole, note } = this.#sessions.take(index, request, facts)
-    if (note !== undefined) this.#add(request, 'session', note)
-    return whole
-  }
-
-  #takeRequest(index: number, facts: FrameFacts, bytes: Uint8Array): void {
-    this.#followTransaction(index, facts)
-    if (facts.isOneWay) return
-    const attempt = this.#retries.takeRequest(index, bytes)
-    this.#asked.set(index, { facts, attempt, keyType: this.details.keyType })
-    const cause = (this.retryCause = attempt?.cause)
-    if (cause) this.#add(index, 'retry', `Retry after ${cause === 'no response' ? cause : cause.name}`)
-  }
-
-  /** Remembers which transaction has written to a topic and has not ended. */
-  #followTransaction(request: number, { groups: [id], topics }: FrameFacts): void {
-    const apiKey = this.#list.apiKey(request)
-    if (id === undefined) return
-    if (apiKey === API.EndTxn)
-      for (const [topic, open] of this.#transactions) if (open.id === id) this.#transactions.delete(topic)
-    if (apiKey === API.Produce || apiKey === API.AddPartitionsToTxn)
-      for (const topic of topics)
-        if (!this.#transactions.has(topic)) this.#transactions.set(topic, { id, time: this.#list.time(request) })
-  }
-
-  /** The transaction that has written to one of the topics and has not ended, if the conversation has its begin. */
-  #openOn(topics: readonly string[]): string {
-    const topic = topics.find((name) => this.#transactions.has(name))
-    const open = this.#transactions.get(topic ?? '')
-    return open
-      ? `: transaction ${open.id} began at ${(open.time / 1e6).toFixed(3)} s and is still open`
+  #noteHeldBack({ request, facts, asked }: SeenFrame): void {
+    const topics = asked!.facts.topics.map(this.topicName)
+    const open = this.model.transactions.openOn(({ topic }) => topics.includes(topic.name))
+    const until = open
+      ? `: transaction ${open.id} began at ${(open.began / 1e6).toFixed(3)} s and is still open`
       : ' until a transaction ends'
+    this.#add(request, 'transaction', `${formatCount(facts.openOffsets, 'offset is', 'offsets are')} held back${until}`)
   }
 
-  #takeResponse(request: number, facts: FrameFacts): void {
-    const asked = this.#asked.get(request)
-    this.#asked.delete(request)
-    if (asked) {
-      if (asked.attempt) this.#retries.takeResponse(request, asked.attempt, facts)
-      if (facts.openOffsets > 0 && asked.facts.isReadCommitted)
-        this.#add(
-          request,
-          'transaction',
-          `${formatCount(facts.openOffsets, 'offset is', 'offsets are')} held back${this.#openOn(asked.facts.topics)}`,
-        )
-    }
-    this.#takeLeaders(request)
-    if (this.#list.apiKey(request) !== API.FindCoordinator) return
+  #noteCoordinators({ request, facts, asked }: SeenFrame): void {
     const groups = facts.groups.length > 0 ? facts.groups : (asked?.facts.groups ?? [])
     if (groups.length !== facts.brokers.length) return
     for (const [i, group] of groups.entries()) {
@@ -174,22 +125,16 @@ export class ConversationNotes {
     }
   }
 
-  #takeLeaders(request: number): void {
-    const { leaders } = this.#reader.details
-    let first = ''
-    let count = 0
-    for (let at = 0; at < leaders.length; at += 3) {
-      const [topic, partition, leader] = [leaders[at]!, leaders[at + 1]!, leaders[at + 2]!]
-      const before = this.leaderOf(topic, partition)?.node
-      if (partition >= this.partitionCount(topic) && this.#list.apiKey(request) === API.Metadata)
-        this.#partitionCounts.set(topic, partition + 1)
-      if (before === leader) continue
-      this.#leaders.set(partitionId(topic, partition), { node: leader, since: this.#list.partner(request) })
-      if (before === undefined) continue
-      if (count++ === 0)
-        first = `The leader of ${this.#reader.topicOf(topic)}-${String(partition)} moved from broker ${String(before)} to ${String(leader)}`
-    }
-    if (count > 0) this.#add(request, 'leader', count === 1 ? first : `${first}; ${String(count - 1)} more changed`)
+  #noteLeaders(request: number): void {
+    const { announced } = this.model.partitions
+    const { partition, from, to } = announced[0]!
+    const first =
+      to === NO_LEADER
+        ? `${partition.name} has no leader`
+        : from === NO_LEADER
+          ? `Broker ${to} became the leader of ${partition.name}`
+          : `The leader of ${partition.name} moved from broker ${from} to ${to}`
+    this.#add(request, 'leader', announced.length === 1 ? first : `${first}; ${announced.length - 1} more changed`)
   }
 
   #add(request: number, kind: NoteKind, text: string): void {

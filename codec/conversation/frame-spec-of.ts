@@ -59,3 +59,9 @@ export function topicOfFile(name: string): string | undefined {
   // The folder of a deleted or moved partition has an id and a word behind its number.
   return /(?:^|\/)([^/]+)-\d+(?:\.[0-9a-f]{32}-[a-z]+)?\/[^/]+$/.exec(name)?.[1]
 }
+
+/** The partition of a log file's frame, from the name of its folder; 0 without one. */
+export function partitionOfFile(list: FrameList, index: number): number {
+  const [path] = list.connections[list.connection(index)]!.names
+  return Number(/-(\d+)(?:\.[\da-f]{32}-[a-z]+)?\/[^/]+$/.exec(path)?.[1] ?? 0)
+}

@@ -9,6 +9,11 @@ export function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Valu
   for (const oldest of map.keys()) if (map.delete(oldest) && map.size <= MOST * 0.9) return
 }
 
+/** Adds to the list, and forgets its oldest items. */
+export function append<Item>(items: Item[], item: Item): void {
+  if (items.push(item) > MOST) items.splice(0, MOST * 0.1)
+}
+
 const SLOTS = 1 << 10
 
 /** A bounded map for entries that live briefly, by int32. A Map reallocates its table after every few deletions. */

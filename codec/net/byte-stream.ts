@@ -33,7 +33,13 @@ export interface Connection {
 }
 
 export type TlsProblem =
-  'no-key' | 'wrong-key' | 'no-handshake' | 'handshake-failed' | 'packets-missing' | 'unsupported'
+  | 'no-key'
+  | 'wrong-key'
+  | 'no-handshake'
+  | 'handshake-failed'
+  | 'handshake-unanswered'
+  | 'packets-missing'
+  | 'unsupported'
 
 /** Final when the connection has ended. */
 export interface TlsOutcome {
@@ -43,6 +49,16 @@ export interface TlsOutcome {
   readonly unsupported?: string | undefined
   /** Records of a decrypted connection that failed authentication. */
   readonly failedRecords: number
+  readonly failure?: TlsFailure | undefined
+}
+
+/** A handshake that one side has ended. */
+export interface TlsFailure {
+  readonly by: 'client' | 'broker'
+  /** The number of the alert, if it is readable. */
+  readonly alert?: number
+  /** Whether there is a record that is, or can only be, an alert. */
+  readonly hasAlert: boolean
 }
 
 /** The first FIN or RST of a connection. */

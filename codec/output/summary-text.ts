@@ -1,7 +1,7 @@
 /** A summary for people: the labels and columns of its tables, which the site shares, and all of it as text or Markdown. */
 import { visibleText } from '../bytes/visible-text.ts'
 import { quoteFilterValue } from '../analysis/filter/filter-fields.ts'
-import { formatAssignment } from '../analysis/summary/groups.ts'
+import { formatAssignment } from '../analysis/model/members.ts'
 import type { Summary, SummaryFinding } from '../analysis/summary/summary.ts'
 import type { TrafficFigures, TrafficTables } from '../analysis/summary/traffic.ts'
 import { formatCount, formatDuration, formatSize } from '../conversation/wording.ts'

@@ -21,7 +21,8 @@ interface DirectionContext {
   readonly crypto: TlsCrypto | undefined
   readonly index: RecordIndex | undefined
   readonly next: ByteStream
-  readonly onAlert: (peer: Peer, time: number) => void
+  readonly onAlert: (peer: Peer, time: number, alert: number | undefined) => void
+  readonly onEncrypted: (peer: Peer, length: number) => void
 }
 
 const KEY_UPDATE_LENGTH = 5
@@ -54,7 +55,7 @@ export class Direction implements RecordSink {
     else if (type === HANDSHAKE) handshake.push(role, bytes.subarray(HEADER_LENGTH))
     // TLS 1.3 sends it only for middleboxes.
     else if (type === CHANGE_CIPHER_SPEC) this.isEncrypted = handshake.version === '1.2'
-    else onAlert(peer, origin.time)
+    else onAlert(peer, origin.time, bytes[HEADER_LENGTH + 1])
   }
 
   truncated(bytes: Uint8Array): void {
@@ -74,8 +75,9 @@ export class Direction implements RecordSink {
   }
 
   #decrypt(record: Uint8Array, origin: Origin): void {
-    const { handshake, role, crypto } = this.#context
+    const { handshake, role, crypto, peer, onEncrypted } = this.#context
     const opener = this.#opener
+    onEncrypted(peer, record.length)
     this.isEncrypted = true
     // Each record asks again, because a pcapng can bring the secrets after the handshake.
     const keys = (this.keys ??= crypto && handshake.deriveKeys(role, crypto))
@@ -97,7 +99,7 @@ export class Direction implements RecordSink {
 
   #deliver({ type, content }: Plaintext, length: number, { time, place, mark }: Origin): void {
     const { peer, index, next, onAlert } = this.#context
-    if (type === ALERT) onAlert(peer, time)
+    if (type === ALERT) onAlert(peer, time, content[1])
     if (type !== APPLICATION_DATA || content.length === 0) return
     const overhead = length - content.length
     this.#overhead = overhead === (this.#overhead ?? overhead) ? overhead : NaN

@@ -8,9 +8,11 @@ import {
   type Peer,
   type PeerClose,
   PEERS,
+  type TlsFailure,
   type TlsProblem,
 } from '../net/byte-stream.ts'
 import { Direction } from './direction.ts'
+import { FailureDetector } from './failure.ts'
 import { CLIENT_HELLO, Handshake, SERVER_HELLO } from './handshake.ts'
 import type { KeyLog } from './key-log.ts'
 import { RecordIndex } from './record-index.ts'
@@ -99,6 +101,7 @@ export class TlsStage implements ByteStream {
 class Session {
   readonly #handshake: Handshake
   readonly #directions: readonly Direction[]
+  readonly #failure = new FailureDetector()
   #hasServerData = false
   #firstAlert: PeerClose | undefined
 
@@ -111,11 +114,27 @@ class Session {
     readonly lateStart: TlsProblem | undefined,
   ) {
     const handshake = (this.#handshake = new Handshake(keys))
-    const onAlert = (peer: Peer, time: number): void => void (this.#firstAlert ??= { peer, time, reset: false })
+    const onAlert = (peer: Peer, time: number, alert: number | undefined): void => {
+      this.#firstAlert ??= { peer, time, reset: false }
+      if (!this.#directions.some((one) => one.hasPlaintext)) this.#failure.takeAlert(this.#sideOf(peer), alert)
+    }
+    // A handshake of TLS 1.2 fails before it is encrypted.
+    const onEncrypted = (peer: Peer, length: number): void => {
+      if (handshake.version === '1.3') this.#failure.takeEncrypted(this.#sideOf(peer), length)
+    }
     if (crypto) indexes?.set(connection, [new RecordIndex(), new RecordIndex()])
     this.#directions = PEERS.map((peer) => {
       const role = peer === client ? 'CLIENT' : 'SERVER'
-      return new Direction({ peer, role, handshake, crypto, next, onAlert, index: indexes?.get(connection)?.[peer] })
+      return new Direction({
+        peer,
+        role,
+        handshake,
+        crypto,
+        next,
+        onAlert,
+        onEncrypted,
+        index: indexes?.get(connection)?.[peer],
+      })
     })
     connection.tls = { failedRecords: 0 }
   }
@@ -133,14 +152,20 @@ class Session {
   end(time: number, close?: PeerClose): void {
     const { connection } = this
     for (const direction of this.#directions) direction.end(time)
-    const problem = this.#findProblem()
+    const isWhole = !this.lateStart && !this.#directions.some((one) => one.hasGap || one.hasPlaintext)
+    const failure = this.#failure.judge(isWhole, close && this.#sideOf(close.peer))
+    const problem = failure ? 'handshake-failed' : this.#findProblem()
     const failedRecords = problem ? 0 : this.#directions.reduce((sum, one) => sum + one.failedRecords, 0)
-    connection.tls = { problem, failedRecords, unsupported: this.#handshake.unsupported }
+    connection.tls = { problem, failure, failedRecords, unsupported: this.#handshake.unsupported }
     if (problem) connection.protocol = 'tls'
     if (problem && !this.lateStart && !this.#hasServerData) connection.isSilent = true
     // The side that receives close_notify can be the first to send a FIN.
     const alert = this.#firstAlert
     this.next.end(time, close && alert && alert.peer !== close.peer && alert.time <= close.time ? alert : close)
+  }
+
+  #sideOf(peer: Peer): TlsFailure['by'] {
+    return peer === this.client ? 'client' : 'broker'
   }
 
   #findProblem(): TlsProblem | undefined {
@@ -150,7 +175,13 @@ class Session {
     if (this.lateStart && !this.#handshake.hasHellos) return this.lateStart
     const hasGap = either((one) => one.hasGap)
     if (!this.#handshake.hasHellos || !either((one) => one.isEncrypted))
-      return hasGap ? 'packets-missing' : this.#firstAlert ? 'handshake-failed' : 'no-handshake'
+      return hasGap
+        ? 'packets-missing'
+        : this.#firstAlert
+          ? 'handshake-failed'
+          : this.#hasServerData
+            ? 'no-handshake'
+            : 'handshake-unanswered'
     if (!either((one) => one.keys !== undefined)) return 'no-key'
     const hasOpened = either((one) => one.hasOpened)
     if (either((one) => one.failedRecords > 0) && !(hasGap && hasOpened)) return 'wrong-key'

@@ -90,7 +90,7 @@ export class OverviewRun {
       findings: inspection.findings.report(shown.filter.terms.length === 0 ? undefined : this.#matches),
       omittedFindings: inspection.findings.omitted,
       tables: traffic.tables(),
-      profiles: inspection.profiles.report(inspection.cluster.software),
+      profiles: inspection.profiles.report(inspection.model.parties.software),
       groups: this.#histories(groups),
       timeline: scale && { scale, totals, intervals: traffic.timeline() },
     }
@@ -128,7 +128,7 @@ export class OverviewRun {
   }
 
   #histories(matching: ReadonlySet<string>): GroupHistory[] {
-    return this.inspection.groups
+    return this.inspection.model.groups
       .report(this.inspection.notes.topicName)
       .map((one) => ({
         ...one,

@@ -1,7 +1,7 @@
 /** The clients, brokers, topics and groups of a conversation, for its heading and for completing filters. */
 import type { FilterNames, FrameFacts, Inspection } from '../../../codec/index.ts'
 
-type Listener = Parameters<Inspection['cluster']['brokerAt']>[0]
+type Listener = Parameters<Inspection['model']['brokers']['brokerAt']>[0]
 
 export class Participants {
   #counted: { readonly connections: ReadonlySet<number>; readonly size: number } | undefined
@@ -12,20 +12,20 @@ export class Participants {
 
   /** Log segments and most pasted text have neither. */
   count(connections: ReadonlySet<number>): { readonly clients: number; readonly brokers: number } {
-    const { cluster } = this.inspection
+    const { parties, brokers } = this.inspection.model
     const counted = this.#counted?.connections === connections ? this.#counted.size : 0
     if (counted === 0) for (const set of [this.#clients, this.#listeners]) set.clear()
     this.#counted = { connections, size: connections.size }
     // The set only grows; dropping frames makes a new one.
     for (const index of counted === connections.size ? [] : [...connections].slice(counted)) {
-      const { connection, listener } = cluster.sessionOf(index)
+      const { connection, listener } = parties.sessionOf(index)
       if (listener.address === '') continue
       this.#clients.add(connection.clientId ?? '')
       this.#listeners.add(listener)
     }
     return {
       clients: this.#clients.size,
-      brokers: new Set([...this.#listeners].map((one) => cluster.brokerAt(one).key)).size,
+      brokers: new Set([...this.#listeners].map((one) => brokers.brokerAt(one).key)).size,
     }
   }
 

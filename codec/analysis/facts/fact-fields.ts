@@ -12,30 +12,52 @@ export const WHATS = [
   ...(['subscription', 'assignment', 'keyType', 'forwarded', 'cluster'] as const),
   // The error of a part of a response, after or before the name of its topic; and that topic.
   ...(['partError', 'earlyError', 'failedTopic'] as const),
+  // For the rows of partitions. `nextError` comes before the index of its partition.
+  ...(['nextError', 'offset', 'logStartOffset', 'leaderEpoch', 'replica', 'isr', 'replicaId', 'minBytes'] as const),
 ]
 export type What = (typeof WHATS)[number]
 
+type Fields = Readonly<Record<string, What>>
+
+const PARTITION: Fields = { PartitionIndex: 'partition' }
+const LEADER: Fields = { LeaderId: 'leader', LeaderEpoch: 'leaderEpoch' }
+const REPLICAS: Fields = { ...PARTITION, ...LEADER, ReplicaNodes: 'replica', IsrNodes: 'isr' }
+const COMMITTED: Fields = { ...PARTITION, CommittedOffset: 'offset' }
+
 /** Fields of single messages, by their names in the schema. */
-const FIELDS: Readonly<Record<string, Readonly<Record<string, What>>>> = {
+const FIELDS: Readonly<Record<string, Fields>> = {
   ProduceRequest: { Acks: 'acks', Index: 'partition' },
-  ProduceResponse: { Index: 'partition', LeaderId: 'leader' },
+  ProduceResponse: { ...LEADER, Index: 'partition', BaseOffset: 'offset', LogStartOffset: 'logStartOffset' },
   FetchRequest: {
-    ...{ MaxWaitMs: 'maxWait', IsolationLevel: 'isolation', SessionId: 'session', SessionEpoch: 'epoch' },
+    ReplicaId: 'replicaId',
+    MaxWaitMs: 'maxWait',
+    MinBytes: 'minBytes',
+    IsolationLevel: 'isolation',
+    SessionId: 'session',
+    SessionEpoch: 'epoch',
     Partition: 'partition',
+    FetchOffset: 'offset',
   },
   FetchResponse: {
-    ...{ SessionId: 'session', PartitionIndex: 'partition', LeaderId: 'leader' },
-    ...{ HighWatermark: 'highWatermark', LastStableOffset: 'stableOffset' },
+    ...PARTITION,
+    ...LEADER,
+    SessionId: 'session',
+    HighWatermark: 'highWatermark',
+    LastStableOffset: 'stableOffset',
+    LogStartOffset: 'logStartOffset',
   },
-  ShareFetchRequest: { MaxWaitMs: 'maxWait' },
-  MetadataResponse: {
-    ClusterId: 'cluster',
-    NodeId: 'node',
-    Host: 'host',
-    Port: 'port',
-    PartitionIndex: 'partition',
-    LeaderId: 'leader',
-  },
+  ShareFetchRequest: { ...PARTITION, MaxWaitMs: 'maxWait' },
+  ShareFetchResponse: PARTITION,
+  ListOffsetsRequest: { ...PARTITION, Timestamp: 'offset' },
+  ListOffsetsResponse: { ...PARTITION, Offset: 'offset' },
+  OffsetCommitRequest: COMMITTED,
+  OffsetCommitResponse: PARTITION,
+  TxnOffsetCommitRequest: COMMITTED,
+  TxnOffsetCommitResponse: PARTITION,
+  OffsetFetchResponse: COMMITTED,
+  MetadataResponse: { ...REPLICAS, ClusterId: 'cluster', NodeId: 'node', Host: 'host', Port: 'port' },
+  DescribeTopicPartitionsResponse: REPLICAS,
+  AlterPartitionResponse: { ...PARTITION, ...LEADER, Isr: 'isr' },
   FindCoordinatorRequest: { KeyType: 'keyType', Key: 'group', CoordinatorKeys: 'group' },
   FindCoordinatorResponse: { Key: 'group', NodeId: 'node', Host: 'host', Port: 'port' },
   JoinGroupRequest: { RebalanceTimeoutMs: 'maxWait', Reason: 'reason', Metadata: 'subscription' },
@@ -52,6 +74,7 @@ export const wanted: Wanted<What> = ({ name, type, schema }, message, parent) =>
   if (message.schema.type === 'header') return name === 'ClientId' ? 'client' : undefined
   if (parent?.name === 'ForgottenTopicsData')
     return kind === 'uuid' ? 'forgottenId' : kind === 'string' ? 'forgotten' : 'forgottenPartition'
+  if (parent?.name === 'NextCursor' && name === 'PartitionIndex') return undefined
   const own = FIELDS[message.schema.name]?.[name]
   if (own !== undefined) return own
   if (name === 'ThrottleTimeMs') return 'throttle'
@@ -70,6 +93,7 @@ export const wanted: Wanted<What> = ({ name, type, schema }, message, parent) =>
 
 function errorIn(parent: ResolvedField | undefined, name: string): What {
   const fields = parent?.schema.fields ?? []
+  if (name === fields[0]?.name && fields[1]?.name === 'PartitionIndex') return 'nextError'
   const topic = fields.findIndex(({ entityType }) => entityType === 'topicName')
   const hasTopics = fields.some((field) => field.fields?.some(({ entityType }) => entityType === 'topicName'))
   return !parent || hasTopics

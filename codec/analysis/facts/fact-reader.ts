@@ -1,6 +1,6 @@
 /** Reads what frames are about without making rows: a list has millions of them. */
 import { base64UrlEncode } from '../../bytes/base64.ts'
-import { int32At, int64At, uint16At } from '../../bytes/numbers.ts'
+import { int32At, uint16At } from '../../bytes/numbers.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { headerVersionOf, messageOf, resolveHeader, type Side } from '../../frame/header.ts'
@@ -12,43 +12,15 @@ import { resolveMessage } from '../../schema/resolve.ts'
 import type { ResolvedMessage } from '../../schema/types.ts'
 import { countRecords } from './count-records.ts'
 import { memberTopics, wanted, WHATS, type What } from './fact-fields.ts'
+import { newDetails, resetDetails } from './frame-details.ts'
 import { FactTable, NO_FACTS, type FrameFacts } from './frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { specOf } from '../../conversation/frame-spec-of.ts'
+import { partitionOfFile, specOf } from '../../conversation/frame-spec-of.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
 import { hashOf, Names } from '../../conversation/names.ts'
 import { ownRecords } from './own-records.ts'
-
-/** The batches of one partition in a frame. */
-export interface RecordSet {
-  readonly topic: number
-  readonly partition: number
-  readonly start: number
-  readonly end: number
-}
-
-/** What differs from frame to frame, so that it is not part of the facts. */
-export interface FrameDetails {
-  /** Of a Fetch request or response; 0 without a session. */
-  sessionId: number
-  /** -1 where nothing is said. */
-  sessionEpoch: number
-  /** Topic and partition, one pair after another, of a Fetch request. */
-  readonly asked: number[]
-  readonly forgotten: number[]
-  /** Of a FindCoordinator request: 0 for groups. */
-  keyType: number
-  /** Topic, partition and leader. */
-  readonly leaders: number[]
-  /** A hash of a request without its header. */
-  bodyHash: number
-  readonly recordSets: RecordSet[]
-  /** The partitions of a Produce or Fetch response that have an error. */
-  readonly failed: { readonly topic: number; readonly partition: number; readonly code: number }[]
-  clusterId: string | undefined
-  /** Whether a complete frame does not fit its schema. */
-  isMalformed: boolean
-}
+import { PartitionRow, placeOf } from './partition-rows.ts'
+import { TopicIndex } from './topic-index.ts'
 
 /** Names that are kept of one frame. */
 const MOST = 10_000
@@ -61,16 +33,15 @@ const CODES = Object.fromEntries(WHATS.map((what, code) => [what, code])) as Rea
 
 /** For the frames of one list, in their order: an earlier frame tells the names of topics, and the client id. */
 export class FactReader {
-  readonly details: FrameDetails = {
-    ...{ sessionId: 0, sessionEpoch: -1, keyType: 0, asked: [], forgotten: [], leaders: [], bodyHash: 0 },
-    ...{ recordSets: [], failed: [], clusterId: undefined, isMalformed: false },
-  }
+  /** Of the frame that was read last. */
+  readonly details = newDetails()
+  readonly topics = new TopicIndex()
+  /** Called when a topic id gets a name. `previous` is the number that the id has had so far, if any. */
+  onNamed: ((topic: number, previous: number | undefined, id: number) => void) | undefined
   readonly #list: FrameList
   readonly #texts = new Names()
   readonly #topicIds = new Names(base64UrlEncode)
   readonly #nameOfId = new Map<number, number>()
-  /** The same as text. */
-  readonly topicNames = new Map<string, string>()
   readonly #clients: number[] = []
   readonly #table = new FactTable((id) => this.#texts.textOf(id))
   readonly #skimmer = new Skimmer<What>(wanted, (what, start, end) => this.#take(what, start, end))
@@ -81,16 +52,18 @@ export class FactReader {
   readonly #seen = new Set<number>()
   #bytes: Uint8Array = new Uint8Array(0)
   #last: What | undefined
+  #isWholeResponse = false
   #hasEarlyError = false
   #topic = -1
-  #partition = -1
-  #highWatermark = 0
+  #row: PartitionRow | undefined
+  #nextError = 0
+  /** Indices in the arrays of the message. */
+  #groupIndex = -1
+  #topicIndex = -1
+  #rowIndex = 0
   #records = 0
-  #openOffsets = 0
   /** The request inside an Envelope, with four bytes before it, where a frame has its size. */
   #forwarded: Uint8Array | undefined
-  /** Of the last partition, until it is known that it has no records. */
-  #openHere = 0
 
   constructor(list: FrameList) {
     this.#list = list
@@ -99,14 +72,12 @@ export class FactReader {
   /** The name of a topic in the details. */
   readonly topicOf = (id: number): string => (id < 0 ? '' : this.#texts.textOf(id))
 
-  /** The name of a topic id if any frame so far has given it; otherwise the text itself. */
-  readonly topicName = (text: string): string => this.topicNames.get(text) ?? text
-
   /** Reads a frame up to the first missing byte. */
   read(index: number, bytes: Uint8Array, gaps: readonly Gap[] = []): FrameFacts {
     const list = this.#list
     const end = gaps[0]?.at ?? bytes.length
     this.#reset(bytes)
+    this.#isWholeResponse = list.isResponse(index) && list.isComplete(index)
     if (list.kind(index) === 'record-batch') return this.#ofBatches(index, bytes.subarray(0, end))
     if (list.kind(index) === 'printed-record') return this.#ofPrinted(list.printed.get(index)?.record.topic ?? null)
     const spec = specOf(list, index, bytes)
@@ -148,45 +119,42 @@ export class FactReader {
     const { topic, ...spec } = specOf(this.#list, index)
     this.#records = countRecords(bytes, 0, bytes.length)
     if (topic === undefined) return this.#facts()
+    const id = this.#idOfText(topic)
+    const row = new PartitionRow(id, partitionOfFile(this.#list, index), 0)
+    row.end = bytes.length
+    row.records = this.#records
+    this.details.rows.push(row)
     if (KNOWN_TOPICS.includes(topic))
       return { ...this.#facts(), contents: ownRecords(readAs(decodeAs(bytes, spec), '', `topic:${topic}`)) }
-    const name = utf8Encode(topic)
-    const id = this.#texts.idOf(name, 0, name.length)
     this.#add('topic', id)
-    this.details.recordSets.push({ topic: id, partition: -1, start: 0, end: bytes.length })
+    this.details.recordSets.push(row)
     return this.#facts()
   }
 
   #ofPrinted(topic: string | null): FrameFacts {
     this.#records = 1
-    const name = topic === null ? undefined : utf8Encode(topic)
-    if (name) this.#add('topic', this.#texts.idOf(name, 0, name.length))
+    if (topic !== null) this.#add('topic', this.#idOfText(topic))
     return this.#facts()
   }
 
   #reset(bytes: Uint8Array): void {
-    const { details } = this
-    details.sessionId = details.bodyHash = details.keyType = 0
-    details.sessionEpoch = -1
-    clear(details.asked)
-    clear(details.forgotten)
-    clear(details.leaders)
-    clear(details.recordSets)
-    clear(details.failed)
-    details.clusterId = undefined
-    details.isMalformed = this.#hasEarlyError = false
+    resetDetails(this.details)
+    this.#hasEarlyError = false
     this.#bytes = bytes
     clear(this.#key)
     if (this.#seen.size > 0) this.#seen.clear()
-    this.#last = this.#forwarded = undefined
-    this.#topic = this.#partition = -1
-    this.#records = this.#openOffsets = this.#openHere = 0
+    this.#last = this.#forwarded = this.#row = undefined
+    this.#topic = this.#groupIndex = this.#topicIndex = -1
+    this.#records = this.#nextError = 0
   }
 
   #facts(): FrameFacts {
-    this.#openOffsets += this.#openHere
+    let openOffsets = 0
+    for (const { records, stableOffset, highWatermark } of this.details.rows)
+      if (records === 0 && stableOffset >= 0 && stableOffset < highWatermark)
+        openOffsets += highWatermark - stableOffset
     if (this.#records > 0) this.#add('records', this.#records)
-    if (this.#openOffsets > 0) this.#add('stableOffset', this.#openOffsets)
+    if (openOffsets > 0) this.#add('stableOffset', openOffsets)
     return this.#table.factsOf(this.#key)
   }
 
@@ -203,8 +171,12 @@ export class FactReader {
     const bytes = this.#bytes
     const { details } = this
     switch (what) {
-      case 'client':
       case 'group':
+        this.#groupIndex++
+        this.#topicIndex = -1
+        if (end > start) this.#add(what, this.#texts.idOf(bytes, start, end))
+        break
+      case 'client':
       case 'reason':
         if (end > start) this.#add(what, this.#texts.idOf(bytes, start, end))
         break
@@ -227,6 +199,7 @@ export class FactReader {
       case 'error':
       case 'partError':
       case 'earlyError':
+      case 'nextError':
         if (uint16At(bytes, start) !== 0) this.#takeError(what, (uint16At(bytes, start) << 16) >> 16)
         break
       case 'throttle':
@@ -234,23 +207,22 @@ export class FactReader {
         if (int32At(bytes, start) > 0) this.#add(what, int32At(bytes, start))
         break
       case 'acks':
-        if (uint16At(bytes, start) === 0) this.#add(what, 0)
+        details.acks = (uint16At(bytes, start) << 16) >> 16
+        if (details.acks === 0) this.#add(what, 0)
         break
       case 'isolation':
         if (bytes[start] === 1) this.#add(what, 1)
         break
-      case 'records': {
-        const count = countRecords(bytes, start, end)
-        this.#records += count
-        if (count === 0) break
-        this.#openHere = 0
-        details.recordSets.push({ topic: this.#topic, partition: this.#partition, start, end })
+      case 'records':
+        this.#takeRecords(start, end)
+        break
+      case 'partition': {
+        const place = placeOf(Math.max(0, this.#groupIndex), Math.max(0, this.#topicIndex), this.#rowIndex++)
+        details.rows.push((this.#row = new PartitionRow(this.#topic, int32At(bytes, start), place)))
+        this.#row.error = this.#nextError
+        this.#nextError = 0
         break
       }
-      case 'partition':
-        this.#partition = int32At(bytes, start)
-        details.asked.push(this.#topic, this.#partition)
-        break
       case 'subscription':
       case 'assignment':
         for (const name of memberTopics(bytes, start, end, what === 'assignment'))
@@ -262,19 +234,10 @@ export class FactReader {
       case 'forgottenPartition':
         details.forgotten.push(this.#topic, int32At(bytes, start))
         break
-      case 'leader':
-        if (int32At(bytes, start) >= 0) details.leaders.push(this.#topic, this.#partition, int32At(bytes, start))
+      case 'replicaId':
+      case 'minBytes':
+        details[what] = int32At(bytes, start)
         break
-      case 'highWatermark':
-        this.#openOffsets += this.#openHere
-        this.#openHere = 0
-        this.#highWatermark = int64At(bytes, start)
-        break
-      case 'stableOffset': {
-        const stable = int64At(bytes, start)
-        if (stable >= 0 && stable < this.#highWatermark) this.#openHere = this.#highWatermark - stable
-        break
-      }
       case 'keyType':
         details.keyType = bytes[start]!
         break
@@ -284,21 +247,38 @@ export class FactReader {
       case 'epoch':
         details.sessionEpoch = int32At(bytes, start)
         break
+      default:
+        this.#row?.read(what, bytes, start)
     }
     this.#last = what
+  }
+
+  #takeRecords(start: number, end: number): void {
+    const row = this.#row ?? new PartitionRow(this.#topic, -1, 0)
+    row.start = start
+    row.end = end
+    row.records = countRecords(this.#bytes, start, end, this.#isWholeResponse)
+    this.#records += row.records
+    if (row.records > 0) this.details.recordSets.push(row)
   }
 
   #takeError(what: What, code: number): void {
     this.#add('error', code)
     this.#hasEarlyError = what === 'earlyError'
-    if (what !== 'partError' || this.#topic < 0) return
-    this.#add('failedTopic', this.#topic)
-    if (this.#last === 'partition') this.details.failed.push({ topic: this.#topic, partition: this.#partition, code })
+    if (what === 'nextError') this.#nextError = code
+    else if (what !== 'partError') return
+    else if (this.#row) this.#row.error ||= code
+    if (this.#topic >= 0) this.#add('failedTopic', this.#topic)
   }
 
   /** A name, or an id whose name an earlier frame may have told. */
   #takeTopic(what: 'topic' | 'topicId' | 'forgotten' | 'forgottenId', start: number, end: number): void {
     const bytes = this.#bytes
+    if (what === 'topic' || this.#last !== 'topic') {
+      this.#topicIndex++
+      this.#rowIndex = 0
+      this.#row = undefined
+    }
     if (end === start) return
     if (what === 'topic' || what === 'forgotten') this.#topic = this.#texts.idOf(bytes, start, end)
     else {
@@ -306,8 +286,9 @@ export class FactReader {
       const id = this.#topicIds.idOf(bytes, start, end)
       if (this.#last !== 'topic') this.#topic = this.#nameOfId.get(id) ?? this.#nameUnknown(id)
       else if (this.#nameOfId.get(id) !== this.#topic) {
+        this.onNamed?.(this.#topic, this.#nameOfId.get(id), id)
         this.#nameOfId.set(id, this.#topic)
-        this.topicNames.set(this.#topicIds.textOf(id), this.topicOf(this.#topic))
+        this.topics.names.set(this.#topicIds.textOf(id), this.topicOf(this.#topic))
       }
     }
     if (what === 'topic' || what === 'topicId') this.#add('topic', this.#topic)
@@ -317,10 +298,14 @@ export class FactReader {
 
   /** The id itself, until a frame tells the name. */
   #nameUnknown(id: number): number {
-    const text = utf8Encode(this.#topicIds.textOf(id))
-    const name = this.#texts.idOf(text, 0, text.length)
+    const name = this.#idOfText(this.topics.nameOf(this.#topicIds.textOf(id)))
     this.#nameOfId.set(id, name)
     return name
+  }
+
+  #idOfText(text: string): number {
+    const bytes = utf8Encode(text)
+    return this.#texts.idOf(bytes, 0, bytes.length)
   }
 
   /** Adds a value that the key does not have yet. */

@@ -4,20 +4,14 @@ import { API } from '../../catalog/api-keys.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import { findField, layoutOf, pathOf } from '../../conversation/message-body.ts'
 import { remember } from '../../conversation/remember.ts'
-import {
-  type Advertised,
-  advertisedIn,
-  HANDSHAKE_APIS,
-  mayBeAt,
-  normaliseAddress,
-  type Session,
-} from '../summary/cluster.ts'
+import { type Advertised, advertisedIn, mayBeAt, normaliseAddress } from '../model/brokers.ts'
+import { SYN_TIMEOUT } from '../model/outages.ts'
+import { HANDSHAKE_APIS, type Session } from '../model/parties.ts'
 import { formatDuration, formatSize } from '../../conversation/wording.ts'
 import { titleOf } from './requests.ts'
-import { type Rule, type SeenFrame, settled } from './rule.ts'
+import { capitalise, failure, type Rule, type SeenFrame } from './rule.ts'
+import { adviseFor, hasSetting } from './settings.ts'
 
-/** TCP repeats a SYN after this time (RFC 6298), in microseconds. */
-const SYN_TIMEOUT = 1e6
 /** A client that has looked up brokers this often, and done nothing else, is stuck. */
 const MIN_LOOKUPS = 4
 const FIX_LISTENERS =
@@ -37,7 +31,7 @@ function hostPath(frame: SeenFrame, node: number): string | undefined {
   )?.replace(/NodeId$/, 'Host')
 }
 
-export const advertisedListenerUnreachable: Rule = ({ list, cluster, report }) => {
+export const advertisedListenerUnreachable: Rule = ({ list, model: { parties }, report }) => {
   const advertisements = new Map<string, Advertisement>()
   const byFacts = new WeakMap<FrameFacts, Advertisement[]>()
   /** Clients that got beyond looking up brokers, or whose attempts to connect are in the capture. */
@@ -50,9 +44,7 @@ export const advertisedListenerUnreachable: Rule = ({ list, cluster, report }) =
       return advertisements.get(key)!
     })
   const respondedAfter = (time: number, isAt: (address: string) => boolean): boolean =>
-    [...cluster.listeners.values()].some(
-      ({ address, lastResponse = -Infinity }) => lastResponse > time && isAt(address),
-    )
+    [...parties.listeners.values()].some(({ address, lastResponse }) => lastResponse > time && isAt(address))
 
   /** A name that does not resolve, or a capture filter, leaves no SYN to see. */
   const reportLookup = (frame: SeenFrame, all: readonly Advertisement[]): void => {
@@ -66,6 +58,7 @@ export const advertisedListenerUnreachable: Rule = ({ list, cluster, report }) =
           ? undefined
           : {
               severity: isUsed(mayBeAt) ? 'info' : 'warning',
+              outcome: 'failed',
               what: `${client} likely cannot resolve or reach the advertised address ${all[0]!.address}: it looked up brokers ${String(length)} times and sent nothing else.`,
               advice: FIX_LISTENERS,
             },
@@ -80,7 +73,7 @@ export const advertisedListenerUnreachable: Rule = ({ list, cluster, report }) =
         ...one,
         index:
           one.frames.findLast(
-            (at) => at >= list.first && list.time(at) <= time && cluster.sessionOf(list.connection(at)).host === host,
+            (at) => at >= list.first && list.time(at) <= time && parties.sessionOf(list.connection(at)).host === host,
           ) ?? -1,
       }))
       .sort((a, b) => b.index - a.index)[0]
@@ -102,9 +95,10 @@ export const advertisedListenerUnreachable: Rule = ({ list, cluster, report }) =
       if (!accounted.has(session.client)) reportLookup(frame, all)
     },
     end(attempt) {
-      const { failure, time = 0 } = attempt.connection
-      if (failure === undefined || (failure === 'unanswered' && list.endTime - time < SYN_TIMEOUT)) return
-      const source = findSource(attempt)
+      const { failure: reason, time = 0 } = attempt.connection
+      if (reason === undefined || (reason === 'unanswered' && list.endTime - time < SYN_TIMEOUT)) return
+      // An address that has worked is right.
+      const source = attempt.listener.firstResponse < time ? undefined : findSource(attempt)
       // A broker restarts, or `localhost` is tried over IPv6 first.
       if (
         !source ||
@@ -113,53 +107,85 @@ export const advertisedListenerUnreachable: Rule = ({ list, cluster, report }) =
       )
         return
       const { index, node, address, path } = source
-      const session = cluster.sessionOf(list.connection(index))
+      const session = parties.sessionOf(list.connection(index))
       const likely = normaliseAddress(address) === normaliseAddress(attempt.broker) ? '' : 'likely '
-      const result = `${likely ? attempt.broker : 'it'} ${failure === 'refused' ? 'refuses connections' : 'does not respond'}`
+      const result = `${likely ? attempt.broker : 'it'} ${reason === 'refused' ? 'refuses connections' : 'does not respond'}`
       remember(accounted, session.client, true)
-      report({ session, index }, address, () =>
-        settled(
-          'error',
-          `${session.client} ${likely}cannot reach ${address}, the advertised address of broker ${String(node)}: ${result}.`,
-          FIX_LISTENERS,
-          path,
-        ),
-      )
+      const verdict = {
+        severity: 'error',
+        outcome: 'failed',
+        subject: { kind: 'broker', name: `broker ${node}` },
+        what: `${session.client} ${likely}cannot reach ${address}, the advertised address of broker ${node}: ${result}.`,
+        advice: FIX_LISTENERS,
+      } as const
+      report({ session, index }, address, () => ({ path, judge: () => verdict }))
     },
   }
 }
 
-export const closedByBroker: Rule = ({ list, cluster, factsOf, report }) => ({
+/** A client whose requests are cut off this often does not recover, whatever else it gets through. */
+const PERSISTENT_CLOSES = 3
+
+export const closedByBroker: Rule = ({ list, model: { parties, brokers }, factsOf, report }) => ({
   close(session, time) {
     if (session.last < 0) return false
-    const request = cluster.oldestPending(session)
+    const { party, listener, connection } = session
+    const request = parties.oldestPending(session)
     const index = request < 0 ? session.last : request
-    const closed = `The broker ${session.connection.closed!.reset ? 'reset' : 'closed'} a connection of ${session.client}`
+    const closed = (): string =>
+      `${capitalise(brokers.nameOf(listener))} ${connection.closed!.reset ? 'reset' : 'closed'} a connection of ${party.name}`
     const delay = formatDuration(Math.max(0, time - list.time(index)))
     if (request < 0)
-      return report({ session, index }, '', () =>
-        settled(
-          'info',
-          `${closed} that was idle for ${delay}.`,
-          "Likely a restart or an idle timeout; keep the client's connections.max.idle.ms below the broker's.",
+      return report({ session, index }, listener.address, () => ({
+        judge: (frames) =>
+          party.node === undefined
+            ? {
+                severity: 'info',
+                outcome: 'recovered',
+                start: time,
+                end: parties.sessionOf(list.connection(frames.at(-1)!)).connection.closed!.time,
+                what: `${closed()} that was idle for ${delay}.`,
+                advice: hasSetting(party, 'idleTimeout')
+                  ? adviseFor(party, "If that is an idle timeout, keep {idleTimeout} below the broker's.")
+                  : '',
+              }
+            : undefined,
+      }))
+    const apiKey = list.apiKey(index)
+    const what = (): string => `${closed()} without responding to ${titleOf(list, index)}`
+    if (list.size(index) > LARGEST_FRAME || (!list.isComplete(index) && list.size(index) > 1e6))
+      return report({ session, index }, 'size', () =>
+        failure(
+          () => `${what()}, likely because it has ${formatSize(list.size(index))}.`,
+          adviseFor(party, "Lower {requestSize}, or raise the broker's socket.request.max.bytes."),
+          'size',
         ),
       )
-    return report({ session, index }, titleOf(list, index), () => {
-      const what = `${closed} without responding to ${titleOf(list, index)}`
-      if (list.size(index) > LARGEST_FRAME || (!list.isComplete(index) && list.size(index) > 1e6))
-        return settled(
-          'error',
-          `${what}, likely because it has ${formatSize(list.size(index))}.`,
-          "Lower max.request.size, or raise the broker's socket.request.max.bytes.",
-          'size',
-        )
-      return settled(
-        // A consumer nearly always has a long poll pending, and only repeats it.
-        factsOf(index).maxWait > 0 ? 'warning' : 'error',
-        `${what}, after ${delay}.`,
-        "The broker's log has the reason. Likely causes: a restart, socket.request.max.bytes, max.connections.per.ip, or a proxy's timeout.",
-        'header.apiKey',
-      )
-    })
+    return report({ session, index }, `${titleOf(list, index)} ${listener.address}`, () => ({
+      path: 'header.apiKey',
+      judge(frames) {
+        const closes = frames.map((frame) => parties.sessionOf(list.connection(frame)).connection.closed!.time)
+        const end = closes.reduce((a, b) => Math.max(a, b))
+        // A client that looks for a broker, or polls, can go on with something else.
+        const successes =
+          HANDSHAKE_APIS.includes(apiKey) || apiKey === API.Metadata
+            ? party.lastSuccess
+            : [party.lastSuccess[apiKey] ?? -1]
+        const isPersistent = new Set(closes.map((close) => Math.round((close - time) / 1e6))).size >= PERSISTENT_CLOSES
+        const isRepaired = party.node !== undefined || (successes.some((success) => success > end) && !isPersistent)
+        return {
+          // A consumer nearly always has a long poll pending, and only repeats it.
+          severity: isRepaired ? 'info' : factsOf(index).maxWait > 0 ? 'warning' : 'error',
+          outcome: isRepaired ? 'recovered' : 'failed',
+          start: time,
+          end,
+          what: `${what()}, after ${delay}.${isRepaired && party.node === undefined ? ' A later request succeeded.' : ''}`,
+          advice: isRepaired
+            ? ''
+            : "The broker's log has the reason. Likely causes: a restart, socket.request.max.bytes, max.connections.per.ip, or a proxy's timeout.",
+          explains: (other) => other.code === 'retries' && other.client === party.name && other.error === undefined,
+        }
+      },
+    }))
   },
 })

@@ -1,160 +1,255 @@
-/** Consumers that make no progress. */
-import { quotedText } from '../../bytes/visible-text.ts'
-import { API } from '../../catalog/api-keys.ts'
-import { bodyOf, findField, type GroupHeartbeat, layoutOf, pathOf } from '../../conversation/message-body.ts'
-import type { Rebalance } from '../rebalances.ts'
-import { remember } from '../../conversation/remember.ts'
-import type { Session } from '../summary/cluster.ts'
-import { formatDuration, formatNames } from '../../conversation/wording.ts'
-import { type Rule, type SeenFrame, settled } from './rule.ts'
+/** Consumers that fall behind, read records again, skip them, or wait behind a transaction. */
+import { formatNumber } from '../../bytes/numbers.ts'
+import { ERROR } from '../../catalog/api-keys.ts'
+import { formatCount, formatDuration, formatNames } from '../../conversation/wording.ts'
+import { fieldPath } from '../model/observed.ts'
+import type { Partition } from '../model/partitions.ts'
+import type { LagSample, LagTrend, Reader, Rewind } from '../model/readers.ts'
+import type { Finding, Found } from './finding-log.ts'
+import { formatTimes, groupBy, LONG_DELAY, maxBy, type Rule, sumOf } from './rule.ts'
+import { adviseFor, hasSetting } from './settings.ts'
+
+/** One finding covers the partitions of a topic. */
+const byClientAndTopic = <Item extends { readonly reader: Reader }>(items: readonly Item[]): Item[][] =>
+  groupBy(items, ({ reader }) => reader.client).flatMap((own) => groupBy(own, ({ reader }) => reader.partition.topic))
+
+const andMore = (count: number): string =>
+  count > 1 ? ` The same holds for ${formatCount(count - 1, 'more partition')}.` : ''
 
 // Times are in microseconds.
-/** A group that is stable for twice the default of max.poll.interval.ms is in no loop. */
-const STABLE = 600e6
-/** A group that grows and shrinks again has each size up to three times, because cooperative rebalances have two rounds. */
-const MAX_SAME_SIZE = 3
+const MIN_LAG_SPAN = 4e6
+/** The lag must grow by this share of what arrives, in each half of the time. */
+const MIN_LAG_SHARE = 0.1
+/** And by as many records as arrive in this time, and by this many. */
+const MIN_LAG_TIME = 1.5e6
+const MIN_LAG_RECORDS = 30
 
-interface Churn {
-  last?: Rebalance
-  time: number
-  /** The group's size after each recent rebalance, and the connections that took part. */
-  recent: { readonly size: number; readonly members: ReadonlySet<number> }[]
-  isLoop: boolean
+/** Bursts make the lag jump, so its floor has to rise from each third of the samples to the next. */
+function findGrowth(trend: LagTrend | undefined): readonly LagSample[] | undefined {
+  const samples = trend?.list() ?? []
+  const [first, last] = [samples[0]!, samples.at(-1)!]
+  if (samples.length < 3 || last.time - first.time < MIN_LAG_SPAN) return undefined
+  const [a, b, c] = [0, 1, 2].map((third) =>
+    maxBy(
+      samples.slice(Math.floor((third * samples.length) / 3), Math.floor(((third + 1) * samples.length) / 3)),
+      ({ lag }) => -lag,
+    ),
+  ) as [LagSample, LagSample, LagSample]
+  const rises = (from: LagSample, to: LagSample): boolean =>
+    to.lag - from.lag > MIN_LAG_SHARE * Math.max(0, to.end - from.end)
+  const rate = (last.end - first.end) / (last.time - first.time)
+  return rises(a, b) && rises(b, c) && last.lag - first.lag >= rate * MIN_LAG_TIME ? samples : undefined
 }
 
-const MAX_RECENT = 32
-
-export const rebalanceLoop: Rule = ({ list, notes, groups, factsOf, report }) => {
-  const churns = new Map<string, Churn>()
-  return {
-    apis: [API.SyncGroup, API.ConsumerGroupHeartbeat],
-    response({ request, session, apiKey, time }) {
-      const [group = ''] = factsOf(request).groups
-      const rebalance = notes.rebalances.latest(group)
-      const churn = churns.get(group) ?? { time, recent: [], isLoop: false }
-      if (rebalance?.isFinished !== true || rebalance === churn.last) return
-      const { members, first } = rebalance
-      const size = Math.max(members.size, groups.memberCount(group))
-      const recent = [...(time - churn.time > STABLE ? [] : churn.recent.slice(-MAX_RECENT)), { size, members }]
-      const same = recent.filter((one) => one.size === size)
-      // Consumers that run one after another are no loop: one connection has to go through it again and again.
-      const own = same.filter((one) => one.members.has(session.connection.index))
-      const isUnchanged = own.length >= MAX_SAME_SIZE && own.at(-MAX_SAME_SIZE) === recent.at(-MAX_SAME_SIZE)
-      churn.isLoop ||= isUnchanged || own.length > MAX_SAME_SIZE || same.length > 2 * MAX_SAME_SIZE
-      remember(churns, group, Object.assign(churn, { last: rebalance, time, recent }))
-      const judge = (frames: readonly number[]) =>
-        churn.isLoop && frames.length > 1
-          ? ({
-              severity: 'warning',
-              what: `Group ${group} of ${session.client} is likely in a rebalance loop: it rebalanced ${String(frames.length)} times in ${formatDuration(list.time(frames.at(-1)!) - list.time(frames[0]!))}.`,
-              advice:
-                'Raise max.poll.interval.ms or session.timeout.ms if members drop out, and set group.instance.id if they restart.',
-            } as const)
-          : undefined
-      const path = apiKey === API.SyncGroup ? 'body.MemberId' : 'body.MemberEpoch'
-      report({ session, index: Math.max(first, list.first) }, group, () => ({ path, judge }), true)
-    },
-  }
-}
-
-const POLL_FASTER = 'Lower max.poll.records, or raise max.poll.interval.ms.'
-
-export const pollIntervalExceeded: Rule = ({ report }) => {
-  /** Clients send max.poll.interval.ms as their rebalance timeout. `left` is a leave that came later than that. */
-  const members = new WeakMap<Session, { readonly joined: number; readonly intervalMs: number; left?: number }>()
-  const join = ({ session, time, facts, apiKey }: SeenFrame, intervalMs: number): void => {
-    const { left } = members.get(session) ?? {}
-    const [group = ''] = facts.groups
-    members.set(session, { joined: time, intervalMs })
-    if (left === undefined) return
-    const what = `${session.client} likely exceeded its poll interval of ${formatDuration(intervalMs * 1000)}: it left group ${group} and rejoined on the same connection.`
-    report({ session, index: left }, group, () =>
-      settled('warning', what, POLL_FASTER, apiKey === API.JoinGroup ? 'body.GroupId' : 'body.MemberEpoch'),
-    )
-  }
-  const leave = (frame: SeenFrame): void => {
-    const { session, facts } = frame
-    const [group = ''] = facts.groups
-    const member = members.get(session)
-    const reason = facts.reasons.find((text) => /poll.(?:timeout|interval)/i.test(text))
-    if (reason !== undefined) {
-      const interval = member ? ` of ${formatDuration(member.intervalMs * 1000)}` : ''
-      const what = `${session.client} exceeded its poll interval${interval} and left group ${group}: ${quotedText(reason.replace(/\.$/, ''), 200)}.`
-      report(frame, group, () => settled('error', what, POLL_FASTER, 'body.Members[0].Reason'))
-    } else if (
-      member &&
-      facts.reasons.length === 0 &&
-      member.intervalMs > 0 &&
-      frame.time - member.joined >= member.intervalMs * 1000
-    )
-      member.left = frame.index
-  }
-  return {
-    apis: [API.JoinGroup, API.LeaveGroup, API.ConsumerGroupHeartbeat],
-    request(frame) {
-      if (frame.apiKey === API.JoinGroup) join(frame, frame.facts.maxWait)
-      else if (frame.apiKey === API.LeaveGroup) leave(frame)
-      else {
-        const { memberEpoch = 1, rebalanceTimeoutMs = 0 } = bodyOf<GroupHeartbeat>(frame)
-        if (memberEpoch === 0) join(frame, rebalanceTimeoutMs)
-        if (memberEpoch < 0) leave(frame)
-      }
-    },
-  }
-}
-
-/** Every transaction holds records back for a moment. It matters after this time, or sooner if the capture never sees it end. */
-const LONG_STALL = 10e6
-const UNRESOLVED_STALL = 1e6
-
-interface Stall {
-  readonly since: number
-  until: number
-  hasEnded: boolean
-}
-
-export const openTransaction: Rule = ({ list, notes, factsOf, report }) => {
-  const stalls = new WeakMap<Session, Stall>()
-  /** By client: the stalls that are long or have not ended. */
-  const notable = new Map<string, Set<Stall>>()
-  return {
-    apis: [API.Fetch],
-    response(frame) {
-      const { session, request, time, facts } = frame
-      const note = facts.openOffsets > 0 ? notes.of(request).find(({ kind }) => kind === 'transaction') : undefined
-      const known = stalls.get(session)
-      // A request that only closes the fetch session has no partitions.
-      if (known && (facts.records > 0 || (!note && facts.topics.length > 0))) {
-        known.hasEnded = true
-        stalls.delete(session)
-        if (known.until - known.since < LONG_STALL) notable.get(session.client)?.delete(known)
-      }
-      if (!note) return
-      const stall = stalls.get(session) ?? { since: list.time(request), until: time, hasEnded: false }
-      const all = notable.get(session.client) ?? new Set()
-      stall.until = time
-      stalls.set(session, stall)
-      remember(notable, session.client, all.add(stall))
-      report(frame, '', () => {
-        const layout = layoutOf(frame)
-        const { topics } = factsOf(request)
-        return {
-          path: pathOf(
-            layout,
-            findField(layout, /^LastStableOffset$/, (value, row) => value !== layout.value(row - 1)),
+export const consumerLag: Rule = ({ list, model }) => ({
+  review() {
+    const growing = [...model.reads].flatMap((reader) => {
+      // A client can fetch far ahead of its application. Then only its commits show the lag.
+      const fetched = findGrowth(reader.lag)
+      const isOwner = reader.progress.committer === reader
+      const samples = fetched ?? (isOwner ? findGrowth(reader.progress.commitLag) : undefined)
+      return samples
+        ? { reader, samples, first: samples[0]!, last: samples.at(-1)!, isFetched: samples === fetched }
+        : []
+    })
+    return byClientAndTopic(growing).flatMap((all): Found | [] => {
+      const { reader, samples, first, last, isFetched } = maxBy(all, (one) => one.last.lag)
+      const [from, to] = [sumOf(all, (one) => one.first.lag), sumOf(all, (one) => one.last.lag)]
+      if (to - from < MIN_LAG_RECORDS) return []
+      const { client, partition } = reader
+      const rateOf = (measure: (sample: LagSample) => number): string =>
+        formatNumber(
+          Math.round(
+            sumOf(all, (one) => (1e6 * (measure(one.last) - measure(one.first))) / (one.last.time - one.first.time)),
           ),
-          judge() {
-            const longest = [...all].reduce((max, { since, until }) => Math.max(max, until - since), -1)
-            if (longest < 0) return undefined
-            return {
-              severity: longest >= UNRESOLVED_STALL ? 'warning' : 'info',
-              what: `${session.client} waited ${formatDuration(longest)} behind an open transaction on ${formatNames(topics.map(notes.topicName))}. ${note.text}.`,
-              advice:
-                "With isolation.level=read_committed it gets nothing until the producer commits or aborts; lower the producer's transaction.timeout.ms to limit the wait.",
-            }
-          },
+        )
+      return {
+        severity: 'warning',
+        outcome: 'delayed',
+        client: client.name,
+        start: first.time,
+        end: last.time,
+        what: `${client.name} falls behind on ${partition.topic.name}: its lag grew from ${formatNumber(from)} to ${formatNumber(to)} in ${formatDuration(last.time - first.time)}. It ${isFetched ? 'reads' : 'commits'} ${rateOf(({ end, lag }) => end - lag)} records a second while ${rateOf(({ end }) => end)} arrive.`,
+        advice:
+          all.length > 1
+            ? 'Process records faster, or add consumers to share the partitions.'
+            : 'Process records faster, or spread them over more partitions and consumers.',
+        frames: samples.map(({ source }) => source.frame),
+        count: 1,
+        path: fieldPath(list, first.source),
+      }
+    })
+  },
+})
+
+/** A rebalance or a pause makes a healthy consumer fetch the same offset a few times. */
+const MIN_REWINDS = 4
+const MIN_RESTARTS = 2
+
+function judgeRewind(reader: Reader, rewind: Rewind): 'reset' | 'uncommitted' | 'stuck' | 'passed' | undefined {
+  const { committed, lastCommit } = reader.progress
+  if (rewind.isReset) return 'reset'
+  if (rewind.restarts > 0 && committed.value === -1 && lastCommit === -Infinity) return 'uncommitted'
+  const hasPassed = (committed.value ?? -1) > rewind.offset
+  if (rewind.frames.count < MIN_REWINDS && (hasPassed || rewind.restarts < MIN_RESTARTS)) return undefined
+  return hasPassed ? 'passed' : 'stuck'
+}
+
+export const readAgain: Rule = ({ list, model }) => ({
+  review() {
+    const repeating = [...model.reads].flatMap((reader) => {
+      const kind = reader.rewind && judgeRewind(reader, reader.rewind)
+      return kind ? { reader, rewind: reader.rewind!, kind } : []
+    })
+    return byClientAndTopic(repeating).map((all): Found => {
+      const { reader, rewind, kind } = maxBy(all, (one) => one.rewind.frames.count)
+      const { client, partition, progress } = reader
+      const { start, end, offset, delivered, frames, restarts } = rewind
+      const place = `offset ${offset} of ${partition.name}`
+      const repeats = `${formatTimes(frames.count + 1)} in ${formatDuration(end - start)}`
+      const skipIt = 'Handle the failure, or move the record to a dead-letter topic.'
+      const [what, advice] = {
+        reset: [
+          `${client.name} reads ${partition.name} again from offset ${offset}: offset ${delivered} was out of range.`,
+          'The log was likely truncated, or the topic created again. Check {offsetReset}.',
+        ],
+        uncommitted: [
+          `${client.name} read the same records again ${formatTimes(restarts)} after a restart, from ${place}: group ${progress.group ?? ''} has no committed offset, and it never commits one.`,
+          hasSetting(client, 'autoCommit')
+            ? 'Commit after processing, or turn on {autoCommit}.'
+            : 'Commit after processing.',
+        ],
+        stuck: [
+          `${client.name} is stuck at ${place}, which it fetched ${repeats}${restarts > 0 ? ', also after restarts' : ''}. It likely fails on that record.`,
+          skipIt,
+        ],
+        passed: [`${client.name} fetched ${place} ${repeats} before it got past it.`, skipIt],
+      }[kind] as [string, string]
+      const isBrief = (kind === 'passed' || kind === 'stuck') && restarts === 0 && end - start < LONG_DELAY
+      return {
+        severity: isBrief ? 'info' : 'warning',
+        outcome: kind === 'stuck' ? 'open' : kind === 'passed' ? (isBrief ? 'recovered' : 'delayed') : 'duplicated',
+        client: client.name,
+        subject: { kind: 'partition', name: partition.name },
+        start,
+        end,
+        what: what + andMore(all.length),
+        advice: adviseFor(client, advice),
+        frames: frames.list(),
+        count: frames.count,
+        path: fieldPath(list, rewind.source),
+        explains: (other) =>
+          other.client === client.name && (other.code === 'consumer-lag' || (kind === 'reset' && isOutOfRange(other))),
+      }
+    })
+  },
+})
+
+const isOutOfRange = ({ error }: Finding): boolean => error === ERROR.OFFSET_OUT_OF_RANGE
+
+export const offsetsSkipped: Rule = ({ list, model }) => ({
+  review() {
+    const skips = [...model.reads].flatMap((reader) => reader.skips?.map((skip) => ({ reader, ...skip })) ?? [])
+    return byClientAndTopic(skips)
+      .flatMap((all) => groupBy(all, ({ reason }) => reason))
+      .map((all): Found => {
+        const { reader, from, to, reason, source } = all[0]!
+        const { client, partition } = reader
+        const total = sumOf(all, (one) => one.to - one.from)
+        const [why, advice] = {
+          'out-of-range': [
+            'after OFFSET_OUT_OF_RANGE',
+            from < (partition.logStartOffset.value ?? Infinity)
+              ? "Records were deleted before it read them. Raise the topic's retention.ms, and check {offsetReset}."
+              : "Check {offsetReset} and the topic's retention.ms.",
+          ],
+          'no-commit': [
+            'because it started again without a committed offset',
+            'Commit after processing, and check {offsetReset}.',
+          ],
+          seek: ['likely by a seek', ''],
+        }[reason] as [string, string]
+        return {
+          severity: reason === 'seek' ? 'info' : 'error',
+          outcome: 'lost',
+          subject: { kind: 'partition', name: partition.name },
+          what: `${client.name} skipped ${formatCount(to - from, 'offset')} of ${partition.name}, from ${from} to ${to}, ${why}.${all.length > 1 ? ` In all it skipped ${formatNumber(total)} of ${partition.topic.name}.` : ''}`,
+          advice: adviseFor(client, advice),
+          frames: all.map((one) => one.source.frame),
+          path: fieldPath(list, source),
+          explains: (other) => reason === 'out-of-range' && other.client === client.name && isOutOfRange(other),
         }
       })
-    },
+  },
+})
+
+/** Every transaction holds records back for a moment, and some take a few seconds. */
+const LONG_TRANSACTION = 8e6
+const NOTABLE_TRANSACTION = 1e6
+
+export const openTransaction: Rule = ({ list, model }) => {
+  const ofConsumers = (): Found[] => {
+    const waiting = [...model.reads].flatMap((reader) => {
+      const { heldBack } = reader
+      const length = heldBack ? heldBack.end - heldBack.start : 0
+      return heldBack && length >= (heldBack.isOver ? LONG_TRANSACTION : NOTABLE_TRANSACTION)
+        ? { reader, heldBack, length }
+        : []
+    })
+    return byClientAndTopic(waiting).map((all): Found => {
+      const { reader, heldBack, length } = maxBy(all, (one) => one.length)
+      const { client, partition } = reader
+      const { start, end, isOver, frames, stableOffset } = heldBack
+      const offsets = sumOf(all, (one) => one.heldBack.offsets)
+      const open = isOver ? undefined : model.transactions.openOn((one) => one === partition)
+      const owner = open && open.began <= heldBack.start + NOTABLE_TRANSACTION + length ? open : undefined
+      // Then only its timeout can end it.
+      const isOrphan =
+        owner?.session !== undefined && (owner.session.connection.closed?.time ?? Infinity) < end - LONG_DELAY
+      const whose = owner
+        ? ` It is ${owner.id} of ${owner.session?.client ?? 'a producer'}${isOrphan ? ', whose connection has closed' : ''}.`
+        : ''
+      const where =
+        all.length > 1
+          ? formatNames(all.map((one) => one.reader.partition.name))
+          : `${partition.name} at offset ${stableOffset}`
+      return {
+        severity: length >= LONG_TRANSACTION || isOrphan ? 'warning' : 'info',
+        outcome: isOver ? 'delayed' : 'open',
+        subject: { kind: 'partition', name: partition.name },
+        start,
+        end,
+        what: `${client.name} waited ${formatDuration(length)} behind an open transaction on ${where}; ${isOver ? formatCount(offsets, 'offset was', 'offsets were') : formatCount(offsets, 'offset is', 'offsets are')} held back.${whose}`,
+        advice: adviseFor(
+          owner?.session?.party ?? UNKNOWN_CLIENT,
+          'Under read_committed it gets nothing until the producer commits or aborts. To limit the wait, lower {transactionTimeout} of the producer.',
+        ),
+        frames: frames.list(),
+        count: frames.count,
+        path: fieldPath(list, heldBack.source),
+        explains: (other) => other.code === 'consumer-lag' && other.client === client.name,
+      }
+    })
+  }
+  return { review: () => [...ofConsumers(), ...[...model.partitions].flatMap(openInFiles)] }
+}
+
+const UNKNOWN_CLIENT = { id: '', software: undefined, groupProtocol: undefined }
+
+function openInFiles({ name, openTransactions, fileTimestamp, scannedOffset }: Partition): Found | [] {
+  const open = fileTimestamp < 0 ? [] : [...(openTransactions?.values() ?? [])]
+  if (open.length === 0) return []
+  const { producerId, firstOffset, timestamp } = open[0]!
+  const length = (fileTimestamp - timestamp) * 1000
+  const others = open.length > 1 ? ` So ${formatCount(open.length - 1, 'other is', 'others are')}.` : ''
+  return {
+    severity: length >= LONG_TRANSACTION ? 'warning' : 'info',
+    outcome: 'open',
+    client: '',
+    subject: { kind: 'partition', name },
+    what: `A transaction of producer ${producerId} is open at the end of these files: it began at offset ${firstOffset} of ${name}${length >= NOTABLE_TRANSACTION ? `, ${formatDuration(length)} before the last batch` : ''}, and holds back ${formatCount(scannedOffset - firstOffset, 'offset')}.${others}`,
+    advice: 'Its marker can be in a later segment. If there is none, try kafka-transactions.sh find-hanging.',
+    frames: open.map(({ frame }) => frame),
+    path: 'batch[0].producerId',
   }
 }

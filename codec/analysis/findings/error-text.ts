@@ -3,6 +3,8 @@ import { quotedText } from '../../bytes/visible-text.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
 import { findField, layoutOf, type ListedFrame, pathOf } from '../../conversation/message-body.ts'
+import type { Client } from '../model/parties.ts'
+import { adviseFor } from './settings.ts'
 
 const MAX_MESSAGE = 400
 
@@ -24,32 +26,35 @@ export function locateError(
   return { path: pathOf(layout, row), quote: text && ` The broker says: ${quotedText(text, MAX_MESSAGE)}.` }
 }
 
+/** `{name}` is a setting of the client, and `PROTOCOL.` the part of a broker's setting that names the group protocol. */
 const ADVICE: readonly (readonly [RegExp, string])[] = [
-  [/^OFFSET_OUT_OF_RANGE/, "Check the consumer's auto.offset.reset and the topic's retention.ms."],
-  [/^UNKNOWN_TOPIC/, 'Check the topic name and partition. Create the topic, or set auto.create.topics.enable.'],
+  [/^OFFSET_OUT_OF_RANGE/, "Check {offsetReset} and the topic's retention.ms."],
+  [/^UNKNOWN_TOPIC_ID/, 'The topic was likely deleted or created again. The client has to refresh its metadata.'],
+  [
+    /^UNKNOWN_TOPIC/,
+    "Check the topic name and partition. Create the topic, or set the broker's auto.create.topics.enable.",
+  ],
   [
     /^NOT_LEADER|LEADER_EPOCH$/,
-    'This is normal just after a leader change or topic creation. If it persists, check advertised.listeners and metadata.max.age.ms.',
+    'This is normal just after a leader change or topic creation. If it persists, check {metadataAge}, and that each broker advertises its own address.',
   ],
-  [/^REQUEST_TIMED_OUT/, 'Check the followers and the load of the broker, or raise request.timeout.ms.'],
-  [
-    /^(?:MESSAGE|RECORD_LIST)_TOO_LARGE/,
-    "Send smaller batches (max.request.size), or raise the topic's max.message.bytes.",
-  ],
+  [/^REQUEST_TIMED_OUT/, 'Check the followers and the load of the broker, or raise {produceTimeout}.'],
+  [/^MESSAGE_TOO_LARGE/, "Send smaller records, lower {requestSize}, or raise the topic's max.message.bytes."],
+  [/^RECORD_LIST_TOO_LARGE/, "Send smaller records, lower {requestSize}, or raise the topic's segment.bytes."],
   [
     /^COORDINATOR_NOT/,
     'Check that there are enough brokers for offsets.topic.replication.factor and transaction.state.log.replication.factor.',
   ],
   [/^NOT_ENOUGH_REPLICAS/, 'Bring the missing replicas back in sync, or lower min.insync.replicas.'],
-  [/^INVALID_REQUIRED_ACKS/, 'Set acks to 0, 1 or all.'],
+  [/^INVALID_REQUIRED_ACKS/, 'Set {acks} to 0, 1 or all.'],
   [
     /^(?:ILLEGAL_GENERATION|UNKNOWN_MEMBER_ID|FENCED_MEMBER_EPOCH)/,
-    'The member has dropped out of its group. Check session.timeout.ms and max.poll.interval.ms.',
+    'The member has dropped out of its group. Check {sessionTimeout} and {pollInterval}.',
   ],
-  [/^INCONSISTENT_GROUP_PROTOCOL/, 'Give all members a common partition.assignment.strategy.'],
+  [/^INCONSISTENT_GROUP_PROTOCOL/, 'Give all members a common {assignor}.'],
   [
     /^INVALID_SESSION_TIMEOUT/,
-    "Set session.timeout.ms between the broker's group.min.session.timeout.ms and group.max.session.timeout.ms.",
+    "Set {sessionTimeout} between the broker's group.min.session.timeout.ms and group.max.session.timeout.ms.",
   ],
   [/_AUTHORIZATION_FAILED$/, "Grant the client's principal the missing ACL with kafka-acls.sh."],
   [
@@ -59,17 +64,19 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/^INVALID_REPLICATION_FACTOR/, 'Ask for no more replicas than there are brokers (default.replication.factor).'],
   [
     /^(?:PRODUCER_FENCED|INVALID_PRODUCER_EPOCH)/,
-    'Give each producer its own transactional.id, and commit within transaction.timeout.ms.',
+    'Give each producer its own {transactionalId}, and commit within {transactionTimeout}.',
   ],
-  [/^INVALID_TRANSACTION_TIMEOUT/, "Keep transaction.timeout.ms within the broker's transaction.max.timeout.ms."],
-  [/^(?:FENCED|UNRELEASED)_INSTANCE_ID/, 'Give each consumer its own group.instance.id.'],
-  [/^GROUP_MAX_SIZE/, "Use fewer members, or raise the broker's group.max.size."],
-  [/^UNSUPPORTED_COMPRESSION/, 'Change compression.type, or upgrade the client.'],
+  [/^INVALID_TRANSACTION_TIMEOUT/, "Keep {transactionTimeout} within the broker's transaction.max.timeout.ms."],
+  [/^(?:FENCED|UNRELEASED)_INSTANCE_ID/, 'Give each consumer its own {instanceId}.'],
+  [/^GROUP_MAX_SIZE/, "Use fewer members, or raise the broker's group.PROTOCOL.max.size."],
+  [/^UNSUPPORTED_COMPRESSION/, 'Change {compression}, or upgrade the client.'],
   [/^INVALID_RECORD/, 'Correct the record; with cleanup.policy=compact, every record needs a key.'],
 ]
 
 /** Without advice of its own, an error has its description from the catalog. */
-export const adviceFor = ({ code, name }: FrameError): string =>
-  ADVICE.find(([pattern]) => pattern.test(name))?.[1] ??
-  MEANINGS.table('errors')?.values[String(code)]?.about ??
-  "See the broker's log."
+export function adviceFor({ code, name }: FrameError, client: Client): string {
+  const own = ADVICE.find(([pattern]) => pattern.test(name))?.[1]
+  if (own === undefined) return MEANINGS.table('errors')?.values[String(code)]?.about ?? "See the broker's log."
+  const { groupProtocol = 'classic' } = client
+  return adviseFor(client, own).replace('PROTOCOL.', groupProtocol === 'classic' ? '' : `${groupProtocol}.`)
+}

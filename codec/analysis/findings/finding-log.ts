@@ -1,15 +1,33 @@
-/** Findings, and the log that merges their occurrences. */
+/** Findings, and the log that merges their occurrences and puts effects under their cause. */
 import type { FrameList } from '../../conversation/frame-list.ts'
+import type { Parties, Session } from '../model/parties.ts'
 
 export const FINDING_SEVERITIES = ['error', 'warning', 'info'] as const
 export type FindingSeverity = (typeof FINDING_SEVERITIES)[number]
 
+/** `failed` is a failure that no later success repairs; `open` is a wait that the input cuts short. */
+export type FindingOutcome = 'lost' | 'duplicated' | 'failed' | 'delayed' | 'open' | 'inefficient' | 'recovered'
+
+export interface FindingSubject {
+  readonly kind: 'client' | 'broker' | 'partition' | 'topic' | 'group' | 'transaction'
+  readonly name: string
+}
+
+/** Times are in microseconds. Subject, start and end default to the client and to the times of the occurrences. */
 export interface Verdict {
   readonly severity: FindingSeverity
+  readonly outcome: FindingOutcome
   /** What happened, and to which client. */
   readonly what: string
-  /** What to change. */
+  /** What to change; empty if nothing. */
   readonly advice: string
+  readonly subject?: FindingSubject
+  readonly start?: number
+  readonly end?: number
+  /** The error code that it is about. */
+  readonly error?: number | undefined
+  /** Whether another finding is an effect of this one. */
+  readonly explains?: (other: Finding, session: Session) => boolean
 }
 
 export interface Occurrence {
@@ -18,8 +36,13 @@ export interface Occurrence {
   readonly frame: number
 }
 
-export interface Finding extends Verdict {
+export interface Finding extends Required<Omit<Verdict, 'explains' | 'error'>> {
+  readonly error: number | undefined
+  /** The code and a number. */
+  readonly id: string
   readonly code: string
+  /** The id of the finding that explains it. Such an effect is only info; its cause is at least as severe as it was. */
+  readonly cause: string | null
   /** The client id, or the host of a client without one. */
   readonly client: string
   readonly count: number
@@ -36,32 +59,60 @@ export interface Draft {
   readonly judge: (frames: readonly number[]) => Verdict | undefined
 }
 
+/** A finding that a rule has read from the model. */
+export interface Found extends Verdict {
+  /** A connection without frames is `~index`. */
+  readonly frames: readonly number[]
+  /** If the frames are only a sample. */
+  readonly count?: number
+  /** By default that of the first frame. */
+  readonly client?: string
+  readonly path?: string | undefined
+}
+
 interface Entry extends Draft {
-  readonly code: string
-  readonly client: string
-  /** A connection without frames is stored as `~index`. */
   frames: number[]
+}
+
+type Candidate = { -readonly [Key in keyof Finding]: Finding[Key] } & {
+  readonly explains: Verdict['explains']
+  readonly session: Session
+  readonly isWanted: boolean
 }
 
 const MAX_ENTRIES_PER_CODE = 10_000
 const MAX_LISTED = 20
+/** Each possible cause is compared with all findings. */
+const MAX_CAUSES_PER_CODE = 200
+
+const rankOf = ({ severity }: Pick<Finding, 'severity'>): number => FINDING_SEVERITIES.indexOf(severity)
 
 export class FindingLog {
   /** Occurrences beyond the limit of different findings. */
   omitted = 0
+  #omittedEntries = 0
   readonly #byCode = new Map<string, Map<string, Entry>>()
+  readonly #reviews = new Map<string, (() => Iterable<Found>) | undefined>()
 
-  constructor(private readonly list: FrameList) {}
+  constructor(
+    private readonly list: FrameList,
+    private readonly parties: Parties,
+  ) {}
+
+  /** A code can explain only those that are registered after it. */
+  register(code: string, review: (() => Iterable<Found>) | undefined): void {
+    this.#reviews.set(code, review)
+  }
 
   /** Occurrences with the same code and key are one finding. */
-  add(code: string, key: string, client: string, { connection, frame }: Occurrence, draft: () => Draft): void {
+  add(code: string, key: string, { connection, frame }: Occurrence, draft: () => Draft): void {
     const entries = this.#byCode.get(code) ?? new Map<string, Entry>()
     this.#byCode.set(code, entries)
     const place = frame < 0 ? ~connection : frame
     const entry = entries.get(key)
     if (entry) entry.frames.push(place)
-    else if (entries.size === MAX_ENTRIES_PER_CODE) this.omitted++
-    else entries.set(key, { ...draft(), code, client, frames: [place] })
+    else if (entries.size === MAX_ENTRIES_PER_CODE) this.omitted = ++this.#omittedEntries
+    else entries.set(key, { ...draft(), frames: [place] })
   }
 
   dropBefore(first: number): void {
@@ -72,31 +123,84 @@ export class FindingLog {
       }
   }
 
-  /** By severity, then by time. Only occurrences that `isWanted` are counted, but the verdict considers all. */
+  /**
+   * By severity, then by time; what has recovered comes after the rest, and effects come last. Only occurrences that `isWanted`
+   * are counted, but the verdict considers all.
+   */
   report(isWanted?: (occurrence: Occurrence) => boolean): Finding[] {
+    this.omitted = this.#omittedEntries
+    const byCode = [...this.#reviews].map(([code, review]) => {
+      const found = [...this.#judge(code), ...(review?.() ?? [])]
+      this.omitted += Math.max(0, found.length - MAX_ENTRIES_PER_CODE)
+      return found
+        .slice(0, MAX_ENTRIES_PER_CODE)
+        .flatMap((one, i) => this.#complete(code, `${code}-${i + 1}`, one, isWanted) ?? [])
+    })
+    linkEffects(byCode)
+    const all = byCode.flat()
+    const causes = new Set(all.flatMap((one) => (one.isWanted ? (one.cause ?? []) : [])))
+    const order = (one: Finding): number => (one.cause === null ? Number(one.outcome === 'recovered') : 2)
+    return all
+      .filter((one) => one.isWanted || causes.has(one.id))
+      .map(({ explains: _, session: __, isWanted: ___, ...finding }) => finding)
+      .sort((a, b) => rankOf(a) - rankOf(b) || order(a) - order(b) || a.start - b.start)
+  }
+
+  #judge(code: string): Found[] {
+    return [...(this.#byCode.get(code)?.values() ?? [])].flatMap(({ frames, path, judge }) => {
+      const verdict = judge(frames)
+      return verdict ? { ...verdict, frames, path } : []
+    })
+  }
+
+  #complete(code: string, id: string, found: Found, isWanted?: (one: Occurrence) => boolean): Candidate | undefined {
     const { list } = this
     const locate = (place: number): Occurrence =>
       place < 0 ? { connection: ~place, frame: -1 } : { connection: list.connection(place), frame: place }
-    const findings = [...this.#byCode.values()].flatMap((entries) =>
-      [...entries.values()].flatMap(({ code, client, path, frames, judge }): Finding[] => {
-        const verdict = judge(frames)
-        const wanted = verdict && isWanted ? frames.filter((place) => isWanted(locate(place))) : frames
-        if (!verdict || wanted.length === 0) return []
-        return [
-          {
-            ...verdict,
-            code,
-            client,
-            path,
-            count: wanted.length,
-            occurrences: wanted.slice(0, MAX_LISTED).map(locate),
-          },
-        ]
-      }),
-    )
-    const rank = ({ severity }: Finding): number => FINDING_SEVERITIES.indexOf(severity)
-    const timeOf = ({ occurrences: [first] }: Finding): number =>
-      first!.frame < 0 ? (list.connections[first!.connection]!.time ?? 0) : list.time(first!.frame)
-    return findings.sort((a, b) => rank(a) - rank(b) || timeOf(a) - timeOf(b))
+    const timeOf = (place: number): number => (place < 0 ? (list.connections[~place]!.time ?? 0) : list.time(place))
+    const frames = list.first === 0 ? found.frames : found.frames.filter((place) => place < 0 || place >= list.first)
+    if (frames.length === 0) return undefined
+    const wanted = isWanted ? frames.filter((place) => isWanted(locate(place))) : frames
+    const session = this.parties.sessionOf(locate(frames[0]!).connection)
+    const { severity, outcome, what, advice, error, explains, client = session.client } = found
+    const shown = wanted.length > 0 ? wanted : frames
+    return {
+      id,
+      code,
+      cause: null,
+      severity,
+      outcome,
+      what,
+      advice,
+      error,
+      client,
+      subject: found.subject ?? { kind: 'client', name: client },
+      start: found.start ?? frames.reduce((min, place) => Math.min(min, timeOf(place)), Infinity),
+      end: found.end ?? frames.reduce((max, place) => Math.max(max, timeOf(place)), -Infinity),
+      count: shown.length === found.frames.length ? (found.count ?? shown.length) : shown.length,
+      occurrences: shown.slice(0, MAX_LISTED).map(locate),
+      path: found.path,
+      explains,
+      session,
+      isWanted: wanted.length > 0,
+    }
+  }
+}
+
+/** The effects of an effect go to its cause. */
+function linkEffects(byCode: readonly (readonly Candidate[])[]): void {
+  const roots = new Map<Candidate, Candidate>()
+  for (const [i, candidates] of byCode.entries()) {
+    const causes = candidates.filter(({ explains }) => explains).slice(0, MAX_CAUSES_PER_CODE)
+    const later = causes.length === 0 ? [] : byCode.slice(i + 1).flat()
+    for (const cause of causes) {
+      const root = roots.get(cause) ?? cause
+      for (const effect of later) {
+        if (effect.cause !== null || !cause.explains!(effect, effect.session)) continue
+        if (rankOf(effect) < rankOf(root)) Object.assign(root, { severity: effect.severity, outcome: effect.outcome })
+        Object.assign(effect, { cause: root.id, severity: 'info' })
+        roots.set(effect, root)
+      }
+    }
   }
 }

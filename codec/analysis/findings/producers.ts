@@ -1,27 +1,21 @@
-/** Producers that lose records, misplace them, or waste the broker's resources. */
-import { sameBytes } from '../../bytes/byte-arrays.ts'
-import { hexEncode } from '../../bytes/hex.ts'
-import { utf8Decode } from '../../bytes/utf8.ts'
-import { quotedText } from '../../bytes/visible-text.ts'
-import { isSecretTopic } from '../../payloads/secret-records.ts'
-import { partitionKey } from '../../values/partitioners.ts'
+/** Producers that lose records, store them twice, are fenced, or send them to the wrong broker. */
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
-import { forEachKey } from '../facts/count-records.ts'
-import { layoutOf } from '../../conversation/message-body.ts'
-import { hashOf } from '../../conversation/names.ts'
 import { remember } from '../../conversation/remember.ts'
-import type { Session } from '../summary/cluster.ts'
-import type { OpenedBatch } from '../summary/record-loads.ts'
 import { formatCount, formatDuration, formatNames } from '../../conversation/wording.ts'
+import type { Failure } from '../model/failures.ts'
+import { fieldPath } from '../model/observed.ts'
+import type { Client } from '../model/parties.ts'
+import { NO_LEADER, type Partition, type Topic } from '../model/partitions.ts'
+import { isDeduplicated, type Resend, type Write } from '../model/writes.ts'
 import { locateError } from './error-text.ts'
-import type { Draft } from './finding-log.ts'
-import { type Rule, type SeenFrame, settled } from './rule.ts'
+import type { Found } from './finding-log.ts'
+import { groupBy, isWithin, LONG_RECOVERY, maxBy, type Rule, type SeenFrame, sumOf } from './rule.ts'
+import { adviseFor, hasSetting } from './settings.ts'
 
-// Times are in microseconds.
-/** A later close is an idle timeout or a restart. */
+/** A later close is an idle timeout or a restart. In microseconds. */
 const MAX_CLOSE_DELAY = 10e6
 
-export const acks0ConnectionClosed: Rule = ({ list, notes, factsOf, markLost, report }) => ({
+export const acks0ConnectionClosed: Rule = ({ list, model, factsOf, markLost, report }) => ({
   close(session, time) {
     const index = session.unconfirmed
     if (index < list.first || time - list.time(index) > MAX_CLOSE_DELAY) return false
@@ -32,212 +26,227 @@ export const acks0ConnectionClosed: Rule = ({ list, notes, factsOf, markLost, re
         // The last request either failed or was never read. Earlier ones may have failed too.
         const facts = frames.map(factsOf)
         const records = formatCount(
-          facts.reduce((sum, one) => sum + one.records, 0),
+          sumOf(facts, (one) => one.records),
           'record',
         )
-        const topics = formatNames([...new Set(facts.flatMap((one) => one.topics).map(notes.topicName))])
+        const topics = formatNames([...new Set(facts.flatMap((one) => one.topics).map(model.topics.nameOf))])
         return {
           severity: 'error',
+          outcome: 'lost',
           what: `${session.client} likely lost at least ${records} of topic ${topics}: the broker closed the connection after Produce with acks=0, its only way to report an error.`,
-          advice:
-            'Set acks=all to get the error. Common causes are max.message.bytes, a missing topic and a leader change.',
+          advice: adviseFor(
+            session.party,
+            "Set {acks} to all, to get the error. Common causes are the topic's max.message.bytes, a missing topic and a leader change.",
+          ),
         }
       },
     }))
   },
 })
 
-export const staleLeader: Rule = ({ list, notes, cluster, report }) => {
+interface Duplicate {
+  readonly resend: Resend
+  /** The attempt that may have been stored before the last. */
+  readonly doubtful: Write
+  readonly offsets: readonly number[]
+  readonly certainty: 'seen' | 'likely' | 'possible'
+}
+
+export const duplicateRecords: Rule = ({ list, model }) => {
+  const judge = (resend: Resend): Duplicate | [] => {
+    const { attempts, unaccounted, storedAt } = resend
+    const last = attempts.at(-1)!
+    const earlier = attempts.slice(0, -1).filter((one) => !isDeduplicated(one, last))
+    // One that was taken for abandoned and then got its response was another client's.
+    const unknown = earlier.filter(({ outcome }) => outcome === 'unknown')
+    const offsets = [...new Set(attempts.flatMap((one) => one.offsets ?? []))].sort((a, b) => a - b)
+    const doubtful = unknown[0] ?? earlier.find(({ outcome }) => outcome === 'rejected')
+    if (doubtful && offsets.length > 1) return { resend, doubtful, offsets, certainty: 'seen' }
+    if (!unknown[0] || unaccounted <= 0 || (storedAt === undefined && unknown.length < 2)) return []
+    // A broker that has responded, or that the client gave up on, has had the request. One that closed may not have read it.
+    const wasReceived = unknown.some(({ error, session }) => error ?? session.connection.closed?.by === 'client')
+    return {
+      resend,
+      doubtful: unknown[0],
+      offsets,
+      certainty: wasReceived || unaccounted === last.records ? 'likely' : 'possible',
+    }
+  }
+  return {
+    review: () =>
+      groupBy(model.writes.resends.flatMap(judge), ({ doubtful }) => doubtful.session.party).map((all): Found => {
+        const first = maxBy(all, ({ certainty }) => ['possible', 'likely', 'seen'].indexOf(certainty))
+        const { doubtful, offsets, certainty, resend } = first
+        const { session, partition, error, producerId, records, request, place } = doubtful
+        const { party } = session
+        const own = all.filter((one) => one.certainty === certainty)
+        const count = sumOf(own, (one) => one.doubtful.records)
+        const after = error?.name ?? `no response from ${model.brokers.nameOf(session.listener)}`
+        const isRun = offsets.every((offset, i) => offset === offsets[0]! + i * records)
+        const places =
+          records === 1 && isRun && offsets.length > 2
+            ? `${offsets[0]!} to ${offsets.at(-1)!}`
+            : formatNames(offsets.map(String))
+        const verb = { seen: 'duplicated', likely: 'likely duplicated', possible: 'may have duplicated' }[certainty]
+        const evidence =
+          certainty === 'seen'
+            ? `${own.length > 1 ? 'one batch' : records > 1 ? 'their batch' : 'it'} is at offsets ${places} of ${partition.name}. It was resent after ${after}`
+            : `it resent a batch for ${partition.name} after ${after}, which leaves open whether it was stored`
+        const [start, end] = [
+          all[0]!.doubtful.time,
+          all.at(-1)!.resend.storedAt ?? all.at(-1)!.resend.attempts.at(-1)!.time,
+        ]
+        return {
+          severity: certainty === 'seen' ? 'error' : certainty === 'likely' ? 'warning' : 'info',
+          outcome: certainty === 'possible' ? 'recovered' : 'duplicated',
+          subject: { kind: 'partition', name: partition.name },
+          start,
+          end,
+          what: `${party.name} ${verb} ${count === 1 ? 'a record' : formatCount(count, 'record')}: ${evidence}.`,
+          advice:
+            producerId >= 0
+              ? 'It resent the batch under a new producer epoch, which defeats idempotence. Upgrade the client, and let consumers tolerate duplicates.'
+              : hasSetting(party, 'idempotence')
+                ? adviseFor(party, 'Turn on {idempotence}, so that the broker stores a resent batch once.')
+                : 'Turn on idempotence, so that the broker stores a resent batch once.',
+          frames: [...resend.attempts, ...own.filter((one) => one !== first).map((one) => one.doubtful)].map(
+            (one) => one.request,
+          ),
+          count: own.length,
+          path: fieldPath(list, { frame: request, field: 'Records', place }),
+          explains: (other) =>
+            certainty !== 'possible' &&
+            other.client === party.name &&
+            isWithin(other, start, end) &&
+            (['retries', 'closed-by-broker', 'slow-replication', 'slow-broker'].includes(other.code) ||
+              (error !== undefined && other.error === error.code)),
+        }
+      }),
+  }
+}
+
+const FENCING_ERRORS: readonly (number | undefined)[] = [ERROR.INVALID_PRODUCER_EPOCH, ERROR.PRODUCER_FENCED]
+
+export const producerFenced: Rule = ({ list, model, report }) => ({
+  error(frame, { code, name }) {
+    const { session, asked, time } = frame
+    const transaction = model.transactions.all.get(asked?.facts.groups[0] ?? '')
+    if (!FENCING_ERRORS.includes(code) || !transaction || session.party.node !== undefined) return false
+    const { id, claims, began, timeoutMs = Infinity, state } = transaction
+    const fresh = claims.filter(({ isBump }) => !isBump)
+    // Two producers can have one client id. The later claim then came on a connection that opened later.
+    const rival = fresh.findLast(({ session: other }, i) =>
+      other.party === session.party
+        ? i === fresh.length - 1 &&
+          other !== session &&
+          (i > 0 || (other.connection.time ?? 0) > session.firstResponse) &&
+          began < other.firstResponse
+        : !fresh.slice(i).some((later) => later.session.party === session.party),
+    )
+    const isLate = state.value !== 'Empty' && began > 0 && time - began >= timeoutMs * 1000
+    if (!rival && !isLate) return false
+    report(frame, id, () => {
+      const { path } = locateError(frame, code)
+      const other =
+        rival?.session.party === session.party ? `another producer named ${session.client}` : rival?.session.client
+      const verdict = {
+        severity: 'error',
+        outcome: 'failed',
+        subject: { kind: 'transaction', name: id },
+        start: Math.max(rival?.time ?? began, list.time(list.first)),
+        what: rival
+          ? `${session.client} was fenced by ${other!}, which took the transactional id ${id} (${name}).`
+          : `The transaction ${id} of ${session.client} was aborted: it was open for ${formatDuration(time - began)}, beyond its timeout of ${formatDuration(timeoutMs * 1000)} (${name}).`,
+        advice: adviseFor(
+          session.party,
+          rival
+            ? 'Close the old producer. If both are meant to run, give each its own {transactionalId}.'
+            : 'Commit sooner, or raise {transactionTimeout}.',
+        ),
+      } as const
+      return {
+        path,
+        judge: () => ({
+          ...verdict,
+          explains: (one) => one.client === session.client && FENCING_ERRORS.includes(one.error),
+        }),
+      }
+    })
+    // The error stays a finding of its own, as an effect.
+    return false
+  },
+})
+
+/** A client needs a moment to act on metadata, and other requests are on their way. In microseconds. */
+const REACTION_TIME = 1e6
+
+export const staleLeader: Rule = ({ list, model, report }) => {
+  /** The latest Metadata response that told a client the current leaders of a topic. */
+  const told = new WeakMap<Client, Map<Topic, number>>()
+  const failures = new WeakMap<object, Failure[]>()
   /** True if it is known by now that another broker leads the partition. */
-  const check = (frame: SeenFrame, { topic, partition }: { topic: number; partition: number }): boolean => {
+  const check = (frame: SeenFrame, partition: Partition, failure?: Failure): boolean => {
     const { session, request, apiKey } = frame
-    const isResponse = frame.index !== request
-    const known = notes.leaderOf(topic, partition)
-    const node = cluster.nodeAt(session.listener)
-    const other = known?.node === node ? undefined : known
-    if (node === undefined || (!other && !isResponse)) return false
-    const wasKnown = other !== undefined && other.since < request
-    report(frame, [apiKey, isResponse, wasKnown, !other].join(), () => ({
-      path: isResponse ? locateError(frame, ERROR.NOT_LEADER_OR_FOLLOWER).path : 'body.TopicData',
+    const node = model.brokers.nodeAt(session.listener)
+    const { value: known = NO_LEADER, frame: since } = partition.leader
+    const isOther = known !== NO_LEADER && known !== node
+    if (node === undefined || (!isOther && !failure) || session.party.node !== undefined) return false
+    const news = told.get(session.party)?.get(partition.topic) ?? -1
+    const hasMoved =
+      model.partitions.leaderChanges.at(-1) !== undefined && list.time(request) - partition.leader.time < REACTION_TIME
+    const wasKnown = isOther && news >= since && news < request && !hasMoved
+    if (failure && !failures.get(session.party)?.includes(failure))
+      failures.set(session.party, [...(failures.get(session.party) ?? []).slice(-100), failure])
+    report(frame, [apiKey, !failure, wasKnown, isOther].join(), () => ({
+      path: failure ? locateError(frame, ERROR.NOT_LEADER_OR_FOLLOWER).path : 'body.TopicData',
       judge(frames) {
-        const leader = (other ?? notes.leaderOf(topic, partition))?.node ?? node
+        const leader = isOther ? known : (partition.leader.value ?? NO_LEADER)
         // Where there is a response, it decides.
-        if (leader === node || (!isResponse && frames.every((one) => list.partner(one) >= 0))) return undefined
+        if (leader === node || leader === NO_LEADER || (!failure && frames.every((one) => list.partner(one) >= 0)))
+          return undefined
+        const all = failure ? failures.get(session.party)! : []
+        const isRepaired = failure !== undefined && all.every(({ repairedAt }) => repairedAt !== undefined)
+        const isLong = all.some(({ start, end }) => end - start >= LONG_RECOVERY)
         return {
           // Every client learns of a new leader through one failed request.
-          severity: wasKnown ? 'warning' : 'info',
-          what: `${session.client} sent ${apiName(apiKey)} for ${notes.topicOf(topic)}-${String(partition)} to broker ${String(node)}, but ${wasKnown ? 'metadata had already named' : 'newer metadata names'} broker ${String(leader)} as its leader.`,
+          severity: isLong || (wasKnown && !isRepaired) ? 'warning' : 'info',
+          outcome: isLong ? 'delayed' : isRepaired || !wasKnown ? 'recovered' : 'failed',
+          subject: { kind: 'partition', name: partition.name },
+          what: `${session.client} sent ${apiName(apiKey)} for ${partition.name} to broker ${node}, but ${wasKnown ? 'its metadata had already named' : 'newer metadata names'} broker ${leader} as the leader.`,
           advice:
-            'If this persists, lower metadata.max.age.ms or upgrade the client, and check that each broker has its own advertised.listeners.',
+            isLong || wasKnown
+              ? adviseFor(
+                  session.party,
+                  'If this persists, lower {metadataAge} or upgrade the client, and check that each broker advertises its own address.',
+                )
+              : '',
+          explains: (other) =>
+            other.client === session.client &&
+            other.error === ERROR.NOT_LEADER_OR_FOLLOWER &&
+            (other.code === 'retries' || other.severity === 'info'),
         }
       },
     }))
-    return other !== undefined
+    return isOther
   }
   return {
-    apis: [API.Produce],
-    request: (frame) => void notes.details.recordSets.some((set) => check(frame, set)),
-    error(frame, { code }) {
-      const failed = notes.details.failed.find((one) => one.code === code)
-      return code === ERROR.NOT_LEADER_OR_FOLLOWER && failed !== undefined && check(frame, failed)
-    },
-  }
-}
-
-const MIN_SMALL_REQUESTS = 30
-const MAX_RECORDS_PER_BATCH = 2
-/** A quarter of the default batch.size. */
-const MAX_SMALL_BYTES = 4096
-/** Records that are further apart would not share a batch with any usual linger.ms. */
-const MAX_LINGER = 100_000
-
-export const smallBatches: Rule = ({ list, notes, report }) => {
-  const clients = new Map<string, { requests: number; batches: number; records: number; quick: number; time: number }>()
-  let allRequests = 0
-  return {
-    apis: [API.Produce],
-    request(frame) {
-      const { time, facts, index } = frame
-      const batches = notes.details.recordSets.length
-      if (batches === 0 || !list.hasTimes || notes.retryCause) return
-      const { client } = frame.session
-      const sums = clients.get(client) ?? { requests: 0, batches: 0, records: 0, quick: 0, time: -Infinity }
-      if (sums.requests++ === 0) remember(clients, client, sums)
-      const isSmall = facts.records <= MAX_RECORDS_PER_BATCH * batches && list.size(index) < MAX_SMALL_BYTES * batches
-      allRequests++
-      sums.batches += batches
-      sums.records += facts.records
-      if (isSmall && time - sums.time < MAX_LINGER) sums.quick++
-      sums.time = time
-      if (!isSmall) return
-      report(frame, '', () => ({
-        path: 'body.TopicData[0].PartitionData[0].Records.batch[0].recordCount',
-        judge() {
-          const perBatch = Math.round((10 * sums.records) / sums.batches) / 10
-          if (sums.quick < Math.max(MIN_SMALL_REQUESTS, sums.requests / 2) || perBatch > MAX_RECORDS_PER_BATCH)
-            return undefined
-          const share =
-            sums.requests === allRequests ? '' : `, ${((100 * sums.requests) / allRequests).toFixed(0)}% of all`
-          return {
-            severity: 'warning',
-            what: `${client} sends ${formatCount(perBatch, 'record')} per batch, in ${formatCount(sums.requests, 'Produce request')}${share}.`,
-            advice: 'Raise linger.ms, and do not flush or wait after each send.',
-          }
-        },
-      }))
-    },
-  }
-}
-
-const MIN_PRODUCERS = 5
-const MANY_PRODUCERS = 10
-const MAX_RECORDS_PER_PRODUCER = 20
-
-export const producerChurn: Rule = ({ list, report }) => {
-  const applications = new Map<string, { producers: number; records: number }>()
-  /** The Java client numbers the producers of a process, and applications append UUIDs. */
-  const nameOf = ({ client, host }: Session): string => `${host} ${client.replace(/[\da-f-]{32,36}$|\d{1,20}$/i, '')}`
-  /** Those of recent connections. */
-  const names = new Map<Session, string>()
-  return {
-    apis: [API.Produce, API.InitProducerId],
-    request({ session, facts }) {
-      if (facts.records === 0 || applications.size === 0) return
-      if (!names.has(session)) remember(names, session, nameOf(session))
-      const sums = applications.get(names.get(session)!)
-      if (sums) sums.records += facts.records
-    },
-    response(frame) {
-      if (frame.apiKey !== API.InitProducerId || frame.facts.errors.length > 0) return
-      const { session } = frame
-      const name = nameOf(session)
-      const sums = applications.get(name) ?? { producers: 0, records: 0 }
-      if (sums.producers++ === 0) remember(applications, name, sums)
-      const judge: Draft['judge'] = (frames) => {
-        const { producers, records } = sums
-        const isMany = producers >= MANY_PRODUCERS
-        if (producers < MIN_PRODUCERS || records > (isMany ? MAX_RECORDS_PER_PRODUCER : 2) * producers) return undefined
-        return {
-          severity: isMany && records > 0 ? 'warning' : 'info',
-          what: `${session.client} likely creates a producer for each send: ${formatCount(producers, 'producer id')} for ${formatCount(records, 'record')} in ${formatDuration(list.time(frames.at(-1)!) - list.time(frames[0]!))}.`,
-          advice:
-            'Reuse one producer. With enable.idempotence, the broker keeps each id in memory for producer.id.expiration.ms.',
-        }
+    apis: [API.Produce, API.Metadata],
+    request: (frame) => void frame.details.recordSets.some((set) => check(frame, model.partitions.of(set))),
+    response({ apiKey, details, session: { party }, index }) {
+      if (apiKey !== API.Metadata) return
+      const topics = told.get(party) ?? new Map<Topic, number>()
+      told.set(party, topics)
+      let stale: Topic | undefined
+      for (const row of details.rows) {
+        const { topic, leader } = model.partitions.of(row)
+        if (row.leader !== leader.value) topics.delete((stale = topic))
+        else if (topic !== stale && topics.get(topic) !== index) remember(topics, topic, index)
       }
-      report(frame, name, () => ({ path: 'body.ProducerId', judge }), true)
     },
-  }
-}
-
-interface SeenKey {
-  readonly key: Uint8Array
-  readonly topic: number
-  readonly partition: number
-  readonly session: Session
-}
-
-/** Later keys are compared with these, but not stored. */
-const MAX_KEYS = 50_000
-const MAX_KEY_BYTES = 256
-/** With fewer, some hash fits almost any partition by chance. */
-const MIN_TELLING_PARTITIONS = 10
-
-function formatKey(key: Uint8Array): string {
-  const text = utf8Decode(key)
-  return /[\p{Cc}\ufffd]/u.test(text)
-    ? `0x${hexEncode(key.subarray(0, 32))}${key.length > 32 ? '…' : ''}`
-    : quotedText(text, 60)
-}
-
-export const keyInTwoPartitions: Rule = ({ notes, report }) => {
-  const keys = new Map<number, SeenKey>()
-  const draft = (frame: SeenFrame, { offset, set }: OpenedBatch, record: number, first: SeenKey): Draft => {
-    const layout = layoutOf(frame)
-    const topic = notes.topicOf(set.topic)
-    const isOneClient =
-      first.session.client === frame.session.client && first.session.software === frame.session.software
-    const count = notes.partitionCount(set.topic)
-    const places = [first, { partition: set.partition, session: frame.session }].map(
-      ({ partition, session: { client } }) => {
-        const fitting =
-          count < (isOneClient ? MIN_TELLING_PARTITIONS : 1)
-            ? []
-            : partitionKey(first.key, count).filter((one) => one.partition === partition)
-        const hashes = fitting.map((one) => `${one.client}'s ${one.algorithm}`).join(' or ')
-        return {
-          fits: hashes !== '',
-          text: `partition ${String(partition)} from ${client}${hashes && ` (likely by ${hashes})`}`,
-        }
-      },
-    )
-    return settled(
-      // One client can choose partitions itself, on purpose.
-      !isOneClient || places.every(({ fits }) => fits) ? 'warning' : 'info',
-      `${isSecretTopic(topic) ? 'One key' : `Key ${formatKey(first.key)}`} of ${topic} went to ${places.map(({ text }) => text).join(' and to ')}, so its records have no order.`,
-      "Use one partitioner everywhere: partitioner=murmur2_random in librdkafka matches Java's default partitioner.class. Adding partitions also moves keys.",
-      `${layout.path(layout.parent(layout.at(offset)))}.records[${String(record)}].key`,
-    )
-  }
-  return {
-    batch(frame, batch) {
-      const {
-        records,
-        set: { topic, partition },
-      } = batch
-      let isReported = false
-      forEachKey(records, (start, end, record) => {
-        if (isReported || end - start > MAX_KEY_BYTES) return
-        const hash = hashOf(records, start, end) ^ topic
-        const first = keys.get(hash)
-        if (!first && keys.size < MAX_KEYS)
-          keys.set(hash, { key: records.slice(start, end), topic, partition, session: frame.session })
-        if (
-          first?.topic === topic &&
-          first.partition !== partition &&
-          sameBytes(first.key, records.subarray(start, end))
-        )
-          isReported = report(frame, String(topic), () => draft(frame, batch, record, first))
-      })
+    error(frame, { code }) {
+      const failed =
+        code === ERROR.NOT_LEADER_OR_FOLLOWER ? model.failures.latest.find((one) => one.code === code) : undefined
+      return failed !== undefined && check(frame, failed.failure.subject as Partition, failed.failure)
     },
   }
 }

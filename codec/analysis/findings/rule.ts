@@ -1,29 +1,23 @@
-/** What a rule for a finding sees, and how it reports. */
-import type { FrameError, FrameFacts } from '../facts/frame-facts.ts'
+/** What a rule for a finding sees, how it reports, and the measures that all rules share. */
+import { formatNumber } from '../../bytes/numbers.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import type { ListedFrame } from '../../conversation/message-body.ts'
+import type { FrameError, FrameFacts } from '../facts/frame-facts.ts'
+import type { ClusterModel } from '../model/model.ts'
+import type { Session } from '../model/parties.ts'
+import type { SeenFrame } from '../model/seen-frame.ts'
 import type { ConversationNotes } from '../notes.ts'
-import type { Cluster, Session } from '../summary/cluster.ts'
-import type { Groups } from '../summary/groups.ts'
 import type { OpenedBatch } from '../summary/record-loads.ts'
-import type { Draft, FindingSeverity } from './finding-log.ts'
+import type { Draft, Finding, Found } from './finding-log.ts'
 
-/** A request or response. Its bytes, and `notes.details`, are valid only during the call. */
-export interface SeenFrame extends ListedFrame {
-  readonly apiKey: number
-  readonly time: number
-  readonly facts: FrameFacts
-  readonly session: Session
-  /** The frame itself, or the request of a response. */
-  readonly request: number
-}
+export type { SeenFrame }
 
 export interface RuleContext {
   readonly list: FrameList
+  readonly model: ClusterModel
   readonly notes: ConversationNotes
-  readonly cluster: Cluster
-  readonly groups: Groups
   readonly factsOf: (frame: number) => FrameFacts
+  /** `broker 3 (10.0.0.3:9093)`, or only the address. */
+  readonly listenerOf: (session: Session) => string
   /** Records that a Produce request with acks=0 has likely failed. */
   readonly markLost: (request: number) => void
   /** Records an occurrence. Those of one client with the same key are one finding; with `isShared`, those of all clients. */
@@ -36,6 +30,8 @@ export interface RuleContext {
 }
 
 export interface RuleHooks {
+  /** Judges the model as it is now. */
+  readonly review?: () => Iterable<Found>
   /** The APIs for which `request` and `response` are called; by default all. */
   readonly apis?: readonly number[]
   readonly request?: (frame: SeenFrame) => void
@@ -53,8 +49,39 @@ export interface RuleHooks {
 /** Called once for each conversation. */
 export type Rule = (context: RuleContext) => RuleHooks
 
-/** A finding that later traffic cannot change. */
-export const settled = (severity: FindingSeverity, what: string, advice: string, path?: string): Draft => ({
+// Times are in microseconds.
+/** A response that is this late is a long delay. */
+export const LONG_DELAY = 2.5e6
+/** So is a failure that takes this long to repair. Clients back off for up to a second between attempts. */
+export const LONG_RECOVERY = 5e6
+/** How far an effect can be from its cause. */
+export const NEAR = 5e6
+
+/** A failure that later traffic cannot repair. `what` is worded late, when more brokers have names. */
+export const failure = (what: () => string, advice: string, path?: string): Draft => ({
   path,
-  judge: () => ({ severity, what, advice }),
+  judge: () => ({ severity: 'error', outcome: 'failed', what: what(), advice }),
 })
+
+export const isWithin = ({ start, end }: Pick<Finding, 'start' | 'end'>, from: number, to: number): boolean =>
+  start >= from - NEAR && end <= to + NEAR
+
+export const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+
+/** `once`, `twice`, `3 times`. */
+export const formatTimes = (count: number): string => ['once', 'twice'][count - 1] ?? `${formatNumber(count)} times`
+
+export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Item[][] {
+  const groups = new Map<Key, Item[]>()
+  for (const item of items) {
+    const key = keyOf(item)
+    if (!groups.get(key)?.push(item)) groups.set(key, [item])
+  }
+  return [...groups.values()]
+}
+
+export const maxBy = <Item>(items: readonly Item[], measure: (item: Item) => number): Item =>
+  items.reduce((best, item) => (measure(item) > measure(best) ? item : best))
+
+export const sumOf = <Item>(items: readonly Item[], measure: (item: Item) => number): number =>
+  items.reduce((sum, item) => sum + measure(item), 0)

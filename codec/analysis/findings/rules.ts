@@ -1,15 +1,30 @@
 /**
- * All findings, by their code. docs/findings.md describes them. An error code or a close is explained by the first rule that
- * can, so the general ones come last.
+ * All findings, by their code. docs/findings.md describes them. Causes come before their effects. An error code or a close is
+ * explained by the first rule that can, so the general ones come last.
  */
+import { brokerDown, partitionOffline, slowBroker, slowReplication } from './brokers.ts'
 import { advertisedListenerUnreachable, closedByBroker } from './connections.ts'
-import { openTransaction, pollIntervalExceeded, rebalanceLoop } from './consumers.ts'
-import { acks0ConnectionClosed, keyInTwoPartitions, producerChurn, smallBatches, staleLeader } from './producers.ts'
-import { errorResponse, malformedFrame, retries, throttled, unsupportedVersion } from './requests.ts'
+import { consumerLag, offsetsSkipped, openTransaction, readAgain } from './consumers.ts'
+import { errorResponse, retries } from './errors.ts'
+import { pollIntervalExceeded, rebalanceLoop, sessionTimedOut } from './groups.ts'
+import { keyInTwoPartitions } from './keys.ts'
+import { busyPolling, hotPartition, producerChurn, requestStorm, smallBatches } from './load.ts'
+import { acks0ConnectionClosed, duplicateRecords, producerFenced, staleLeader } from './producers.ts'
+import { malformedFrame, throttled, unsupportedVersion } from './requests.ts'
 import type { Rule } from './rule.ts'
-import { saslFailed, saslNotEnabled, saslRequired, tlsRequired, tlsToPlaintext } from './security.ts'
+import {
+  saslFailed,
+  saslNotEnabled,
+  saslRequired,
+  saslSessionExpired,
+  tlsRequired,
+  tlsToPlaintext,
+} from './security.ts'
+import { tlsFailed } from './tls.ts'
 
 export const RULES: Readonly<Record<string, Rule>> = {
+  'broker-down': brokerDown,
+  'tls-failed': tlsFailed,
   'tls-required': tlsRequired,
   'tls-to-plaintext': tlsToPlaintext,
   'malformed-frame': malformedFrame,
@@ -17,17 +32,30 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'sasl-not-enabled': saslNotEnabled,
   'sasl-failed': saslFailed,
   'sasl-required': saslRequired,
+  'sasl-session-expired': saslSessionExpired,
+  'partition-offline': partitionOffline,
   'acks0-connection-closed': acks0ConnectionClosed,
   'advertised-listener-unreachable': advertisedListenerUnreachable,
+  'duplicate-records': duplicateRecords,
+  'slow-broker': slowBroker,
+  'slow-replication': slowReplication,
+  'producer-fenced': producerFenced,
   'stale-leader': staleLeader,
-  'rebalance-loop': rebalanceLoop,
   'poll-interval-exceeded': pollIntervalExceeded,
+  'session-timed-out': sessionTimedOut,
+  'rebalance-loop': rebalanceLoop,
+  'offsets-skipped': offsetsSkipped,
+  'read-again': readAgain,
   'open-transaction': openTransaction,
   throttled,
-  retries,
-  'small-batches': smallBatches,
+  'consumer-lag': consumerLag,
   'producer-churn': producerChurn,
+  'small-batches': smallBatches,
+  'hot-partition': hotPartition,
+  'busy-polling': busyPolling,
   'key-in-two-partitions': keyInTwoPartitions,
   'error-response': errorResponse,
   'closed-by-broker': closedByBroker,
+  'request-storm': requestStorm,
+  retries,
 }

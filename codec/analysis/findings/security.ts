@@ -1,23 +1,31 @@
 /** Client and listener disagree about TLS or SASL. */
+import { utf8Decode } from '../../bytes/utf8.ts'
+import { formatDuration } from '../../conversation/wording.ts'
 import { portOf } from '../../net/byte-stream.ts'
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
 import { isTlsAlert } from '../outcome.ts'
-import { HANDSHAKE_APIS, type Session } from '../summary/cluster.ts'
+import { HANDSHAKE_APIS, type Session } from '../model/parties.ts'
 import { locateError } from './error-text.ts'
-import { type Rule, settled } from './rule.ts'
+import { failure, type Rule, type SeenFrame } from './rule.ts'
+import { familyOf, hasSetting, settingOf } from './settings.ts'
 
 /** A broker that rejects a request closes within this time, in microseconds. */
 const PROMPT = 5e6
 /** Lower ports belong to other services. */
 const MIN_PORT = 1024
 
-export const tlsRequired: Rule = ({ list, report }) => {
+/** Some clients have one setting for TLS and SASL, others one for each. */
+const useProtocol = ({ party }: Session, protocol: string, otherwise: string): string =>
+  hasSetting(party, 'securityProtocol') ? `Set ${settingOf(party, 'securityProtocol')} to ${protocol}` : otherwise
+
+export const tlsRequired: Rule = ({ list, listenerOf, report }) => {
   const found = (session: Session, evidence: string): true => {
     session.isExplained = true
-    const what = `${session.client} connects without TLS to ${session.broker}, which requires it: ${evidence}.`
+    const what = (): string =>
+      `${session.client} connects without TLS to ${listenerOf(session)}, which requires it: ${evidence}.`
     return report({ session, index: session.last }, session.broker, () =>
-      settled('error', what, 'Set security.protocol to SSL or SASL_SSL, or use a plaintext listener.', 'size'),
+      failure(what, `${useProtocol(session, 'SSL or SASL_SSL', 'Turn on TLS')}, or use a plaintext listener.`, 'size'),
     )
   }
   return {
@@ -33,7 +41,7 @@ export const tlsRequired: Rule = ({ list, report }) => {
   }
 }
 
-export const tlsToPlaintext: Rule = ({ report }) => ({
+export const tlsToPlaintext: Rule = ({ listenerOf, report }) => ({
   close(session) {
     const { connection, listener, broker } = session
     const isPlaintext = listener.hasPlaintext === true
@@ -42,78 +50,129 @@ export const tlsToPlaintext: Rule = ({ report }) => ({
     const protocol =
       listener.security === 'sasl' ? 'SASL_PLAINTEXT' : listener.security ? 'PLAINTEXT' : 'PLAINTEXT or SASL_PLAINTEXT'
     return report({ session, index: -1 }, broker, () =>
-      settled(
-        'error',
-        `A client at ${session.host} uses TLS with ${broker}, which is ${isPlaintext ? '' : 'likely '}a plaintext listener: the broker closed the connection after the ClientHello.`,
-        `Set security.protocol to ${protocol}, or put a TLS listener into bootstrap.servers.`,
+      failure(
+        () =>
+          `A client at ${session.host} uses TLS with ${listenerOf(session)}, which is ${isPlaintext ? '' : 'likely '}a plaintext listener: the broker closed the connection after the ClientHello.`,
+        `Connect with the security protocol ${protocol}, or to a TLS listener.`,
       ),
     )
   },
 })
 
-export const saslNotEnabled: Rule = ({ report }) => ({
+export const saslNotEnabled: Rule = ({ listenerOf, report }) => ({
   error(frame, { code, name }) {
     const { session } = frame
     if (frame.apiKey !== API.SaslHandshake || code !== ERROR.ILLEGAL_SASL_STATE || session.listener.security === 'sasl')
       return false
     session.isExplained = true
     return report(frame, session.broker, () =>
-      settled(
-        'error',
-        `${session.client} tries SASL on ${session.broker}, where it is not enabled (${name}).`,
-        `Set security.protocol to ${session.connection.tls ? 'SSL' : 'PLAINTEXT (SSL with TLS)'}, or put a SASL listener into bootstrap.servers.`,
+      failure(
+        () => `${session.client} tries SASL on ${listenerOf(session)}, where it is not enabled (${name}).`,
+        `${useProtocol(session, session.connection.tls ? 'SSL' : 'PLAINTEXT', 'Turn off SASL')}, or connect to a SASL listener.`,
         'body.ErrorCode',
       ),
     )
   },
 })
 
-const CHECK_CREDENTIALS = 'Check the credentials in sasl.jaas.config (librdkafka: sasl.username and sasl.password).'
+const checkCredentials = ({ party }: Session): string => `Check the credentials in ${settingOf(party, 'password')}.`
 
-export const saslFailed: Rule = ({ list, report }) => ({
-  error(frame, { code, name }) {
-    if (code !== ERROR.SASL_AUTHENTICATION_FAILED && code !== ERROR.UNSUPPORTED_SASL_MECHANISM) return false
-    if (!HANDSHAKE_APIS.includes(frame.apiKey)) return false
-    const { session } = frame
-    session.isExplained = true
-    return report(frame, name, () => {
-      const { path, quote } = locateError(frame, code)
-      const { mechanisms } = bodyOf<{ mechanisms: string[] }>(frame)
-      const advice = mechanisms
-        ? `Set sasl.mechanism to ${mechanisms.join(' or ') || 'an enabled mechanism'}, or extend the broker's sasl.enabled.mechanisms.`
-        : CHECK_CREDENTIALS
-      return settled(
-        'error',
-        `${session.client} failed SASL authentication at ${session.broker} (${name}).${quote}`,
-        advice,
-        path,
+/** The nonce of the server's first SCRAM message, or of the client's last (RFC 5802). */
+const nonceIn = (frame: SeenFrame): string | undefined =>
+  /^(?:c=[^,]*,)?r=([^,]+),/.exec(
+    utf8Decode(bodyOf<{ authBytes: Uint8Array }>(frame).authBytes ?? new Uint8Array(0)),
+  )?.[1]
+
+export const saslFailed: Rule = ({ list, listenerOf, report }) => {
+  const nonces = new WeakMap<Session, string>()
+  const hasOtherNonce = new WeakSet<Session>()
+  return {
+    apis: [API.SaslAuthenticate],
+    request(frame) {
+      const [sent, received] = [nonceIn(frame), nonces.get(frame.session)]
+      if (sent !== undefined && received !== undefined && sent !== received) hasOtherNonce.add(frame.session)
+    },
+    response(frame) {
+      const nonce = nonceIn(frame)
+      if (nonce !== undefined) nonces.set(frame.session, nonce)
+    },
+    error(frame, { code, name }) {
+      if (code !== ERROR.SASL_AUTHENTICATION_FAILED && code !== ERROR.UNSUPPORTED_SASL_MECHANISM) return false
+      if (!HANDSHAKE_APIS.includes(frame.apiKey)) return false
+      const { session } = frame
+      const { client, party } = session
+      session.isExplained = true
+      if (hasOtherNonce.has(session))
+        return report({ session, index: frame.request }, 'nonce', () =>
+          failure(
+            () =>
+              `${client} failed SCRAM authentication at ${listenerOf(session)}: it returns another nonce than the broker sent, so its password was not checked.`,
+            familyOf(party) === 'librdkafka'
+              ? 'Upgrade librdkafka to 2.6.1 or later. Older versions repeat their own nonce, which newer brokers refuse.'
+              : 'Correct or upgrade the client: RFC 5802 requires the same nonce.',
+            'body.AuthBytes',
+          ),
+        )
+      return report(frame, name, () => {
+        const { path, quote } = locateError(frame, code)
+        const { mechanisms } = bodyOf<{ mechanisms: string[] }>(frame)
+        const advice = mechanisms
+          ? `Set ${settingOf(party, 'saslMechanism')} to ${mechanisms.join(' or ') || 'an enabled mechanism'}, or extend the broker's sasl.enabled.mechanisms.`
+          : checkCredentials(session)
+        return failure(
+          () => `${client} failed SASL authentication at ${listenerOf(session)} (${name}).${quote}`,
+          advice,
+          path,
+        )
+      })
+    },
+    // After SaslHandshake v0 there is no response that could carry an error.
+    close(session) {
+      const { last, client } = session
+      if (last < 0 || list.isResponse(last)) return false
+      if (list.kind(last) !== 'sasl-token' && list.apiKey(last) !== API.SaslAuthenticate) return false
+      return report({ session, index: last }, '', () =>
+        failure(
+          () =>
+            `${client} likely failed SASL authentication: ${listenerOf(session)} closed the connection after its token.`,
+          checkCredentials(session),
+        ),
       )
-    })
-  },
-  // After SaslHandshake v0 there is no response that could carry an error.
-  close(session) {
-    const { last, client, broker } = session
-    if (last < 0 || list.isResponse(last)) return false
-    if (list.kind(last) !== 'sasl-token' && list.apiKey(last) !== API.SaslAuthenticate) return false
-    return report({ session, index: last }, '', () =>
-      settled(
-        'error',
-        `${client} likely failed SASL authentication: ${broker} closed the connection after its token.`,
-        CHECK_CREDENTIALS,
-      ),
-    )
+    },
+  }
+}
+
+/** The broker starts the lifetime a little before its response is captured. */
+const LIFETIME_SHARE = 0.98
+
+export const saslSessionExpired: Rule = ({ list, listenerOf, report }) => ({
+  // A broker notices it at the next request (KIP-368).
+  close(session, time) {
+    const { login, last, client } = session
+    if (!login || list.isResponse(last) || time - login.time < LIFETIME_SHARE * login.lifetime) return false
+    return report({ session, index: Math.max(login.frame, list.first) }, '', () => ({
+      path: 'body.SessionLifetimeMs',
+      judge: () => ({
+        severity: 'warning',
+        outcome: 'failed',
+        end: time,
+        what: `${client} does not re-authenticate: ${listenerOf(session)} closed its connection when its SASL session had expired, after a lifetime of ${formatDuration(login.lifetime)}.`,
+        advice: "Upgrade to a client that re-authenticates (KIP-368), or raise the broker's connections.max.reauth.ms.",
+        explains: (other) => other.client === client && ['retries', 'producer-churn'].includes(other.code),
+      }),
+    }))
   },
 })
 
-export const saslRequired: Rule = ({ list, cluster, report }) => {
+export const saslRequired: Rule = ({ list, model: { parties }, listenerOf, report }) => {
   const found = (session: Session, index: number, evidence: string, path: string | undefined): true => {
     const likely = session.listener.security === 'sasl' ? '' : 'likely '
     session.isExplained = true
     return report({ session, index }, session.broker, () =>
-      settled(
-        'error',
-        `${session.client} does not authenticate, but ${session.broker} ${likely}requires SASL: ${evidence}.`,
-        `Set security.protocol to ${session.connection.tls ? 'SASL_SSL' : 'SASL_PLAINTEXT (SASL_SSL with TLS)'}, with sasl.mechanism and credentials.`,
+      failure(
+        () =>
+          `${session.client} does not authenticate, but ${listenerOf(session)} ${likely}requires SASL: ${evidence}.`,
+        `${useProtocol(session, session.connection.tls ? 'SASL_SSL' : 'SASL_PLAINTEXT', 'Turn on SASL')}, with a mechanism and credentials.`,
         path,
       ),
     )
@@ -124,7 +183,7 @@ export const saslRequired: Rule = ({ list, cluster, report }) => {
       !HANDSHAKE_APIS.includes(frame.apiKey) &&
       found(frame.session, frame.index, `the broker responded with ${name}`, locateError(frame, code).path),
     close(session, time) {
-      const request = cluster.oldestPending(session)
+      const request = parties.oldestPending(session)
       if (request < 0 || session.hasSasl || session.hasWorked || time - list.time(request) > PROMPT) return false
       const apiKey = list.apiKey(request)
       const { security } = session.listener

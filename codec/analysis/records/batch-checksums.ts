@@ -2,7 +2,7 @@
 import { ASTERISK } from '../../layout/secrets.ts'
 import { isSecretTopic } from '../../payloads/secret-records.ts'
 import { type Batch, hasRightChecksum, listBatches } from '../../records/walk-records.ts'
-import type { RecordSet } from '../facts/fact-reader.ts'
+import type { RecordSet } from '../facts/frame-details.ts'
 
 /** No masked secret is shorter, in practice. */
 const MIN_MASK_LENGTH = 4

@@ -16,7 +16,7 @@ import {
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../../values/types.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Caveat } from '../../conversation/coverage.ts'
-import { specOf } from '../../conversation/frame-spec-of.ts'
+import { partitionOfFile, specOf } from '../../conversation/frame-spec-of.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
 import { remember } from '../../conversation/remember.ts'
 import { hasWrongCrc } from './batch-checksums.ts'
@@ -49,10 +49,7 @@ export function toRecordFrame(
   if (lacksSize(list, index, bytes))
     return { index, bytes: captured, isTruncated, spec: { ...spec, format: 'header+body' } }
   if (spec.topic === undefined) return { index, bytes: captured, isTruncated, spec }
-  const partition = /-(\d+)(?:\.[\da-f]{32}-[a-z]+)?\/[^/]+$/.exec(
-    list.connections[list.connection(index)]!.names[0],
-  )?.[1]
-  return { index, bytes: captured, spec: { ...spec, partition: Number(partition ?? 0) } }
+  return { index, bytes: captured, spec: { ...spec, partition: partitionOfFile(list, index) } }
 }
 
 /** A pasted frame can start with its header, which the list does not record. */

@@ -1,11 +1,11 @@
 /** What each client shows of itself on the wire: APIs and versions, settings, and the errors that it gets. */
 import { listClientSettings } from '../../catalog/client-settings.ts'
 import { codecOf } from '../../records/compression/codecs.ts'
-import { MAGIC_OFFSET } from '../../records/value.ts'
+import { BatchCursor } from '../../records/batch-header.ts'
 import { apiName } from '../../catalog/api-keys.ts'
-import type { SeenFrame } from '../findings/rule.ts'
+import type { SeenFrame } from '../model/seen-frame.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
-import type { Session, Software } from './cluster.ts'
+import type { Session, Software } from '../model/parties.ts'
 
 export interface ClientProfile {
   readonly id: string
@@ -47,8 +47,6 @@ const VALUE_NAMES: Readonly<Record<string, string>> = {
 const MAX_EXACT_REQUESTS = 32
 const SAMPLE_EVERY = 257
 const MAX_VALUES = 8
-/** From the magic byte of a batch to the low byte of its attributes. A legacy message has them right after it. */
-const ATTRIBUTES_DISTANCE = 6
 
 class Tally {
   /** By API key and version, in the upper and lower 16 bits. */
@@ -64,21 +62,17 @@ class Tally {
 
 export class ClientProfiles {
   readonly #tallies = new Map<string, Tally>()
+  readonly #batches = new BatchCursor()
 
-  /** `recordsStart` is the offset of the request's first batch, if it has one. */
-  takeRequest(frame: SeenFrame, recordsStart: number | undefined): void {
-    const { list, index, apiKey, bytes, session, facts } = frame
+  takeRequest(frame: SeenFrame): void {
+    const { list, index, apiKey, bytes, session, facts, details } = frame
     const tally = this.#tallyOf(session, facts.clientId)
     const key = (apiKey << 16) | (list.version(index) & 0xffff)
     const count = tally.requests.get(key) ?? 0
     tally.requests.set(key, count + 1)
-    if (recordsStart !== undefined) {
-      const magic = recordsStart + MAGIC_OFFSET
-      tally.addSetting(
-        'compression.type',
-        codecOf(bytes[magic + (bytes[magic] === 2 ? ATTRIBUTES_DISTANCE : 1)] ?? 0) ?? 'none',
-      )
-    }
+    const [set] = details.recordSets
+    if (set && this.#batches.open(bytes, set.start, set.end).next())
+      tally.addSetting('compression.type', codecOf(this.#batches.attributes) ?? 'none')
     const fields = settingsOf(apiKey)
     if (!fields || (count >= MAX_EXACT_REQUESTS && count % SAMPLE_EVERY !== 0)) return
     const body = bodyOf<Record<string, number | string | null>>(frame)

@@ -1,4 +1,4 @@
-/** Follows the frames of a conversation and keeps what its summary is made of: facts, findings, brokers, groups and loads. */
+/** Follows the frames of a conversation and keeps what its summary is made of: facts, findings and loads, beside the model. */
 import { API } from '../../catalog/api-keys.ts'
 import { FindingLog } from '../findings/finding-log.ts'
 import type { RuleContext, RuleHooks, SeenFrame } from '../findings/rule.ts'
@@ -7,11 +7,11 @@ import { type FrameFacts, NO_FACTS } from '../facts/frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { FrameSink } from '../../conversation/kafka-stream.ts'
 import { ConversationNotes } from '../notes.ts'
-import { type Exchange, isTlsAlert, waitOf } from '../outcome.ts'
+import { type Exchange, waitOf } from '../outcome.ts'
 import { countWrongCrcs } from '../records/batch-checksums.ts'
 import { ClientProfiles } from './client-profiles.ts'
-import { Cluster, type Session } from './cluster.ts'
-import { Groups } from './groups.ts'
+import { type ClusterModel, isMessage } from '../model/model.ts'
+import type { Session } from '../model/parties.ts'
 import { type OpenedBatch, RecordLoads } from './record-loads.ts'
 
 type FrameHook = (frame: SeenFrame) => void
@@ -24,9 +24,8 @@ const noBytes = (): readonly Uint8Array[] => []
 
 /** Compression ratios and the keys in compressed batches need `loadCodecs` first. */
 export class Inspection {
-  readonly cluster: Cluster
+  readonly model: ClusterModel
   readonly findings: FindingLog
-  readonly groups = new Groups()
   readonly profiles = new ClientProfiles()
   readonly loads = new RecordLoads()
   /** Microseconds that requests waited behind a long poll: a broker serves each connection one request at a time. */
@@ -48,9 +47,13 @@ export class Inspection {
     readonly list: FrameList,
     readonly notes = new ConversationNotes(list),
   ) {
-    this.cluster = new Cluster(list, notes)
-    this.findings = new FindingLog(list)
-    this.#rules = Object.entries(RULES).map(([code, rule]) => rule(this.#contextFor(code)))
+    this.model = notes.model
+    this.findings = new FindingLog(list, this.model.parties)
+    this.#rules = Object.entries(RULES).map(([code, rule]) => {
+      const hooks = rule(this.#contextFor(code))
+      this.findings.register(code, hooks.review)
+      return hooks
+    })
     this.#batchHooks = this.#rules.flatMap(({ batch }) => batch ?? [])
   }
 
@@ -61,30 +64,24 @@ export class Inspection {
 
   /** Takes the next frame, and does not keep its notes. */
   readonly take: FrameSink = (index, bytes, gaps) => {
-    this.takeNoted(index, bytes, this.notes.take(index, bytes, gaps))
+    this.notes.take(index, bytes, gaps)
+    this.takeNoted()
     this.notes.clear()
   }
 
-  /** The same for a frame that the notes have just taken. */
-  takeNoted(index: number, bytes: Uint8Array, facts: FrameFacts): void {
-    const { list } = this
+  /** The same for the frame that the notes have just taken. */
+  takeNoted(): void {
+    const frame = this.notes.frame!
+    const { index, facts } = frame
     const block = (this.#facts[index >> BLOCK_BITS] ??= new Array<FrameFacts>(BLOCK_SIZE))
     block[index % BLOCK_SIZE] = facts
     this.#length = index + 1
-    const session = this.cluster.sessionOf(list.connection(index))
-    if (session.first < 0) session.first = index
-    session.last = index
-    const apiKey = list.apiKey(index)
-    const request = list.isResponse(index) ? list.partner(index) : index
-    const frame: SeenFrame = { list, index, bytes, apiKey, time: list.time(index), facts, session, request }
     if (facts.records > 0) this.#takeRecords(frame)
-    if (list.kind(index) !== 'message' || isTlsAlert(list, index) || (request < 0 && apiKey < 0)) return
-    this.groups.take(frame)
-    if (index !== request) this.#takeResponse(frame)
+    if (!isMessage(frame)) return
+    if (index !== frame.request) this.#takeResponse(frame)
     else {
-      this.cluster.takeRequest(frame)
-      this.profiles.takeRequest(frame, facts.records > 0 ? this.notes.details.recordSets[0]?.start : undefined)
-      for (const hook of this.#hooksFor(apiKey).request) hook(frame)
+      this.profiles.takeRequest(frame)
+      for (const hook of this.#hooksFor(frame.apiKey).request) hook(frame)
     }
   }
 
@@ -94,7 +91,7 @@ export class Inspection {
     while (this.#nextConnection < connections.length) this.#open.push(this.#nextConnection++)
     const ended = this.#open
       .filter((index) => connections[index]!.isOpen !== true)
-      .map((index) => this.cluster.sessionOf(index))
+      .map((index) => this.model.parties.sessionOf(index))
     this.#open = this.#open.filter((index) => connections[index]!.isOpen === true)
     for (const { connection, listener } of ended)
       if (connection.protocol === 'tls' && connection.isSilent !== true) listener.hasTls = true
@@ -130,7 +127,7 @@ export class Inspection {
   dropBefore(frame: number): void {
     this.#facts.fill([], 0, frame >> BLOCK_BITS)
     this.#dropped = frame
-    for (const part of [this.findings, this.groups, this.loads]) part.dropBefore(frame)
+    for (const part of [this.findings, this.model, this.loads]) part.dropBefore(frame)
     for (const byFrame of [this.queued, this.lost])
       for (const key of byFrame.keys()) if (key < frame) byFrame.delete(key)
   }
@@ -148,7 +145,6 @@ export class Inspection {
 
   #takeResponse(frame: SeenFrame): void {
     const { list, session, request, index } = frame
-    this.cluster.takeResponse(frame)
     if (request >= 0 && session.lastPoll > request)
       this.queued.set(request, list.time(session.lastPoll) - list.time(request))
     if (waitOf({ list, request, response: index }) === 'waits') session.lastPoll = index
@@ -181,16 +177,21 @@ export class Inspection {
   }
 
   #contextFor(code: string): RuleContext {
-    const { list, notes, cluster, groups } = this
+    const { list, notes, model } = this
     return {
-      ...{ list, notes, cluster, groups },
+      list,
+      model,
+      notes,
       factsOf: (frame) => this.factsOf(frame) ?? NO_FACTS,
+      listenerOf: ({ listener, broker }) => {
+        const name = model.brokers.nameOf(listener)
+        return name === broker || listener.address === '' ? name : `${name} (${broker})`
+      },
       markLost: (request) => void this.lost.add(request),
       report: ({ session: { client, connection }, index }, key, draft, isShared = false) => {
         this.findings.add(
           code,
           isShared ? key : `${key}\n${client}`,
-          client,
           { connection: connection.index, frame: index },
           draft,
         )

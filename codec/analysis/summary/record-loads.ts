@@ -1,10 +1,9 @@
 /** How many batches, records and bytes each frame carries for each topic. Facts are shared between frames, so they cannot say. */
-import { int32At } from '../../bytes/numbers.ts'
+import { BatchCursor } from '../../records/batch-header.ts'
 import { codecOf } from '../../records/compression/codecs.ts'
 import { decompressLoaded } from '../../records/decompress.ts'
-import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
-import { attributesOf, countRecords, isCompressedBatch, LENGTH_OFFSET } from '../facts/count-records.ts'
-import type { RecordSet } from '../facts/fact-reader.ts'
+import { BATCH_HEADER } from '../../records/value.ts'
+import type { RecordSet } from '../facts/frame-details.ts'
 import { Ints } from '../../conversation/ints.ts'
 import { remember } from '../../conversation/remember.ts'
 
@@ -45,6 +44,7 @@ const NONE: readonly RecordLoad[] = []
 export class RecordLoads {
   readonly #words = new Ints()
   readonly #samples = new Map<string, Sample>()
+  readonly #batches = new BatchCursor()
   #decompressed = 0
 
   /** Takes frames in order. `onBatch` gets the batches that are uncompressed or in the sample. */
@@ -101,19 +101,17 @@ export class RecordLoads {
     client: string,
     onBatch?: (batch: OpenedBatch) => void,
   ): void {
-    for (let at = set.start, size: number; at + MAGIC_OFFSET < set.end; at += size) {
-      size = LOG_OVERHEAD + int32At(bytes, at + LENGTH_OFFSET)
-      if (size <= LOG_OVERHEAD) return
-      const isLegacy = bytes[at + MAGIC_OFFSET]! < 2
-      if (!isLegacy && at + BATCH_HEADER > set.end) return
-      const count = countRecords(bytes, at, Math.min(at + size, set.end))
+    const before = load.records
+    for (const batch = this.#batches.open(bytes, set.start, set.end); batch.next();) {
+      const { start: at, size, isLegacy, isCompressed, isTruncated } = batch
+      // The set's count leaves out the truncated batch that ends a Fetch response.
+      const count = batch.isControl || load.records - before >= set.records ? 0 : batch.count
       load.records += count
       // The messages of the old formats are one batch for each partition.
       if (count > 0 && (!isLegacy || at === set.start)) load.batches++
-      const isCompressed = isCompressedBatch(bytes, at)
-      if (count === 0 || at + size > set.end || (isLegacy && isCompressed)) continue
+      if (count === 0 || isTruncated || (isLegacy && isCompressed)) continue
       const { records, ratio } = isCompressed
-        ? this.#sample(bytes.subarray(at, at + size), `${String(set.topic)} ${client}`)
+        ? this.#sample(bytes.subarray(at, at + size), batch.attributes, `${String(set.topic)} ${client}`)
         : { records: onBatch && bytes.subarray(at + BATCH_HEADER, at + size), ratio: 1 }
       if (records && !isLegacy) onBatch?.({ set, offset: at, records })
       if (Number.isNaN(ratio)) continue
@@ -123,8 +121,12 @@ export class RecordLoads {
   }
 
   /** The ratio is NaN if no such batch could be decompressed. */
-  #sample(batch: Uint8Array, source: string): { readonly records?: Uint8Array; readonly ratio: number } {
-    const codec = codecOf(attributesOf(batch, 0))
+  #sample(
+    batch: Uint8Array,
+    attributes: number,
+    source: string,
+  ): { readonly records?: Uint8Array; readonly ratio: number } {
+    const codec = codecOf(attributes)
     const key = `${codec ?? ''} ${source}`
     const sample = this.#samples.get(key) ?? { batches: 0, bytes: 0, uncompressedBytes: 0 }
     if (sample.batches === 0) remember(this.#samples, key, sample)

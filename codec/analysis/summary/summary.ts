@@ -4,11 +4,19 @@ import { isFirst } from '../exchanges.ts'
 import type { Finding } from '../findings/finding-log.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { type Coverage, measureCoverage } from '../../conversation/coverage.ts'
-import type { Assignment, GroupHistory } from './groups.ts'
+import type { GroupHistory } from '../model/groups.ts'
+import type { Assignment } from '../model/members.ts'
+import { listPartitions, type PartitionFigures } from './partition-table.ts'
 import type { Inspection } from './inspection.ts'
 import { Traffic, type TrafficTables } from './traffic.ts'
 
-export interface SummaryFinding extends Pick<Finding, 'code' | 'severity' | 'client' | 'count'> {
+export interface SummaryFinding extends Pick<
+  Finding,
+  'id' | 'code' | 'severity' | 'client' | 'count' | 'subject' | 'outcome' | 'cause'
+> {
+  /** Null without times. */
+  readonly start: number | null
+  readonly end: number | null
   readonly message: string
   /** As in JSON Lines. `n` is null for a truncated frame and for a connection without frames. */
   readonly frames: readonly { readonly stream: number; readonly n: number | null }[]
@@ -23,6 +31,7 @@ export interface Summary extends TrafficTables {
   readonly duration: number | null
   readonly findings: readonly SummaryFinding[]
   readonly omittedFindings: number
+  readonly partitions: readonly PartitionFigures[]
   readonly groups: readonly (Omit<GroupHistory, 'assignments'> & {
     readonly assignments: Omit<Assignment, 'frame'>[]
   })[]
@@ -34,7 +43,7 @@ const toSeconds = (micros: number): number => Math.round(micros) / 1e6
 
 /** Call it when the inspection has taken all frames. */
 export function summarise(inspection: Inspection): Summary {
-  const { list, notes } = inspection
+  const { list, model } = inspection
   inspection.settle()
   const traffic = new Traffic(inspection)
   for (let frame = list.first; frame < list.length; frame++) if (isFirst(list, frame)) traffic.add(frame)
@@ -44,7 +53,8 @@ export function summarise(inspection: Inspection): Summary {
     findings: listFindings(list, inspection.findings.report()),
     omittedFindings: inspection.findings.omitted,
     ...traffic.tables(),
-    groups: inspection.groups.report(notes.topicName).map((group) => ({
+    partitions: listPartitions(model),
+    groups: model.groups.report(model.topics.nameOf).map((group) => ({
       ...group,
       assignments: group.assignments.map(({ member, client, topics, from, to }) => ({
         member,
@@ -68,10 +78,34 @@ function listFindings(list: FrameList, findings: readonly Finding[]): SummaryFin
     const n = list.isComplete(frame) ? counts[list.connection(frame)]!++ : null
     if (numbers.has(frame)) numbers.set(frame, n)
   }
-  return findings.map(({ code, severity, what, advice, client, count, occurrences, path = null }) => {
+  return findings.map((finding) => {
+    const {
+      id,
+      code,
+      severity,
+      what,
+      advice,
+      client,
+      count,
+      subject,
+      outcome,
+      cause,
+      occurrences,
+      path = null,
+    } = finding
     const { connection, frame } = occurrences[0]!
     return {
-      ...{ code, severity, message: `${what} ${advice}`, client, count },
+      id,
+      code,
+      severity,
+      message: `${what} ${advice}`.trim(),
+      client,
+      count,
+      subject,
+      start: list.hasTimes ? toSeconds(finding.start) : null,
+      end: list.hasTimes ? toSeconds(finding.end) : null,
+      outcome,
+      cause,
       frames: occurrences.map((one) => ({ stream: one.connection, n: numbers.get(one.frame) ?? null })),
       path,
       filter: frame < 0 ? null : `connection:${String(connection)} id:${String(list.correlationId(frame))}`,

@@ -3,7 +3,7 @@ import { apiName } from '../../catalog/api-keys.ts'
 import { clientIdOf } from '../filter/filter-terms.ts'
 import { type FrameFacts, NO_FACTS } from '../facts/frame-facts.ts'
 import { type Exchange, firstFrameOf, hasFailed, isTlsAlert, latencyOf, waitOf } from '../outcome.ts'
-import type { Listener, Session } from './cluster.ts'
+import type { Listener, Session } from '../model/parties.ts'
 import type { Inspection } from './inspection.ts'
 import { Latencies } from './latencies.ts'
 import type { RecordLoad } from './record-loads.ts'
@@ -148,7 +148,7 @@ export class Traffic {
 
   /** Adds the exchange that begins with this frame. */
   add(first: number): void {
-    const { list, cluster } = this.inspection
+    const { list, model } = this.inspection
     // A tool's output says nothing about traffic.
     if (list.kind(first) === 'printed-record') return
     const exchange = this.inspection.exchangeAt(first)
@@ -157,7 +157,7 @@ export class Traffic {
     this.#addTopics(measured, facts[0] ?? NO_FACTS, facts.at(-1) ?? NO_FACTS)
     if (this.scale) this.#intervals[intervalAt(this.scale, list.time(first))]!.add(measured)
     if (list.kind(first) !== 'message' && list.kind(first) !== 'sasl-token') return
-    const session = cluster.sessionOf(list.connection(first))
+    const session = model.parties.sessionOf(list.connection(first))
     const apiKey = list.apiKey(first)
     this.#clientSums(session, clientIdOf(exchange)).add(measured)
     this.#apis.row(apiKey, () => ({ apiKey, name: apiKey < 0 ? 'Unknown' : apiName(apiKey) })).sums.add(measured)
@@ -221,7 +221,7 @@ export class Traffic {
   #clientSums({ connection, software }: Session, id: string): Sums {
     const known = this.#byConnection[connection.index]
     if (known?.subject.id === id) return known.sums
-    const { name = null, version = null } = software ?? this.inspection.cluster.software.get(id) ?? {}
+    const { name = null, version = null } = software ?? this.inspection.model.parties.software.get(id) ?? {}
     const row = this.#clients.row([id, name, version].join('\n'), () => ({ id, software: name, version }))
     this.#byConnection[connection.index] = row
     return row.sums
@@ -230,7 +230,7 @@ export class Traffic {
   #brokerSums(listener: Listener): Sums {
     const known = this.#byListener.get(listener)
     if (known) return known
-    const { id, key } = this.inspection.cluster.brokerAt(listener)
+    const { id, key } = this.inspection.model.brokers.brokerAt(listener)
     const { subject, sums } = this.#brokers.row(key, () => ({ id, addresses: [] }))
     subject.addresses.push(listener.address)
     subject.addresses.sort()

@@ -1,8 +1,8 @@
 /** Fetch sessions (KIP-227): after its first request, a client names only the partitions that changed. */
-import type { FactReader } from './facts/fact-reader.ts'
-import type { FrameFacts } from './facts/frame-facts.ts'
-import type { FrameList } from '../conversation/frame-list.ts'
-import { remember, ShortLived } from '../conversation/remember.ts'
+import type { FactReader } from '../facts/fact-reader.ts'
+import type { FrameFacts } from '../facts/frame-facts.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
+import { remember, ShortLived } from '../../conversation/remember.ts'
 
 interface Session {
   /** The partitions of each topic, by the numbers of the reader. */
@@ -20,18 +20,14 @@ interface Whole {
   readonly whole: FrameFacts
 }
 
-interface Told {
-  /** With all topics of the session. */
-  readonly facts: FrameFacts
-  readonly note?: string
-}
-
 /** A request without a session, or one that ends it. */
 const FINAL_EPOCH = -1
 /** A request that begins a session. */
 const FIRST_EPOCH = 0
 
 export class FetchSessions {
+  /** Set if the frame that was taken last begins or ends a session. */
+  event: { readonly sessionId: number; readonly isEnd: boolean } | undefined
   readonly #list: FrameList
   readonly #reader: FactReader
   /** The address of the broker, by connection. */
@@ -47,41 +43,43 @@ export class FetchSessions {
     this.#reader = reader
   }
 
-  /** Takes a Fetch request or response that the reader has just read. */
-  take(index: number, request: number, facts: FrameFacts): Told {
+  /** Takes a Fetch request or response that the reader has just read. Returns its facts, with all topics of its session. */
+  take(index: number, request: number, facts: FrameFacts): FrameFacts {
+    this.event = undefined
     const { sessionId, sessionEpoch } = this.#reader.details
     const name = this.#nameOf(index, sessionId)
     if (index !== request) {
       const begun = this.#new.get(request)
       this.#new.delete(request)
-      if (!begun) return { facts: this.#answered(this.#sessions.get(name), facts) }
-      if (sessionId === 0) return { facts }
+      if (!begun) return this.#answered(this.#sessions.get(name), facts)
+      if (sessionId === 0) return facts
       remember(this.#sessions, name, begun)
       begun.openOffsets = facts.openOffsets
-      return { facts, note: `Begins fetch session ${String(sessionId)}` }
+      this.event = { sessionId, isEnd: false }
+      return facts
     }
     if (sessionEpoch === FINAL_EPOCH) {
-      const isEnd = sessionId !== 0
+      if (sessionId !== 0) this.event = { sessionId, isEnd: true }
       this.#sessions.delete(name)
-      return isEnd ? { facts, note: `Ends fetch session ${String(sessionId)}` } : { facts }
+      return facts
     }
     if (sessionEpoch === FIRST_EPOCH) {
       const session: Session = { topics: new Map(), openOffsets: 0 }
       this.#change(session)
       this.#new.set(request, session)
-      return { facts }
+      return facts
     }
     const session = this.#sessions.get(name)
-    if (!session) return { facts }
+    if (!session) return facts
     this.#change(session)
     if (session.last?.read !== facts) session.last = { read: facts, whole: this.#withTopics(facts, session) }
-    return { facts: session.last.whole }
+    return session.last.whole
   }
 
   /** A response within a session leaves out partitions of which there is nothing new. */
   #answered(session: Session | undefined, facts: FrameFacts): FrameFacts {
     if (!session) return facts
-    if (this.#reader.details.asked.length > 0) session.openOffsets = facts.openOffsets
+    if (this.#reader.details.rows.length > 0) session.openOffsets = facts.openOffsets
     const { openOffsets } = session
     if (openOffsets === facts.openOffsets) return facts
     if (session.lastAnswer?.read !== facts || session.lastAnswer.whole.openOffsets !== openOffsets)
@@ -102,18 +100,18 @@ export class FetchSessions {
   /** Adds and removes the partitions that the request names. */
   #change(session: Session): void {
     const { topics } = session
-    const { asked, forgotten } = this.#reader.details
-    for (let at = 0; at < asked.length; at += 2) {
-      const known = topics.get(asked[at]!)
-      if (known) known.add(asked[at + 1]!)
-      else topics.set(asked[at]!, new Set([asked[at + 1]!]))
+    const { rows, forgotten } = this.#reader.details
+    for (const { topic, partition } of rows) {
+      const known = topics.get(topic)
+      if (known) known.add(partition)
+      else topics.set(topic, new Set([partition]))
     }
     for (let at = 0; at < forgotten.length; at += 2) {
       const known = topics.get(forgotten[at]!)
       known?.delete(forgotten[at + 1]!)
       if (known?.size === 0) topics.delete(forgotten[at]!)
     }
-    if (asked.length + forgotten.length > 0) session.last = undefined
+    if (rows.length + forgotten.length > 0) session.last = undefined
   }
 
   #withTopics(facts: FrameFacts, { topics }: Session): FrameFacts {

@@ -1,9 +1,9 @@
 /** Rebalances of groups: from the first JoinGroup to the last SyncGroup, or the heartbeats that change assignments (KIP-848). */
-import { API } from '../catalog/api-keys.ts'
-import type { FrameFacts } from './facts/frame-facts.ts'
-import type { FrameList } from '../conversation/frame-list.ts'
-import { bodyOf, type GroupHeartbeat } from '../conversation/message-body.ts'
-import { remember, ShortLived } from '../conversation/remember.ts'
+import { API } from '../../catalog/api-keys.ts'
+import type { FrameFacts } from '../facts/frame-facts.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
+import { bodyOf, type GroupHeartbeat } from '../../conversation/message-body.ts'
+import { remember, ShortLived } from '../../conversation/remember.ts'
 
 export interface Rebalance {
   readonly group: string

@@ -1,0 +1,72 @@
+/** What differs from frame to frame, so that it is not part of the facts. */
+import type { PartitionRow } from './partition-rows.ts'
+
+/** The batches of one partition in a frame. */
+export type RecordSet = Pick<PartitionRow, 'topic' | 'partition' | 'start' | 'end' | 'records'>
+
+export interface FrameDetails {
+  /** Of a Fetch request or response; 0 without a session. */
+  sessionId: number
+  /** -1 where nothing is said. */
+  sessionEpoch: number
+  /** Of a Fetch request. The replica id is -1 for a consumer. */
+  replicaId: number
+  minBytes: number
+  /** Of a Produce request. */
+  acks: number
+  /** A new array for each frame, so it can be kept. */
+  rows: PartitionRow[]
+  /** Topic and partition, one pair after another, that a Fetch request removes from its session. */
+  readonly forgotten: number[]
+  /** Of a FindCoordinator request: 0 for groups. */
+  keyType: number
+  /** A hash of a request without its header. */
+  bodyHash: number
+  recordSets: RecordSet[]
+  clusterId: string | undefined
+  /** Whether a complete frame does not fit its schema. */
+  isMalformed: boolean
+  /** @deprecated Use `rows`. Topic and partition, one pair after another. */
+  readonly asked: number[]
+  /** @deprecated Use `rows`. Topic, partition and leader. */
+  readonly leaders: number[]
+  /** @deprecated Use `rows`. */
+  readonly failed: { readonly topic: number; readonly partition: number; readonly code: number }[]
+}
+
+class Details implements FrameDetails {
+  sessionId = 0
+  sessionEpoch = -1
+  replicaId = -1
+  minBytes = 0
+  acks = 0
+  rows: PartitionRow[] = []
+  readonly forgotten: number[] = []
+  keyType = 0
+  bodyHash = 0
+  recordSets: RecordSet[] = []
+  clusterId: string | undefined
+  isMalformed = false
+
+  get asked(): number[] {
+    return this.rows.flatMap(({ topic, partition }) => [topic, partition])
+  }
+  get leaders(): number[] {
+    return this.rows.flatMap(({ topic, partition, leader = -1 }) => (leader < 0 ? [] : [topic, partition, leader]))
+  }
+  get failed(): FrameDetails['failed'] {
+    return this.rows.flatMap(({ topic, partition, error }) => (error === 0 ? [] : { topic, partition, code: error }))
+  }
+}
+
+export const newDetails = (): FrameDetails => new Details()
+
+export function resetDetails(details: FrameDetails): void {
+  details.sessionId = details.bodyHash = details.keyType = details.minBytes = details.acks = 0
+  details.sessionEpoch = details.replicaId = -1
+  details.rows = []
+  if (details.recordSets.length > 0) details.recordSets = []
+  if (details.forgotten.length > 0) details.forgotten.length = 0
+  details.clusterId = undefined
+  details.isMalformed = false
+}

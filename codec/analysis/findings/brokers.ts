@@ -1,0 +1,258 @@
+/** Brokers that are down or slow, and partitions without a leader. */
+import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
+import { formatCount, formatDuration, formatNames } from '../../conversation/wording.ts'
+import type { ClusterModel } from '../model/model.ts'
+import { fieldPath } from '../model/observed.ts'
+import { findOutages, type Outage } from '../model/outages.ts'
+import type { Session } from '../model/parties.ts'
+import { type LeaderChange, NO_LEADER } from '../model/partitions.ts'
+import { isRetriable } from '../model/retries.ts'
+import { MIN_WAIT, type Wait } from '../model/waits.ts'
+import type { Finding, Found } from './finding-log.ts'
+import {
+  capitalise,
+  formatTimes,
+  groupBy,
+  isWithin,
+  LONG_DELAY,
+  LONG_RECOVERY,
+  maxBy,
+  NEAR,
+  type Rule,
+  sumOf,
+} from './rule.ts'
+
+/** What clients go through when a broker fails them. */
+const SYMPTOMS: readonly string[] = [
+  'slow-broker',
+  'slow-replication',
+  'partition-offline',
+  'acks0-connection-closed',
+  'stale-leader',
+  'consumer-lag',
+  'request-storm',
+  'retries',
+]
+
+const isSymptom = ({ code, error }: Finding): boolean =>
+  code === 'error-response'
+    ? isRetriable(error!) || error === ERROR.OUT_OF_ORDER_SEQUENCE_NUMBER
+    : SYMPTOMS.includes(code)
+
+const lengthOf = ({ start, end }: Pick<Wait, 'start' | 'end'>): number => end - start
+const atTime = (time: number): string => `${(time / 1e6).toFixed(1)} s`
+
+export const brokerDown: Rule = ({ list, model }) => ({
+  review() {
+    const outages = findOutages(model)
+    const waits = outages.length > 0 ? model.waits.all() : []
+    return outages.flatMap((outage): Found | [] => {
+      const { listener, start, end, closed, refused, moved, stuck, delay } = outage
+      const name = model.brokers.nameOf(listener)
+      const { key } = model.brokers.brokerAt(listener)
+      const isOwn = (session: Session): boolean => model.brokers.brokerAt(session.listener).key === key
+      const isOffline = stuck.length > 0 || moved.some(({ to }) => to === NO_LEADER)
+      // It is noticed after broker.session.timeout.ms, and leaves the ISR at the same time.
+      const settled = isOffline ? (end ?? list.endTime) : moved.reduce((max, { time }) => Math.max(max, time), start)
+      const stalls = waits.filter((wait) => wait.isReplicated && Math.abs(wait.start - start) < NEAR)
+      const stall = stalls.length > 0 ? maxBy(stalls, lengthOf) : undefined
+      const isLong = Math.max(delay, stall ? lengthOf(stall) : 0) >= LONG_DELAY
+      // Nodes that stop while nobody needs them.
+      if (
+        !isLong &&
+        [...closed, ...refused].every(({ party, last }) => party.node !== undefined || last < 0) &&
+        !outage.hasWorked
+      )
+        return []
+      const until = Math.max(settled, stall?.end ?? start, end ?? start)
+      const frames = [
+        ...closed.map((one) => Math.max(model.parties.oldestPending(one), one.last)),
+        ...refused.map((one) => ~one.connection.index),
+      ]
+      return {
+        severity: isLong ? 'warning' : 'info',
+        outcome: !isLong ? 'recovered' : isOffline && end === undefined ? 'open' : 'delayed',
+        subject: { kind: 'broker', name },
+        start,
+        end: end ?? list.endTime,
+        what: describeOutage(name, outage, stall, isLong),
+        advice: isLong
+          ? `Its log or its host's has the reason. A controlled shutdown hands partitions over first; after a crash, that takes broker.session.timeout.ms.`
+          : '',
+        frames,
+        count: 1,
+        path: frames[0]! < 0 ? undefined : 'header',
+        explains: (other, session) =>
+          other.code === 'closed-by-broker' || other.code === 'tls-failed'
+            ? isOwn(session) && isWithin(other, start - NEAR, end ?? Infinity)
+            : other.code === 'advertised-listener-unreachable'
+              ? other.subject.name === name
+              : isSymptom(other) && isWithin(other, start, until + NEAR),
+      }
+    })
+  },
+})
+
+function describeOutage(name: string, outage: Outage, stall: Wait | undefined, isLong: boolean): string {
+  const { listener, start, end, refused, moved, stuck, node, hasWorked } = outage
+  const title = node === null ? `The broker at ${name}` : `${capitalise(name)} (${listener.address})`
+  const isRefusing = refused.some(({ connection }) => connection.failure === 'refused')
+  const how =
+    refused.length === 0 ? 'closed its connections' : isRefusing ? 'refused connections' : 'ignored connections'
+  const back =
+    end === undefined ? 'It does not return in this capture' : `It responded again ${formatDuration(end - start)} later`
+  const elected = moved.filter(({ to }) => to !== NO_LEADER)
+  const offline = moved.filter(({ to }) => to === NO_LEADER).map(({ partition }) => partition.name)
+  const [first] = elected
+  const more = elected.length > 1 ? `, and so did ${formatCount(elected.length - 1, 'more partition')}` : ''
+  return [
+    hasWorked
+      ? `${title} went down at ${atTime(start)}: it ${how}`
+      : `${title} is down: it ${how} from ${atTime(start)} on`,
+    stall &&
+      `${stall.apiKey === API.Produce ? 'Writes with acks=all' : 'Commits'} stalled for ${formatDuration(lengthOf(stall))}`,
+    first && `${first.partition.name} moved to broker ${first.to} after ${formatDuration(first.time - start)}${more}`,
+    offline.length > 0 && `No leader was left for ${formatNames(offline)}`,
+    isLong && stuck.length > 0 && `No other broker took over ${formatNames(stuck.map((one) => one.name))}`,
+    back,
+  ]
+    .filter(Boolean)
+    .map((sentence) => `${String(sentence)}.`)
+    .join(' ')
+}
+
+/** Waits that overlap are one stall. */
+function stallsOf(waits: readonly Wait[]): { start: number; end: number }[] {
+  const stalls: { start: number; end: number }[] = []
+  for (const { start, end } of waits) {
+    const last = stalls.at(-1)
+    if (last && start <= last.end + MIN_WAIT / 10) last.end = Math.max(last.end, end)
+    else stalls.push({ start, end })
+  }
+  return stalls
+}
+
+/** The part that both kinds of stall share. `waits` are in the order of their start. */
+function judgeWaits(model: ClusterModel, waits: readonly Wait[]) {
+  const stalls = stallsOf(waits)
+  const longest = maxBy(waits, lengthOf)
+  // Several shorter ones add up.
+  const isLong = lengthOf(longest) >= LONG_DELAY || sumOf(stalls, lengthOf) >= 2 * LONG_DELAY
+  const isOpen = !longest.isAnswered && !longest.session.connection.closed
+  const [start, end] = [stalls[0]!.start, stalls.at(-1)!.end]
+  return {
+    longest,
+    duration:
+      `${stalls.length > 1 || waits.length > 1 ? 'up to ' : ''}${isOpen ? 'at least ' : ''}${formatDuration(lengthOf(longest))}`.replace(
+        'up to at least',
+        'at least',
+      ),
+    times: stalls.length > 1 ? `, ${formatTimes(stalls.length)}` : '',
+    found: {
+      severity: isLong ? 'warning' : 'info',
+      outcome: isOpen ? 'open' : isLong ? 'delayed' : 'recovered',
+      start,
+      end,
+      frames: waits.map(({ request }) => request),
+      explains: (other: Finding, session: Session): boolean =>
+        isLong &&
+        isWithin(other, start, end + NEAR) &&
+        (isSymptom(other) ||
+          (other.code === 'closed-by-broker' &&
+            model.brokers.nodeAt(session.listener) === model.brokers.nodeAt(longest.session.listener))),
+    } as const,
+  }
+}
+
+export const slowBroker: Rule = ({ model }) => ({
+  review() {
+    const names = new Map([...model.parties.listeners.values()].map((one) => [one, model.brokers.nameOf(one)]))
+    const all = model.waits.all().filter(({ isReplicated }) => !isReplicated)
+    return groupBy(all, ({ session }) => names.get(session.listener)).flatMap((waits): Found | [] => {
+      const { longest, duration, times, found } = judgeWaits(model, waits)
+      if (found.severity === 'info' && waits.every(({ session }) => session.party.node !== undefined)) return []
+      const name = model.brokers.nameOf(longest.session.listener)
+      const clients = [...new Set(waits.map(({ session }) => session.client))]
+      const apis = [...new Set(waits.map(({ apiKey }) => apiName(apiKey)))]
+      return {
+        ...found,
+        subject: { kind: 'broker', name },
+        what: `${capitalise(name)} stalled for ${duration}${times}: it was that late to respond to ${formatNames(apis)} of ${formatNames(clients)}.`,
+        advice:
+          'Check it for garbage collection pauses, a slow disk and a busy CPU, and the network to it for packet loss.',
+        path: 'header',
+      }
+    })
+  },
+})
+
+export const slowReplication: Rule = ({ model, factsOf }) => ({
+  review: () =>
+    groupBy(
+      model.waits.all().filter(({ isReplicated }) => isReplicated),
+      ({ apiKey }) => apiKey,
+    )
+      .sort(([a], [b]) => a!.apiKey - b!.apiKey)
+      .map((waits): Found => {
+        const { longest, duration, times, found } = judgeWaits(model, waits)
+        const { apiKey, request } = longest
+        const clients = [...new Set(waits.map(({ session }) => session.client))]
+        const brokers = [...new Set(waits.map(({ session }) => session.listener))].map((one) =>
+          model.brokers.nameOf(one),
+        )
+        const topics = factsOf(request).topics.map(model.topics.nameOf)
+        const isProduce = apiKey === API.Produce
+        return {
+          ...found,
+          what: `${apiName(apiKey)} of ${formatNames(clients)}${topics[0] ? ` for ${formatNames(topics)}` : ''} took ${duration} at ${formatNames([...new Set(brokers)])}${times}. ${isProduce ? 'With acks=all, a write' : 'A commit'} waits for every follower in the ISR, so a slow follower is likely.`,
+          advice:
+            'Check the followers for pauses and slow disks. One that stays behind leaves the ISR after replica.lag.time.max.ms.',
+          path: isProduce ? 'body.Acks' : 'header',
+        }
+      }),
+})
+
+interface Offline {
+  readonly loss: LeaderChange
+  end: number | undefined
+}
+
+export const partitionOffline: Rule = ({ list, model }) => ({
+  review() {
+    const periods: Offline[] = []
+    const open = new Map<object, Offline>()
+    for (const change of model.partitions.leaderChanges) {
+      const period = open.get(change.partition)
+      if (period) period.end ??= change.time
+      if (change.to === NO_LEADER)
+        open.set(change.partition, periods[periods.push({ loss: change, end: undefined }) - 1]!)
+    }
+    // Nothing is known of a partition after the last Metadata response that has it.
+    const endOf = ({ loss, end }: Offline): number => end ?? Math.max(loss.time, loss.partition.leaderConfirmed)
+    const lengthOf = (period: Offline): number => endOf(period) - period.loss.time
+    return groupBy(periods, ({ loss }) => loss.partition.topic).map((all): Found => {
+      const longest = maxBy(all, lengthOf)
+      const { partition, time, source } = longest.loss
+      const isOpen = all.some(({ end }) => end === undefined)
+      const isLong = lengthOf(longest) >= LONG_RECOVERY
+      const names = [...new Set([longest, ...all].map(({ loss }) => loss.partition.name))]
+      const replicas = partition.replicas?.map((node) => `broker ${node}`) ?? []
+      const [start, end] = [all[0]!.loss.time, isOpen ? list.endTime : endOf(maxBy(all, endOf))]
+      return {
+        severity: isLong || isOpen ? 'warning' : 'info',
+        outcome: isOpen ? 'failed' : isLong ? 'delayed' : 'recovered',
+        subject: { kind: 'partition', name: partition.name },
+        start,
+        end,
+        what: `${formatNames(names)} ${isOpen ? (names.length > 1 ? 'have' : 'has') : 'had'} no leader ${isOpen ? `since ${atTime(time)}` : `for ${formatDuration(lengthOf(longest))}`}, so no client can write or read there.${replicas[0] ? ` Its replicas are on ${formatNames(replicas)}.` : ''}`,
+        advice:
+          isLong || isOpen
+            ? 'Start a broker that has an in-sync replica. More replicas let another broker take over.'
+            : '',
+        frames: [source.frame],
+        path: fieldPath(list, source),
+        explains: (other) => other.code !== 'consumer-lag' && isSymptom(other) && isWithin(other, start - NEAR, end),
+      }
+    })
+  },
+})

@@ -1,0 +1,183 @@
+/** Error codes and retries that no other rule explains. Their severity comes from what follows. */
+import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
+import { append } from '../../conversation/remember.ts'
+import { formatCount, formatDuration, formatNames } from '../../conversation/wording.ts'
+import type { FrameError } from '../facts/frame-facts.ts'
+import type { Failure } from '../model/failures.ts'
+import type { Client } from '../model/parties.ts'
+import { isRetriable } from '../model/retries.ts'
+import type { Resend, Write } from '../model/writes.ts'
+import { isRoutineError, isTransientError } from '../usual-errors.ts'
+import { adviceFor, locateError } from './error-text.ts'
+import type { FindingSeverity } from './finding-log.ts'
+import { LONG_RECOVERY, type Rule, sumOf } from './rule.ts'
+import { adviseFor } from './settings.ts'
+
+/** Healthy clients get these while a topic is created or a leader moves. */
+const STALE_METADATA: readonly number[] = [
+  ERROR.UNKNOWN_TOPIC_OR_PARTITION,
+  ERROR.NOT_LEADER_OR_FOLLOWER,
+  ERROR.FENCED_LEADER_EPOCH,
+  ERROR.UNKNOWN_LEADER_EPOCH,
+  ERROR.UNKNOWN_TOPIC_ID,
+]
+/** A producer resends after these too, with another sequence or epoch if it has to. */
+const RESENT: readonly number[] = [ERROR.OUT_OF_ORDER_SEQUENCE_NUMBER, ERROR.UNKNOWN_PRODUCER_ID]
+/** An error that clients retry is persistent after this many attempts without success. */
+const PERSISTENT = 3
+/** A new coordinator or topic can take this long to be ready. In microseconds. */
+const LONG_START = 15e6
+
+/** For a failure that no later success repairs. */
+function severityOf(apiKey: number, { code, name }: FrameError, attempts: number): FindingSeverity | undefined {
+  const isPersistent = attempts >= PERSISTENT
+  if (isTransientError(code)) return isPersistent ? 'warning' : undefined
+  if (apiKey === API.Metadata && STALE_METADATA.includes(code)) return isPersistent ? 'error' : 'info'
+  // To an admin client, "there is none" is an ordinary result.
+  if (/NOT_FOUND$|^UNKNOWN_TOPIC/.test(name) && /Describe|Delete|OffsetFetch/.test(apiName(apiKey))) return 'info'
+  const mayPass = !isPersistent && apiKey !== API.Produce
+  if (name === 'ELECTION_NOT_NEEDED' || (mayPass && STALE_METADATA.includes(code))) return 'info'
+  return mayPass && isRetriable(code) ? 'warning' : 'error'
+}
+
+/** What the occurrences of one finding have collected. */
+interface Collected {
+  readonly failures: Failure[]
+  /** Batches that are lost unless they are sent again. */
+  readonly rejected: Write[]
+}
+
+export const errorResponse: Rule = ({ model, report }) => {
+  const collected = new WeakMap<Client, Map<string, Collected>>()
+  const collect = (client: Client, key: string): Collected => {
+    const own = collected.get(client) ?? new Map<string, Collected>()
+    collected.set(client, own)
+    if (!own.has(key)) own.set(key, { failures: [], rejected: [] })
+    return own.get(key)!
+  }
+  return {
+    error(frame, error) {
+      const { apiKey, session, asked } = frame
+      const { code, name } = error
+      if (isRoutineError(apiKey, code) && (!isTransientError(code) || apiKey === API.Heartbeat)) return true
+      const { party } = session
+      const key = `${apiKey} ${name} ${party.host}`
+      const { failures, rejected } = collect(party, key)
+      const fresh = model.failures.latest.filter((one) => (one.code ?? code) === code)
+      for (const { failure } of fresh)
+        if (failure.attempts === 1 || !failures.includes(failure)) append(failures, failure)
+      if (!isRetriable(code) && !RESENT.includes(code))
+        for (const write of asked?.writes ?? []) if (write.error?.code === code) append(rejected, write)
+      return report(frame, key, () => {
+        const { path, quote } = locateError(frame, code)
+        return {
+          path,
+          judge(frames) {
+            const open = failures.filter(({ repairedAt }) => repairedAt === undefined)
+            const lost = sumOf(rejected, ({ resend, records }) => (resend?.storedAt === undefined ? records : 0))
+            const isRepaired = failures.length > 0 && open.length === 0 && lost === 0
+            // Only a producer is sure to have been waiting until its success.
+            const delay = failures.reduce(
+              (max, { start, end, repairedAt = end }) =>
+                Math.max(max, Math.min(repairedAt, end + LONG_RECOVERY / 2) - start),
+              0,
+            )
+            const isStarting = isTransientError(code) || (apiKey === API.Metadata && STALE_METADATA.includes(code))
+            const isLong = delay >= (isStarting ? LONG_START : LONG_RECOVERY)
+            const attempts = Math.min(
+              frames.length,
+              open.reduce((max, one) => Math.max(max, one.attempts), 0),
+            )
+            const severity = !isRepaired
+              ? severityOf(apiKey, error, attempts)
+              : isLong
+                ? 'warning'
+                : isStarting
+                  ? undefined
+                  : 'info'
+            // Nodes learn of each other's changes through errors.
+            if (!severity || (party.node !== undefined && (isRetriable(code) || isRepaired))) return undefined
+            const names = (open.length > 0 ? open : failures).map(({ subject }) =>
+              typeof subject === 'string' ? model.topics.nameOf(subject) : subject.name,
+            )
+            const subjects = formatNames([...new Set(names)].filter(Boolean))
+            const later = isRepaired
+              ? `; a later request succeeded${isLong ? ` after ${formatDuration(delay)}` : ''}`
+              : ''
+            return {
+              severity,
+              outcome: isRepaired ? (isLong ? 'delayed' : 'recovered') : lost > 0 ? 'lost' : 'failed',
+              error: code,
+              what: `${party.name} got ${name} for ${apiName(apiKey)}${subjects && ` (${subjects})`}${later}.${quote}`,
+              advice: isRepaired && !isLong ? '' : adviceFor(error, party),
+              explains: (other) =>
+                other.client === party.name &&
+                (other.code === 'retries'
+                  ? other.error === code
+                  : other.code === 'request-storm' && severity !== 'info'),
+            }
+          },
+        }
+      })
+    },
+  }
+}
+
+const MANY_RETRIES = 5
+
+export const retries: Rule = ({ list, model, report }) => {
+  const resends = new WeakMap<Client, Resend[]>()
+  return {
+    request(frame) {
+      const cause = model.retryCause
+      if (cause === undefined) return
+      const { apiKey, session, asked } = frame
+      const { party } = session
+      const isProduce = apiKey === API.Produce
+      // Other requests repeat with the same bytes without being retries.
+      if (!isProduce && (cause === 'no response' || apiKey === API.Metadata || !isRetriable(cause.code))) return
+      if (party.node !== undefined || (cause !== 'no response' && isTransientError(cause.code))) return
+      const error = cause === 'no response' ? undefined : cause
+      const own = resends.get(party) ?? []
+      resends.set(party, own)
+      for (const { resend } of asked?.writes ?? []) if (resend?.attempts.length === 2) append(own, resend)
+      report(frame, `${apiKey} ${error?.name ?? ''}`, () => ({
+        path: isProduce ? 'body.TopicData[0].PartitionData[0].Records' : undefined,
+        judge(frames) {
+          const isRepaired = (party.lastSuccess[apiKey] ?? -Infinity) >= list.time(frames.at(-1)!)
+          const related = isProduce
+            ? own.filter(({ attempts }) =>
+                attempts.some((one) => one.error?.code === error?.code && one.outcome !== 'stored'),
+              )
+            : []
+          const delay = related.reduce(
+            (max, { attempts, storedAt = attempts.at(-1)!.time }) => Math.max(max, storedAt - attempts[0]!.time),
+            0,
+          )
+          const isLong = delay >= LONG_RECOVERY
+          const isSerious = isLong || (!isRepaired && (frames.length >= MANY_RETRIES || !error))
+          const isIdempotent = related.some(({ attempts }) => attempts[0]!.producerId >= 0)
+          const result = !isRepaired
+            ? ''
+            : isIdempotent && !error
+              ? ' It is idempotent, so the broker stored the batch once.'
+              : ' It succeeded.'
+          return {
+            severity: isSerious ? 'warning' : 'info',
+            outcome: !isRepaired ? 'failed' : isLong ? 'delayed' : 'recovered',
+            error: error?.code,
+            what: `${party.name} retried ${apiName(apiKey)} ${formatCount(frames.length, 'time')} after ${error?.name ?? 'no response'}${isLong ? `, for ${formatDuration(delay)}` : ''}.${result}`,
+            advice: !isSerious
+              ? ''
+              : adviseFor(
+                  party,
+                  error
+                    ? 'Remove the cause, or raise {retryBackoff}.'
+                    : 'Check the broker and the network, and {responseTimeout}.',
+                ),
+          }
+        },
+      }))
+    },
+  }
+}

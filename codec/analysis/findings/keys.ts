@@ -1,0 +1,90 @@
+/** Keys whose records go to different partitions, and so lose their order. */
+import { sameBytes } from '../../bytes/byte-arrays.ts'
+import { hexEncode } from '../../bytes/hex.ts'
+import { utf8Decode } from '../../bytes/utf8.ts'
+import { quotedText } from '../../bytes/visible-text.ts'
+import { layoutOf } from '../../conversation/message-body.ts'
+import { hashOf } from '../../conversation/names.ts'
+import { isSecretTopic } from '../../payloads/secret-records.ts'
+import { partitionKey } from '../../values/partitioners.ts'
+import { forEachKey } from '../facts/count-records.ts'
+import type { Session } from '../model/parties.ts'
+import type { OpenedBatch } from '../summary/record-loads.ts'
+import type { Draft } from './finding-log.ts'
+import type { Rule, SeenFrame } from './rule.ts'
+
+interface SeenKey {
+  readonly key: Uint8Array
+  readonly topic: number
+  readonly partition: number
+  readonly session: Session
+}
+
+/** Later keys are compared with these, but not stored. */
+const MAX_KEYS = 50_000
+const MAX_KEY_BYTES = 256
+/** With fewer, some hash fits almost any partition by chance. */
+const MIN_TELLING_PARTITIONS = 10
+
+function formatKey(key: Uint8Array): string {
+  const text = utf8Decode(key)
+  return /[\p{Cc}\ufffd]/u.test(text)
+    ? `0x${hexEncode(key.subarray(0, 32))}${key.length > 32 ? '…' : ''}`
+    : quotedText(text, 60)
+}
+
+export const keyInTwoPartitions: Rule = ({ notes, report }) => {
+  const keys = new Map<number, SeenKey>()
+  const draft = (frame: SeenFrame, { offset, set }: OpenedBatch, record: number, first: SeenKey): Draft => {
+    const layout = layoutOf(frame)
+    const topic = notes.topicOf(set.topic)
+    const isOneClient =
+      first.session.client === frame.session.client && first.session.software === frame.session.software
+    const count = notes.partitionCount(set.topic)
+    const places = [first, { partition: set.partition, session: frame.session }].map(
+      ({ partition, session: { client } }) => {
+        const fitting =
+          count < (isOneClient ? MIN_TELLING_PARTITIONS : 1)
+            ? []
+            : partitionKey(first.key, count).filter((one) => one.partition === partition)
+        const hashes = fitting.map((one) => `${one.client}'s ${one.algorithm}`).join(' or ')
+        return {
+          fits: hashes !== '',
+          text: `partition ${String(partition)} from ${client}${hashes && ` (likely by ${hashes})`}`,
+        }
+      },
+    )
+    const verdict = {
+      // One client can choose partitions itself, on purpose.
+      severity: !isOneClient || places.every(({ fits }) => fits) ? 'warning' : 'info',
+      outcome: 'failed',
+      subject: { kind: 'topic', name: topic },
+      what: `${isSecretTopic(topic) ? 'One key' : `Key ${formatKey(first.key)}`} of ${topic} went to ${places.map(({ text }) => text).join(' and to ')}, so its records have no order.`,
+      advice:
+        "Use one partitioner everywhere: partitioner=murmur2_random in librdkafka matches the Java client's default. Adding partitions also moves keys.",
+    } as const
+    return { path: `${layout.path(layout.parent(layout.at(offset)))}.records[${record}].key`, judge: () => verdict }
+  }
+  return {
+    batch(frame, batch) {
+      const {
+        records,
+        set: { topic, partition },
+      } = batch
+      let isReported = false
+      forEachKey(records, (start, end, record) => {
+        if (isReported || end - start > MAX_KEY_BYTES) return
+        const hash = hashOf(records, start, end) ^ topic
+        const first = keys.get(hash)
+        if (!first && keys.size < MAX_KEYS)
+          keys.set(hash, { key: records.slice(start, end), topic, partition, session: frame.session })
+        if (
+          first?.topic === topic &&
+          first.partition !== partition &&
+          sameBytes(first.key, records.subarray(start, end))
+        )
+          isReported = report(frame, String(topic), () => draft(frame, batch, record, first))
+      })
+    },
+  }
+}

@@ -1,0 +1,78 @@
+/** The name of each setting that advice mentions, for each family of clients. */
+import type { Client } from '../model/parties.ts'
+
+export const CLIENT_FAMILIES = ['java', 'librdkafka', 'sarama', 'franz-go', 'kafkajs', 'kafka-python'] as const
+export type ClientFamily = (typeof CLIENT_FAMILIES)[number]
+
+/** Its software name in ApiVersions, and its default client id. */
+const SIGNS: Readonly<Record<ClientFamily, readonly [software: RegExp, clientId: RegExp]>> = {
+  java: [/^apache-kafka-java$/, /^(?:producer|adminclient|consumer-.+)-\d+$/],
+  librdkafka: [/rdkafka|^confluent-kafka-(?:python|go|dotnet|javascript)/, /^rdkafka$/],
+  sarama: [/^sarama$/, /^sarama$/],
+  'franz-go': [/^kgo$/, /^kgo$/],
+  kafkajs: [/^kafkajs$/, /^kafkajs$/],
+  'kafka-python': [/^kafka-python$/, /^kafka-python-/],
+}
+
+/** A neutral phrase, then the names in the order of the families. Null where a family has no such setting. */
+type Name = string | null
+type Names = readonly [neutral: string, Name, Name, Name, Name, Name, Name]
+
+// prettier-ignore
+export const SETTINGS = {
+  acks: ['the acknowledgements', 'acks', 'acks', 'Producer.RequiredAcks', 'RequiredAcks', 'acks', 'acks'],
+  idempotence: ['idempotence', 'enable.idempotence', 'enable.idempotence', 'Producer.Idempotent', null, 'idempotent', 'enable_idempotence'],
+  linger: ['the time that the producer waits to fill a batch', 'linger.ms', 'linger.ms', 'Producer.Flush.Frequency', 'ProducerLinger', null, 'linger_ms'],
+  requestSize: ['the maximum size of a request', 'max.request.size', 'message.max.bytes', 'Producer.MaxMessageBytes', 'ProducerBatchMaxBytes', null, 'max_request_size'],
+  produceTimeout: ['the timeout of Produce requests', 'request.timeout.ms', 'request.timeout.ms', 'Producer.Timeout', 'ProduceRequestTimeout', 'timeout', 'request_timeout_ms'],
+  responseTimeout: ['the time that the client waits for a response', 'request.timeout.ms', 'socket.timeout.ms', 'Net.ReadTimeout', 'RequestTimeoutOverhead', 'requestTimeout', 'request_timeout_ms'],
+  retryBackoff: ['the pause between retries', 'retry.backoff.ms', 'retry.backoff.ms', 'Producer.Retry.Backoff', 'RetryBackoffFn', 'retry.initialRetryTime', 'retry_backoff_ms'],
+  metadataAge: ['the maximum age of metadata', 'metadata.max.age.ms', 'topic.metadata.refresh.interval.ms', 'Metadata.RefreshFrequency', 'MetadataMaxAge', 'metadataMaxAge', 'metadata_max_age_ms'],
+  idleTimeout: ["the client's idle timeout", 'connections.max.idle.ms', 'connections.max.idle.ms', null, 'ConnIdleTimeout', null, 'connections_max_idle_ms'],
+  compression: ['the compression codec', 'compression.type', 'compression.type', 'Producer.Compression', 'ProducerBatchCompression', 'compression', 'compression_type'],
+  partitioner: ['the partitioner', 'partitioner.class', 'partitioner', 'Producer.Partitioner', 'RecordPartitioner', 'createPartitioner', 'partitioner'],
+  transactionalId: ['transactional id', 'transactional.id', 'transactional.id', 'Producer.Transaction.ID', 'TransactionalID', 'transactionalId', 'transactional_id'],
+  transactionTimeout: ['the transaction timeout', 'transaction.timeout.ms', 'transaction.timeout.ms', 'Producer.Transaction.Timeout', 'TransactionTimeout', 'transactionTimeout', 'transaction_timeout_ms'],
+  fetchWait: ['MaxWaitMs', 'fetch.max.wait.ms', 'fetch.wait.max.ms', 'Consumer.MaxWaitTime', 'FetchMaxWait', 'maxWaitTimeInMs', 'fetch_max_wait_ms'],
+  fetchMinBytes: ['MinBytes', 'fetch.min.bytes', 'fetch.min.bytes', 'Consumer.Fetch.Min', 'FetchMinBytes', 'minBytes', 'fetch_min_bytes'],
+  offsetReset: ['where the consumer starts without a valid offset', 'auto.offset.reset', 'auto.offset.reset', 'Consumer.Offsets.Initial', 'ConsumeResetOffset', 'fromBeginning', 'auto_offset_reset'],
+  autoCommit: ['automatic commits', 'enable.auto.commit', 'enable.auto.commit', 'Consumer.Offsets.AutoCommit.Enable', null, 'autoCommit', 'enable_auto_commit'],
+  pollRecords: ['the number of records handled at once', 'max.poll.records', null, null, null, null, 'max_poll_records'],
+  pollInterval: ['the poll interval', 'max.poll.interval.ms', 'max.poll.interval.ms', 'Consumer.Group.Rebalance.Timeout', 'RebalanceTimeout', 'rebalanceTimeout', 'max_poll_interval_ms'],
+  sessionTimeout: ['the session timeout', 'session.timeout.ms', 'session.timeout.ms', 'Consumer.Group.Session.Timeout', 'SessionTimeout', 'sessionTimeout', 'session_timeout_ms'],
+  instanceId: ['group instance id', 'group.instance.id', 'group.instance.id', 'Consumer.Group.InstanceId', 'InstanceID', null, 'group_instance_id'],
+  assignor: ['assignor', 'partition.assignment.strategy', 'partition.assignment.strategy', 'Consumer.Group.Rebalance.GroupStrategies', 'Balancers', 'partitionAssigners', 'partition_assignment_strategy'],
+  securityProtocol: ['the security protocol', 'security.protocol', 'security.protocol', null, null, null, 'security_protocol'],
+  saslMechanism: ['the SASL mechanism', 'sasl.mechanism', 'sasl.mechanism', 'Net.SASL.Mechanism', null, 'sasl.mechanism', 'sasl_mechanism'],
+  password: ["the client's settings", 'sasl.jaas.config', 'sasl.password', 'Net.SASL.Password', null, 'sasl.password', 'sasl_plain_password'],
+  apiVersion: ['the Kafka version that the client assumes', null, null, 'Version', 'MaxVersions', null, 'api_version'],
+} as const satisfies Record<string, Names>
+
+export type Setting = keyof typeof SETTINGS
+
+type Named = Pick<Client, 'id' | 'software' | 'groupProtocol'>
+
+export const familyOf = ({ id, software }: Named): ClientFamily | undefined =>
+  CLIENT_FAMILIES.find((family) => (software ? SIGNS[family][0].test(software.name) : SIGNS[family][1].test(id)))
+
+/** Under the newer group protocols the broker has these settings, and a client that sets them does not start. */
+function brokerSetting({ groupProtocol = 'classic' }: Named, setting: Setting): string | undefined {
+  if (groupProtocol === 'classic') return undefined
+  if (setting === 'sessionTimeout') return `the broker's group.${groupProtocol}.session.timeout.ms`
+  return setting === 'assignor' ? `assignor from the broker's group.${groupProtocol}.assignors` : undefined
+}
+
+/** Null if the client is known to have no such setting. */
+function nameFor(client: Named, setting: Setting): string | null {
+  const family = familyOf(client)
+  return brokerSetting(client, setting) ?? SETTINGS[setting][family ? CLIENT_FAMILIES.indexOf(family) + 1 : 0] ?? null
+}
+
+export const hasSetting = (client: Named, setting: Setting): boolean => nameFor(client, setting) !== null
+
+/** What this client calls it, or a neutral phrase. */
+export const settingOf = (client: Named, setting: Setting): string => nameFor(client, setting) ?? SETTINGS[setting][0]
+
+/** Replaces each `{setting}` by its name. */
+export const adviseFor = (client: Named, template: string): string =>
+  template.replace(/\{(\w+)\}/g, (_, setting: Setting) => settingOf(client, setting))

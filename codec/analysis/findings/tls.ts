@@ -1,0 +1,109 @@
+/** TLS handshakes that fail. Up to TLS 1.2 the alert is readable; in TLS 1.3 it mostly is not. */
+import { formatCount } from '../../conversation/wording.ts'
+import type { TlsFailure } from '../../net/byte-stream.ts'
+import type { Session } from '../model/parties.ts'
+import type { Rule } from './rule.ts'
+
+interface Alert {
+  readonly name: string
+  /** Completes "rejects the certificate of ...". Undefined if it is not about a certificate. */
+  readonly certificate?: string
+  readonly advice?: string
+}
+
+const TRUST = "Add the CA that signed it to the other side's trust store."
+
+/** RFC 8446, section 6.2. */
+const ALERTS: Readonly<Record<number, Alert>> = {
+  40: {
+    name: 'handshake_failure',
+    advice: 'Check for a common cipher suite, and whether the listener requires a client certificate.',
+  },
+  42: {
+    name: 'bad_certificate',
+    certificate: 'it is missing, not trusted or not valid for this host',
+    advice: 'Check its names, dates and CA.',
+  },
+  43: { name: 'unsupported_certificate', certificate: 'its type or key usage is unsupported' },
+  44: { name: 'certificate_revoked', certificate: 'it is revoked', advice: 'Replace it.' },
+  45: {
+    name: 'certificate_expired',
+    certificate: 'it has expired or is not valid yet',
+    advice: 'Renew it, and check both clocks.',
+  },
+  46: {
+    name: 'certificate_unknown',
+    certificate: 'it does not trust it, or it has expired or names another host',
+    advice: 'Check its CA, dates and names.',
+  },
+  48: { name: 'unknown_ca', certificate: 'it does not trust its CA', advice: TRUST },
+  70: {
+    name: 'protocol_version',
+    advice: "Enable a TLS version on the client that is in the broker's ssl.enabled.protocols.",
+  },
+  71: { name: 'insufficient_security', advice: 'Enable stronger cipher suites.' },
+  80: { name: 'internal_error' },
+  112: { name: 'unrecognized_name', advice: 'Check the host name that the client sends as SNI.' },
+  116: {
+    name: 'certificate_required',
+    certificate: 'there is none',
+    advice: 'Give the client a certificate: the listener has ssl.client.auth=required.',
+  },
+}
+
+function describe(
+  { host }: Session,
+  listener: string,
+  { by, alert: code }: TlsFailure,
+  count: number,
+): [what: string, advice: string] {
+  const client = `a client at ${host}`
+  const alert = code === undefined ? undefined : (ALERTS[code] ?? { name: `number ${code}` })
+  const [sender, receiver] =
+    by === 'client'
+      ? [`A client at ${host}`, listener]
+      : [`The listener of ${listener}`.replace(/^The listener of (?!broker)/, ''), client]
+  const see = `The log of the ${by} has the reason.`
+  if (alert?.certificate !== undefined)
+    return [
+      `${sender} rejects the certificate of ${receiver}: ${alert.certificate} (TLS alert ${alert.name}).`,
+      alert.advice ?? see,
+    ]
+  if (alert)
+    return [`${sender} ends the TLS handshake with ${receiver} by the alert ${alert.name}.`, alert.advice ?? see]
+  return by === 'client'
+    ? [
+        `${sender} ends the TLS handshake with ${listener} after it has got the certificate, which it likely does not trust. The alert is encrypted.`,
+        "Check the certificate's CA, dates and names. The client's log has the reason.",
+      ]
+    : [
+        `${sender} ends ${formatCount(count, 'TLS connection')} of ${client} right after the handshake. It likely requires a client certificate, or does not trust the one that it got.`,
+        "Check the client's certificate against the broker's ssl.client.auth and trust store.",
+      ]
+}
+
+export const tlsFailed: Rule = ({ list, listenerOf, report }) => ({
+  end(session) {
+    const { tls, closed } = session.connection
+    const failure = tls?.failure
+    if (!failure) return
+    session.isExplained = true
+    const key = [session.broker, session.host, failure.by, failure.alert].join()
+    const judge = (places: readonly number[]) => {
+      // Without an alert, one connection alone can have met a broker that was stopping.
+      if (failure.alert === undefined && !failure.hasAlert && places.length < 2) return undefined
+      const [what, advice] = describe(session, listenerOf(session), failure, places.length)
+      const subject = { kind: 'broker', name: session.broker } as const
+      const end = list.connections[~places.at(-1)!]?.closed?.time ?? closed?.time
+      return {
+        severity: 'error',
+        outcome: 'failed',
+        subject,
+        what,
+        advice,
+        ...(end === undefined ? {} : { end }),
+      } as const
+    }
+    report({ session, index: -1 }, key, () => ({ judge }), true)
+  },
+})

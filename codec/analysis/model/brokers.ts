@@ -1,0 +1,153 @@
+/** Which node is behind each listener, and which clients are nodes themselves. Controllers count as brokers. */
+import { API } from '../../catalog/api-keys.ts'
+import { bodyOf } from '../../conversation/message-body.ts'
+import { remember } from '../../conversation/remember.ts'
+import { hostOf, portOf } from '../../net/byte-stream.ts'
+import type { FrameFacts } from '../facts/frame-facts.ts'
+import type { Listener } from './parties.ts'
+import type { SeenFrame } from './seen-frame.ts'
+
+/** An address in a Metadata or FindCoordinator response. */
+export interface Advertised {
+  readonly node: number
+  readonly address: string
+}
+
+export interface Broker {
+  readonly id: number | null
+  /** Equal for the listeners of one broker. */
+  readonly key: string
+}
+
+/** One spelling for an address. */
+export const normaliseAddress = (address: string): string =>
+  address.replace(/[[\]]/g, '').replace(/^(?:localhost|::1|0:0:0:0:0:0:0:1):(?=\d+$)/i, '127.0.0.1:')
+
+/** A capture has IP addresses, so a host name could be any of them. */
+export function mayBeAt(advertised: string, address: string): boolean {
+  const normal = normaliseAddress(advertised)
+  const isName = !/^[\d.]+$|:/.test(hostOf(normal))
+  return normal === normaliseAddress(address) || (isName && portOf(advertised) === portOf(address))
+}
+
+export const advertisedIn = ({ brokers }: FrameFacts): Advertised[] =>
+  brokers.map((text) => ({ node: parseInt(text, 10), address: text.slice(text.indexOf(' at ') + 4) }))
+
+interface Endpoint {
+  readonly host: string
+  readonly port: number
+}
+
+/** The fields by which the messages between nodes name them. */
+interface NodeFields {
+  readonly brokerId: number
+  readonly controllerId: number
+  /** The receiver. */
+  readonly voterId: number
+  readonly listeners: readonly Endpoint[]
+  readonly leaderEndpoints: readonly Endpoint[]
+  readonly topics: readonly { readonly partitions?: readonly Partial<Record<'replicaId' | 'leaderId', number>>[] }[]
+  readonly nodes: readonly { readonly nodeId: number; readonly listeners: readonly Endpoint[] }[]
+  readonly brokers: readonly (Endpoint & { readonly brokerId: number })[]
+}
+
+/** Only nodes send these. */
+const NODE_APIS: ReadonlySet<number> = new Set([
+  API.LeaderAndIsr,
+  API.StopReplica,
+  API.UpdateMetadata,
+  API.ControlledShutdown,
+  API.Vote,
+  API.BeginQuorumEpoch,
+  API.EndQuorumEpoch,
+  API.AlterPartition,
+  API.Envelope,
+  API.BrokerRegistration,
+  API.BrokerHeartbeat,
+  API.AllocateProducerIds,
+  API.ControllerRegistration,
+  API.AssignReplicasToDirs,
+])
+
+export class Brokers {
+  /** The time of the latest Metadata response. */
+  lastMetadata = -Infinity
+  /** By normalised address. */
+  readonly #advertised = new Map<string, { readonly node: number; readonly by: Listener }>()
+  readonly #lastFacts = new Map<Listener, FrameFacts>()
+  #firstClusterId: string | undefined
+
+  constructor(private readonly listeners: ReadonlyMap<string, Listener>) {}
+
+  takeRequest(frame: SeenFrame): void {
+    const { apiKey, details, session } = frame
+    if (apiKey === API.Fetch && details.replicaId >= 0) session.party.node = details.replicaId
+    if (!NODE_APIS.has(apiKey)) return
+    const { party, listener } = session
+    const { brokerId, controllerId, voterId = -1, topics, listeners, leaderEndpoints } = bodyOf<NodeFields>(frame)
+    const voter = topics?.[0]?.partitions?.[0]
+    // A broker forwards requests under its node id as the client id.
+    const forwarder = /^\d+$/.test(party.id) ? Number(party.id) : -1
+    const node = (party.node =
+      controllerId ?? brokerId ?? voter?.replicaId ?? voter?.leaderId ?? party.node ?? forwarder)
+    if (voterId >= 0) listener.node = voterId
+    this.#advertise(node, listeners ?? leaderEndpoints ?? [], listener)
+  }
+
+  takeResponse(frame: SeenFrame): void {
+    const { apiKey, facts, session, time } = frame
+    const { listener } = session
+    if (apiKey === API.Metadata) this.lastMetadata = time
+    if (facts.brokers.length > 0 && this.#lastFacts.get(listener) !== facts) this.#takeBrokers(frame)
+    if (apiKey !== API.DescribeQuorum && apiKey !== API.DescribeCluster) return
+    const { nodes = [], brokers = [] } = bodyOf<NodeFields>(frame)
+    for (const { nodeId, listeners } of nodes) this.#advertise(nodeId, listeners, listener)
+    for (const broker of brokers) this.#advertise(broker.brokerId, [broker], listener)
+  }
+
+  /** The node id at a listener, if the traffic shows it. */
+  nodeAt({ normal, node }: Pick<Listener, 'normal' | 'node'>): number | undefined {
+    return this.#advertised.get(normal)?.node ?? node
+  }
+
+  /** A listener that never names itself belongs to the only known broker on its host. */
+  brokerAt(listener: Listener): Broker {
+    const own = this.#identify(listener)
+    if (own) return own
+    const host = hostOf(listener.normal)
+    const neighbours = [...this.listeners.values(), ...[...this.#advertised.keys()].map((normal) => ({ normal }))]
+      .filter(({ normal }) => hostOf(normal) === host)
+      .flatMap((other) => this.#identify(other) ?? [])
+    const [first] = neighbours
+    return first && neighbours.every(({ key }) => key === first.key) ? first : { id: null, key: listener.address }
+  }
+
+  /** `broker 3`, or the address while the node is unknown. */
+  nameOf(listener: Listener): string {
+    const { id } = this.brokerAt(listener)
+    return id === null ? listener.address || 'the broker' : `broker ${id}`
+  }
+
+  #identify(listener: Pick<Listener, 'normal' | 'node' | 'clusterId'>): Broker | undefined {
+    const id = this.nodeAt(listener)
+    const { clusterId = this.#firstClusterId } = this.#advertised.get(listener.normal)?.by ?? listener
+    return id === undefined ? undefined : { id, key: `${clusterId ?? ''} ${id}` }
+  }
+
+  #advertise(node: number, endpoints: readonly Endpoint[], by: Listener): void {
+    if (node < 0) return
+    for (const { host, port } of endpoints)
+      remember(this.#advertised, normaliseAddress(`${host}:${port}`), { node, by })
+  }
+
+  #takeBrokers({ session: { listener }, facts, apiKey, details }: SeenFrame): void {
+    const all = advertisedIn(facts)
+    for (const { node, address } of all) remember(this.#advertised, normaliseAddress(address), { node, by: listener })
+    if (apiKey !== API.Metadata) return
+    this.#lastFacts.set(listener, facts)
+    listener.clusterId = details.clusterId ?? listener.clusterId
+    this.#firstClusterId ??= listener.clusterId
+    const candidates = all.length === 1 ? all : all.filter(({ address }) => mayBeAt(address, listener.address))
+    if (candidates.length === 1) listener.node ??= candidates[0]!.node
+  }
+}

@@ -1,0 +1,68 @@
+/** Error codes, and whether a later success has repaired them. */
+import { remember } from '../../conversation/remember.ts'
+import type { TopicIndex } from '../facts/topic-index.ts'
+import type { Client } from './parties.ts'
+import type { Partition, Partitions } from './partitions.ts'
+import type { SeenFrame } from './seen-frame.ts'
+
+/** A partition, or the name of a topic, group or transaction; empty for a whole request. */
+export type FailureSubject = Partition | string
+
+/** The failed attempts of one client with one API on one subject, up to the first success. Times are in microseconds. */
+export interface Failure {
+  readonly subject: FailureSubject
+  readonly start: number
+  /** Of the latest attempt that failed. */
+  end: number
+  attempts: number
+  repairedAt: number | undefined
+}
+
+export class Failures {
+  /** Those of the last response, with their codes. A code is undefined where the response has it outside of a partition. */
+  latest: { readonly failure: Failure; readonly code: number | undefined }[] = []
+  /** Those that are not repaired, by client and API key. */
+  readonly #open = new WeakMap<Client, Map<FailureSubject, Failure>[]>()
+
+  constructor(
+    private readonly partitions: Partitions,
+    private readonly topics: TopicIndex,
+  ) {}
+
+  takeResponse(frame: SeenFrame): void {
+    const { facts, apiKey, session, details, asked, time } = frame
+    const hasErrors = facts.errors.length > 0 && !details.isMalformed
+    const byApi = this.#open.get(session.party) ?? (hasErrors ? [] : undefined)
+    if (!byApi || (!hasErrors && !byApi[apiKey]?.size)) return
+    this.#open.set(session.party, byApi)
+    const open = (byApi[apiKey] ??= new Map<FailureSubject, Failure>())
+    const succeed = (subject: FailureSubject): void => {
+      const failure = open.get(subject)
+      if (failure) failure.repairedAt = time
+      open.delete(subject)
+    }
+    const fail = (subject: FailureSubject, code?: number): void => {
+      const start = frame.request < 0 ? time : frame.list.time(frame.request)
+      const failure = open.get(subject) ?? { subject, start, end: time, attempts: 0, repairedAt: undefined }
+      if (failure.attempts++ === 0) remember(open, subject, failure)
+      failure.end = time
+      this.latest.push({ failure, code })
+    }
+    const withRows = new Set<string>()
+    for (const row of details.rows) {
+      const partition = this.partitions.of(row)
+      withRows.add(partition.topic.name)
+      if (row.error === 0) succeed(partition)
+      else fail(partition, row.error)
+    }
+    const failedTopics = new Set(facts.failedTopics?.map(this.topics.nameOf))
+    const whole = asked?.facts.groups.join(' or ') ?? ''
+    if (hasErrors && failedTopics.size === 0 && this.latest.length === 0) return fail(whole)
+    succeed(whole)
+    for (const text of facts.topics) {
+      const topic = this.topics.nameOf(text)
+      if (failedTopics.has(topic) && !withRows.has(topic)) fail(topic)
+      else for (const subject of [topic, text]) succeed(subject)
+    }
+  }
+}

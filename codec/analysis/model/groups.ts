@@ -1,0 +1,284 @@
+/** Follows groups through the classic protocol, and through the heartbeats of consumer (KIP-848), share and streams groups. */
+import { API, ERROR } from '../../catalog/api-keys.ts'
+import { bodyOf, type GroupHeartbeat } from '../../conversation/message-body.ts'
+import { append, remember } from '../../conversation/remember.ts'
+import {
+  assignedByIds,
+  type AssignedTopic,
+  type Assignment,
+  type Departure,
+  Group,
+  type GroupProtocol,
+  isSameAssignment,
+  Member,
+  parseAssignment,
+} from './members.ts'
+import type { SeenFrame } from './seen-frame.ts'
+
+export interface GroupHistory {
+  readonly group: string
+  readonly protocol: GroupProtocol
+  readonly assignments: readonly Assignment[]
+  /** Older assignments beyond the limit. */
+  readonly omitted: number
+}
+
+/** The requests and responses of all protocols. */
+interface GroupFields extends Omit<GroupHeartbeat, 'assignment'> {
+  readonly generationId: number
+  readonly protocolName: string | null
+  readonly leader: string
+  readonly groupInstanceId: string | null
+  readonly instanceId: string | null
+  readonly sessionTimeoutMs: number
+  readonly members: readonly { readonly memberId: string; readonly reason?: string | null }[]
+  readonly assignments: readonly { readonly memberId: string; readonly assignment: Uint8Array }[]
+  readonly assignment: GroupHeartbeat['assignment'] | Uint8Array
+}
+
+type Fields = Readonly<Partial<GroupFields>>
+
+export const GROUP_PROTOCOLS: Readonly<Record<number, GroupProtocol>> = {
+  [API.JoinGroup]: 'classic',
+  [API.SyncGroup]: 'classic',
+  [API.Heartbeat]: 'classic',
+  [API.LeaveGroup]: 'classic',
+  [API.ConsumerGroupHeartbeat]: 'consumer',
+  [API.ShareGroupHeartbeat]: 'share',
+  [API.StreamsGroupHeartbeat]: 'streams',
+}
+const MAX_ASSIGNMENTS = 2000
+
+export class Groups {
+  readonly all = new Map<string, Group>()
+  /** By group, topic and partition: the member that has got it last. */
+  readonly #owners = new WeakMap<Group, Map<string, Member>>()
+
+  takeRequest(frame: SeenFrame): void {
+    const { apiKey, facts, session } = frame
+    const [name = ''] = facts.groups
+    const group = this.all.get(name) ?? new Group(name)
+    if (!this.all.has(name)) remember(this.all, name, group)
+    session.party.group = name
+    group.protocol = session.party.groupProtocol = GROUP_PROTOCOLS[apiKey]!
+    const body: Fields = (frame.asked!.body = bodyOf<GroupFields>(frame))
+    const { memberEpoch, members, topicPartitions } = body
+    const id = body.memberId ?? ''
+    if (apiKey === API.LeaveGroup || (memberEpoch ?? 0) < 0) {
+      for (const { memberId, reason } of members ?? [{ memberId: id }]) {
+        const member = memberOf(group, memberId)
+        member.session ??= session
+        const field = members ? 'Members' : memberEpoch === undefined ? 'MemberId' : 'MemberEpoch'
+        depart(frame, group, member, field, 'left', reason ?? undefined)
+      }
+    } else if (id !== '' && (apiKey === API.JoinGroup || memberEpoch === 0)) join(frame, group, id, body, 'MemberId')
+    else if (id !== '' && topicPartitions) {
+      const member = memberOf(group, id)
+      const owned = assignedByIds(topicPartitions)
+      member.session = session
+      if (!isSameAssignment(member.owned.value, owned)) member.owned.set(owned, frame, 'TopicPartitions')
+      // It joined before the capture began.
+      if (!member.assignment.value) this.#assign(frame, group, member, owned, 'TopicPartitions')
+      reconcile(frame, group, 'TopicPartitions')
+    }
+  }
+
+  takeResponse(frame: SeenFrame): void {
+    const { apiKey, asked, facts, session } = frame
+    const group = this.all.get(asked?.facts.groups[0] ?? '')
+    const sent: Fields | undefined = asked?.body
+    if (!group || !sent || apiKey === API.LeaveGroup || (sent.memberEpoch ?? 0) < 0) return
+    const code = facts.errors[0]?.code
+    const known = group.current.get(sent.memberId ?? '')
+    if (known && (code === ERROR.UNKNOWN_MEMBER_ID || code === ERROR.FENCED_MEMBER_EPOCH))
+      depart(frame, group, known, 'ErrorCode', 'expelled')
+    if (code === ERROR.REBALANCE_IN_PROGRESS) {
+      group.state.infer('PreparingRebalance', frame, 'ErrorCode')
+      if (known) known.lastAccepted = frame.time
+    }
+    if (code !== undefined) return
+    const body: Fields = apiKey === API.Heartbeat ? {} : bodyOf<GroupFields>(frame)
+    const id = body.memberId ?? sent.memberId ?? ''
+    // The response to a heartbeat can come after the member has left.
+    if (id === '' || (!known && sent.memberId && group.members.findLast((one) => one.id === id)?.departure)) return
+    const isNew = !sent.memberId
+    const member = isNew ? join(frame, group, id, sent, 'MemberId') : memberOf(group, id)
+    member.session = session
+    member.lastAccepted = frame.time
+    if (apiKey === API.JoinGroup) takeJoined(frame, group, member, body)
+    else if (apiKey === API.SyncGroup) this.#takeSynced(frame, group, member, sent, body)
+    else if (apiKey !== API.Heartbeat) this.#takeHeartbeat(frame, group, member, body)
+    else if (member.status.value === undefined) {
+      member.status.infer('member', frame, 'ErrorCode')
+      member.epoch.infer(sent.generationId ?? -1, frame, 'ErrorCode')
+      if (group.generation.value === undefined) group.generation.infer(sent.generationId ?? -1, frame, 'ErrorCode')
+      if (group.state.value === undefined) group.state.infer('Stable', frame, 'ErrorCode')
+    }
+  }
+
+  /** `topicName` gives the name for a topic id. */
+  report(topicName: (id: string) => string): GroupHistory[] {
+    return [...this.all.values()]
+      .filter(({ assignments }) => assignments.length > 0)
+      .map(({ name, protocol, assignments, omitted }) => ({
+        group: name,
+        protocol,
+        omitted,
+        assignments: assignments.map((one) => ({
+          ...one,
+          topics: one.topics.map(({ topic, partitions }) => ({ topic: topicName(topic), partitions })),
+        })),
+      }))
+  }
+
+  dropBefore(first: number): void {
+    for (const group of this.all.values())
+      group.assignments = group.assignments.filter(({ frame, to }) => frame >= first || to === null)
+  }
+
+  #takeSynced(frame: SeenFrame, group: Group, member: Member, sent: Fields, { assignment }: Fields): void {
+    const { generationId = -1, assignments = [] } = sent
+    member.status.infer('member', frame, 'ErrorCode')
+    if (generationId >= (group.generation.value ?? -1) && group.state.value !== 'PreparingRebalance')
+      group.state.infer('Stable', frame, 'ErrorCode')
+    if (assignments.length === 0) {
+      if (assignment instanceof Uint8Array)
+        this.#assign(frame, group, member, parseAssignment(assignment), 'Assignment')
+      return
+    }
+    // The leader's request has the assignments of all members.
+    const plan = new Map(assignments.map((one) => [one.memberId, parseAssignment(one.assignment)]))
+    for (const other of group.current.values())
+      if (!plan.has(other.id) && other.status.value !== 'joining') drop(frame, group, other, 'ErrorCode')
+    for (const [id, topics] of plan) {
+      const isOwn = id === member.id
+      if (group.current.has(id) || !group.members.findLast((one) => one.id === id)?.departure)
+        this.#assign(frame, group, memberOf(group, id), topics, isOwn ? 'Assignment' : undefined, frame.request)
+    }
+  }
+
+  #takeHeartbeat(frame: SeenFrame, group: Group, member: Member, { memberEpoch = 0, assignment }: Fields): void {
+    const isChanged = member.epoch.set(memberEpoch, frame, 'MemberEpoch')
+    member.status.infer('member', frame, 'MemberEpoch')
+    if (memberEpoch > (group.generation.value ?? -1)) group.generation.infer(memberEpoch, frame, 'MemberEpoch')
+    if (assignment && 'topicPartitions' in assignment)
+      this.#assign(frame, group, member, assignedByIds(assignment.topicPartitions), 'Assignment')
+    if (isChanged || assignment) reconcile(frame, group, 'MemberEpoch')
+  }
+
+  /** Without a field, it follows from the success of the leader's request. */
+  #assign(
+    frame: SeenFrame,
+    group: Group,
+    member: Member,
+    topics: readonly AssignedTopic[],
+    field: string | undefined,
+    source = frame.index,
+  ): void {
+    if (isSameAssignment(member.period?.topics, topics)) return
+    // A member that crashes sends nothing, but its partitions go to others. Only share groups share them.
+    if (group.protocol !== 'share') this.#takeOver(frame, group, member, topics, field ?? 'ErrorCode')
+    endPeriod(member, frame.time)
+    if (field === undefined) member.assignment.infer(topics, frame, 'ErrorCode')
+    else member.assignment.set(topics, frame, field)
+    member.period = { member: member.id, client: member.client, topics, frame: source, from: frame.time, to: null }
+    if (group.assignments.push(member.period) <= MAX_ASSIGNMENTS) return
+    group.assignments.shift()
+    group.omitted++
+  }
+
+  #takeOver(frame: SeenFrame, group: Group, member: Member, topics: readonly AssignedTopic[], field: string): void {
+    const owners = this.#owners.get(group) ?? new Map<string, Member>()
+    this.#owners.set(group, owners)
+    for (const { topic, partitions } of topics)
+      for (const partition of partitions) {
+        const key = `${partition} ${topic}`
+        const other = owners.get(key)
+        owners.set(key, member)
+        if (
+          other === member ||
+          !other?.period?.topics.some((one) => one.topic === topic && one.partitions.includes(partition))
+        )
+          continue
+        endPeriod(other, frame.time)
+        other.assignment.infer([], frame, field)
+        // Under KIP-848, a member that is alive gives a partition up before another gets it.
+        if (group.protocol === 'consumer') drop(frame, group, other, field)
+      }
+  }
+}
+
+function memberOf(group: Group, id: string): Member {
+  let member = group.current.get(id)
+  if (member) return member
+  remember(group.current, id, (member = new Member(id)))
+  append(group.members, member)
+  return member
+}
+
+/** `frame` is the request, or its response if only that has the member id. */
+function join(frame: SeenFrame, group: Group, id: string, sent: Fields, field: string): Member {
+  const { session, request, list } = frame
+  const member = memberOf(group, id)
+  const time = list.time(request)
+  // A classic member keeps its id from one rebalance to the next, so the capture may have begun after its first join.
+  if (member.status.value === undefined && !member.assignment.value) member.joined = { frame: request, time, session }
+  member.session = session
+  member.lastJoin = time
+  member.instanceId = sent.groupInstanceId ?? sent.instanceId ?? undefined
+  member.sessionTimeoutMs = sent.sessionTimeoutMs
+  member.pollIntervalMs = sent.rebalanceTimeoutMs
+  member.status.infer('joining', frame, field)
+  group.state.infer(group.protocol === 'classic' ? 'PreparingRebalance' : 'Reconciling', frame, field)
+  return member
+}
+
+function takeJoined(frame: SeenFrame, group: Group, member: Member, body: Fields): void {
+  const { generationId = -1, protocolName, leader = '', members = [] } = body
+  member.epoch.set(generationId, frame, 'GenerationId')
+  member.status.infer('member', frame, 'GenerationId')
+  // A static member gets the current generation without a rebalance (KIP-345).
+  if (group.generation.set(generationId, frame, 'GenerationId') || group.state.value === 'PreparingRebalance')
+    group.state.infer('CompletingRebalance', frame, 'GenerationId')
+  if (protocolName) group.assignor.set(protocolName, frame, 'ProtocolName')
+  group.leader.set(leader, frame, 'Leader')
+  // The others get their responses at the same time.
+  for (const { memberId } of members) group.current.get(memberId)?.status.infer('member', frame, 'Members')
+}
+
+/** A group is stable when all members have the latest epoch, and own what they were assigned. */
+function reconcile(frame: SeenFrame, group: Group, field: string): void {
+  const isSettled = ({ epoch, assignment, owned }: Member): boolean =>
+    epoch.value === group.generation.value &&
+    (group.protocol !== 'consumer' || !assignment.value || isSameAssignment(owned.value ?? [], assignment.value))
+  let isStable = true
+  for (const member of group.current.values()) if (!(isStable = isSettled(member))) break
+  group.state.infer(isStable ? 'Stable' : 'Reconciling', frame, field)
+}
+
+function endPeriod(member: Member, time: number): void {
+  if (member.period) member.period.to = time
+  member.period = undefined
+}
+
+function drop(frame: SeenFrame, group: Group, member: Member, field: string, departure?: Departure): void {
+  member.departure = departure ?? { how: 'dropped', frame: frame.index, time: frame.time }
+  member.status.infer('gone', frame, field)
+  endPeriod(member, frame.time)
+  group.current.delete(member.id)
+}
+
+function depart(
+  frame: SeenFrame,
+  group: Group,
+  member: Member,
+  field: string,
+  how: Departure['how'],
+  reason?: string,
+): void {
+  drop(frame, group, member, field, { how, frame: frame.index, time: frame.time, reason })
+  // The coordinator has removed an expelled member earlier.
+  if (how !== 'left') return
+  const next = group.protocol === 'classic' ? 'PreparingRebalance' : 'Reconciling'
+  group.state.infer(group.current.size === 0 ? 'Empty' : next, frame, field)
+}

@@ -1,0 +1,120 @@
+/** The state of a group and of its members. `groups.ts` fills it. */
+import { int32At } from '../../bytes/numbers.ts'
+import { utf8Decode } from '../../bytes/utf8.ts'
+import type { TopicPartitions } from '../../conversation/message-body.ts'
+import { memberTopics } from '../facts/fact-fields.ts'
+import { Observed } from './observed.ts'
+import type { Client, Session } from './parties.ts'
+
+export interface AssignedTopic {
+  /** A name, or a topic id. */
+  readonly topic: string
+  readonly partitions: readonly number[]
+}
+
+/** A period in which a member had the same partitions. Times are in microseconds. */
+export interface Assignment {
+  readonly member: string
+  readonly client: string
+  readonly topics: readonly AssignedTopic[]
+  /** The frame that has it. */
+  readonly frame: number
+  readonly from: number
+  /** Null if it lasts to the end of the input. */
+  to: number | null
+}
+
+export type GroupProtocol = NonNullable<Client['groupProtocol']>
+
+/** The coordinator's names. */
+export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Reconciling' | 'Stable'
+
+/** How a membership ended: by its own request, by an error code for it, or because the group went on without it. */
+export interface Departure {
+  readonly how: 'left' | 'expelled' | 'dropped'
+  readonly frame: number
+  readonly time: number
+  /** In the words of the client. */
+  readonly reason?: string | undefined
+}
+
+/** One stay in a group. A client that joins again after it has left is a new member. */
+export class Member {
+  readonly status = new Observed<'joining' | 'member' | 'gone'>()
+  /** Its generation, or its epoch (KIP-848). */
+  readonly epoch = new Observed<number>()
+  readonly assignment = new Observed<readonly AssignedTopic[]>()
+  /** What it has last reported to own (KIP-848). */
+  readonly owned = new Observed<readonly AssignedTopic[]>()
+  /** Its current period in `Group.assignments`. */
+  period: Assignment | undefined
+  /** Undefined if only the group's leader has named it. */
+  session: Session | undefined
+  /** Its first request to join; undefined if that was before the capture. */
+  joined: { readonly frame: number; readonly time: number; readonly session: Session } | undefined
+  /** The times of its latest request to join, and of the latest response that accepted it. */
+  lastJoin: number | undefined
+  lastAccepted: number | undefined
+  departure: Departure | undefined
+  /** For a static member (KIP-345). */
+  instanceId: string | undefined
+  sessionTimeoutMs: number | undefined
+  /** Clients send max.poll.interval.ms as their rebalance timeout. */
+  pollIntervalMs: number | undefined
+
+  constructor(readonly id: string) {}
+
+  /** A classic member id is the client id and a UUID. */
+  get client(): string {
+    return this.session?.client ?? this.id.replace(/-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/, '')
+  }
+}
+
+export class Group {
+  protocol: GroupProtocol = 'classic'
+  readonly state = new Observed<GroupState>()
+  /** Or the highest epoch of a member. */
+  readonly generation = new Observed<number>()
+  readonly assignor = new Observed<string>()
+  /** The member id. */
+  readonly leader = new Observed<string>()
+  /** Those that are in it now, by member id. */
+  readonly current = new Map<string, Member>()
+  /** The latest ones, in the order in which they were first seen. */
+  readonly members: Member[] = []
+  assignments: Assignment[] = []
+  /** Older assignments beyond the limit. */
+  omitted = 0
+
+  constructor(readonly name: string) {}
+}
+
+const sorted = (topics: readonly AssignedTopic[]): AssignedTopic[] =>
+  topics
+    .filter(({ partitions }) => partitions.length > 0)
+    .map(({ topic, partitions }) => ({ topic, partitions: partitions.toSorted((a, b) => a - b) }))
+    .sort((a, b) => (a.topic < b.topic ? -1 : 1))
+
+export const assignedByIds = (topics: readonly TopicPartitions[]): AssignedTopic[] =>
+  sorted(topics.map(({ topicId, partitions }) => ({ topic: topicId, partitions })))
+
+export const parseAssignment = (bytes: Uint8Array): AssignedTopic[] =>
+  sorted(
+    memberTopics(bytes, 0, bytes.length, true).map(({ start, end }) => ({
+      topic: utf8Decode(bytes.subarray(start, end)),
+      partitions: Array.from({ length: int32At(bytes, end) }, (_, i) => int32At(bytes, end + 4 + 4 * i)),
+    })),
+  )
+
+export const isSameAssignment = (a: readonly AssignedTopic[] | undefined, b: readonly AssignedTopic[]): boolean =>
+  JSON.stringify(a) === JSON.stringify(b)
+
+/** `orders: 0-2, 5; carts: 1`. */
+export function formatAssignment(topics: readonly AssignedTopic[]): string {
+  const ranges = (all: readonly number[]): string =>
+    all
+      .map((n, i) => (all[i - 1] !== n - 1 ? `, ${n}` : all[i + 1] === n + 1 ? '' : `-${n}`))
+      .join('')
+      .slice(2)
+  return topics.map(({ topic, partitions }) => `${topic}: ${ranges(partitions)}`).join('; ') || 'no partitions'
+}

@@ -1,0 +1,156 @@
+/**
+ * The model of the cluster over time. One pass over the frames, in their order, fills it. Notes, findings and tables read it.
+ *
+ *     frame --FactReader--> facts and rows --+--> parties, brokers     who talks to whom
+ *                                            +--> partitions           leaders and offsets
+ *                                            +--> writes, reads        batches, positions and commits
+ *                                            +--> groups, transactions
+ *                                            +--> failures, waits      what went wrong, and for how long
+ *
+ * Its memory follows the number of subjects. With `keepHistory`, each `Observed` value can also be asked for at an earlier frame.
+ */
+import { API } from '../../catalog/api-keys.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
+import type { Gap } from '../../conversation/kafka-stream.ts'
+import { ShortLived } from '../../conversation/remember.ts'
+import { FactReader } from '../facts/fact-reader.ts'
+import type { FrameFacts } from '../facts/frame-facts.ts'
+import type { TopicIndex } from '../facts/topic-index.ts'
+import { isTlsAlert } from '../outcome.ts'
+import { Brokers } from './brokers.ts'
+import { Failures } from './failures.ts'
+import { FetchSessions } from './fetch-sessions.ts'
+import { GROUP_PROTOCOLS, Groups } from './groups.ts'
+import { History } from './observed.ts'
+import { Parties } from './parties.ts'
+import { Partitions } from './partitions.ts'
+import { Reads } from './reads.ts'
+import { Retries, type RetryCause } from './retries.ts'
+import type { Asked, SeenFrame } from './seen-frame.ts'
+import { Transactions } from './transactions.ts'
+import { Waits } from './waits.ts'
+import { Writes } from './writes.ts'
+
+const TRANSACTION_APIS: ReadonlySet<number> = new Set([
+  API.InitProducerId,
+  API.AddPartitionsToTxn,
+  API.AddOffsetsToTxn,
+  API.EndTxn,
+  API.WriteTxnMarkers,
+  API.TxnOffsetCommit,
+])
+
+export class ClusterModel {
+  readonly reader: FactReader
+  readonly topics: TopicIndex
+  readonly parties: Parties
+  readonly brokers: Brokers
+  readonly partitions: Partitions
+  readonly writes: Writes
+  readonly reads: Reads
+  readonly groups = new Groups()
+  readonly transactions = new Transactions()
+  readonly failures: Failures
+  readonly waits: Waits
+  readonly fetchSessions: FetchSessions
+  /** If the request that was taken last is a retry: what the attempt before it got. */
+  retryCause: RetryCause | undefined
+  readonly #retries = new Retries()
+  readonly #asked = new ShortLived<Asked>()
+  #history: History | undefined
+
+  constructor(readonly list: FrameList) {
+    this.reader = new FactReader(list)
+    this.topics = this.reader.topics
+    this.parties = new Parties(list)
+    this.brokers = new Brokers(this.parties.listeners)
+    this.partitions = new Partitions(this.reader, this.brokers)
+    this.writes = new Writes(this.partitions)
+    this.reads = new Reads(this.partitions, this.writes)
+    this.failures = new Failures(this.partitions, this.topics)
+    this.waits = new Waits(list, this.parties, (request) => this.#asked.get(request))
+    this.fetchSessions = new FetchSessions(list, this.reader)
+  }
+
+  /** Call it before the first frame. It costs about 32 bytes for each change. */
+  keepHistory(): void {
+    this.partitions.history = this.#history = new History()
+  }
+
+  /** Takes the next frame of the list. */
+  take(index: number, bytes: Uint8Array, gaps?: readonly Gap[]): SeenFrame {
+    const { list, reader } = this
+    const { details } = reader
+    const apiKey = list.apiKey(index)
+    const isResponse = list.isResponse(index)
+    const request = isResponse ? list.partner(index) : index
+    const read = reader.read(index, bytes, gaps)
+    const facts = apiKey === API.Fetch && request >= 0 ? this.fetchSessions.take(index, request, read) : read
+    const frame: SeenFrame = {
+      list,
+      index,
+      bytes,
+      time: list.time(index),
+      history: this.#history,
+      apiKey,
+      facts,
+      details,
+      session: this.parties.take(index),
+      request,
+      asked: isResponse ? this.#asked.get(request) : this.#remember(facts),
+    }
+    this.retryCause = undefined
+    if (this.failures.latest.length > 0) this.failures.latest = []
+    if (this.partitions.announced.length > 0) this.partitions.announced = []
+    // The fields of a malformed frame are other bytes.
+    if (details.isMalformed) details.rows = []
+    if (list.kind(index) === 'record-batch') this.reads.takeBatches(frame)
+    else if (isMessage(frame) && isResponse) this.#takeResponse(frame)
+    else if (isMessage(frame)) this.#takeRequest(frame)
+    return frame
+  }
+
+  dropBefore(frame: number): void {
+    this.#history?.dropBefore(frame)
+    this.groups.dropBefore(frame)
+  }
+
+  #remember(facts: FrameFacts): Asked {
+    const { rows, acks, replicaId, minBytes, keyType } = this.reader.details
+    return { facts, rows, acks, replicaId, minBytes, keyType, id: undefined, writes: undefined, body: undefined }
+  }
+
+  #takeRequest(frame: SeenFrame): void {
+    const { apiKey, index, facts, asked } = frame
+    if (!facts.isOneWay) this.#asked.set(index, asked!)
+    this.parties.takeRequest(frame)
+    this.brokers.takeRequest(frame)
+    if (apiKey === API.Produce) this.retryCause = this.writes.takeRequest(frame)
+    else if (apiKey === API.Fetch) this.reads.takeFetchRequest(frame)
+    else if (apiKey in GROUP_PROTOCOLS) this.groups.takeRequest(frame)
+    else if (TRANSACTION_APIS.has(apiKey)) this.transactions.takeRequest(frame)
+    if (apiKey >= 0 && !facts.isOneWay && !asked!.writes?.length) this.retryCause = this.#retries.takeRequest(frame)
+  }
+
+  #takeResponse(frame: SeenFrame): void {
+    const { apiKey } = frame
+    this.#asked.delete(frame.request)
+    this.waits.takeResponse(frame)
+    this.parties.takeResponse(frame)
+    this.brokers.takeResponse(frame)
+    this.partitions.takeResponse(frame)
+    this.failures.takeResponse(frame)
+    this.#retries.takeResponse(frame)
+    if (apiKey === API.Produce) this.writes.takeResponse(frame)
+    else if (apiKey === API.Fetch) this.reads.takeFetchResponse(frame)
+    else if (apiKey === API.ShareFetch) this.reads.takeBatches(frame)
+    else if (apiKey === API.OffsetCommit || apiKey === API.TxnOffsetCommit) this.reads.takeCommit(frame)
+    else if (apiKey === API.OffsetFetch) this.reads.takeOffsetFetch(frame)
+    else if (apiKey in GROUP_PROTOCOLS) this.groups.takeResponse(frame)
+    if (apiKey === API.Produce || TRANSACTION_APIS.has(apiKey)) this.transactions.takeResponse(frame)
+  }
+}
+
+/** Whether it is a request, or a response whose API is known. */
+export const isMessage = ({ list, index, request, apiKey }: SeenFrame): boolean =>
+  list.kind(index) === 'message' && (request >= 0 || apiKey >= 0) && !isTlsAlert(list, index)

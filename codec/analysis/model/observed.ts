@@ -1,0 +1,149 @@
+/**
+ * A value of the model. A capture shows messages, not memory, so a value is unknown until a field has it, and remembers that
+ * field. Where a `History` is kept, it also remembers its earlier values.
+ */
+import type { FrameList } from '../../conversation/frame-list.ts'
+import { type PartitionRow, rowPath } from '../facts/partition-rows.ts'
+
+/** The frame that the model is reading. */
+export interface Moment {
+  readonly index: number
+  /** Microseconds since the start of the list. */
+  readonly time: number
+  readonly history: History | undefined
+}
+
+/** A field: by its name in the body, or in the row of a partition. */
+export interface FieldRef {
+  readonly frame: number
+  readonly field: string
+  /** `PartitionRow.place`; -1 for the body. */
+  readonly place: number
+}
+
+/** A value, and the field in which it first had that value. */
+export interface Sighting<Value> extends FieldRef {
+  readonly value: Value
+  /** Whether it follows from the field, rather than being its value. */
+  readonly isInferred: boolean
+}
+
+type Place = Pick<PartitionRow, 'place'>
+
+/** Frame, value, field and place, in one flat array: a capture can have millions. */
+const STRIDE = 4
+
+/** The lowest bit says whether the value is inferred. */
+const packPlace = (row: Place | undefined, isInferred: boolean): number =>
+  2 * (row ? row.place + 1 : 0) + Number(isInferred)
+
+export class Observed<Value> {
+  value: Value | undefined = undefined
+  /** Since when it has this value; -1 and 0 while unknown. */
+  frame = -1
+  time = 0
+  #field = ''
+  #place = 0
+  #earlier: unknown[] | undefined
+
+  /** The value is that of the field. Returns whether it has changed. */
+  set(value: Value, at: Moment, field: string, row?: Place): boolean {
+    return value !== this.value && this.#change(value, at, field, packPlace(row, false))
+  }
+
+  /** The value follows from the field. */
+  infer(value: Value, at: Moment, field: string, row?: Place): boolean {
+    return value !== this.value && this.#change(value, at, field, packPlace(row, true))
+  }
+
+  /** As it was after a frame; by default the latest. Undefined if it was unknown then, or no history is kept. */
+  at(frame = Infinity): Sighting<Value> | undefined {
+    if (this.frame >= 0 && this.frame <= frame) return toSighting(this.#entry(), 0)
+    const count = this.#countUpTo(frame)
+    return count === 0 ? undefined : toSighting(this.#earlier!, (count - 1) * STRIDE)
+  }
+
+  /** Takes over the values of another, which has turned out to be the same thing. */
+  absorb(other: Observed<Value>, history: History | undefined): void {
+    if (other.frame < 0) return
+    const [newer, older] = other.frame > this.frame ? [other, this] : [this, other]
+    if (history) {
+      const flat = [...(newer.#earlier ?? []), ...(older.#earlier ?? []), ...(older.frame < 0 ? [] : older.#entry())]
+      const entries = Array.from({ length: flat.length / STRIDE }, (_, i) => flat.slice(i * STRIDE, (i + 1) * STRIDE))
+      if (!this.#earlier) history.add(this)
+      this.#earlier = entries.sort((a, b) => (a[0] as number) - (b[0] as number)).flat()
+    }
+    this.value = newer.value
+    this.frame = newer.frame
+    this.time = newer.time
+    this.#field = newer.#field
+    this.#place = newer.#place
+  }
+
+  /** Forgets what no frame from this one on can ask for. Returns whether earlier values remain. */
+  dropBefore(frame: number): boolean {
+    if (this.frame <= frame) this.#earlier = undefined
+    else this.#earlier?.splice(0, Math.max(0, this.#countUpTo(frame) - 1) * STRIDE)
+    return this.#earlier !== undefined
+  }
+
+  #change(value: Value, { index, time, history }: Moment, field: string, place: number): true {
+    if (history && this.frame >= 0 && this.frame < index) {
+      if (!this.#earlier) history.add(this)
+      ;(this.#earlier ??= []).push(this.frame, this.value, this.#field, this.#place)
+    }
+    this.value = value
+    this.frame = index
+    this.time = time
+    this.#field = field
+    this.#place = place
+    return true
+  }
+
+  #entry(): unknown[] {
+    return [this.frame, this.value, this.#field, this.#place]
+  }
+
+  /** How many earlier values began at or before a frame. */
+  #countUpTo(frame: number): number {
+    const earlier = this.#earlier ?? []
+    let low = 0
+    for (let high = earlier.length / STRIDE; low < high;) {
+      const middle = (low + high) >> 1
+      if ((earlier[middle * STRIDE] as number) <= frame) low = middle + 1
+      else high = middle
+    }
+    return low
+  }
+}
+
+function toSighting<Value>(log: readonly unknown[], at: number): Sighting<Value> {
+  const place = log[at + 3] as number
+  return {
+    frame: log[at] as number,
+    value: log[at + 1] as Value,
+    field: log[at + 2] as string,
+    place: Math.floor(place / 2) - 1,
+    isInferred: place % 2 === 1,
+  }
+}
+
+/** The values that have earlier ones. */
+export class History {
+  #values: Pick<Observed<unknown>, 'dropBefore'>[] = []
+
+  add(value: Pick<Observed<unknown>, 'dropBefore'>): void {
+    this.#values.push(value)
+  }
+
+  dropBefore(frame: number): void {
+    this.#values = this.#values.filter((value) => value.dropBefore(frame))
+  }
+}
+
+/** `body.Responses[0].Partitions[2].HighWatermark`. */
+export function fieldPath(list: FrameList, { frame, field, place }: FieldRef): string {
+  if (place < 0) return `body.${field}`
+  const kind = { apiKey: list.apiKey(frame), version: list.version(frame), isResponse: list.isResponse(frame) }
+  return `${rowPath(kind, place)}.${field}`
+}

@@ -1,0 +1,131 @@
+/**
+ * Finds the periods in which a broker was down. All its connections together show when it was responding. A gap between these
+ * periods is an outage if the broker refused connections in it, or closed them all and lost its partitions.
+ */
+import { METADATA_TOPIC } from '../facts/topic-index.ts'
+import type { ClusterModel } from './model.ts'
+import type { Listener, Session } from './parties.ts'
+import type { LeaderChange, Partition } from './partitions.ts'
+
+/** Times are in microseconds. */
+export interface Outage {
+  readonly listener: Listener
+  readonly node: number | null
+  readonly start: number
+  /** Its next response; undefined if there is none. */
+  readonly end: number | undefined
+  /** Whether the capture has a response from before. */
+  readonly hasWorked: boolean
+  /** The connections that it closed, and the attempts that failed. */
+  readonly closed: readonly Session[]
+  readonly refused: readonly Session[]
+  /** Of the partitions in use that it led: those that got another leader or none, and those that did not. */
+  readonly moved: readonly LeaderChange[]
+  readonly stuck: readonly Partition[]
+  /** For how long clients were evidently still sent to it. */
+  readonly delay: number
+}
+
+/** TCP repeats a SYN after this time (RFC 6298). */
+export const SYN_TIMEOUT = 1e6
+/** A partition without a success in this time before an outage was idle. */
+const IN_USE = 5e6
+
+export function findOutages(model: ClusterModel): Outage[] {
+  const { list, parties, brokers } = model
+  if (!list.hasTimes) return []
+  const keys = new Map([...parties.listeners.values()].map((listener) => [listener, brokers.brokerAt(listener).key]))
+  const byBroker = new Map<string, Session[]>()
+  for (const session of parties.sessions) {
+    const key = keys.get(session.listener) ?? session.listener.address
+    if (!byBroker.has(key)) byBroker.set(key, [])
+    byBroker.get(key)!.push(session)
+  }
+  return [...byBroker.values()].flatMap((sessions) => {
+    const gaps = gapsOf(sessions)
+    for (const session of sessions) {
+      const { failure, closed, time = 0 } = session.connection
+      const hasFailed = failure === 'refused' || (failure === 'unanswered' && list.endTime - time >= SYN_TIMEOUT)
+      if (hasFailed) gapAt(gaps, time)?.refused.push(session)
+      else if (closed?.by === 'broker' && session.last >= 0) gapAt(gaps, closed.time)?.closed.push(session)
+    }
+    return gaps.flatMap((gap) => describe(model, gap) ?? [])
+  })
+}
+
+interface Gap {
+  readonly after: number
+  readonly before: number
+  readonly closed: Session[]
+  readonly refused: Session[]
+}
+
+/** The periods in which no connection is between its first and last response. */
+function gapsOf(sessions: readonly Session[]): Gap[] {
+  const gaps: Gap[] = []
+  let after = -Infinity
+  const served = sessions.filter(({ firstResponse }) => firstResponse < Infinity)
+  for (const { firstResponse, lastResponse } of served.sort((a, b) => a.firstResponse - b.firstResponse)) {
+    if (firstResponse > after) gaps.push({ after, before: firstResponse, closed: [], refused: [] })
+    after = Math.max(after, lastResponse)
+  }
+  return [...gaps, { after, before: Infinity, closed: [], refused: [] }]
+}
+
+function gapAt(gaps: readonly Gap[], time: number): Gap | undefined {
+  let low = 0
+  for (let high = gaps.length - 1; low < high;) {
+    const middle = (low + high) >> 1
+    if (gaps[middle]!.before <= time) low = middle + 1
+    else high = middle
+  }
+  return gaps[low]!.after <= time ? gaps[low] : undefined
+}
+
+const openedAt = ({ connection }: Session): number => connection.time ?? 0
+
+function describe(model: ClusterModel, { after, before, closed, refused: failed }: Gap): Outage | undefined {
+  const hasWorked = after > -Infinity
+  // Another listener of the same broker can have a wrong address.
+  const refused = failed.filter((one) => !hasWorked || one.listener.firstResponse < openedAt(one))
+  const served = closed.filter((one) => one.hasWorked && !one.isExplained)
+  const { listener } = refused[0] ?? served[0] ?? {}
+  if (!listener) return undefined
+  const { id: node } = model.brokers.brokerAt(listener)
+  const start = Math.min(
+    served.reduce((min, one) => Math.min(min, one.connection.closed!.time), Infinity),
+    refused[0] ? openedAt(refused[0]) : Infinity,
+  )
+  const changes = model.partitions.leaderChanges.filter(
+    ({ from, time }) => from === node && time > Math.max(after, start - IN_USE) && time < before,
+  )
+  // Without a response from before, only the cluster can tell a dead broker from a wrong address or one that is starting.
+  if ((refused.length === 0 || !hasWorked) && changes.length === 0) return undefined
+  const isInUse = ({ lastUsed, topic }: Partition): boolean =>
+    lastUsed > start - IN_USE && topic.name !== METADATA_TOPIC
+  const moved = changes.filter(({ partition, hasResigned, time }) => time > start && !hasResigned && isInUse(partition))
+  const stuck = [...model.partitions].filter(
+    (one) => one.leader.value === node && one.leader.time < start && one.resigned !== node && isInUse(one),
+  )
+  // A broker that shuts down hands its partitions over first, so that no Metadata response names it afterwards.
+  const lastSentThere = (confirmed: number, until: number): number =>
+    model.brokers.lastMetadata > start
+      ? Math.min(confirmed, until)
+      : (refused.map(openedAt).findLast((time) => time <= until) ?? start)
+  const delay = [
+    ...moved.map(({ confirmed, time }) => lastSentThere(confirmed, time)),
+    ...stuck.map(({ leaderConfirmed }) => lastSentThere(leaderConfirmed, before)),
+  ].reduce((max, time) => Math.max(max, time - start), 0)
+  return {
+    listener,
+    node,
+    start,
+    end: before < Infinity ? before : undefined,
+    hasWorked,
+    closed,
+    refused,
+    moved,
+    stuck,
+    delay,
+  }
+}

@@ -1,0 +1,242 @@
+/** Who takes part in a conversation: clients, their connections, and the listeners that they connect to. */
+import { utf8Encode } from '../../bytes/utf8.ts'
+import { API, ERROR } from '../../catalog/api-keys.ts'
+import type { Connection, FrameList } from '../../conversation/frame-list.ts'
+import { bodyOf } from '../../conversation/message-body.ts'
+import { hashOf } from '../../conversation/names.ts'
+import { remember } from '../../conversation/remember.ts'
+import { endpointsOf, hostOf } from '../../net/byte-stream.ts'
+import { normaliseAddress } from './brokers.ts'
+import type { SeenFrame } from './seen-frame.ts'
+
+/** An address that clients connect to. */
+export interface Listener {
+  readonly address: string
+  /** The same, normalised. */
+  readonly normal: string
+  /** As far as successful traffic shows it. */
+  security?: 'plaintext' | 'sasl'
+  /** Whether it has responded with TLS. `security` is then that of the decrypted traffic. */
+  hasTls?: boolean
+  /** Whether it has responded without TLS. */
+  hasPlaintext?: boolean
+  /** From its ApiVersions response. */
+  versions?: readonly { readonly apiKey: number; readonly minVersion: number; readonly maxVersion: number }[]
+  clusterId?: string
+  /** The node id that its own traffic shows. */
+  node?: number
+  /** The times of its first and latest response; Infinity and -Infinity without one. */
+  firstResponse: number
+  lastResponse: number
+}
+
+export interface Software {
+  readonly name: string
+  readonly version: string
+}
+
+/** All connections with one client id from one host. */
+export class Client {
+  software: Software | undefined
+  /** Set if it is a broker or controller in one of its roles as a client: its node id, or -1 if that is unknown. */
+  node: number | undefined
+  /** The group that it has named last, and the protocol of that group. */
+  group: string | undefined
+  groupProtocol: 'classic' | 'consumer' | 'share' | 'streams' | undefined
+  /** Connections with at least one frame. */
+  connections = 0
+  /** Records in its Produce requests, without retries. */
+  produced = 0
+  /** By API key: the time of the latest response without an error. */
+  readonly lastSuccess: number[] = []
+  readonly hash: number
+
+  constructor(
+    readonly id: string,
+    readonly host: string,
+  ) {
+    const name = utf8Encode(id + host)
+    this.hash = hashOf(name, 0, name.length)
+    const node = BROKER_CLIENT_ID.exec(id)?.slice(1).find(Boolean)
+    if (node !== undefined) this.node = Number(node)
+  }
+
+  /** How findings name it. */
+  get name(): string {
+    return this.id || this.host || 'A client'
+  }
+}
+
+/** A habit of Kafka's, for roles whose requests carry no node id. */
+const BROKER_CLIENT_ID =
+  /^(?:broker-(\d+)-(?:fetcher-\d+|txn-marker-sender)|(?:raft|AddPartitionsManager|Persister)-client-(\d+))$/
+
+/** A connection. Frames are -1 until there is one. */
+export class Session {
+  software: Software | undefined
+  first = -1
+  last = -1
+  /** The oldest request without a response, apart from acks=0. */
+  pending = -1
+  lastRequest = -1
+  /** The newest Produce request with acks=0, unless a later request was answered. */
+  unconfirmed = -1
+  /** Whether it has a SASL handshake, and a response to anything but that and ApiVersions. */
+  hasSasl = false
+  hasWorked = false
+  /** Whether a finding already says why the broker closes it. */
+  isExplained = false
+  /** The response to its latest long poll. */
+  lastPoll = -1
+  /** Times, as for a listener. */
+  firstResponse = Infinity
+  lastResponse = -Infinity
+  /** From when the broker can serve its next request: after the latest response and its throttle time (KIP-219). */
+  freeAt = -Infinity
+  /** Its latest SASL login, if the broker has limited its lifetime (KIP-368). */
+  login: { readonly frame: number; readonly time: number; readonly lifetime: number } | undefined
+  #client: Client | undefined
+
+  constructor(
+    readonly connection: Connection,
+    readonly listener: Listener,
+    private readonly parties: Parties,
+  ) {}
+
+  get host(): string {
+    return this.party.host
+  }
+
+  /** A connection learns its client id from its first request. */
+  get party(): Client {
+    const { clientId = '' } = this.connection
+    if (this.#client?.id !== clientId)
+      this.#client = this.parties.clientAt(hostOf(endpointsOf(this.connection).client), clientId)
+    return this.#client
+  }
+
+  get client(): string {
+    return this.party.name
+  }
+
+  get broker(): string {
+    return this.listener.address || 'the broker'
+  }
+}
+
+export const HANDSHAKE_APIS: readonly number[] = [API.ApiVersions, API.SaslHandshake, API.SaslAuthenticate]
+
+export class Parties {
+  readonly listeners = new Map<string, Listener>()
+  readonly clients = new Map<string, Client>()
+  /** The software that each client id has named first. */
+  readonly software = new Map<string, Software>()
+  readonly #sessions: Session[] = []
+  readonly #softwareByHash = new Map<number, Software | undefined>()
+
+  constructor(private readonly list: FrameList) {}
+
+  /** Of all connections, also those without frames. */
+  get sessions(): Session[] {
+    return this.list.connections.map((_, index) => this.sessionOf(index))
+  }
+
+  sessionOf(index: number): Session {
+    const connection = this.list.connections[index]!
+    const known = this.#sessions[index]
+    if (known?.connection === connection) return known
+    const address = endpointsOf(connection).broker
+    const listener = this.listeners.get(address) ?? {
+      address,
+      normal: normaliseAddress(address),
+      firstResponse: Infinity,
+      lastResponse: -Infinity,
+    }
+    this.listeners.set(address, listener)
+    return (this.#sessions[index] = new Session(connection, listener, this))
+  }
+
+  clientAt(host: string, id: string): Client {
+    const key = `${host} ${id}`
+    let client = this.clients.get(key)
+    if (!client) this.clients.set(key, (client = new Client(id, host)))
+    return client
+  }
+
+  /** Takes a frame of any kind. */
+  take(index: number): Session {
+    const session = this.sessionOf(this.list.connection(index))
+    if (session.first < 0) {
+      session.first = index
+      session.party.connections++
+    }
+    session.last = index
+    return session
+  }
+
+  takeRequest(frame: SeenFrame): void {
+    const { session, index, apiKey, facts } = frame
+    if (facts.isOneWay) session.unconfirmed = index
+    else {
+      session.lastRequest = index
+      if (session.pending < 0) session.pending = index
+    }
+    if (apiKey === API.SaslHandshake || apiKey === API.SaslAuthenticate) session.hasSasl = true
+    if (apiKey === API.ApiVersions) this.#takeSoftware(frame)
+  }
+
+  takeResponse(frame: SeenFrame): void {
+    const { session, request, apiKey, facts, time } = frame
+    const { listener } = session
+    if (time < session.firstResponse) session.firstResponse = time
+    if (time < listener.firstResponse) listener.firstResponse = time
+    session.lastResponse = listener.lastResponse = time
+    session.freeAt = time + facts.throttle * 1000
+    if (session.connection.tls) listener.hasTls = true
+    else listener.hasPlaintext = true
+    // Pipelined requests are found when they are needed: see `oldestPending`.
+    session.pending = request < session.lastRequest ? request + 1 : -1
+    if (request > session.unconfirmed) session.unconfirmed = -1
+    if (facts.errors.length === 0) session.party.lastSuccess[apiKey] = time
+    else if (facts.errors[0]!.code === ERROR.ILLEGAL_SASL_STATE) return
+    if (HANDSHAKE_APIS.includes(apiKey)) this.#takeHandshake(frame)
+    else if (!session.hasWorked) {
+      session.hasWorked = true
+      if (!session.hasSasl && this.list.apiKey(session.first) === API.ApiVersions) listener.security ??= 'plaintext'
+    }
+  }
+
+  /** The request that the broker was working on, or -1. */
+  oldestPending({ pending, lastRequest, connection }: Session): number {
+    const { list } = this
+    for (let frame = Math.max(pending, list.first); pending >= 0 && frame <= lastRequest; frame++)
+      if (list.connection(frame) === connection.index && !list.isResponse(frame)) return frame
+    return -1
+  }
+
+  #takeHandshake(frame: SeenFrame): void {
+    const { session, apiKey, facts, index, time } = frame
+    const { listener } = session
+    if (apiKey === API.SaslHandshake) listener.security = 'sasl'
+    else if (facts.errors.length > 0) return
+    else if (apiKey === API.ApiVersions) listener.versions ??= bodyOf<{ apiKeys: Listener['versions'] }>(frame).apiKeys
+    else {
+      const lifetime = Number(bodyOf<{ sessionLifetimeMs: bigint }>(frame).sessionLifetimeMs ?? 0) * 1000
+      if (lifetime > 0) session.login = { frame: index, time, lifetime }
+    }
+  }
+
+  #takeSoftware(frame: SeenFrame): void {
+    const { bodyHash } = frame.details
+    if (!this.#softwareByHash.has(bodyHash)) {
+      const body = bodyOf<Record<'clientSoftwareName' | 'clientSoftwareVersion', string>>(frame)
+      const { clientSoftwareName: name = '', clientSoftwareVersion: version = '' } = body
+      remember(this.#softwareByHash, bodyHash, name === '' ? undefined : { name, version })
+    }
+    const software = (frame.session.software ??= this.#softwareByHash.get(bodyHash))
+    if (!software) return
+    frame.session.party.software = software
+    const { clientId = '' } = frame.facts
+    if (!this.software.has(clientId)) remember(this.software, clientId, software)
+  }
+}

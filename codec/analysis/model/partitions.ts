@@ -1,0 +1,239 @@
+/** The partitions of a conversation: their leaders, replicas and offsets, as last seen. */
+import { API, ERROR } from '../../catalog/api-keys.ts'
+import { append } from '../../conversation/remember.ts'
+import type { FactReader } from '../facts/fact-reader.ts'
+import type { PartitionRow } from '../facts/partition-rows.ts'
+import { METADATA_TOPIC } from '../facts/topic-index.ts'
+import type { Brokers } from './brokers.ts'
+import { type FieldRef, type History, Observed } from './observed.ts'
+import type { Client } from './parties.ts'
+import type { Progress, Reader } from './readers.ts'
+import type { SeenFrame } from './seen-frame.ts'
+
+export interface Topic {
+  /** As in the rows of frames. */
+  readonly id: number
+  /** The topic id as text, until a frame names it. */
+  readonly name: string
+  /** By index. */
+  readonly partitions: Map<number, Partition>
+}
+
+/** A transaction with records in a log, and no marker after them so far. */
+export interface OpenTransaction {
+  readonly producerId: number
+  readonly firstOffset: number
+  readonly frame: number
+  /** Of its first batch, in Unix ms. */
+  readonly timestamp: number
+}
+
+export const NO_LEADER = -1
+
+export class Partition {
+  readonly leader = new Observed<number>()
+  leaderEpoch = -1
+  /** When Metadata has last named this leader. */
+  leaderConfirmed = -Infinity
+  readonly isr = new Observed<readonly number[]>()
+  replicas: readonly number[] | undefined
+  /** Each of these is the offset after a record, except the first. */
+  readonly logStartOffset = new Observed<number>()
+  readonly logEndOffset = new Observed<number>()
+  readonly highWatermark = new Observed<number>()
+  readonly lastStableOffset = new Observed<number>()
+  /** The log end offsets of followers, by node id. */
+  followers: Map<number, Observed<number>> | undefined
+  /** Records in whole batches of Produce requests; and of Fetch responses and log files. */
+  produced = 0
+  fetched = 0
+  /** The first Produce request. */
+  firstWrite: FieldRef | undefined
+  /** When a Produce or Fetch has last succeeded, and the node that has since refused to lead it. */
+  lastUsed = -Infinity
+  resigned: number | undefined
+  /** Its consumers. A client has several if it has been in several groups. */
+  readers: Map<Client, Reader[]> | undefined
+  /** By group. */
+  groups: Map<string, Progress> | undefined
+  /** By producer id, in the batches before `scannedOffset`. */
+  openTransactions: Map<number, OpenTransaction> | undefined
+  scannedOffset = 0
+  /** The latest timestamp of a batch in a log file, in Unix ms; -1 without files. */
+  fileTimestamp = -1
+  /** Records that captured Produce requests have stored. */
+  stored = 0
+
+  constructor(
+    public topic: Topic,
+    readonly index: number,
+  ) {}
+
+  /** `orders-2`. */
+  get name(): string {
+    return `${this.topic.name}-${this.index}`
+  }
+}
+
+export interface LeaderChange {
+  readonly partition: Partition
+  readonly from: number
+  readonly to: number
+  readonly time: number
+  readonly source: FieldRef
+  /** When Metadata has last named the old leader, and whether that had refused to lead by now. */
+  readonly confirmed: number
+  readonly hasResigned: boolean
+}
+
+const OFFSETS = ['logStartOffset', 'logEndOffset', 'highWatermark', 'lastStableOffset'] as const
+/** Timestamps of a ListOffsets request. */
+const LATEST = -1
+const EARLIEST = -2
+
+export class Partitions {
+  /** The latest ones. */
+  readonly leaderChanges: LeaderChange[] = []
+  /** Those that the last response announced. */
+  announced: LeaderChange[] = []
+  history: History | undefined
+  readonly #topics = new Map<number, Topic>()
+  /** By topic: the number of its topic id. */
+  readonly #ids = new Map<number, number>()
+
+  constructor(
+    private readonly reader: FactReader,
+    private readonly brokers: Brokers,
+  ) {
+    reader.onNamed = (topic, previous, id) => this.#takeName(topic, previous, id)
+  }
+
+  get topics(): Topic[] {
+    return [...new Set(this.#topics.values())]
+  }
+
+  *[Symbol.iterator](): Generator<Partition> {
+    for (const { partitions } of this.topics) yield* partitions.values()
+  }
+
+  find(topic: number, index: number): Partition | undefined {
+    return this.#topics.get(topic)?.partitions.get(index)
+  }
+
+  of({ topic: id, partition: index }: Pick<PartitionRow, 'topic' | 'partition'>): Partition {
+    const topic = this.#topicOf(id)
+    let partition = topic.partitions.get(index)
+    if (!partition) topic.partitions.set(index, (partition = new Partition(topic, index)))
+    return partition
+  }
+
+  takeResponse(frame: SeenFrame): void {
+    const { apiKey, details, asked } = frame
+    for (const [i, row] of details.rows.entries()) {
+      const partition = this.of(row)
+      if (apiKey === API.Produce || apiKey === API.Fetch) this.#takeUse(frame, partition, row)
+      else if (apiKey === API.ListOffsets) takeListed(frame, partition, row, asked?.rows[i])
+      else if (row.leader !== undefined) this.#takeMetadata(frame, partition, row)
+    }
+  }
+
+  #takeMetadata(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
+    const { partitionCounts } = this.reader.topics
+    const { name } = partition.topic
+    const isAltered = frame.apiKey === API.AlterPartition
+    if (isAltered ? row.error !== 0 : row.leaderEpoch >= 0 && row.leaderEpoch < partition.leaderEpoch) return
+    if (frame.apiKey === API.Metadata && row.partition >= (partitionCounts.get(name) ?? 0))
+      partitionCounts.set(name, row.partition + 1)
+    this.#setLeader(frame, partition, row, row.leader!, 'LeaderId')
+    partition.leaderConfirmed = frame.time
+    partition.replicas = row.replicas ?? partition.replicas
+    const { isr = [] } = row
+    const known = partition.isr.value
+    if (known?.length !== isr.length || isr.some((node) => !known.includes(node)))
+      partition.isr.set(isr, frame, isAltered ? 'Isr' : 'IsrNodes', row)
+  }
+
+  #takeUse(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
+    const { listener } = frame.session
+    const { leader = NO_LEADER, leaderEpoch, error } = row
+    if (error === ERROR.NOT_LEADER_OR_FOLLOWER) partition.resigned = this.brokers.nodeAt(listener)
+    if (leader !== NO_LEADER && leaderEpoch >= partition.leaderEpoch)
+      this.#setLeader(frame, partition, row, leader, 'CurrentLeader.LeaderId')
+    if (error !== 0) return
+    partition.lastUsed = frame.time
+    partition.resigned = undefined
+    if (row.logStartOffset >= 0) partition.logStartOffset.set(row.logStartOffset, frame, 'LogStartOffset', row)
+    if (row.highWatermark >= 0) partition.highWatermark.set(row.highWatermark, frame, 'HighWatermark', row)
+    if (row.stableOffset >= 0) partition.lastStableOffset.set(row.stableOffset, frame, 'LastStableOffset', row)
+    // Only the leader accepts records and serves followers. A consumer can fetch from a follower (KIP-392).
+    const isConsumer = frame.apiKey === API.Fetch && (frame.asked?.replicaId ?? -1) < 0
+    const node = this.brokers.nodeAt(listener)
+    const known = partition.leader.value ?? NO_LEADER
+    if (node === undefined && known !== NO_LEADER && !isConsumer) listener.node = known
+    // A response can be older than the news of a change.
+    else if (node !== undefined && node !== known && !isConsumer && partition.leader.frame < frame.request)
+      this.#setLeader(frame, partition, row, node, 'ErrorCode')
+  }
+
+  #setLeader(frame: SeenFrame, partition: Partition, row: PartitionRow, to: number, field: string): void {
+    const { leader, leaderConfirmed: confirmed, resigned } = partition
+    const from = leader.value
+    const isInferred = field === 'ErrorCode'
+    if (!isInferred) partition.leaderEpoch = row.leaderEpoch
+    if (!(isInferred ? leader.infer(to, frame, field, row) : leader.set(to, frame, field, row))) return
+    partition.leaderConfirmed = -Infinity
+    if (from === undefined && to !== NO_LEADER) return
+    const source = { frame: frame.index, field, place: row.place }
+    const hasResigned = resigned !== undefined && resigned === from
+    const change = { partition, from: from ?? NO_LEADER, to, time: frame.time, source, confirmed, hasResigned }
+    if (partition.topic.name !== METADATA_TOPIC) append(this.leaderChanges, change)
+    this.announced.push(change)
+  }
+
+  #topicOf(id: number): Topic {
+    let topic = this.#topics.get(id)
+    if (!topic) this.#topics.set(id, (topic = { id, name: this.reader.topicOf(id), partitions: new Map() }))
+    return topic
+  }
+
+  #takeName(name: number, previous: number | undefined, id: number): void {
+    const topic = this.#topicOf(name)
+    // A topic that was deleted and created again has a new id, and starts over.
+    if ((this.#ids.get(name) ?? id) !== id) topic.partitions.clear()
+    this.#ids.set(name, id)
+    const unnamed = previous === undefined ? undefined : this.#topics.get(previous)
+    if (!unnamed || unnamed === topic || this.#ids.has(unnamed.id)) return
+    this.#topics.set(unnamed.id, topic)
+    for (const [index, partition] of unnamed.partitions) {
+      const named = topic.partitions.get(index)
+      if (named) this.#merge(partition, named)
+      partition.topic = topic
+      topic.partitions.set(index, partition)
+    }
+  }
+
+  /** In a capture that begins mid-stream, fetches name a partition by its topic id, and commits by its name. */
+  #merge(partition: Partition, named: Partition): void {
+    for (const key of ['leader', ...OFFSETS] as const) partition[key].absorb(named[key], this.history)
+    partition.produced += named.produced
+    partition.fetched += named.fetched
+    partition.stored += named.stored
+    partition.firstWrite ??= named.firstWrite
+    for (const [group, progress] of named.groups ?? [])
+      if (!partition.groups?.has(group)) (partition.groups ??= new Map()).set(group, progress)
+    for (const [client, readers] of named.readers ?? []) {
+      const own = partition.readers?.get(client)?.at(-1)
+      if (own) own.progress = readers.at(-1)!.progress
+      else (partition.readers ??= new Map()).set(client, readers)
+      for (const reader of readers) reader.partition = partition
+    }
+  }
+}
+
+function takeListed(frame: SeenFrame, partition: Partition, row: PartitionRow, asked: PartitionRow | undefined): void {
+  if (row.error !== 0 || row.offset < 0 || asked?.topic !== row.topic || asked.partition !== row.partition) return
+  if (asked.offset === EARLIEST) partition.logStartOffset.set(row.offset, frame, 'Offset', row)
+  if (asked.offset !== LATEST) return
+  const end = frame.asked!.facts.isReadCommitted ? partition.lastStableOffset : partition.highWatermark
+  end.set(row.offset, frame, 'Offset', row)
+}

@@ -1,0 +1,93 @@
+/** The state of one consumer on one partition. `reads.ts` fills it. */
+import { type FieldRef, Observed } from './observed.ts'
+import type { Client } from './parties.ts'
+import type { Partition } from './partitions.ts'
+import { Samples } from './samples.ts'
+
+/** Times are in microseconds. */
+interface Span {
+  readonly start: number
+  end: number
+  /** The field that shows it first. */
+  readonly source: FieldRef
+}
+
+/** Fetches that went back to one offset, after its records had been received. */
+export interface Rewind extends Span {
+  readonly offset: number
+  /** The offset after the records that were received before. */
+  readonly delivered: number
+  readonly frames: Samples<number>
+  /** How many of them were the first on their connection. */
+  restarts: number
+  readonly isReset: boolean
+}
+
+/** A fetch that starts after the offset at which the previous one ended. */
+export interface Skip extends Span {
+  readonly from: number
+  readonly to: number
+  /** After OFFSET_OUT_OF_RANGE; after a start without a committed offset; or for no visible reason. */
+  readonly reason: 'out-of-range' | 'no-commit' | 'seek'
+}
+
+/** A read_committed consumer that has reached the last stable offset, while the high watermark is beyond it. */
+export interface HeldBack extends Span {
+  readonly stableOffset: number
+  offsets: number
+  readonly frames: Samples<number>
+  isOver: boolean
+}
+
+export interface LagSample {
+  readonly time: number
+  readonly lag: number
+  /** The offset up to which the consumer could read. */
+  readonly end: number
+  readonly source: FieldRef
+}
+
+/** The lag since it was lowest. */
+export class LagTrend extends Samples<LagSample> {
+  record(sample: LagSample): void {
+    if (sample.lag <= (this.first?.lag ?? 0)) this.clear()
+    this.add(sample)
+  }
+}
+
+/** How far a group, or a consumer without one, has come. */
+export class Progress {
+  /** -1 if the broker has said that there is none. */
+  readonly committed = new Observed<number>()
+  /** When a captured commit has last succeeded. */
+  lastCommit = -Infinity
+  /** The offset after the last whole batch that was received; -1 if unknown. */
+  delivered = -1
+  rewind: Rewind | undefined
+  commitLag: LagTrend | undefined
+  /** The reader that has committed last. */
+  committer: Reader | undefined
+
+  constructor(readonly group: string | undefined) {}
+}
+
+export class Reader {
+  /** The offset of its latest Fetch request. */
+  readonly position = new Observed<number>()
+  isReadCommitted = false
+  lag: LagTrend | undefined
+  /** Its most repeated rewind, its longest wait, and its first skips. */
+  rewind: Rewind | undefined
+  heldBack: HeldBack | undefined
+  skips: Skip[] | undefined
+  /** The offset that got OFFSET_OUT_OF_RANGE, until it fetches another. */
+  outOfRange: number | undefined
+  /** The latest Fetch request that named the partition; -1 without one. */
+  lastFetch = -1
+
+  constructor(
+    readonly client: Client,
+    public partition: Partition,
+    public progress: Progress,
+  ) {}
+}

@@ -1,0 +1,316 @@
+/** Follows fetches and commits: where each consumer and follower is, and what it read again, skipped or waited for. */
+import { API, ERROR } from '../../catalog/api-keys.ts'
+import { BatchCursor } from '../../records/batch-header.ts'
+import { groupIndexOf, type PartitionRow } from '../facts/partition-rows.ts'
+import { type FieldRef, Observed } from './observed.ts'
+import type { Client, Session } from './parties.ts'
+import type { Partition, Partitions } from './partitions.ts'
+import { type HeldBack, LagTrend, Progress, Reader, type Skip } from './readers.ts'
+import { Samples } from './samples.ts'
+import type { SeenFrame } from './seen-frame.ts'
+import type { Writes } from './writes.ts'
+
+/** A reader on one connection. Two consumers can share a client id, but not a connection. */
+interface Cursor {
+  readonly reader: Reader
+  offset: number
+  /** As in `Progress`. */
+  delivered: number
+  /** The request that has last named the partition, until its response comes. */
+  awaited: number
+  heldBack: HeldBack | undefined
+}
+
+interface Fetcher {
+  readonly cursors: Map<Partition, Cursor>
+  /** Within a fetch session, a response leaves out partitions in which nothing has changed. */
+  readonly heldBack: Set<Cursor>
+  lastResponse: number
+}
+
+const MAX_SKIPS = 20
+
+const fieldOf = ({ index }: SeenFrame, { place }: PartitionRow, field: string): FieldRef => ({
+  frame: index,
+  field,
+  place,
+})
+
+export class Reads {
+  readonly #fetchers = new WeakMap<Session, Fetcher>()
+  readonly #batches = new BatchCursor()
+
+  constructor(
+    private readonly partitions: Partitions,
+    private readonly writes: Writes,
+  ) {}
+
+  *[Symbol.iterator](): Generator<Reader> {
+    for (const { readers } of this.partitions) for (const own of readers?.values() ?? []) yield* own
+  }
+
+  takeFetchRequest(frame: SeenFrame): void {
+    const { rows, replicaId, forgotten } = frame.details
+    if (replicaId >= 0) {
+      for (const row of rows) this.#takeFollower(frame, this.partitions.of(row), row)
+      return
+    }
+    const fetcher = this.#fetcherOf(frame.session)
+    for (const row of rows) if (row.offset >= 0) this.#takePosition(frame, fetcher, row)
+    for (let at = 0; at < forgotten.length; at += 2) {
+      const cursor = fetcher.cursors.get(this.partitions.find(forgotten[at]!, forgotten[at + 1]!)!)
+      if (cursor) fetcher.heldBack.delete(cursor)
+    }
+  }
+
+  takeFetchResponse(frame: SeenFrame): void {
+    const fetcher = this.#fetchers.get(frame.session)
+    const isWhole = frame.list.isComplete(frame.index)
+    for (const row of frame.details.rows) {
+      const partition = this.partitions.of(row)
+      const delivered = this.#takeBatches(frame, partition, row)
+      const cursor = frame.asked && fetcher?.cursors.get(partition)
+      if (cursor) this.#takeResult(frame, fetcher!, cursor, row, delivered)
+    }
+    if (!fetcher) return
+    // What a truncated response has delivered is unknown.
+    if (isWhole) fetcher.lastResponse = frame.request
+    if (frame.details.sessionId === 0) return
+    for (const { heldBack } of fetcher.heldBack) heldBack!.end = frame.time
+    for (const cursor of fetcher.heldBack) keepLongest(cursor)
+  }
+
+  /** Batches of a ShareFetch response or a log file. */
+  takeBatches(frame: SeenFrame): void {
+    for (const row of frame.details.rows) {
+      const partition = this.partitions.of(row)
+      const end = this.#takeBatches(frame, partition, row)
+      if (frame.apiKey >= 0 || end < 0) continue
+      const first = this.#batches.open(frame.bytes, row.start, row.end)
+      if (first.next()) partition.fileTimestamp = Math.max(partition.fileTimestamp, first.maxTimestamp, 0)
+    }
+  }
+
+  /** The response to OffsetCommit or TxnOffsetCommit. The value is in the request, but holds only from here. */
+  takeCommit(frame: SeenFrame): void {
+    const { asked, details, session, time } = frame
+    const group = asked?.facts.groups.at(-1)
+    if (!asked || group === undefined) return
+    // Brokers need not keep the order of the request.
+    const results = new Map(details.rows.map((row) => [this.partitions.of(row), row]))
+    for (const row of asked.rows) {
+      const partition = this.partitions.of(row)
+      const result = results.get(partition)
+      if (result?.error !== 0) continue
+      // A transactional producer commits for a consumer with another client id.
+      const reader = frame.apiKey === API.OffsetCommit ? this.readerIn(group, session.party, partition) : undefined
+      const progress = reader?.progress ?? progressOf(partition, group)
+      progress.committed.infer(row.offset, frame, 'ErrorCode', result)
+      progress.lastCommit = time
+      progress.committer = reader
+      const end = reader && readableEnd(reader)
+      if (end === undefined) continue
+      const source = { frame: frame.request, field: 'CommittedOffset', place: row.place }
+      ;(progress.commitLag ??= new LagTrend()).record({ time, lag: Math.max(0, end - row.offset), end, source })
+    }
+  }
+
+  takeOffsetFetch(frame: SeenFrame): void {
+    const { asked, facts, session } = frame
+    const { party } = session
+    for (const row of frame.details.rows) {
+      const group = (facts.groups.length > 0 ? facts : asked?.facts)?.groups[groupIndexOf(row)]
+      if (group === undefined || row.error !== 0) continue
+      const partition = this.partitions.of(row)
+      // Admin tools ask too, but never fetch.
+      const { progress } = this.readerIn(group, party, partition)
+      progress.committed.set(row.offset, frame, 'CommittedOffset', row)
+    }
+  }
+
+  /** The client's reader in this group, which its next fetches belong to. */
+  readerIn(group: string, client: Client, partition: Partition): Reader {
+    const readers = readersOf(partition, client)
+    const latest = readers.at(-1)
+    if (latest?.progress.group === group) return latest
+    const progress = progressOf(partition, group)
+    // In a capture that begins mid-stream, a consumer fetches before it names its group.
+    const known = readers.findLastIndex((one) => one.progress === progress || one.progress.group === undefined)
+    const reader = known < 0 ? new Reader(client, partition, progress) : readers.splice(known, 1)[0]!
+    if (reader.progress !== progress) {
+      progress.delivered = reader.progress.delivered
+      progress.rewind = reader.progress.rewind
+      reader.progress = progress
+    }
+    readers.push(reader)
+    return reader
+  }
+
+  #fetcherOf(session: Session): Fetcher {
+    let fetcher = this.#fetchers.get(session)
+    if (!fetcher) this.#fetchers.set(session, (fetcher = { cursors: new Map(), heldBack: new Set(), lastResponse: -1 }))
+    return fetcher
+  }
+
+  /** A follower asks for the offset after its last record. */
+  #takeFollower(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
+    const followers = (partition.followers ??= new Map<number, Observed<number>>())
+    const { replicaId } = frame.details
+    if (!followers.has(replicaId)) followers.set(replicaId, new Observed())
+    followers.get(replicaId)!.set(row.offset, frame, 'FetchOffset', row)
+  }
+
+  #takePosition(frame: SeenFrame, fetcher: Fetcher, row: PartitionRow): void {
+    const partition = this.partitions.of(row)
+    const { session } = frame
+    const known = fetcher.cursors.get(partition)
+    const cursor = known ?? newCursor(session.party, partition)
+    if (!known) fetcher.cursors.set(partition, cursor)
+    const { reader } = cursor
+    const { progress } = reader
+    const isShared = progress.group !== undefined
+    if (cursor.awaited > fetcher.lastResponse) cursor.delivered = progress.delivered = -1
+    // Members hand a partition on, and what one has received counts for all.
+    const delivered = isShared ? progress.delivered : cursor.delivered
+    const { outOfRange } = reader
+    if (outOfRange !== undefined) {
+      if (row.offset > outOfRange) addSkip(frame, row, reader, outOfRange, 'out-of-range')
+      else if (row.offset < outOfRange) addRewind(frame, row, reader, outOfRange, false)
+      if (row.offset !== outOfRange) reader.outOfRange = undefined
+    } else if (row.offset < delivered && row.offset !== cursor.delivered)
+      addRewind(frame, row, reader, delivered, !known)
+    else if (delivered >= 0 && row.offset > Math.max(delivered, cursor.delivered, progress.committed.value ?? -1)) {
+      const lacksCommit = progress.committed.value === -1 && progress.committed.frame > cursor.awaited
+      if (known || lacksCommit) addSkip(frame, row, reader, delivered, lacksCommit ? 'no-commit' : 'seek')
+    }
+    cursor.offset = cursor.delivered = progress.delivered = row.offset
+    cursor.awaited = frame.index
+    reader.lastFetch = frame.index
+    reader.isReadCommitted = frame.facts.isReadCommitted
+    reader.position.set(row.offset, frame, 'FetchOffset', row)
+  }
+
+  #takeResult(frame: SeenFrame, fetcher: Fetcher, cursor: Cursor, row: PartitionRow, delivered: number): void {
+    const { reader, offset } = cursor
+    if (row.error === ERROR.OFFSET_OUT_OF_RANGE) reader.outOfRange = offset
+    if (row.error !== 0 || row.highWatermark < 0) {
+      fetcher.heldBack.delete(cursor)
+      return
+    }
+    const { progress, isReadCommitted } = reader
+    if (delivered > cursor.delivered) cursor.delivered = delivered
+    if (delivered > progress.delivered) progress.delivered = delivered
+    const end = isReadCommitted && row.stableOffset >= 0 ? row.stableOffset : row.highWatermark
+    if (end > offset) {
+      const source = fieldOf(frame, row, 'HighWatermark')
+      ;(reader.lag ??= new LagTrend()).record({ time: frame.time, lag: end - offset, end, source })
+    } else reader.lag?.clear()
+    const isHeldBack = offset >= end && end < row.highWatermark
+    if (cursor.heldBack && (!isHeldBack || cursor.heldBack.stableOffset !== end)) {
+      cursor.heldBack.isOver = true
+      cursor.heldBack = undefined
+      fetcher.heldBack.delete(cursor)
+    }
+    if (!isHeldBack) return
+    const heldBack = (cursor.heldBack ??= {
+      start: frame.list.time(frame.request),
+      end: frame.time,
+      source: fieldOf(frame, row, 'LastStableOffset'),
+      stableOffset: end,
+      offsets: 0,
+      frames: new Samples(),
+      isOver: false,
+    })
+    heldBack.end = frame.time
+    heldBack.offsets = row.highWatermark - end
+    heldBack.frames.add(frame.index)
+    fetcher.heldBack.add(cursor)
+    keepLongest(cursor)
+  }
+
+  /** Returns the offset after the last whole batch, or -1. */
+  #takeBatches(frame: SeenFrame, partition: Partition, row: PartitionRow): number {
+    let end = -1
+    partition.fetched += row.records
+    for (const batch = this.#batches.open(frame.bytes, row.start, row.end); batch.next() && !batch.isTruncated;) {
+      end = batch.lastOffset + 1
+      this.writes.takeStoredBatch(partition, batch)
+      if (end <= partition.scannedOffset) continue
+      // The marker of an open transaction can be among the offsets that were not seen.
+      if (batch.baseOffset > partition.scannedOffset && frame.apiKey >= 0) partition.openTransactions?.clear()
+      partition.scannedOffset = end
+      if (batch.isTransactional) followTransaction(partition, batch, frame.index)
+    }
+    if (end > (partition.logEndOffset.value ?? -1) && end >= row.highWatermark)
+      partition.logEndOffset.infer(end, frame, 'Records', row)
+    else if (row.highWatermark > (partition.logEndOffset.value ?? -1))
+      partition.logEndOffset.infer(row.highWatermark, frame, 'HighWatermark', row)
+    return end
+  }
+}
+
+/** A marker can have the next epoch (KIP-890), so only the producer id matches it. */
+function followTransaction(partition: Partition, batch: BatchCursor, frame: number): void {
+  const open = (partition.openTransactions ??= new Map())
+  const { producerId, baseOffset: firstOffset, maxTimestamp: timestamp } = batch
+  if (batch.isControl) open.delete(producerId)
+  else if (!open.has(producerId)) open.set(producerId, { producerId, firstOffset, frame, timestamp })
+}
+
+/** The offset up to which the reader can read, if known. */
+function readableEnd({ partition, isReadCommitted }: Reader): number | undefined {
+  return isReadCommitted ? partition.lastStableOffset.value : partition.logEndOffset.value
+}
+
+function readersOf(partition: Partition, client: Client): Reader[] {
+  const all = (partition.readers ??= new Map<Client, Reader[]>())
+  if (!all.has(client)) all.set(client, [])
+  return all.get(client)!
+}
+
+function progressOf(partition: Partition, group: string): Progress {
+  const all = (partition.groups ??= new Map<string, Progress>())
+  if (!all.has(group)) all.set(group, new Progress(group))
+  return all.get(group)!
+}
+
+function newCursor(client: Client, partition: Partition): Cursor {
+  const readers = readersOf(partition, client)
+  if (readers.length === 0) readers.push(new Reader(client, partition, new Progress(undefined)))
+  return { reader: readers.at(-1)!, offset: -1, delivered: -1, awaited: -1, heldBack: undefined }
+}
+
+function keepLongest({ reader, heldBack }: Cursor): void {
+  const { start = 0, end = -1 } = reader.heldBack ?? {}
+  if (heldBack && heldBack.end - heldBack.start > end - start) reader.heldBack = heldBack
+}
+
+function addSkip(frame: SeenFrame, row: PartitionRow, reader: Reader, from: number, reason: Skip['reason']): void {
+  const skips = (reader.skips ??= [])
+  const source = fieldOf(frame, row, 'FetchOffset')
+  if (skips.length < MAX_SKIPS) skips.push({ start: frame.time, end: frame.time, source, from, to: row.offset, reason })
+}
+
+function addRewind(frame: SeenFrame, row: PartitionRow, reader: Reader, delivered: number, isRestart: boolean): void {
+  const { progress } = reader
+  const { time } = frame
+  const isReset = reader.outOfRange !== undefined
+  const rewind =
+    progress.rewind?.offset === row.offset && !isReset
+      ? progress.rewind
+      : {
+          start: time,
+          end: time,
+          source: fieldOf(frame, row, 'FetchOffset'),
+          offset: row.offset,
+          delivered,
+          frames: new Samples<number>(),
+          restarts: 0,
+          isReset,
+        }
+  progress.rewind = rewind
+  rewind.end = time
+  rewind.frames.add(frame.index)
+  if (isRestart) rewind.restarts++
+  if (isReset || rewind.frames.count > (reader.rewind?.frames.count ?? 0)) reader.rewind = rewind
+}

@@ -1,0 +1,58 @@
+/** Recognises requests that are sent again. `writes.ts` does it for the batches of Produce. */
+import { API } from '../../catalog/api-keys.ts'
+import { MEANINGS } from '../../catalog/meaning-tables.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
+import { remember, ShortLived } from '../../conversation/remember.ts'
+import type { FrameError } from '../facts/frame-facts.ts'
+import { usualError } from '../usual-errors.ts'
+import type { SeenFrame } from './seen-frame.ts'
+
+/** What the earlier attempt got. */
+export type RetryCause = FrameError | 'no response'
+
+/** They repeat whatever the response is. */
+const HEARTBEATS: readonly number[] = [
+  API.Heartbeat,
+  API.ConsumerGroupHeartbeat,
+  API.ShareGroupHeartbeat,
+  API.StreamsGroupHeartbeat,
+]
+/** An equal request on another connection within this time can come from another client, in microseconds. */
+const SOON = 1_000_000
+
+export const mix = (hash: number, value: number): number => Math.imul(hash ^ (hash >>> 15) ^ value, 0x9e3779b1)
+
+export const isRetriable = (code: number): boolean => MEANINGS.table('errors')?.values[String(code)]?.retriable === true
+
+/** Whether the client has given up on an earlier request when it sends an equal one on another connection. */
+export function isAbandoned(list: FrameList, earlier: number, request: number): boolean {
+  if (earlier < list.first || list.partner(earlier) >= 0) return false
+  const connection = list.connection(earlier)
+  if (connection === list.connection(request)) return false
+  const time = list.time(request)
+  return time - list.time(earlier) > SOON || (list.connections[connection]!.closed?.time ?? Infinity) <= time
+}
+
+export class Retries {
+  /** By the id of a request: the newest one without a response, and the errors of those that failed. */
+  readonly #open = new ShortLived<number>()
+  readonly #failed = new Map<number, FrameError>()
+
+  /** If the request is a retry, returns what the earlier attempt got. */
+  takeRequest({ list, index, apiKey, session, details, asked }: SeenFrame): RetryCause | undefined {
+    if (HEARTBEATS.includes(apiKey)) return undefined
+    const id = (asked!.id = mix(mix(session.party.hash, details.bodyHash), apiKey))
+    const earlier = this.#open.get(id)
+    const error = this.#failed.size > 0 ? this.#failed.get(id) : undefined
+    this.#open.set(id, index)
+    if (error) this.#failed.delete(id)
+    return error ?? (earlier !== undefined && isAbandoned(list, earlier, index) ? 'no response' : undefined)
+  }
+
+  takeResponse({ request, apiKey, asked, facts: { errors } }: SeenFrame): void {
+    const id = asked?.id
+    if (id === undefined) return
+    if (this.#open.get(id) === request) this.#open.delete(id)
+    if (errors[0] && usualError(apiKey, errors[0].code) === undefined) remember(this.#failed, id, errors[0])
+  }
+}

@@ -1,0 +1,36 @@
+/** A frame as the parts of the model, and the rules for findings, see it. */
+import type { ListedFrame } from '../../conversation/message-body.ts'
+import type { FrameDetails } from '../facts/frame-details.ts'
+import type { FrameFacts } from '../facts/frame-facts.ts'
+import type { PartitionRow } from '../facts/partition-rows.ts'
+import type { Moment } from './observed.ts'
+import type { Session } from './parties.ts'
+import type { Write } from './writes.ts'
+
+/** What is kept of a request until its response comes. */
+export interface Asked {
+  readonly facts: FrameFacts
+  readonly rows: readonly PartitionRow[]
+  readonly acks: number
+  readonly replicaId: number
+  readonly minBytes: number
+  /** Whether FindCoordinator asks for a group or a transaction. */
+  readonly keyType: number
+  /** Finds it again when it is retried. */
+  id: number | undefined
+  writes: readonly Write[] | undefined
+  /** The decoded fields, for the APIs of groups and transactions. */
+  body: object | undefined
+}
+
+/** Its bytes and details are valid only during the call. */
+export interface SeenFrame extends ListedFrame, Moment {
+  readonly apiKey: number
+  readonly facts: FrameFacts
+  readonly details: FrameDetails
+  readonly session: Session
+  /** The frame itself, or the request of a response; -1 if that is missing. */
+  readonly request: number
+  /** Of that request. */
+  readonly asked: Asked | undefined
+}

@@ -1,0 +1,148 @@
+/** Transactional producers: who holds each transactional id, with which epoch, and the state of its transaction (KIP-98, KIP-890). */
+import { API } from '../../catalog/api-keys.ts'
+import { bodyOf } from '../../conversation/message-body.ts'
+import { remember } from '../../conversation/remember.ts'
+import { Observed } from './observed.ts'
+import type { Session } from './parties.ts'
+import type { Partition } from './partitions.ts'
+import type { SeenFrame } from './seen-frame.ts'
+
+/** The coordinator's names. */
+export type TransactionState = 'Empty' | 'Ongoing' | `${'Prepare' | 'Complete'}${'Commit' | 'Abort'}`
+
+/** A successful InitProducerId. */
+export interface Claim {
+  readonly session: Session
+  readonly frame: number
+  readonly time: number
+  /** Whether the producer only asked for a new epoch of its own (KIP-360). */
+  readonly isBump: boolean
+}
+
+export class Transaction {
+  readonly producerId = new Observed<number>()
+  readonly epoch = new Observed<number>()
+  readonly state = new Observed<TransactionState>()
+  /** Those that the current or latest transaction has written to. */
+  readonly partitions = new Observed<readonly Partition[]>()
+  /** The connection that has last written or claimed the id. */
+  session: Session | undefined
+  /** The latest ones, and the latest request for one: the coordinator fences the old producer before it responds. */
+  claims: Claim[] = []
+  timeoutMs: number | undefined
+  /** When the current or latest transaction began. */
+  began = 0
+
+  constructor(readonly id: string) {}
+}
+
+interface ProducerFields {
+  readonly transactionalId: string | null
+  readonly transactionTimeoutMs: number
+  readonly producerId: bigint
+  readonly producerEpoch: number
+  readonly committed: boolean
+  readonly markers: readonly { readonly producerId: bigint; readonly transactionResult: boolean }[]
+}
+
+const MAX_CLAIMS = 8
+/** A transaction with more partitions lists only these. */
+const MAX_PARTITIONS = 256
+
+export class Transactions {
+  readonly all = new Map<string, Transaction>()
+  readonly byProducerId = new Map<number, Transaction>()
+
+  /** The open transaction that has written to a topic or partition, if its begin was captured. */
+  openOn(isWritten: (partition: Partition) => boolean): Transaction | undefined {
+    for (const transaction of this.all.values())
+      if (transaction.state.value === 'Ongoing' && transaction.partitions.value?.some(isWritten)) return transaction
+    return undefined
+  }
+
+  takeRequest(frame: SeenFrame): void {
+    const { apiKey, session, facts, asked } = frame
+    const [id] = facts.groups
+    if (apiKey === API.InitProducerId || apiKey === API.EndTxn || apiKey === API.WriteTxnMarkers)
+      asked!.body = bodyOf<ProducerFields>(frame)
+    if (id === undefined) return
+    const { committed, producerId = -1n } = (asked!.body ?? {}) as Partial<ProducerFields>
+    const transaction = this.#named(id)
+    if (apiKey === API.InitProducerId) {
+      const claim = { session, frame: frame.index, time: frame.time, isBump: producerId >= 0n }
+      const others = transaction.claims.filter((one) => one.session !== session || one.isBump !== claim.isBump)
+      transaction.claims = [...others.slice(-MAX_CLAIMS), claim]
+    } else if (committed !== undefined && transaction.state.value !== 'Empty' && isCurrent(transaction, asked!.body!))
+      transaction.state.infer(committed ? 'PrepareCommit' : 'PrepareAbort', frame, 'Committed')
+  }
+
+  takeResponse(frame: SeenFrame): void {
+    const { apiKey, asked, facts } = frame
+    if (apiKey === API.WriteTxnMarkers && facts.errors.length === 0) this.#takeMarkers(frame)
+    const id = asked?.facts.groups[0]
+    if (id === undefined) return
+    const transaction = this.#named(id)
+    if (apiKey === API.Produce) this.#takeWrites(frame, transaction)
+    else if (facts.errors.length > 0) return
+    else if (apiKey === API.InitProducerId || apiKey === API.EndTxn) this.#takeEpoch(frame, transaction)
+    else begin(frame, transaction, apiKey === API.AddOffsetsToTxn ? 'ErrorCode' : 'ThrottleTimeMs')
+  }
+
+  #named(id: string): Transaction {
+    let transaction = this.all.get(id)
+    if (!transaction) remember(this.all, id, (transaction = new Transaction(id)))
+    return transaction
+  }
+
+  #takeWrites(frame: SeenFrame, transaction: Transaction): void {
+    for (const { outcome, partition, producerId, epoch } of frame.asked!.writes ?? []) {
+      if (outcome !== 'stored') continue
+      begin(frame, transaction, 'Responses')
+      transaction.session = frame.session
+      if (transaction.producerId.infer(producerId, frame, 'Responses'))
+        remember(this.byProducerId, producerId, transaction)
+      transaction.epoch.infer(epoch, frame, 'Responses')
+      const known = transaction.partitions.value ?? []
+      if (known.length < MAX_PARTITIONS && !known.includes(partition))
+        transaction.partitions.infer([...known, partition], frame, 'Responses')
+    }
+  }
+
+  #takeEpoch(frame: SeenFrame, transaction: Transaction): void {
+    const { producerId = -1n, producerEpoch = -1 } = bodyOf<ProducerFields>(frame)
+    const { committed, transactionTimeoutMs } = (frame.asked!.body ?? {}) as Partial<ProducerFields>
+    transaction.session = frame.session
+    if (producerId >= 0n) {
+      transaction.producerId.set(Number(producerId), frame, 'ProducerId')
+      transaction.epoch.set(producerEpoch, frame, 'ProducerEpoch')
+      remember(this.byProducerId, Number(producerId), transaction)
+    }
+    if (frame.apiKey === API.InitProducerId) {
+      transaction.timeoutMs = transactionTimeoutMs
+      transaction.state.infer('Empty', frame, 'ErrorCode')
+      transaction.partitions.infer([], frame, 'ErrorCode')
+    } else if (!transaction.state.value?.startsWith('Complete'))
+      // The response means that the decision is durable. The markers follow.
+      transaction.state.infer(committed === true ? 'PrepareCommit' : 'PrepareAbort', frame, 'ErrorCode')
+  }
+
+  #takeMarkers(frame: SeenFrame): void {
+    for (const { producerId, transactionResult } of (frame.asked?.body as Partial<ProducerFields> | undefined)
+      ?.markers ?? []) {
+      const transaction = this.byProducerId.get(Number(producerId))
+      // The producer may have begun its next transaction by now.
+      if (transaction && transaction.state.frame < frame.index && transaction.began <= frame.list.time(frame.request))
+        transaction.state.infer(transactionResult ? 'CompleteCommit' : 'CompleteAbort', frame, 'Markers')
+    }
+  }
+}
+
+/** A fenced producer's EndTxn changes nothing. */
+const isCurrent = ({ epoch }: Transaction, body: Partial<ProducerFields>): boolean =>
+  (body.producerEpoch ?? 0) >= (epoch.value ?? 0)
+
+function begin(frame: SeenFrame, transaction: Transaction, field: string): void {
+  if (!transaction.state.infer('Ongoing', frame, field)) return
+  transaction.began = frame.list.time(frame.request)
+  transaction.partitions.infer([], frame, field)
+}

@@ -1,0 +1,74 @@
+/** Requests that a broker took long to serve, beyond the time that they allowed it to wait. */
+import { API } from '../../catalog/api-keys.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
+import { append } from '../../conversation/remember.ts'
+import type { Parties, Session } from './parties.ts'
+import type { Asked, SeenFrame } from './seen-frame.ts'
+
+/** Times are in microseconds. */
+export interface Wait {
+  readonly session: Session
+  readonly request: number
+  readonly apiKey: number
+  /** From when the response was due. */
+  readonly start: number
+  readonly end: number
+  /** Whether the broker waits for the followers before it responds. */
+  readonly isReplicated: boolean
+  readonly isAnswered: boolean
+}
+
+/** Shorter waits are not kept. */
+export const MIN_WAIT = 1e6
+/** A client would have closed the connection by then, so the capture has lost sight of it. */
+const MAX_OPEN_WAIT = 120e6
+/** A healthy broker serves these at once. ApiVersions is not among them: a broker that is starting accepts connections early. */
+const PROMPT_APIS: ReadonlySet<number> = new Set([
+  API.Produce,
+  API.Fetch,
+  API.ListOffsets,
+  API.Metadata,
+  API.OffsetCommit,
+  API.Heartbeat,
+])
+const ACKS_ALL = -1
+
+export class Waits {
+  /** The latest ones. */
+  readonly #answered: Wait[] = []
+
+  constructor(
+    private readonly list: FrameList,
+    private readonly parties: Parties,
+    private readonly askedIn: (request: number) => Asked | undefined,
+  ) {}
+
+  /** Call it before the session has seen the response. */
+  takeResponse({ session, request, asked, time }: SeenFrame): void {
+    if (!asked || time - this.list.time(request) < MIN_WAIT) return
+    const wait = this.#measure(session, request, asked, time, true)
+    if (wait) append(this.#answered, wait)
+  }
+
+  /** Also the requests that are still waiting, or were when their connection ended. */
+  all(): Wait[] {
+    const { list, parties } = this
+    const unanswered = parties.sessions.flatMap((session) => {
+      const { closed, skipped } = session.connection
+      const request = skipped ? -1 : parties.oldestPending(session)
+      const asked = request < 0 ? undefined : this.askedIn(request)
+      const wait = asked && this.#measure(session, request, asked, closed?.time ?? list.endTime, false)
+      return wait && wait.end - wait.start < MAX_OPEN_WAIT ? wait : []
+    })
+    return [...this.#answered, ...unanswered].sort((a, b) => a.start - b.start)
+  }
+
+  #measure(session: Session, request: number, asked: Asked, end: number, isAnswered: boolean): Wait | undefined {
+    const apiKey = this.list.apiKey(request)
+    // Without an earlier response, the broker may be starting, or the capture may have only one direction.
+    if (!PROMPT_APIS.has(apiKey) || session.freeAt === -Infinity) return undefined
+    const start = Math.max(this.list.time(request), session.freeAt) + asked.facts.maxWait * 1000
+    const isReplicated = apiKey === API.OffsetCommit || (apiKey === API.Produce && asked.acks === ACKS_ALL)
+    return end - start < MIN_WAIT ? undefined : { session, request, apiKey, start, end, isReplicated, isAnswered }
+  }
+}

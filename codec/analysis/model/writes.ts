@@ -1,0 +1,192 @@
+/** Follows each produced batch through its attempts. An attempt is stored, rejected, or its outcome is unknown. */
+import { ERROR } from '../../catalog/api-keys.ts'
+import { append, ShortLived } from '../../conversation/remember.ts'
+import { BatchCursor } from '../../records/batch-header.ts'
+import { hashFirstRecord } from '../facts/count-records.ts'
+import type { FrameError } from '../facts/frame-facts.ts'
+import type { PartitionRow } from '../facts/partition-rows.ts'
+import type { Session } from './parties.ts'
+import type { Partition, Partitions } from './partitions.ts'
+import { isAbandoned, isRetriable, mix, type RetryCause } from './retries.ts'
+import type { SeenFrame } from './seen-frame.ts'
+
+/** One attempt to write the batches of one partition. */
+export interface Write {
+  readonly partition: Partition
+  readonly session: Session
+  readonly request: number
+  readonly time: number
+  readonly place: number
+  readonly records: number
+  /** -1 without idempotence. */
+  readonly producerId: number
+  readonly epoch: number
+  readonly sequence: number
+  readonly crc: number
+  /** Finds it again when it is resent. That of a compressed batch cannot cover its content, which changes with its timestamps. */
+  readonly id: number
+  readonly isCompressed: boolean
+  /** The partition's log end offset, less the records that captured requests had stored by then; NaN if unknown. */
+  readonly endBefore: number
+  /** It is unknown until a response says otherwise. */
+  outcome: 'stored' | 'rejected' | 'unknown'
+  error: FrameError | undefined
+  /** Set if it is a retry, or was retried. */
+  resend: Resend | undefined
+  /** The base offsets at which it was stored or fetched. */
+  offsets: number[] | undefined
+}
+
+/** A batch that was sent more than once. */
+export interface Resend {
+  /** The first ones, and the latest. */
+  readonly attempts: Write[]
+  /** Offsets before the stored attempt that no captured write accounts for; NaN if unknown. */
+  unaccounted: number
+  /** When an attempt was stored. */
+  storedAt: number | undefined
+}
+
+/** After these, the leader may have appended the batch. */
+const UNCERTAIN_ERRORS: readonly number[] = [
+  ERROR.UNKNOWN_SERVER_ERROR,
+  ERROR.REQUEST_TIMED_OUT,
+  ERROR.NETWORK_EXCEPTION,
+  ERROR.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+  ERROR.KAFKA_STORAGE_ERROR,
+]
+
+/** Whether a batch that got this error code can be in the log anyway. */
+export const isOutcomeUnknown = (code: number): boolean => UNCERTAIN_ERRORS.includes(code)
+
+/** Whether the broker stores only one of the two (KIP-98). */
+export const isDeduplicated = (a: Write, b: Write): boolean =>
+  a.producerId >= 0 && a.producerId === b.producerId && a.epoch === b.epoch && a.sequence === b.sequence
+
+const MAX_ATTEMPTS = 100
+
+export class Writes {
+  /** The latest ones. */
+  readonly resends: Resend[] = []
+  /** By id: the newest attempts that are not stored. */
+  readonly #unsettled = new ShortLived<Write>()
+  /** The same by CRC, which a broker keeps unless it sets the timestamps or changes the codec. */
+  readonly #byCrc = new ShortLived<Write>()
+  readonly #batches = new BatchCursor()
+
+  constructor(private readonly partitions: Partitions) {}
+
+  /** If a batch of the request is a retry, returns what its earlier attempt got. */
+  takeRequest(frame: SeenFrame): RetryCause | undefined {
+    const writes: Write[] = []
+    let cause: RetryCause | undefined
+    for (const row of frame.details.rows) {
+      const partition = this.partitions.of(row)
+      partition.produced += row.records
+      if (!this.#batches.open(frame.bytes, row.start, row.end).next()) continue
+      partition.firstWrite ??= { frame: frame.index, field: 'Records', place: row.place }
+      const write = this.#describe(frame, partition, row)
+      const earlier = this.#unsettled.get(write.id)
+      if (earlier && isResend(frame, earlier, write)) {
+        cause = earlier.error ?? cause ?? 'no response'
+        this.#link(earlier, write)
+      } else frame.session.party.produced += row.records
+      if (frame.facts.isOneWay) continue
+      this.#unsettled.set(write.id, write)
+      if (write.producerId < 0 || write.resend) this.#byCrc.set(write.crc, write)
+      writes.push(write)
+    }
+    frame.asked!.writes = writes
+    return cause
+  }
+
+  takeResponse(frame: SeenFrame): void {
+    const { rows } = frame.details
+    const writes = frame.asked?.writes ?? []
+    let byPartition: Map<Partition, Write> | undefined
+    for (let i = 0; i < rows.length; i++) {
+      const row = rows[i]!
+      const partition = this.partitions.of(row)
+      // Brokers need not keep the order of the request.
+      const write =
+        writes[i]?.partition === partition
+          ? writes[i]
+          : (byPartition ??= new Map(writes.map((one) => [one.partition, one]))).get(partition)
+      if (write && row.error === 0) this.#store(frame, write, row)
+      else if (write) {
+        write.outcome = isOutcomeUnknown(row.error) ? 'unknown' : 'rejected'
+        write.error = frame.facts.errors.find(({ code }) => code === row.error)
+      }
+    }
+  }
+
+  /** A batch in a Fetch response proves that an attempt was stored. */
+  takeStoredBatch(partition: Partition, batch: BatchCursor): void {
+    const write = this.#byCrc.get(batch.crc)
+    if (write?.partition === partition) addOffset(write, batch.baseOffset)
+  }
+
+  #store(frame: SeenFrame, write: Write, row: PartitionRow): void {
+    const { partition, resend } = write
+    write.outcome = 'stored'
+    if (this.#unsettled.get(write.id) === write) this.#unsettled.delete(write.id)
+    if (row.offset < 0) return
+    if (resend) {
+      addOffset(write, row.offset)
+      resend.storedAt = frame.time
+      resend.unaccounted = row.offset - partition.stored - resend.attempts[0]!.endBefore
+    } else this.#byCrc.delete(write.crc)
+    partition.stored += write.records
+    const end = row.offset + write.records
+    if (end > (partition.logEndOffset.value ?? -1)) partition.logEndOffset.infer(end, frame, 'BaseOffset', row)
+  }
+
+  #link(earlier: Write, write: Write): void {
+    if (!earlier.resend) {
+      earlier.resend = { attempts: [earlier], unaccounted: NaN, storedAt: undefined }
+      append(this.resends, earlier.resend)
+    }
+    const { attempts } = (write.resend = earlier.resend)
+    attempts[Math.min(attempts.length, MAX_ATTEMPTS)] = write
+  }
+
+  #describe({ session, index, time }: SeenFrame, partition: Partition, row: PartitionRow): Write {
+    const batch = this.#batches
+    const { producerId, isCompressed, baseSequence } = batch
+    const content = isCompressed ? mix(batch.count, baseSequence) : hashFirstRecord(batch)
+    return {
+      partition,
+      session,
+      request: index,
+      time,
+      place: row.place,
+      records: row.records,
+      producerId,
+      epoch: batch.producerEpoch,
+      sequence: baseSequence,
+      crc: batch.crc,
+      id: mix(mix(mix(session.party.hash, partition.topic.id), partition.index), content),
+      isCompressed,
+      endBefore: (partition.logEndOffset.value ?? NaN) - partition.stored,
+      outcome: 'unknown',
+      error: undefined,
+      resend: undefined,
+      offsets: undefined,
+    }
+  }
+}
+
+function addOffset(write: Write, offset: number): void {
+  const offsets = (write.offsets ??= [])
+  if (offsets.length < MAX_ATTEMPTS && !offsets.includes(offset)) offsets.push(offset)
+}
+
+function isResend({ list, index }: SeenFrame, earlier: Write, write: Write): boolean {
+  if (earlier.partition !== write.partition) return false
+  if (isDeduplicated(earlier, write)) return true
+  // The next record of an idempotent producer can have the same content. A resend under a new epoch has too.
+  if (write.producerId >= 0 && write.producerId === earlier.producerId && write.epoch === earlier.epoch) return false
+  if (earlier.error) return !write.isCompressed || write.crc === earlier.crc || isRetriable(earlier.error.code)
+  if (write.crc === earlier.crc && list.partner(earlier.request) < 0) return write.session !== earlier.session
+  return !write.isCompressed && isAbandoned(list, earlier.request, index)
+}

@@ -1,0 +1,79 @@
+/** The last values that the model has seen of each partition, and of its consumers. */
+import type { ClusterModel } from '../model/model.ts'
+import { NO_LEADER, type Partition } from '../model/partitions.ts'
+import type { Progress, Reader } from '../model/readers.ts'
+
+/** docs/json-output.md describes these. Programs depend on the names. */
+export interface ConsumerFigures {
+  /** Null for a group whose commit was seen without a consumer. */
+  readonly client: string | null
+  readonly group: string | null
+  readonly position: number | null
+  readonly committed: number | null
+  readonly lag: number | null
+}
+
+export interface PartitionFigures {
+  readonly topic: string
+  readonly partition: number
+  readonly leader: number | null
+  readonly records: number
+  readonly produced: number
+  readonly share: number | null
+  readonly highWatermark: number | null
+  readonly lastStableOffset: number | null
+  readonly consumers: readonly ConsumerFigures[]
+}
+
+const recordsOf = ({ produced, fetched }: Partition): number => produced + fetched
+
+/** By topic name, then by index. */
+export function listPartitions({ partitions }: ClusterModel): PartitionFigures[] {
+  return partitions.topics
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .flatMap(({ name, partitions: byIndex }) => {
+      const all = [...byIndex.values()].sort((a, b) => a.index - b.index)
+      const total = all.reduce((sum, one) => sum + recordsOf(one), 0)
+      return all.map((one) => ({
+        topic: name,
+        partition: one.index,
+        leader: one.leader.value === NO_LEADER ? null : (one.leader.value ?? null),
+        records: recordsOf(one),
+        produced: one.produced,
+        share: total === 0 ? null : Math.round((1e4 * recordsOf(one)) / total) / 1e4,
+        highWatermark: one.highWatermark.value ?? null,
+        lastStableOffset: one.lastStableOffset.value ?? null,
+        consumers: listConsumers(one),
+      }))
+    })
+}
+
+/** A group has one row, with the member that has fetched or committed last. */
+function listConsumers(partition: Partition): ConsumerFigures[] {
+  const latest = new Map<Progress, Reader | undefined>()
+  for (const progress of partition.groups?.values() ?? [])
+    if ((progress.committed.value ?? -1) >= 0) latest.set(progress, progress.committer)
+  for (const readers of partition.readers?.values() ?? [])
+    for (const reader of readers)
+      if (reader.lastFetch > (latest.get(reader.progress)?.lastFetch ?? -1)) latest.set(reader.progress, reader)
+  const end = partition.highWatermark.value
+  return [...latest].map(
+    ([
+      {
+        group,
+        committed: { value: committed = -1 },
+      },
+      reader,
+    ]) => {
+      const position = reader?.position.value
+      const from = position ?? committed
+      return {
+        client: reader?.client.name ?? null,
+        group: group ?? null,
+        position: position ?? null,
+        committed: committed < 0 ? null : committed,
+        lag: end === undefined || from < 0 ? null : Math.max(0, end - from),
+      }
+    },
+  )
+}
