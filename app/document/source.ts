@@ -1,7 +1,6 @@
 /** What a document is made from: bytes, how they are read, and the formats that somebody chose for bytes inside. */
 import {
   decodeAs,
-  decodeRequest,
   KnownSecrets,
   openedAs,
   openValues,
@@ -33,7 +32,7 @@ export function formatsOf({
 /** A broker's response to these bytes, whose secrets it can repeat. */
 export function sourceOfResponse(request: Uint8Array, { bytes, spec }: Omit<Source, 'formats'>): Source {
   const secrets = new KnownSecrets()
-  secrets.learn(decodeRequest(request))
+  secrets.learn(decodeAs(request, { format: 'size+header+body', side: 'request' }))
   const echoes = secrets.findEchoes(decodeAs(bytes, spec)).map(({ path }) => path)
   return { bytes, spec, formats: formatsOf({ spec, echoes }) }
 }
