@@ -16,38 +16,73 @@ import './theme/fonts.css'
 import './theme/tokens.css'
 import './theme/base.css'
 
-// The reader has seen and closed the message about these.
-addEventListener('unhandledrejection', (event) => {
-  if (event.reason instanceof LoadFailure) event.preventDefault()
-})
-
-// The reader may close the tab, or not return to it.
-const onLeave = (): void => void keepNow()
-window.addEventListener('pagehide', onLeave)
-document.addEventListener('visibilitychange', onLeave)
-
-const place = document.getElementById('root')
-if (!place) throw new Error('The page has no element to draw into.')
-
-// All links begin at the root of the site. The page for wrong addresses does not know how deep it is.
-if (!document.querySelector('base')) {
-  const base = document.createElement('base')
-  base.href = rootUrl.href
-  document.head.append(base)
-}
-
-startBroker()
-const schemas = startSchemas()
-const { route } = beginVisits()
-providePageWords(JSON.parse(document.querySelector('template')?.dataset['words'] ?? 'null') as PageWords | null)
-
 /** How long after its load a page counts as at rest, in milliseconds: what it loads late comes first. */
 const REST = 4000
 
-// The service worker caches the site for offline use. The CLI serves its pages without a manifest, because what it shows
-// must never come from an older release.
-if (import.meta.env.PROD && document.querySelector('link[rel="manifest"]'))
-  addEventListener('load', () => setTimeout(() => void registerServiceWorker(), REST))
+// 404.html names this script at several depths. With two slashes in the path, more than one of them exists.
+if (!('hasStarted' in document)) start()
+
+function start(): void {
+  Object.assign(document, { hasStarted: true })
+  // The reader has seen and closed the message about these.
+  addEventListener('unhandledrejection', (event) => {
+    if (event.reason instanceof LoadFailure) event.preventDefault()
+  })
+
+  // The reader may close the tab, or not return to it.
+  const onLeave = (): void => void keepNow()
+  window.addEventListener('pagehide', onLeave)
+  document.addEventListener('visibilitychange', onLeave)
+
+  const place = document.getElementById('root')
+  if (!place) throw new Error('The page has no element to draw into.')
+
+  // All links begin at the root of the site. The page for wrong addresses does not know how deep it is.
+  if (!document.querySelector('base')) {
+    const base = document.createElement('base')
+    base.href = rootUrl.href
+    document.head.append(base)
+  }
+
+  startBroker()
+  const schemas = startSchemas()
+  const { route } = beginVisits()
+  providePageWords(JSON.parse(document.querySelector('template')?.dataset['words'] ?? 'null') as PageWords | null)
+
+  // The service worker caches the site for offline use. The CLI serves its pages without a manifest, because what it shows
+  // must never come from an older release.
+  if (import.meta.env.PROD && document.querySelector('link[rel="manifest"]'))
+    addEventListener('load', () => setTimeout(() => void registerServiceWorker(), REST))
+
+  // What is clicked and pressed in the HTML takes effect as soon as React has taken it over (public/before-paint.js).
+  const { clicked, pressed = [] } = document as { clicked?: MouseEvent; pressed?: KeyboardEvent[] }
+  document.onclick = document.onkeydown = null
+  let onDrawn = (): void => undefined
+  const drawn = new Promise<void>((resolve) => (onDrawn = resolve))
+  keepKeys(drawn)
+  for (const key of pressed.reverse()) keepKeys(drawn, key)
+  // Until then, Escape takes that click back.
+  let isCancelled = false
+  const cancel = ({ key }: KeyboardEvent): void => void (isCancelled ||= key === 'Escape')
+  addEventListener('keydown', cancel, true)
+  void drawn.then(() => {
+    removeEventListener('keydown', cancel, true)
+    if (!isCancelled) clicked?.target?.dispatchEvent(new MouseEvent('click', clicked))
+  })
+
+  const site = (
+    <StrictMode>
+      <ErrorBoundary home={FRONT_HREF}>
+        {'embed' in document.documentElement.dataset ? <Embed onDrawn={onDrawn} /> : <App onDrawn={onDrawn} />}
+      </ErrorBoundary>
+    </StrictMode>
+  )
+  if (place.firstElementChild && !('other' in document.documentElement.dataset))
+    void Promise.resolve(PAGES[route.page].preload?.()).then(() => hydrateRoot(place, site))
+  // A link can select a field that only its schema gives.
+  else if (schemas) void schemas.finally(() => createRoot(place).render(site))
+  else createRoot(place).render(site)
+}
 
 async function registerServiceWorker(): Promise<void> {
   try {
@@ -56,32 +91,3 @@ async function registerServiceWorker(): Promise<void> {
     // Private windows, sandboxed frames and plain HTTP have none. The site then needs the network.
   }
 }
-
-// What is clicked and pressed in the HTML takes effect as soon as React has taken it over (public/before-paint.js).
-const { clicked, pressed = [] } = document as { clicked?: MouseEvent; pressed?: KeyboardEvent[] }
-document.onclick = document.onkeydown = null
-let onDrawn = (): void => undefined
-const drawn = new Promise<void>((resolve) => (onDrawn = resolve))
-keepKeys(drawn)
-for (const key of pressed.reverse()) keepKeys(drawn, key)
-// Until then, Escape takes that click back.
-let isCancelled = false
-const cancel = ({ key }: KeyboardEvent): void => void (isCancelled ||= key === 'Escape')
-addEventListener('keydown', cancel, true)
-void drawn.then(() => {
-  removeEventListener('keydown', cancel, true)
-  if (!isCancelled) clicked?.target?.dispatchEvent(new MouseEvent('click', clicked))
-})
-
-const site = (
-  <StrictMode>
-    <ErrorBoundary home={FRONT_HREF}>
-      {'embed' in document.documentElement.dataset ? <Embed onDrawn={onDrawn} /> : <App onDrawn={onDrawn} />}
-    </ErrorBoundary>
-  </StrictMode>
-)
-if (place.firstElementChild && !('other' in document.documentElement.dataset))
-  void Promise.resolve(PAGES[route.page].preload?.()).then(() => hydrateRoot(place, site))
-// A link can select a field that only its schema gives.
-else if (schemas) void schemas.finally(() => createRoot(place).render(site))
-else createRoot(place).render(site)

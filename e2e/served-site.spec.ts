@@ -86,3 +86,20 @@ test('an address without a page leads back to the list', async ({ page }) => {
       .first(),
   ).toBeVisible()
 })
+
+test('a path with two slashes starts the site once, although it finds the script twice', async ({ page, baseURL }) => {
+  await page.goto(`${baseURL!}/api/18/`)
+  await expect(page.getByRole('heading', { level: 1, name: 'ApiVersions', exact: true })).toBeVisible()
+  const scripts = page.locator('script[type="module"]')
+  // A second start would give the emptied history entry a document.
+  const writes = await scripts.evaluateAll(async (all: HTMLScriptElement[]) => {
+    let count = 0
+    history.replaceState(null, '')
+    history.replaceState = () => {
+      count++
+    }
+    await Promise.any(all.map(({ src }) => import(`${src}?again`)))
+    return count
+  })
+  expect(writes).toBe(0)
+})
