@@ -24,7 +24,11 @@ export class FailureDetector {
 
   takeEncrypted(by: Side, length: number): void {
     if (length <= MAX_ALERT_RECORD) this.#firstAlert ??= by
-    else if (by === 'client') this.#hasFinished = true
+    else if (by === 'client') {
+      // An empty Certificate message is as small as an alert, but Finished follows it.
+      if (!this.#hasFinished && this.#firstAlert === 'client') this.#firstAlert = undefined
+      this.#hasFinished = true
+    }
     else this.#isServed ||= this.#hasFinished
   }
 

@@ -87,7 +87,7 @@ export const brokerDown: Rule = ({ list, model }) => ({
             ? isOwn(session) && isWithin(other, start - NEAR, end ?? Infinity)
             : other.code === 'advertised-listener-unreachable'
               ? other.subject.name === name
-              : isSymptom(other) && isWithin(other, start, until + NEAR),
+              : isSymptom(other) && isWithin(other, outage.hasHandedOver ? start - NEAR : start, until + NEAR),
       }
     })
   },
@@ -100,15 +100,13 @@ function describeOutage(name: string, outage: Outage, stall: Wait | undefined, i
   const how =
     refused.length === 0 ? 'closed its connections' : isRefusing ? 'refused connections' : 'ignored connections'
   const back =
-    end === undefined ? 'It does not return in this capture' : `It responded again ${formatDuration(end - start)} later`
+    end === undefined ? 'The capture has no later response from it' : `Its next response came ${formatDuration(end - start)} later`
   const elected = moved.filter(({ to }) => to !== NO_LEADER)
   const offline = moved.filter(({ to }) => to === NO_LEADER).map(({ partition }) => partition.name)
   const [first] = elected
   const more = elected.length > 1 ? `, and so did ${formatCount(elected.length - 1, 'more partition')}` : ''
   return [
-    hasWorked
-      ? `${title} went down at ${atTime(start)}: it ${how}`
-      : `${title} is down: it ${how} from ${atTime(start)} on`,
+    hasWorked && outage.hasHandedOver && !isLong ? `${title} stopped at ${atTime(start)}, after it had handed its partitions over` : hasWorked ? `${title} went down at ${atTime(start)}: it ${how}` : `${title} is down: it ${how} from ${atTime(start)} on`,
     stall &&
       `${stall.apiKey === API.Produce ? 'Writes with acks=all' : 'Commits'} stalled for ${formatDuration(lengthOf(stall))}`,
     first && `${first.partition.name} moved to broker ${first.to} after ${formatDuration(first.time - start)}${more}`,

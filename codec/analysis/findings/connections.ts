@@ -125,11 +125,14 @@ export const advertisedListenerUnreachable: Rule = ({ list, model: { parties }, 
 
 /** A client whose requests are cut off this often does not recover, whatever else it gets through. */
 const PERSISTENT_CLOSES = 3
+/** In microseconds. The broker's default is ten minutes. */
+const MIN_IDLE_TIMEOUT = 10e6
 
 export const closedByBroker: Rule = ({ list, model: { parties, brokers }, factsOf, report }) => ({
   close(session, time) {
-    if (session.last < 0) return false
     const { party, listener, connection } = session
+    // Nodes reconnect by themselves. If one stays down, that is a finding of its own.
+    if (session.last < 0 || party.node !== undefined) return false
     const request = parties.oldestPending(session)
     const index = request < 0 ? session.last : request
     const closed = (): string =>
@@ -138,18 +141,14 @@ export const closedByBroker: Rule = ({ list, model: { parties, brokers }, factsO
     if (request < 0)
       return report({ session, index }, listener.address, () => ({
         judge: (frames) =>
-          party.node === undefined
-            ? {
-                severity: 'info',
+          ({ severity: 'info',
                 outcome: 'recovered',
                 start: time,
                 end: parties.sessionOf(list.connection(frames.at(-1)!)).connection.closed!.time,
                 what: `${closed()} that was idle for ${delay}.`,
-                advice: hasSetting(party, 'idleTimeout')
+                advice: time - list.time(index) >= MIN_IDLE_TIMEOUT && hasSetting(party, 'idleTimeout')
                   ? adviseFor(party, "If that is an idle timeout, keep {idleTimeout} below the broker's.")
-                  : '',
-              }
-            : undefined,
+                  : '', }),
       }))
     const apiKey = list.apiKey(index)
     const what = (): string => `${closed()} without responding to ${titleOf(list, index)}`
@@ -172,14 +171,14 @@ export const closedByBroker: Rule = ({ list, model: { parties, brokers }, factsO
             ? party.lastSuccess
             : [party.lastSuccess[apiKey] ?? -1]
         const isPersistent = new Set(closes.map((close) => Math.round((close - time) / 1e6))).size >= PERSISTENT_CLOSES
-        const isRepaired = party.node !== undefined || (successes.some((success) => success > end) && !isPersistent)
+        const isRepaired = successes.some((success) => success > end) && !isPersistent
         return {
           // A consumer nearly always has a long poll pending, and only repeats it.
           severity: isRepaired ? 'info' : factsOf(index).maxWait > 0 ? 'warning' : 'error',
           outcome: isRepaired ? 'recovered' : 'failed',
           start: time,
           end,
-          what: `${what()}, after ${delay}.${isRepaired && party.node === undefined ? ' A later request succeeded.' : ''}`,
+          what: `${what()}, after ${delay}.${isRepaired ? ' A later request succeeded.' : ''}`,
           advice: isRepaired
             ? ''
             : "The broker's log has the reason. Likely causes: a restart, socket.request.max.bytes, max.connections.per.ip, or a proxy's timeout.",

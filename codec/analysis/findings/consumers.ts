@@ -54,7 +54,9 @@ export const consumerLag: Rule = ({ list, model }) => ({
     })
     return byClientAndTopic(growing).flatMap((all): Found | [] => {
       const { reader, samples, first, last, isFetched } = maxBy(all, (one) => one.last.lag)
-      const [from, to] = [sumOf(all, (one) => one.first.lag), sumOf(all, (one) => one.last.lag)]
+      // A consumer that fetches all there is, but ever more rarely, has no lag right after a response.
+      const key = last.remaining > first.lag ? 'remaining' : 'lag'
+      const [from, to] = [sumOf(all, (one) => one.first.lag), sumOf(all, (one) => one.last[key])]
       if (to - from < MIN_LAG_RECORDS) return []
       const { client, partition } = reader
       const rateOf = (measure: (sample: LagSample) => number): string =>
@@ -207,7 +209,7 @@ export const openTransaction: Rule = ({ list, model }) => {
       const isOrphan =
         owner?.session !== undefined && (owner.session.connection.closed?.time ?? Infinity) < end - LONG_DELAY
       const whose = owner
-        ? ` It is ${owner.id} of ${owner.session?.client ?? 'a producer'}${isOrphan ? ', whose connection has closed' : ''}.`
+        ? ` It is transaction ${owner.id} of ${owner.session?.client ?? 'a producer'}${isOrphan ? ', whose connection has closed' : ''}.`
         : ''
       const where =
         all.length > 1

@@ -26,8 +26,8 @@ export interface Verdict {
   readonly end?: number
   /** The error code that it is about. */
   readonly error?: number | undefined
-  /** Whether another finding is an effect of this one. */
-  readonly explains?: (other: Finding, session: Session) => boolean
+  /** Whether another finding, whose first occurrence is on this connection, is an effect of this one. */
+  readonly explains?: (other: Finding, session: Session, self: Finding) => boolean
 }
 
 export interface Occurrence {
@@ -196,7 +196,7 @@ function linkEffects(byCode: readonly (readonly Candidate[])[]): void {
     for (const cause of causes) {
       const root = roots.get(cause) ?? cause
       for (const effect of later) {
-        if (effect.cause !== null || !cause.explains!(effect, effect.session)) continue
+        if (effect.cause !== null || !cause.explains!(effect, effect.session, cause)) continue
         if (rankOf(effect) < rankOf(root)) Object.assign(root, { severity: effect.severity, outcome: effect.outcome })
         Object.assign(effect, { cause: root.id, severity: 'info' })
         roots.set(effect, root)

@@ -37,18 +37,20 @@ export const pollIntervalExceeded: Rule = ({ model }) => ({
   review: () =>
     [...model.groups.all.values()].flatMap((group) => {
       const latestJoins = new Map(
-        group.members.flatMap(({ joined }) => (joined ? [[joined.session, joined.frame] as const] : [])),
+        group.members.flatMap((one) => (one.joined ? [[one.joined.session, one] as const] : [])),
       )
       const saysSo = ({ departure }: Member): boolean => /poll.(?:timeout|interval)/i.test(departure?.reason ?? '')
       // Other clients give no reason, but join again without a restart.
-      const isLikely = ({ departure, lastJoin = Infinity, pollIntervalMs = 0, session }: Member): boolean =>
-        departure!.reason === undefined &&
-        pollIntervalMs > 0 &&
-        departure!.time - lastJoin >= pollIntervalMs * 1000 &&
-        (latestJoins.get(session!) ?? -1) > departure!.frame
+      const intervalOf = (one: Member): number => one.pollIntervalMs ?? latestJoins.get(one.session!)?.pollIntervalMs ?? 0
+      const isLikely = (one: Member): boolean =>
+        one.departure!.reason === undefined &&
+        intervalOf(one) > 0 &&
+        one.departure!.time - (one.lastJoin ?? 0) >= intervalOf(one) * 1000 &&
+        (latestJoins.get(one.session!)?.joined!.frame ?? -1) > one.departure!.frame
       const late = group.members.filter((one) => one.departure?.how === 'left' && (saysSo(one) || isLikely(one)))
       return groupBy(late, ({ session }) => session!.party).map((members): Found => {
-        const { session, client, pollIntervalMs = 0, departure } = members[0]!
+        const { session, client, departure } = members[0]!
+        const pollIntervalMs = intervalOf(members[0]!)
         const isCertain = saysSo(members[0]!)
         const interval = pollIntervalMs > 0 ? ` of ${formatDuration(pollIntervalMs * 1000)}` : ''
         const times = members.length > 1 ? ` ${formatTimes(members.length)}` : ''

@@ -65,11 +65,8 @@ export const duplicateRecords: Rule = ({ list, model }) => {
     if (!unknown[0] || unaccounted <= 0 || (storedAt === undefined && unknown.length < 2)) return []
     // A broker that has responded, or that the client gave up on, has had the request. One that closed may not have read it.
     const wasReceived = unknown.some(({ error, session }) => error ?? session.connection.closed?.by === 'client')
-    return {
-      resend,
-      doubtful: unknown[0],
-      offsets,
-      certainty: wasReceived || unaccounted === last.records ? 'likely' : 'possible',
+    if (!wasReceived && storedAt === undefined) return []
+    return { resend, doubtful: unknown[0], offsets, certainty: wasReceived || unaccounted === last.records ? 'likely' : 'possible',
     }
   }
   return {
@@ -116,10 +113,7 @@ export const duplicateRecords: Rule = ({ list, model }) => {
           path: fieldPath(list, { frame: request, field: 'Records', place }),
           explains: (other) =>
             certainty !== 'possible' &&
-            other.client === party.name &&
-            isWithin(other, start, end) &&
-            (['retries', 'closed-by-broker', 'slow-replication', 'slow-broker'].includes(other.code) ||
-              (error !== undefined && other.error === error.code)),
+            isWithin(other, start, end) && (other.code.startsWith('slow-') || (other.client === party.name && (['retries', 'closed-by-broker'].includes(other.code) || (error !== undefined && other.error === error.code)))),
         }
       }),
   }

@@ -57,10 +57,13 @@ export const LONG_RECOVERY = 5e6
 /** How far an effect can be from its cause. */
 export const NEAR = 5e6
 
+/** What a client shows whose connections keep failing. */
+export const RECONNECTING: readonly string[] = ['closed-by-broker', 'retries', 'producer-churn', 'request-storm']
+
 /** A failure that later traffic cannot repair. `what` is worded late, when more brokers have names. */
 export const failure = (what: () => string, advice: string, path?: string): Draft => ({
   path,
-  judge: () => ({ severity: 'error', outcome: 'failed', what: what(), advice }),
+  judge: () => ({ severity: 'error', outcome: 'failed', what: what(), advice, explains: (other, _, { client }) => other.client === client && RECONNECTING.includes(other.code) }),
 })
 
 export const isWithin = ({ start, end }: Pick<Finding, 'start' | 'end'>, from: number, to: number): boolean =>

@@ -7,7 +7,7 @@ import { bodyOf } from '../../conversation/message-body.ts'
 import { isTlsAlert } from '../outcome.ts'
 import { HANDSHAKE_APIS, type Session } from '../model/parties.ts'
 import { locateError } from './error-text.ts'
-import { failure, type Rule, type SeenFrame } from './rule.ts'
+import { failure, RECONNECTING, type Rule, type SeenFrame } from './rule.ts'
 import { familyOf, hasSetting, settingOf } from './settings.ts'
 
 /** A broker that rejects a request closes within this time, in microseconds. */
@@ -144,23 +144,40 @@ export const saslFailed: Rule = ({ list, listenerOf, report }) => {
 
 /** The broker starts the lifetime a little before its response is captured. */
 const LIFETIME_SHARE = 0.98
+/** In microseconds. */
+const MIN_LIFETIME = 1e6
+const AT_ONCE = 200_000
 
-export const saslSessionExpired: Rule = ({ list, listenerOf, report }) => ({
+export const saslSessionExpired: Rule = ({ list, model: { parties }, listenerOf, report }) => ({
   // A broker notices it at the next request (KIP-368).
   close(session, time) {
     const { login, last, client } = session
-    if (!login || list.isResponse(last) || time - login.time < LIFETIME_SHARE * login.lifetime) return false
-    return report({ session, index: Math.max(login.frame, list.first) }, '', () => ({
-      path: 'body.SessionLifetimeMs',
-      judge: () => ({
-        severity: 'warning',
-        outcome: 'failed',
-        end: time,
-        what: `${client} does not re-authenticate: ${listenerOf(session)} closed its connection when its SASL session had expired, after a lifetime of ${formatDuration(login.lifetime)}.`,
-        advice: "Upgrade to a client that re-authenticates (KIP-368), or raise the broker's connections.max.reauth.ms.",
-        explains: (other) => other.client === client && ['retries', 'producer-churn'].includes(other.code),
-      }),
+    if (!login || login.lifetime === 0 || list.isResponse(last) || time - list.time(last) > AT_ONCE) return false
+    const { lifetime } = login
+    if (time - login.time < (lifetime === undefined ? MIN_LIFETIME : LIFETIME_SHARE * lifetime)) return false
+    report({ session, index: Math.max(login.frame, list.first) }, '', () => ({
+      path: lifetime === undefined ? 'header.apiVersion' : 'body.SessionLifetimeMs',
+      judge(frames) {
+        const closes = frames.map((frame) => parties.sessionOf(list.connection(frame)).connection.closed!.time)
+        const end = closes.reduce((a, b) => Math.max(a, b))
+        const age = closes.reduce((min, close, i) => Math.min(min, close - list.time(frames[i]!)), Infinity)
+        // Connections that all close at one time have another cause.
+        if (lifetime === undefined && closes.every((close) => end - close < MIN_LIFETIME)) return undefined
+        return {
+          severity: 'warning',
+          outcome: 'failed',
+          end,
+          what:
+            lifetime === undefined
+              ? `${client} cannot re-authenticate, and its SASL sessions likely expire: ${listenerOf(session)} closes its connections at the first request after a lifetime of about ${formatDuration(age)}.`
+              : `${client} does not re-authenticate: ${listenerOf(session)} closed its connection when its SASL session had expired, after a lifetime of ${formatDuration(lifetime)}.`,
+          advice: "Upgrade to a client that re-authenticates (KIP-368), or raise the broker's connections.max.reauth.ms.",
+          explains: (other) => other.client === client && RECONNECTING.includes(other.code),
+        }
+      },
     }))
+    // The close stays a finding of its own, as an effect.
+    return false
   },
 })
 

@@ -20,7 +20,7 @@ type Names = readonly [neutral: string, Name, Name, Name, Name, Name, Name]
 
 // prettier-ignore
 export const SETTINGS = {
-  acks: ['the acknowledgements', 'acks', 'acks', 'Producer.RequiredAcks', 'RequiredAcks', 'acks', 'acks'],
+  acks: ['acks', 'acks', 'acks', 'Producer.RequiredAcks', 'RequiredAcks', 'acks', 'acks'],
   idempotence: ['idempotence', 'enable.idempotence', 'enable.idempotence', 'Producer.Idempotent', null, 'idempotent', 'enable_idempotence'],
   linger: ['the time that the producer waits to fill a batch', 'linger.ms', 'linger.ms', 'Producer.Flush.Frequency', 'ProducerLinger', null, 'linger_ms'],
   requestSize: ['the maximum size of a request', 'max.request.size', 'message.max.bytes', 'Producer.MaxMessageBytes', 'ProducerBatchMaxBytes', null, 'max_request_size'],

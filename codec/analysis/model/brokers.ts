@@ -4,7 +4,7 @@ import { bodyOf } from '../../conversation/message-body.ts'
 import { remember } from '../../conversation/remember.ts'
 import { hostOf, portOf } from '../../net/byte-stream.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
-import type { Listener } from './parties.ts'
+import type { Listener, Session } from './parties.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
 /** An address in a Metadata or FindCoordinator response. */
@@ -75,6 +75,8 @@ export class Brokers {
   /** By normalised address. */
   readonly #advertised = new Map<string, { readonly node: number; readonly by: Listener }>()
   readonly #lastFacts = new Map<Listener, FrameFacts>()
+  /** By client id: the latest request that was the first on its connection. */
+  readonly #openings = new Map<string, { readonly request: number; readonly session: Session }>()
   #firstClusterId: string | undefined
 
   constructor(private readonly listeners: ReadonlyMap<string, Listener>) {}
@@ -82,6 +84,7 @@ export class Brokers {
   takeRequest(frame: SeenFrame): void {
     const { apiKey, details, session } = frame
     if (apiKey === API.Fetch && details.replicaId >= 0) session.party.node = details.replicaId
+    if (frame.index === session.first) this.#findProxy(frame)
     if (!NODE_APIS.has(apiKey)) return
     const { party, listener } = session
     const { brokerId, controllerId, voterId = -1, topics, listeners, leaderEndpoints } = bodyOf<NodeFields>(frame)
@@ -112,7 +115,7 @@ export class Brokers {
 
   /** A listener that never names itself belongs to the only known broker on its host. */
   brokerAt(listener: Listener): Broker {
-    const own = this.#identify(listener)
+    const own = this.#identify(listener) ?? (listener.proxy && this.#identify(listener.proxy))
     if (own) return own
     const host = hostOf(listener.normal)
     const neighbours = [...this.listeners.values(), ...[...this.#advertised.keys()].map((normal) => ({ normal }))]
@@ -132,6 +135,17 @@ export class Brokers {
     const id = this.nodeAt(listener)
     const { clusterId = this.#firstClusterId } = this.#advertised.get(listener.normal)?.by ?? listener
     return id === undefined ? undefined : { id, key: `${clusterId ?? ''} ${id}` }
+  }
+
+    /** Behind a proxy each frame appears twice. Many clients start each connection with correlation id 0 or 1, which proves nothing. */
+  #findProxy({ list, index, session }: SeenFrame): void {
+    const { id } = session.party
+    const { request = -1, session: front } = this.#openings.get(id) ?? {}
+    const correlationId = list.correlationId(index)
+    remember(this.#openings, id, { request: index, session })
+    if (front?.pending !== request || request < list.first || correlationId < 2) return
+    if (list.correlationId(request) === correlationId && list.size(request) === list.size(index))
+      session.listener.proxy ??= front.listener
   }
 
   #advertise(node: number, endpoints: readonly Endpoint[], by: Listener): void {

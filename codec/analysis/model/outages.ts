@@ -16,6 +16,8 @@ export interface Outage {
   readonly end: number | undefined
   /** Whether the capture has a response from before. */
   readonly hasWorked: boolean
+  /** Whether it had handed partitions over before, as in a controlled shutdown. */
+  readonly hasHandedOver: boolean
   /** The connections that it closed, and the attempts that failed. */
   readonly closed: readonly Session[]
   readonly refused: readonly Session[]
@@ -30,6 +32,8 @@ export interface Outage {
 export const SYN_TIMEOUT = 1e6
 /** A partition without a success in this time before an outage was idle. */
 const IN_USE = 5e6
+/** A broker that shuts down hands its partitions over within this time before it closes its connections. */
+const MAX_SHUTDOWN = 30e6
 
 export function findOutages(model: ClusterModel): Outage[] {
   const { list, parties, brokers } = model
@@ -97,7 +101,7 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
     refused[0] ? openedAt(refused[0]) : Infinity,
   )
   const changes = model.partitions.leaderChanges.filter(
-    ({ from, time }) => from === node && time > Math.max(after, start - IN_USE) && time < before,
+    ({ from, time }) => from === node && time > start - MAX_SHUTDOWN && time < before,
   )
   // Without a response from before, only the cluster can tell a dead broker from a wrong address or one that is starting.
   if ((refused.length === 0 || !hasWorked) && changes.length === 0) return undefined
@@ -121,11 +125,5 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
     node,
     start,
     end: before < Infinity ? before : undefined,
-    hasWorked,
-    closed,
-    refused,
-    moved,
-    stuck,
-    delay,
-  }
+    hasWorked, hasHandedOver: changes.some(({ time }) => time <= start), closed, refused, moved, stuck, delay }
 }

@@ -24,7 +24,10 @@ export interface Listener {
   versions?: readonly { readonly apiKey: number; readonly minVersion: number; readonly maxVersion: number }[]
   clusterId?: string
   /** The node id that its own traffic shows. */
-  node?: number
+    node?: number
+  /** The listener of a proxy that seems to pass its connections on to this one. */
+  proxy?: Listener
+
   /** The times of its first and latest response; Infinity and -Infinity without one. */
   firstResponse: number
   lastResponse: number
@@ -93,8 +96,8 @@ export class Session {
   lastResponse = -Infinity
   /** From when the broker can serve its next request: after the latest response and its throttle time (KIP-219). */
   freeAt = -Infinity
-  /** Its latest SASL login, if the broker has limited its lifetime (KIP-368). */
-  login: { readonly frame: number; readonly time: number; readonly lifetime: number } | undefined
+  /** Its latest SASL login, with its lifetime (KIP-368): 0 without a limit, and undefined in SaslAuthenticate v0. */
+  login: { readonly frame: number; readonly time: number; readonly lifetime: number | undefined } | undefined
   #client: Client | undefined
 
   constructor(
@@ -221,8 +224,9 @@ export class Parties {
     else if (facts.errors.length > 0) return
     else if (apiKey === API.ApiVersions) listener.versions ??= bodyOf<{ apiKeys: Listener['versions'] }>(frame).apiKeys
     else {
-      const lifetime = Number(bodyOf<{ sessionLifetimeMs: bigint }>(frame).sessionLifetimeMs ?? 0) * 1000
-      if (lifetime > 0) session.login = { frame: index, time, lifetime }
+      const { sessionLifetimeMs } = bodyOf<{ sessionLifetimeMs: bigint }>(frame)
+      const lifetime = sessionLifetimeMs === undefined ? undefined : Number(sessionLifetimeMs) * 1000
+      session.login = { frame: index, time, lifetime }
     }
   }
 

@@ -41,7 +41,9 @@ export interface HeldBack extends Span {
 
 export interface LagSample {
   readonly time: number
-  readonly lag: number
+    readonly lag: number
+  /** What remains of it after the response. */
+  readonly remaining: number
   /** The offset up to which the consumer could read. */
   readonly end: number
   readonly source: FieldRef
@@ -72,7 +74,7 @@ export class Progress {
 }
 
 export class Reader {
-  /** The offset of its latest Fetch request. */
+  /** The next offset that it needs: that of its latest Fetch request, or the one after the batches that this has got. */
   readonly position = new Observed<number>()
   isReadCommitted = false
   lag: LagTrend | undefined

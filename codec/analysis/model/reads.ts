@@ -110,8 +110,9 @@ export class Reads {
       progress.committer = reader
       const end = reader && readableEnd(reader)
       if (end === undefined) continue
+      const lag = Math.max(0, end - row.offset)
       const source = { frame: frame.request, field: 'CommittedOffset', place: row.place }
-      ;(progress.commitLag ??= new LagTrend()).record({ time, lag: Math.max(0, end - row.offset), end, source })
+      ;(progress.commitLag ??= new LagTrend()).record({ time, lag, remaining: lag, end, source })
     }
   }
 
@@ -200,10 +201,11 @@ export class Reads {
     const { progress, isReadCommitted } = reader
     if (delivered > cursor.delivered) cursor.delivered = delivered
     if (delivered > progress.delivered) progress.delivered = delivered
+    if (delivered > offset) reader.position.infer(delivered, frame, 'Records', row)
     const end = isReadCommitted && row.stableOffset >= 0 ? row.stableOffset : row.highWatermark
     if (end > offset) {
       const source = fieldOf(frame, row, 'HighWatermark')
-      ;(reader.lag ??= new LagTrend()).record({ time: frame.time, lag: end - offset, end, source })
+      ;(reader.lag ??= new LagTrend()).record({ time: frame.time, lag: end - offset, remaining: Math.max(0, end - cursor.delivered), end, source })
     } else reader.lag?.clear()
     const isHeldBack = offset >= end && end < row.highWatermark
     if (cursor.heldBack && (!isHeldBack || cursor.heldBack.stableOffset !== end)) {
