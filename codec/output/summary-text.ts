@@ -2,6 +2,8 @@
 import { visibleText } from '../bytes/visible-text.ts'
 import { quoteFilterValue } from '../analysis/filter/filter-fields.ts'
 import { formatAssignment } from '../analysis/model/members.ts'
+import { nestFindings } from '../analysis/findings/finding-log.ts'
+import type { PartitionFigures } from '../analysis/summary/partition-table.ts'
 import type { Summary, SummaryFinding } from '../analysis/summary/summary.ts'
 import type { TrafficFigures, TrafficTables } from '../analysis/summary/traffic.ts'
 import { formatCount, formatDuration, formatSize } from '../conversation/wording.ts'
@@ -150,7 +152,38 @@ function gridsOf(summary: Summary): Grid[] {
     firstNumber: 3,
     omitted: omitted + Math.max(0, assignments.length - MAX_ROWS),
   }))
-  return [...tables, ...groups].filter(({ rows }) => rows.length > 1)
+  return [...tables, partitionGrid(summary.partitions), ...groups].filter(({ rows }) => rows.length > 1)
+}
+
+/** The busiest partitions, without those that only Metadata names. A row for each consumer. */
+function partitionGrid(partitions: readonly PartitionFigures[]): Grid {
+  const used = partitions.filter(({ records, consumers }) => records > 0 || consumers.length > 0)
+  const shown = new Set(used.toSorted((a, b) => b.records - a.records).slice(0, MAX_ROWS))
+  const figure = (value: number | null | undefined): string => (typeof value === 'number' ? count(value) : '–')
+  const rows = used
+    .filter((one) => shown.has(one))
+    .flatMap(({ topic, partition, leader, records, share, highWatermark, consumers }) => {
+      const own = [figure(records), share === null ? '–' : `${(100 * share).toFixed(0)}%`, figure(highWatermark)]
+      return Array.from({ length: Math.max(1, Math.min(consumers.length, MAX_ROWS)) }, (_, i) => {
+        const { client, group, position, committed, lag } = consumers[i] ?? {}
+        return [
+          i === 0 ? `${topic}-${partition}` : '',
+          i > 0 ? '' : leader === null ? '–' : `Broker ${leader}`,
+          [client, group && group !== client && `(${group})`].filter(Boolean).join(' ') || '–',
+          ...(i === 0 ? own : ['', '', '']),
+          ...[position, committed, lag].map(figure),
+        ]
+      })
+    })
+  return {
+    title: 'Partitions',
+    rows: [
+      ['Partition', 'Leader', 'Consumer', 'Records', 'Share', 'High watermark', 'Position', 'Committed', 'Lag'],
+      ...rows,
+    ],
+    firstNumber: 3,
+    omitted: used.length - shown.size,
+  }
 }
 
 function textGrid({ title, rows, firstNumber }: Grid, paint: Paint): string {
@@ -171,23 +204,49 @@ function markdownGrid({ title, rows, firstNumber }: Grid): string {
   return [`## ${inTable(title)}`, '', ...lines].join('\n')
 }
 
-const timesOf = (finding: SummaryFinding): string =>
-  finding.count === 1 ? '' : ` (${formatCount(finding.count, 'time')})`
+/** ` (3 times, 9.3 s to 21.0 s)`. */
+function whenOf({ count: times, start, end }: SummaryFinding): string {
+  const [from, to] = [start, end].map((time) => time?.toFixed(1))
+  const parts = [
+    times > 1 && formatCount(times, 'time'),
+    from && (from === to ? `at ${from} s` : `${from} s to ${to!} s`),
+  ]
+  return parts.some(Boolean) ? ` (${parts.filter(Boolean).join(', ')})` : ''
+}
 
-function textFinding(finding: SummaryFinding, paint: Paint): string {
+const wrap = (text: string): string[] =>
+  visibleText(text).match(new RegExp(`\\S.{0,${TEXT_WIDTH}}(?= |$)|\\S+`, 'g')) ?? []
+
+/** JSON has all effects. */
+const MAX_EFFECTS = 8
+
+/** An effect is shown without its advice: that of the cause holds. */
+const listEffects = (effects: readonly SummaryFinding[]): string[] => [
+  ...effects
+    .slice(0, MAX_EFFECTS)
+    .map(({ message, advice }) => message.slice(0, message.length - advice.length).trim()),
+  ...(effects.length > MAX_EFFECTS ? [`${formatCount(effects.length - MAX_EFFECTS, 'more effect')}.`] : []),
+]
+
+function textFinding(finding: SummaryFinding, effects: readonly SummaryFinding[], paint: Paint): string {
   const { severity, code, message, filter, path } = finding
-  const lines = visibleText(message).match(new RegExp(`\\S.{0,${String(TEXT_WIDTH)}}(?= |$)|\\S+`, 'g'))!
   const evidence =
     filter === null ? [] : [paint('dim', `See ${path === null ? '' : `${path} in `}--filter '${filter}'`)]
   return [
-    `${paint(severity === 'info' ? 'dim' : severity, severity)} ${paint('bold', code)}${timesOf(finding)}`,
-    ...lines,
+    `${paint(severity === 'info' ? 'dim' : severity, severity)} ${paint('bold', code)}${whenOf(finding)}`,
+    ...wrap(message),
     ...evidence,
+    ...listEffects(effects).flatMap((text) =>
+      wrap(text).map((line, i) => paint('dim', `${i === 0 ? '-' : ' '} ${line}`)),
+    ),
   ].join('\n  ')
 }
 
-const markdownFinding = (finding: SummaryFinding): string =>
-  `- **${finding.severity}** \`${finding.code}\`${timesOf(finding)}: ${inTable(finding.message)}`
+const markdownFinding = (finding: SummaryFinding, effects: readonly SummaryFinding[]): string =>
+  [
+    `- **${finding.severity}** \`${finding.code}\`${whenOf(finding)}: ${inTable(finding.message)}`,
+    ...listEffects(effects).map((text) => `  - ${inTable(text)}`),
+  ].join('\n')
 
 export function formatSummary(summary: Summary, format: 'text' | 'markdown', paint: Paint = (_, text) => text): string {
   const { clients, brokers, duration, findings, omittedFindings, coverage } = summary
@@ -206,7 +265,9 @@ export function formatSummary(summary: Summary, format: 'text' | 'markdown', pai
     ...describeCoverage(coverage),
     !isText && '## Findings',
     findings.length === 0 && `${isNothingRead(coverage) ? '' : 'No findings. '}${describeChecked(coverage)}`,
-    ...findings.map((finding) => (isText ? textFinding(finding, paint) : markdownFinding(finding))),
+    ...nestFindings(findings).map(({ finding, effects }) =>
+      isText ? textFinding(finding, effects, paint) : markdownFinding(finding, effects),
+    ),
     omittedFindings > 0 &&
       `${formatCount(omittedFindings, 'event')} could not be considered: there are too many different findings.`,
     ...gridsOf(summary).flatMap((grid) => [

@@ -28,8 +28,7 @@ export class FailureDetector {
       // An empty Certificate message is as small as an alert, but Finished follows it.
       if (!this.#hasFinished && this.#firstAlert === 'client') this.#firstAlert = undefined
       this.#hasFinished = true
-    }
-    else this.#isServed ||= this.#hasFinished
+    } else this.#isServed ||= this.#hasFinished
   }
 
   /** `isWhole` is false if the handshake or any bytes are missing. */

@@ -100,13 +100,19 @@ function describeOutage(name: string, outage: Outage, stall: Wait | undefined, i
   const how =
     refused.length === 0 ? 'closed its connections' : isRefusing ? 'refused connections' : 'ignored connections'
   const back =
-    end === undefined ? 'The capture has no later response from it' : `Its next response came ${formatDuration(end - start)} later`
+    end === undefined
+      ? 'The capture has no later response from it'
+      : `Its next response came ${formatDuration(end - start)} later`
   const elected = moved.filter(({ to }) => to !== NO_LEADER)
   const offline = moved.filter(({ to }) => to === NO_LEADER).map(({ partition }) => partition.name)
   const [first] = elected
   const more = elected.length > 1 ? `, and so did ${formatCount(elected.length - 1, 'more partition')}` : ''
   return [
-    hasWorked && outage.hasHandedOver && !isLong ? `${title} stopped at ${atTime(start)}, after it had handed its partitions over` : hasWorked ? `${title} went down at ${atTime(start)}: it ${how}` : `${title} is down: it ${how} from ${atTime(start)} on`,
+    hasWorked && outage.hasHandedOver && !isLong
+      ? `${title} stopped at ${atTime(start)}, after it had handed its partitions over`
+      : hasWorked
+        ? `${title} went down at ${atTime(start)}: it ${how}`
+        : `${title} is down: it ${how} from ${atTime(start)} on`,
     stall &&
       `${stall.apiKey === API.Produce ? 'Writes with acks=all' : 'Commits'} stalled for ${formatDuration(lengthOf(stall))}`,
     first && `${first.partition.name} moved to broker ${first.to} after ${formatDuration(first.time - start)}${more}`,

@@ -140,15 +140,17 @@ export const closedByBroker: Rule = ({ list, model: { parties, brokers }, factsO
     const delay = formatDuration(Math.max(0, time - list.time(index)))
     if (request < 0)
       return report({ session, index }, listener.address, () => ({
-        judge: (frames) =>
-          ({ severity: 'info',
-                outcome: 'recovered',
-                start: time,
-                end: parties.sessionOf(list.connection(frames.at(-1)!)).connection.closed!.time,
-                what: `${closed()} that was idle for ${delay}.`,
-                advice: time - list.time(index) >= MIN_IDLE_TIMEOUT && hasSetting(party, 'idleTimeout')
-                  ? adviseFor(party, "If that is an idle timeout, keep {idleTimeout} below the broker's.")
-                  : '', }),
+        judge: (frames) => ({
+          severity: 'info',
+          outcome: 'recovered',
+          start: time,
+          end: parties.sessionOf(list.connection(frames.at(-1)!)).connection.closed!.time,
+          what: `${closed()} that was idle for ${delay}.`,
+          advice:
+            time - list.time(index) >= MIN_IDLE_TIMEOUT && hasSetting(party, 'idleTimeout')
+              ? adviseFor(party, "If that is an idle timeout, keep {idleTimeout} below the broker's.")
+              : '',
+        }),
       }))
     const apiKey = list.apiKey(index)
     const what = (): string => `${closed()} without responding to ${titleOf(list, index)}`

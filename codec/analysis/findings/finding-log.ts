@@ -204,3 +204,14 @@ function linkEffects(byCode: readonly (readonly Candidate[])[]): void {
     }
   }
 }
+
+/** The findings without a cause, each with its effects. */
+export function nestFindings<One extends Pick<Finding, 'id' | 'cause'>>(
+  findings: readonly One[],
+): { finding: One; effects: One[] }[] {
+  const nested = new Map(
+    findings.flatMap((finding) => (finding.cause === null ? [[finding.id, { finding, effects: [] as One[] }]] : [])),
+  )
+  for (const effect of findings) if (effect.cause !== null) nested.get(effect.cause)?.effects.push(effect)
+  return [...nested.values()]
+}

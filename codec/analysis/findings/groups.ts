@@ -41,7 +41,8 @@ export const pollIntervalExceeded: Rule = ({ model }) => ({
       )
       const saysSo = ({ departure }: Member): boolean => /poll.(?:timeout|interval)/i.test(departure?.reason ?? '')
       // Other clients give no reason, but join again without a restart.
-      const intervalOf = (one: Member): number => one.pollIntervalMs ?? latestJoins.get(one.session!)?.pollIntervalMs ?? 0
+      const intervalOf = (one: Member): number =>
+        one.pollIntervalMs ?? latestJoins.get(one.session!)?.pollIntervalMs ?? 0
       const isLikely = (one: Member): boolean =>
         one.departure!.reason === undefined &&
         intervalOf(one) > 0 &&
@@ -163,8 +164,9 @@ export const rebalanceLoop: Rule = ({ list, model, notes }) => {
     const hasBystander = group.members.some(
       (one) => (one.joined?.time ?? -Infinity) < chain.at(-2)?.time! && (endingOf(one)?.time ?? Infinity) > end,
     )
+    const isOneProcess = chain.every(({ member }) => member.session === chain[0]!.member.session)
     if (
-      (crashes < MIN_CRASHES && (chain.length < MIN_RESTARTS || !hasBystander)) ||
+      (crashes < MIN_CRASHES && (chain.length < MIN_RESTARTS || !(hasBystander || isOneProcess))) ||
       end - start > STABLE * chain.length
     )
       return undefined

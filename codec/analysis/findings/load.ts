@@ -18,7 +18,7 @@ const MAX_SMALL_BYTES = 4096
 /** Records that are further apart would not share a batch with any usual linger.ms. */
 const MAX_LINGER = 100_000
 /** Requests a second. Fewer are a trivial load. */
-const MIN_COSTLY_RATE = 40
+const MIN_COSTLY_RATE = 50
 
 export const smallBatches: Rule = ({ list, notes, report }) => {
   const clients = new Map<
@@ -108,7 +108,8 @@ export const producerChurn: Rule = ({ list, model }) => {
         const producers = ids > 0 ? ids : isOneEach ? 0 : reconnects
         const records = sumOf(clients, ({ produced }) => produced)
         const isMany = producers >= MANY_PRODUCERS
-        if (!(producers >= MIN_PRODUCERS) || records > (isMany && ids > 0 ? MAX_RECORDS_PER_PRODUCER : 2) * producers) return []
+        if (!(producers >= MIN_PRODUCERS) || records > (isMany && ids > 0 ? MAX_RECORDS_PER_PRODUCER : 2) * producers)
+          return []
         const times = frames.filter((frame) => frame >= list.first).map((frame) => list.time(frame))
         const length = times.reduce((a, b) => Math.max(a, b), 0) - times.reduce((a, b) => Math.min(a, b), Infinity)
         const connections = formatCount(

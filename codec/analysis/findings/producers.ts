@@ -66,7 +66,11 @@ export const duplicateRecords: Rule = ({ list, model }) => {
     // A broker that has responded, or that the client gave up on, has had the request. One that closed may not have read it.
     const wasReceived = unknown.some(({ error, session }) => error ?? session.connection.closed?.by === 'client')
     if (!wasReceived && storedAt === undefined) return []
-    return { resend, doubtful: unknown[0], offsets, certainty: wasReceived || unaccounted === last.records ? 'likely' : 'possible',
+    return {
+      resend,
+      doubtful: unknown[0],
+      offsets,
+      certainty: wasReceived || unaccounted === last.records ? 'likely' : 'possible',
     }
   }
   return {
@@ -113,7 +117,11 @@ export const duplicateRecords: Rule = ({ list, model }) => {
           path: fieldPath(list, { frame: request, field: 'Records', place }),
           explains: (other) =>
             certainty !== 'possible' &&
-            isWithin(other, start, end) && (other.code.startsWith('slow-') || (other.client === party.name && (['retries', 'closed-by-broker'].includes(other.code) || (error !== undefined && other.error === error.code)))),
+            isWithin(other, start, end) &&
+            (other.code.startsWith('slow-') ||
+              (other.client === party.name &&
+                (['retries', 'closed-by-broker'].includes(other.code) ||
+                  (error !== undefined && other.error === error.code)))),
         }
       }),
   }

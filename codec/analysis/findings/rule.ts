@@ -63,7 +63,13 @@ export const RECONNECTING: readonly string[] = ['closed-by-broker', 'retries', '
 /** A failure that later traffic cannot repair. `what` is worded late, when more brokers have names. */
 export const failure = (what: () => string, advice: string, path?: string): Draft => ({
   path,
-  judge: () => ({ severity: 'error', outcome: 'failed', what: what(), advice, explains: (other, _, { client }) => other.client === client && RECONNECTING.includes(other.code) }),
+  judge: () => ({
+    severity: 'error',
+    outcome: 'failed',
+    what: what(),
+    advice,
+    explains: (other, _, { client }) => other.client === client && RECONNECTING.includes(other.code),
+  }),
 })
 
 export const isWithin = ({ start, end }: Pick<Finding, 'start' | 'end'>, from: number, to: number): boolean =>

@@ -156,7 +156,7 @@ export const saslSessionExpired: Rule = ({ list, model: { parties }, listenerOf,
     const { lifetime } = login
     if (time - login.time < (lifetime === undefined ? MIN_LIFETIME : LIFETIME_SHARE * lifetime)) return false
     report({ session, index: Math.max(login.frame, list.first) }, '', () => ({
-      path: lifetime === undefined ? 'header.apiVersion' : 'body.SessionLifetimeMs',
+      path: lifetime === undefined ? 'body.ErrorCode' : 'body.SessionLifetimeMs',
       judge(frames) {
         const closes = frames.map((frame) => parties.sessionOf(list.connection(frame)).connection.closed!.time)
         const end = closes.reduce((a, b) => Math.max(a, b))
@@ -171,7 +171,8 @@ export const saslSessionExpired: Rule = ({ list, model: { parties }, listenerOf,
             lifetime === undefined
               ? `${client} cannot re-authenticate, and its SASL sessions likely expire: ${listenerOf(session)} closes its connections at the first request after a lifetime of about ${formatDuration(age)}.`
               : `${client} does not re-authenticate: ${listenerOf(session)} closed its connection when its SASL session had expired, after a lifetime of ${formatDuration(lifetime)}.`,
-          advice: "Upgrade to a client that re-authenticates (KIP-368), or raise the broker's connections.max.reauth.ms.",
+          advice:
+            "Upgrade to a client that re-authenticates (KIP-368), or raise the broker's connections.max.reauth.ms.",
           explains: (other) => other.client === client && RECONNECTING.includes(other.code),
         }
       },

@@ -137,7 +137,7 @@ export class Brokers {
     return id === undefined ? undefined : { id, key: `${clusterId ?? ''} ${id}` }
   }
 
-    /** Behind a proxy each frame appears twice. Many clients start each connection with correlation id 0 or 1, which proves nothing. */
+  /** Behind a proxy each frame appears twice. Many clients start each connection with correlation id 0 or 1, which proves nothing. */
   #findProxy({ list, index, session }: SeenFrame): void {
     const { id } = session.party
     const { request = -1, session: front } = this.#openings.get(id) ?? {}

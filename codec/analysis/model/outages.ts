@@ -125,5 +125,12 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
     node,
     start,
     end: before < Infinity ? before : undefined,
-    hasWorked, hasHandedOver: changes.some(({ time }) => time <= start), closed, refused, moved, stuck, delay }
+    hasWorked,
+    hasHandedOver: changes.some(({ time }) => time <= start),
+    closed,
+    refused,
+    moved,
+    stuck,
+    delay,
+  }
 }

@@ -24,7 +24,7 @@ export interface Listener {
   versions?: readonly { readonly apiKey: number; readonly minVersion: number; readonly maxVersion: number }[]
   clusterId?: string
   /** The node id that its own traffic shows. */
-    node?: number
+  node?: number
   /** The listener of a proxy that seems to pass its connections on to this one. */
   proxy?: Listener
 

@@ -41,7 +41,7 @@ export interface HeldBack extends Span {
 
 export interface LagSample {
   readonly time: number
-    readonly lag: number
+  readonly lag: number
   /** What remains of it after the response. */
   readonly remaining: number
   /** The offset up to which the consumer could read. */

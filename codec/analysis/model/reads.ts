@@ -205,7 +205,13 @@ export class Reads {
     const end = isReadCommitted && row.stableOffset >= 0 ? row.stableOffset : row.highWatermark
     if (end > offset) {
       const source = fieldOf(frame, row, 'HighWatermark')
-      ;(reader.lag ??= new LagTrend()).record({ time: frame.time, lag: end - offset, remaining: Math.max(0, end - cursor.delivered), end, source })
+      ;(reader.lag ??= new LagTrend()).record({
+        time: frame.time,
+        lag: end - offset,
+        remaining: Math.max(0, end - cursor.delivered),
+        end,
+        source,
+      })
     } else reader.lag?.clear()
     const isHeldBack = offset >= end && end < row.highWatermark
     if (cursor.heldBack && (!isHeldBack || cursor.heldBack.stableOffset !== end)) {

@@ -139,7 +139,9 @@ it('infers an exceeded poll interval under the consumer protocol', () => {
     [3100, -1],
     [5000, 0],
   ] as const)
-    send(ms, 'ConsumerGroupHeartbeat v1', { groupId: 'g', memberEpoch, rebalanceTimeoutMs: 3000 })(ms + 1)
+    send(ms, 'ConsumerGroupHeartbeat v1', { groupId: 'g', memberId: 'm', memberEpoch, rebalanceTimeoutMs: 3000 })(
+      ms + 1,
+    )
   expect(findings()).toEqual(['warning poll-interval-exceeded'])
 })
 

@@ -17,7 +17,9 @@ export interface SummaryFinding extends Pick<
   /** Null without times. */
   readonly start: number | null
   readonly end: number | null
+  /** What happened, then the advice. */
   readonly message: string
+  readonly advice: string
   /** As in JSON Lines. `n` is null for a truncated frame and for a connection without frames. */
   readonly frames: readonly { readonly stream: number; readonly n: number | null }[]
   readonly path: string | null
@@ -99,6 +101,7 @@ function listFindings(list: FrameList, findings: readonly Finding[]): SummaryFin
       code,
       severity,
       message: `${what} ${advice}`.trim(),
+      advice,
       client,
       count,
       subject,

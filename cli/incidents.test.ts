@@ -1,0 +1,169 @@
+/** Incidents and healthy workloads on three real brokers. The README of the recordings says what happened in each. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { RULES } from '../codec/analysis/findings/rules.ts'
+import { decodeFrame, hexDecode, type Side, type Summary } from '../codec/index.ts'
+import { runWith } from './fake-io.ts'
+
+const FOLDER = 'codec/testdata/incidents'
+const FILES = readdirSync(FOLDER).filter((file) => file.includes('.pcap'))
+const read = (name: string): Buffer => readFileSync(`${FOLDER}/${FILES.find((file) => file.startsWith(`${name}.`))!}`)
+const summaryOf = async (name: string): Promise<Summary> =>
+  JSON.parse((await runWith(['summary', '-f', 'json'], read(name))).out) as Summary
+const alarmsOf = ({ findings }: Summary) => findings.filter(({ severity }) => severity !== 'info')
+
+/** The severity, code and words of the first finding. */
+const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
+  'broker-frozen': ['warning slow-broker', /^Broker 2 stalled for 4\.8 s/],
+  'broker-killed': ['warning broker-down', /^Broker 3 .* at 9\.3 s.* stalled for 12\.0 s\. orders-2 moved to broker 1/],
+  'broker-killed-go': ['warning broker-down', /^Broker 3 .* trips-2 moved to broker 1/],
+  'broker-killed-java': ['warning broker-down', /^Broker 2 .* rides-1 moved to broker 3/],
+  'busy-polling': ['warning busy-polling', /^ticker .* MaxWaitMs 0\. Raise fetch\.max\.wait\.ms/],
+  'certificate-expired': ['error tls-failed', /certificate of 127\.0\.0\.1:22114: it has expired/],
+  'certificate-untrusted-java': ['error tls-failed', /127\.0\.0\.1:36173 .* likely does not trust/],
+  'certificate-untrusted-java-tls12': ['error tls-failed', /does not trust it.*certificate_unknown/],
+  'certificate-untrusted-kcat': ['error tls-failed', /does not trust its CA/],
+  'client-certificate-missing': [
+    'error tls-failed',
+    /^127\.0\.0\.1:22113 ends 15 .* likely requires a client certificate/,
+  ],
+  'consumer-lag': ['warning consumer-lag', /^click-sink falls behind on clicks: its lag grew from 350 to 2,180/],
+  'consumer-lag-java': ['warning consumer-lag', /^scan-sink falls behind on scans/],
+  duplicates: ['error duplicate-records', /^charger duplicated a record: it is at offsets 1 to 4 of charges-0/],
+  'hanging-transaction': ['warning open-transaction', /^refund-reader waited 14\.8 s .* 29 offsets are held back/],
+  'hot-partition': ['info hot-partition', /^Partition 0 of events gets 94%/],
+  'member-crash-loop': ['warning rebalance-loop', /^stock-2 vanished and rejoined 3 times/],
+  'member-crash-loop-kip848': ['warning rebalance-loop', /^resize-2 vanished and rejoined 3 times/],
+  'never-commits': ['warning read-again', /^printer read the same records again 3 times.* never commits/],
+  'offsets-skipped': ['error offsets-skipped', /^archiver skipped 130 offsets of metrics-0, from 20 to 150/],
+  'partition-offline': ['warning partition-offline', /^coupons-2 has no leader/],
+  'poison-record': ['warning read-again', /^invoicer is stuck at offset 7 of invoices-0, which it fetched 29 times/],
+  'poison-record-java': ['warning read-again', /^payer is stuck at offset 42 of payouts-0/],
+  'poll-interval-kip848': ['warning poll-interval-exceeded', /^reports-2 .* 3 times .* Lower max\.poll\.records/],
+  'poll-interval-librdkafka': ['warning poll-interval-exceeded', /^exports-2 .* 3 times .* Poll more often/],
+  'producer-per-record': ['warning producer-churn', /^login-hook .* 48 connections for 22 records/],
+  'sasl-session-expired': ['warning sasl-session-expired', /^alert-tail cannot re-authenticate.* about 5\.0 s/],
+  'scram-nonce': ['error sasl-failed', /^ops-kcat .* another nonce .* Upgrade librdkafka/],
+  'slow-follower': ['warning slow-replication', /^Produce of trader for trades took up to 4\.0 s at broker 1, twice/],
+  'storm-commits': ['warning request-storm', /^indexer sent \d+ OffsetCommit requests/],
+  'storm-coordinator': ['warning request-storm', /^lag-monitor sent \d+ FindCoordinator requests/],
+  'storm-metadata': ['warning request-storm', /^tracker sent \d+ Metadata requests.* Metadata\.RefreshFrequency/],
+  'zombie-producer': [
+    'error producer-fenced',
+    /^ledger-old was fenced by ledger-new, which took the transactional id ledger-tx/,
+  ],
+}
+
+interface Line {
+  stream: number
+  n: number | null
+  dir: Side
+  apiKey: number
+  version: number
+  hex: string
+}
+
+describe.each(Object.entries(INCIDENTS))('%s', (name, [kind, words]) => {
+  it('is one finding, with the field that proves it', async () => {
+    const summary = await summaryOf(name)
+    const { severity, code, message, filter, frames, path, start, end } = summary.findings[0]!
+    expect(`${severity} ${code}`).toBe(kind)
+    expect(message).toMatch(words)
+    expect(alarmsOf(summary).filter((one) => one.code !== code)).toEqual([])
+    expect(0 <= start! && start! <= end! && end! <= summary.duration!).toBe(true)
+    for (const { cause, severity } of summary.findings.filter(({ cause }) => cause !== null))
+      expect([severity, summary.findings.find(({ id }) => id === cause)!.cause]).toEqual(['info', null])
+    if (code === 'tls-failed') return
+    const lines = (await runWith(['frames', '-f', 'jsonl', '--show-secrets', `--filter=${filter!}`], read(name))).out
+      .trim()
+      .split('\n')
+    const { dir, apiKey, version, hex } = lines
+      .map((line) => JSON.parse(line) as Line)
+      .find(({ stream, n }) => stream === frames[0]!.stream && n === frames[0]!.n)!
+    expect(decodeFrame(hexDecode(hex)!, { side: dir, apiKey, version }).row(path!), path!).toBeGreaterThanOrEqual(0)
+  })
+})
+
+it.each([
+  ...FILES.filter((file) => file.startsWith('healthy-')).map((file) => file.split('.')[0]!),
+  'cluster-start',
+  'lost-response',
+])('%s gives no warning', async (name) => {
+  const summary = await summaryOf(name)
+  expect(summary.clients.length).toBeGreaterThan(0)
+  expect(alarmsOf(summary)).toEqual([])
+})
+
+it('has a recording and a row in the docs for every finding', () => {
+  const recorded = [
+    ...Object.values(INCIDENTS).map(([kind]) => kind.split(' ')[1]),
+    ...readdirSync('codec/testdata/captures/findings').map((file) => file.split('.')[0]),
+    // cli/summary.test.ts has a recording of the first, and the tests of the rules make up the second.
+    'advertised-listener-unreachable',
+    'session-timed-out',
+  ]
+  expect(recorded).toEqual(expect.arrayContaining(Object.keys(RULES)))
+  for (const code of Object.keys(RULES)) expect(readFileSync('docs/findings.md', 'utf8')).toContain(`\`${code}\``)
+})
+
+it('shows what a dead broker causes under it, and gives no advice that the capture refutes', async () => {
+  const { findings } = await summaryOf('broker-killed')
+  expect(findings[0]).toMatchObject({ subject: { kind: 'broker', name: 'broker 3' }, outcome: 'delayed' })
+  expect(new Set(findings.slice(1).map(({ cause }) => cause))).toEqual(new Set([findings[0]!.id]))
+  expect(findings.map(({ code }) => code)).toEqual(expect.arrayContaining(['closed-by-broker', 'retries']))
+  const { out } = await runWith(['summary'], read('broker-killed'))
+  expect(out).toMatch(/^warning broker-down \(9\.3 s to .*\n(?: {2}.*\n)+ {2}- Broker 3 (?:reset|closed) a connection/m)
+  expect(out).not.toContain('advertised.listeners')
+})
+
+it('tells a restart from a crash', async () => {
+  expect((await summaryOf('healthy-restart-java')).findings[0]).toMatchObject({
+    code: 'broker-down',
+    outcome: 'recovered',
+    message: expect.stringContaining('after it had handed its partitions over') as string,
+  })
+})
+
+it('lists partitions with their consumers, and counts whole batches only', async () => {
+  const { partitions, clients } = await summaryOf('consumer-lag')
+  expect(clients).toMatchObject([{ id: 'click-sink', records: 220 }])
+  expect(partitions).toMatchObject([
+    {
+      topic: 'clicks',
+      partition: 0,
+      leader: 3,
+      records: 220,
+      highWatermark: 2400,
+      lastStableOffset: 2400,
+      consumers: [{ client: 'click-sink', group: 'click-sink', position: 220, committed: 213, lag: 2180 }],
+    },
+  ])
+  expect((await summaryOf('hot-partition')).partitions[0]).toMatchObject({
+    records: 1411,
+    share: 0.9407,
+    highWatermark: null,
+  })
+  expect((await runWith(['summary'], read('consumer-lag'))).out).toMatch(
+    /clicks-0 +Broker 3 +click-sink +220 +100% +2,400 +220 +213 +2,180/,
+  )
+})
+
+it('counts the listeners and controllers of three nodes as three brokers, and names the metadata topic', async () => {
+  for (const name of ['six-stories', 'cluster-start']) {
+    const { brokers, topics } = await summaryOf(name)
+    expect(brokers.map(({ id }) => id).sort()).toEqual([1, 2, 3])
+    expect(topics.map(({ name }) => name)).toContain('__cluster_metadata')
+  }
+})
+
+it('takes a resend after a lost response for a retry, and not for a duplicate', async () => {
+  const { out } = await runWith(['frames', '--filter=retry'], read('lost-response'))
+  expect(out.trim().split('\n')).toEqual([expect.stringMatching(/Produce .* Retry after no response/)])
+  expect((await summaryOf('lost-response')).findings.map(({ code }) => code)).toEqual(['closed-by-broker', 'retries'])
+})
+
+it('finds a transaction that is open at the end of a log segment', async () => {
+  const [file] = readdirSync(`${FOLDER}/paid-0`).filter((name) => name.endsWith('.log'))
+  const { out } = await runWith(['summary', `paid-0/${file!}`], readFileSync(`${FOLDER}/paid-0/${file!}`))
+  expect(out).toMatch(/open at the end of these files: it began at offset \d+ of paid-0/)
+})
