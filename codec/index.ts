@@ -78,6 +78,21 @@ export type { Outcome } from './analysis/outcome.ts'
 export { hasFailed, lacksResponse, OUTCOME_LABELS, outcomeOf } from './analysis/outcome.ts'
 export type { GroupHistory } from './analysis/model/groups.ts'
 export { formatAssignment } from './analysis/model/members.ts'
+export type { FoldKind } from './analysis/sequence/diagram.ts'
+export { describeRows, framesOfRows } from './analysis/sequence/describe-rows.ts'
+export type {
+  ArrowRow,
+  Bar,
+  FoldRow,
+  FrameRange,
+  Label,
+  LabelPart,
+  Lane,
+  SequenceRow,
+} from './analysis/sequence/diagram.ts'
+export { arrowTitle, labelText, rowText } from './analysis/sequence/diagram.ts'
+export { DEFAULT_FOLDS, type Followed, formatFollowed, parseFollowed } from './analysis/sequence/diagram.ts'
+export { buildSequence, Sequence, type SequenceOptions } from './analysis/sequence/sequence.ts'
 export { Inspection } from './analysis/summary/inspection.ts'
 export type { Summary } from './analysis/summary/summary.ts'
 export { summarise } from './analysis/summary/summary.ts'

@@ -6,6 +6,7 @@ import { frameHasSecrets } from '../conversation/frame-secrets.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
 import { type ConversationNotes, NOTE_KINDS } from './notes.ts'
 import { type Exchange, firstFrameOf, hasFailed, lacksResponse, waitOf } from './outcome.ts'
+import { FrameChanges } from './sequence/changes.ts'
 import { Inspection } from './summary/inspection.ts'
 
 /** The filter terms whose matches are counted. */
@@ -24,6 +25,7 @@ export class ConversationAnalysis {
   readonly list: FrameList
   readonly notes: ConversationNotes
   readonly inspection: Inspection
+  readonly changes: FrameChanges
   readonly #counts = Object.fromEntries(COUNTED.map((name) => [name, 0])) as Record<(typeof COUNTED)[number], number>
   hasSecrets = false
   /** Whether frames are searched as they come, so that responses can still follow. Otherwise the list is complete. */
@@ -47,6 +49,7 @@ export class ConversationAnalysis {
     this.notes = this.#tracker.notes
     this.notes.model.keepHistory()
     this.inspection = new Inspection(list, this.notes)
+    this.changes = new FrameChanges(this.notes.model)
   }
 
   get counts(): Readonly<Record<(typeof COUNTED)[number], number>> {
@@ -68,6 +71,7 @@ export class ConversationAnalysis {
   search(index: number, bytes: Uint8Array, gaps: readonly Gap[]): void {
     this.#tracker.take(index, bytes, gaps, this.#canBeAnswered(index))
     this.inspection.takeNoted()
+    this.changes.take(this.notes.frame!)
     this.hasSecrets ||= frameHasSecrets(this.list, index, bytes, gaps)
   }
 
@@ -92,6 +96,7 @@ export class ConversationAnalysis {
       if (isFirst(list, index) && !this.#tracker.isPending(index)) this.#count(this.exchangeAt(index), -1)
     this.#tracker.dropBefore(frame)
     this.inspection.dropBefore(frame)
+    this.changes.dropBefore(frame)
     for (const set of [this.#failed, this.#overdue]) for (const first of set) if (first < frame) set.delete(first)
   }
 

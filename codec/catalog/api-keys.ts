@@ -39,11 +39,16 @@ export const API = {
   AllocateProducerIds: 67,
   ConsumerGroupHeartbeat: 68,
   ControllerRegistration: 70,
+  GetTelemetrySubscriptions: 71,
+  PushTelemetry: 72,
   AssignReplicasToDirs: 73,
   DescribeTopicPartitions: 75,
   ShareGroupHeartbeat: 76,
   ShareFetch: 78,
   ShareAcknowledge: 79,
+  InitializeShareGroupState: 83,
+  ReadShareGroupState: 84,
+  WriteShareGroupState: 85,
   StreamsGroupHeartbeat: 88,
 } as const
 

@@ -88,6 +88,7 @@ export class Observed<Value> {
   }
 
   #change(value: Value, { index, time, history }: Moment, field: string, place: number): true {
+    if (history) history.lastChange = index
     if (history && this.frame >= 0 && this.frame < index) {
       if (!this.#earlier) history.add(this)
       ;(this.#earlier ??= []).push(this.frame, this.value, this.#field, this.#place)
@@ -130,6 +131,8 @@ function toSighting<Value>(log: readonly unknown[], at: number): Sighting<Value>
 
 /** The values that have earlier ones. */
 export class History {
+  /** The latest frame that has changed a value. */
+  lastChange = -1
   #values: Pick<Observed<unknown>, 'dropBefore'>[] = []
 
   add(value: Pick<Observed<unknown>, 'dropBefore'>): void {

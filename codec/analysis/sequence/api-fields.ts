@@ -1,0 +1,164 @@
+/** The deciding fields of each API: what its arrows say. Error codes are added to every response. */
+import {
+  assignment,
+  batch,
+  byDefault,
+  count,
+  each,
+  field,
+  firstCount,
+  flag,
+  name,
+  offsets,
+  partitions,
+  type Pick,
+  records,
+  says,
+  valueOf,
+  when,
+  words,
+} from './picks.ts'
+
+type Sides = readonly [request: readonly Pick[], response: readonly Pick[]]
+
+const known = (names: string, as?: string): Pick => field(names, { unless: [-1], ...(as !== undefined && { as }) })
+const isZero = (value: unknown): boolean => value === 0
+const ifAccepted = (...picks: readonly Pick[]): Pick => when('ErrorCode', isZero, ...picks)
+const ifRejected = (...picks: readonly Pick[]): Pick => when('ErrorCode', (code) => code !== 0, ...picks)
+
+const NEW_LEADER = ifRejected(each('CurrentLeader', known('LeaderId'), known('LeaderEpoch')))
+const EPOCH = known('ProducerEpoch|V3AndBelowProducerEpoch', 'epoch')
+const COMMITTED = partitions(field('CommittedOffset', { as: 'at' }))
+const QUORUM_LEADER = [known('LeaderId'), known('LeaderEpoch')]
+const ACKNOWLEDGED = each(
+  'AcknowledgementBatches',
+  words(field('AcknowledgeTypes', { as: '', table: 'acknowledge-types' }), offsets),
+)
+const SHARE_SESSION = when('ShareSessionEpoch', (epoch) => Number(epoch) <= 0, field('ShareSessionEpoch'))
+const SHARE_STATES = each(
+  'StateBatches',
+  words(offsets, field('DeliveryState', { as: '', table: 'delivery-states' }), field('DeliveryCount', { as: 'count' })),
+)
+const JOINS = when('MemberEpoch', isZero, name('GroupId'))
+
+const API_FIELDS: Readonly<Record<string, Sides>> = {
+  Produce: [
+    [
+      partitions(
+        records,
+        batch(
+          when(
+            'producerId',
+            (id) => id !== -1n,
+            field('producerEpoch', { as: 'epoch' }),
+            field('baseSequence', { as: 'sequence' }),
+          ),
+        ),
+      ),
+      field('Acks'),
+    ],
+    [partitions(ifAccepted(field('BaseOffset')), NEW_LEADER)],
+  ],
+  Fetch: [
+    [partitions(field('FetchOffset')), assignment('ForgottenTopicsData', 'forgets', false)],
+    [
+      partitions(
+        records,
+        ifAccepted(
+          known('HighWatermark'),
+          when(
+            'LastStableOffset',
+            (offset, place) => offset !== valueOf(place, 'HighWatermark'),
+            known('LastStableOffset'),
+          ),
+        ),
+        count('AbortedTransactions', 'aborted transaction'),
+        each('DivergingEpoch', known('EndOffset', 'diverges at')),
+        known('PreferredReadReplica'),
+        NEW_LEADER,
+      ),
+    ],
+  ],
+  ListOffsets: [[partitions(field('Timestamp', { as: '', table: 'list-offsets' }))], [partitions(known('Offset'))]],
+  Metadata: [[each('Topics', name('Name'))], [partitions(field('LeaderId'))]],
+  OffsetForLeaderEpoch: [[partitions(field('LeaderEpoch'))], [partitions(known('EndOffset'))]],
+  ApiVersions: [[words(name('ClientSoftwareName'), name('ClientSoftwareVersion'))], [count('ApiKeys', 'API')]],
+  SaslHandshake: [[name('Mechanism')], [ifRejected(field('Mechanisms'))]],
+  SaslAuthenticate: [[], [field('SessionLifetimeMs', { unless: [0] })]],
+  CreateTopics: [[each('Topics', name('Name'))], []],
+
+  FindCoordinator: [[name('Key|CoordinatorKeys')], [known('NodeId')]],
+  JoinGroup: [
+    [when('MemberId', (id) => id === '', field('MemberId')), assignment('OwnedPartitions', 'owns', false)],
+    [
+      known('GenerationId'),
+      ifAccepted(when('Leader', (id, place) => id === valueOf(place, 'MemberId'), says('Leader', 'leader'))),
+      count('Members', 'member'),
+    ],
+  ],
+  SyncGroup: [[count('Assignments', 'assignment')], [assignment('AssignedPartitions')]],
+  Heartbeat: [[field('GenerationId')], []],
+  LeaveGroup: [[name('GroupId'), name('Reason')], []],
+  OffsetCommit: [[COMMITTED], []],
+  OffsetFetch: [[assignment('Topics', '', false)], [partitions(field('CommittedOffset'))]],
+  ConsumerGroupHeartbeat: [
+    [JOINS, field('MemberEpoch', { as: 'epoch' }), assignment('TopicPartitions', 'owns')],
+    [ifAccepted(field('MemberEpoch', { as: 'epoch' })), assignment('TopicPartitions', 'assigned')],
+  ],
+  StreamsGroupHeartbeat: [
+    [JOINS, field('MemberEpoch', { as: 'epoch' }), assignment('ActiveTasks', 'runs')],
+    [ifAccepted(field('MemberEpoch', { as: 'epoch' })), assignment('ActiveTasks', 'assigned')],
+  ],
+
+  InitProducerId: [[name('TransactionalId'), EPOCH], [ifAccepted(field('ProducerId'), EPOCH)]],
+  AddPartitionsToTxn: [[assignment('Topics|V3AndBelowTopics'), EPOCH, flag('VerifyOnly')], []],
+  AddOffsetsToTxn: [[name('GroupId'), EPOCH], []],
+  TxnOffsetCommit: [[name('GroupId'), COMMITTED], []],
+  EndTxn: [[flag('Committed', 'commit', 'abort'), EPOCH], [ifAccepted(EPOCH)]],
+  WriteTxnMarkers: [[each('Markers', flag('TransactionResult', 'commit', 'abort'), EPOCH, assignment('Topics'))], []],
+
+  ShareGroupHeartbeat: [
+    [JOINS, field('MemberEpoch', { as: 'epoch' })],
+    [ifAccepted(field('MemberEpoch', { as: 'epoch' })), assignment('TopicPartitions', 'assigned')],
+  ],
+  ShareFetch: [
+    [partitions(ACKNOWLEDGED), SHARE_SESSION],
+    [
+      partitions(
+        records,
+        each('AcquiredRecords', words(says('FirstOffset', 'acquired'), offsets), field('DeliveryCount')),
+        NEW_LEADER,
+      ),
+    ],
+  ],
+  ShareAcknowledge: [[partitions(ACKNOWLEDGED), SHARE_SESSION], []],
+  InitializeShareGroupState: [[partitions(field('StartOffset'))], []],
+  ReadShareGroupState: [[partitions()], [partitions(field('StartOffset'), SHARE_STATES)]],
+  WriteShareGroupState: [[partitions(known('StartOffset'), SHARE_STATES)], []],
+
+  Vote: [
+    [flag('PreVote'), field('ReplicaEpoch', { as: 'epoch' }), field('LastOffset')],
+    [flag('VoteGranted', 'granted', 'rejected'), ...QUORUM_LEADER],
+  ],
+  BeginQuorumEpoch: [QUORUM_LEADER, []],
+  EndQuorumEpoch: [
+    [known('LeaderEpoch'), field('PreferredSuccessors'), each('PreferredCandidates', field('CandidateId'))],
+    [],
+  ],
+  FetchSnapshot: [[field('EndOffset'), field('Position')], [field('Size')]],
+  BrokerRegistration: [[field('BrokerId')], [known('BrokerEpoch')]],
+  ControllerRegistration: [[field('ControllerId')], []],
+  BrokerHeartbeat: [
+    [flag('WantShutDown'), flag('WantFence')],
+    [flag('ShouldShutDown'), flag('IsFenced', 'fenced', 'unfenced')],
+  ],
+  AlterPartition: [
+    [partitions(field('NewIsr'), count('NewIsrWithEpochs', 'in-sync replica'))],
+    [partitions(ifAccepted(field('Isr'), field('LeaderId')))],
+  ],
+  AllocateProducerIds: [[], [field('ProducerIdStart')]],
+  Envelope: [[words(field('apiKey', { as: '', table: 'api-keys' }), each('RequestData', byDefault))], []],
+}
+
+export const picksOf = (api: string, isResponse: boolean): readonly Pick[] =>
+  API_FIELDS[api]?.[Number(isResponse)] ?? [isResponse ? firstCount : byDefault]

@@ -1,0 +1,261 @@
+/**
+ * What each frame changes, and which partitions it names. The model has one high watermark for a partition, but a diagram also
+ * shows when each fetcher learns it, so fetches are compared with the previous one on their connection.
+ */
+import { utf8Decode } from '../../bytes/utf8.ts'
+import { API } from '../../catalog/api-keys.ts'
+import { Ints } from '../../conversation/ints.ts'
+import { bodyOf } from '../../conversation/message-body.ts'
+import { BatchCursor } from '../../records/batch-header.ts'
+import { BATCH_HEADER } from '../../records/value.ts'
+import { forEachKey } from '../facts/count-records.ts'
+import type { PartitionRow } from '../facts/partition-rows.ts'
+import { GROUP_PROTOCOLS } from '../model/groups.ts'
+import { type ClusterModel, isMessage } from '../model/model.ts'
+import { type Client, HANDSHAKE_APIS } from '../model/parties.ts'
+import type { Partition } from '../model/partitions.ts'
+import { mix } from '../model/retries.ts'
+import type { SeenFrame } from '../model/seen-frame.ts'
+import type { FoldKind } from './diagram.ts'
+import { Memberships } from './memberships.ts'
+import { Proxies } from './proxies.ts'
+
+const FOLD_KIND_OF: Readonly<Record<number, FoldKind>> = {
+  [API.Heartbeat]: 'heartbeats',
+  [API.ConsumerGroupHeartbeat]: 'heartbeats',
+  [API.ShareGroupHeartbeat]: 'heartbeats',
+  [API.StreamsGroupHeartbeat]: 'heartbeats',
+  [API.BrokerHeartbeat]: 'heartbeats',
+  [API.Fetch]: 'polls',
+  [API.ShareFetch]: 'polls',
+  [API.ApiVersions]: 'handshakes',
+  [API.Metadata]: 'handshakes',
+  [API.GetTelemetrySubscriptions]: 'handshakes',
+  [API.PushTelemetry]: 'handshakes',
+}
+
+export const foldKindOf = (apiKey: number): FoldKind | undefined => FOLD_KIND_OF[apiKey]
+
+// Flags of a frame.
+/** It tells its receiver nothing new. */
+export const QUIET = 1
+/** A request with the same body as the client's previous one of this API; a response that changes nothing in the model. */
+export const SAME = 2
+/** A Fetch request that names all its partitions (KIP-227). */
+export const FULL_FETCH = 4
+/** A BrokerHeartbeat that asks for a shutdown. */
+export const SHUTDOWN = 8
+const FLAG_BITS = 4
+
+/** How a frame names a subject. */
+export const NAMED = 0
+export const CHANGED = 1
+export const FORGOTTEN = 2
+export type Mention = typeof NAMED | typeof CHANGED | typeof FORGOTTEN
+
+/** A partition, or a group or transactional id that the facts of the frame lack. */
+export type Subject = Partition | string
+
+/** What was last said of a partition on a connection. */
+interface Fetched {
+  offset: number
+  highWatermark: number
+  stableOffset: number
+}
+
+/** Their schemas do not mark the group id as one. */
+const SHARE_STATE_APIS: readonly number[] = [
+  API.InitializeShareGroupState,
+  API.ReadShareGroupState,
+  API.WriteShareGroupState,
+]
+/** The fields of heartbeats that are null unless they have changed. */
+const NEWS = ['topicPartitions', 'subscribedTopicNames', 'subscribedTopicRegex', 'assignment', 'activeTasks']
+const BROKER_STATE = ['wantFence', 'wantShutDown', 'isFenced', 'shouldShutDown']
+/** A key of `__transaction_state` has a version and a length before the transactional id. */
+const KEY_HEAD = 4
+
+export class FrameChanges {
+  readonly memberships = new Memberships()
+  readonly proxies = new Proxies()
+  /** For each frame: its flags, and above them how many mentions it has. */
+  readonly #flags = new Ints()
+  /** Where its mentions begin, counted from the first that was ever kept; it may wrap around. */
+  readonly #starts = new Ints()
+  /** The index of a subject, times 4, plus how it is named. */
+  readonly #mentions = new Ints()
+  readonly #subjects: Subject[] = []
+  readonly #indices = new Map<Subject, number>()
+  readonly #fetched: (Map<Partition, Fetched> | undefined)[] = []
+  /** By API and side: a hash of what the client has last sent or received. */
+  readonly #last = new WeakMap<Client, number[]>()
+  readonly #batches = new BatchCursor()
+  #first = 0
+  #droppedMentions = 0
+
+  constructor(private readonly model: ClusterModel) {}
+
+  /** Takes the frame that the model has just taken. */
+  take(frame: SeenFrame): void {
+    if (this.#flags.length === 0) this.#first = frame.index
+    const start = this.#mentions.length
+    this.#starts.push(start + this.#droppedMentions)
+    const flags = isMessage(frame) ? this.#judge(frame) : 0
+    const isSound = frame.facts.errors.length === 0 && !frame.details.isMalformed && frame.list.isComplete(frame.index)
+    this.#flags.push((isSound ? flags : flags & ~QUIET) | ((this.#mentions.length - start) << FLAG_BITS))
+  }
+
+  has(frame: number, flag: number): boolean {
+    const at = frame - this.#first
+    return at >= 0 && at < this.#flags.length && (this.#flags.at(at) & flag) !== 0
+  }
+
+  /** Returns how many there are. */
+  forEachMention(frame: number, visit: (subject: Subject, how: Mention) => void): number {
+    const at = frame - this.#first
+    if (at < 0 || at >= this.#flags.length) return 0
+    const start = (this.#starts.at(at) - this.#droppedMentions) | 0
+    const count = this.#flags.at(at) >> FLAG_BITS
+    for (let i = start; i < start + count; i++)
+      visit(this.#subjects[this.#mentions.at(i) >> 2]!, (this.#mentions.at(i) & 3) as Mention)
+    return count
+  }
+
+  dropBefore(frame: number): void {
+    const count = Math.min(frame - this.#first, this.#flags.length)
+    if (count <= 0) return
+    const mentions =
+      count < this.#starts.length ? (this.#starts.at(count) - this.#droppedMentions) | 0 : this.#mentions.length
+    this.#mentions.drop(mentions)
+    this.#droppedMentions += mentions
+    this.#flags.drop(count)
+    this.#starts.drop(count)
+    this.#first += count
+  }
+
+  #judge(frame: SeenFrame): number {
+    const { apiKey, index, details } = frame
+    const isRequest = index === frame.request
+    const isSame = isRequest ? this.#isRepeated(frame, details.bodyHash) : frame.history?.lastChange !== index
+    const same = isSame ? SAME : 0
+    if (isRequest)
+      this.proxies.takeRequest(
+        frame,
+        foldKindOf(apiKey) === 'handshakes' || HANDSHAKE_APIS.includes(apiKey) || apiKey === API.FindCoordinator,
+      )
+    if (apiKey === API.Fetch || apiKey === API.ShareFetch)
+      return same | (isRequest ? this.#takeFetchRequest(frame) : this.#takeFetchResponse(frame))
+    if (apiKey in GROUP_PROTOCOLS) this.memberships.takeGroupFrame(frame)
+    if (apiKey === API.WriteTxnMarkers && isRequest) this.#takeMarkers(frame)
+    if (SHARE_STATE_APIS.includes(apiKey) && isRequest)
+      this.#mention(bodyOf<{ groupId: string }>(frame).groupId ?? '', NAMED)
+    for (const row of details.rows) this.#mention(this.model.partitions.of(row), NAMED)
+    const kind = foldKindOf(apiKey)
+    if (kind === undefined) return same
+    if (apiKey === API.BrokerHeartbeat) return this.#takeBrokerHeartbeat(frame)
+    const isQuiet =
+      kind === 'heartbeats'
+        ? frame.history?.lastChange !== index && (apiKey === API.Heartbeat || !hasNews(frame))
+        : isRequest || apiKey !== API.Metadata || this.#isKnown(frame)
+    return same | (isQuiet ? QUIET : 0)
+  }
+
+  #isRepeated({ session, apiKey, index, request }: SeenFrame, hash: number, side = Number(index !== request)): boolean {
+    let last = this.#last.get(session.party)
+    if (!last) this.#last.set(session.party, (last = []))
+    const at = 3 * apiKey + side
+    const isRepeated = last[at] === hash
+    last[at] = hash
+    return isRepeated
+  }
+
+  /** Whether the client has had this Metadata response before. */
+  #isKnown(frame: SeenFrame): boolean {
+    let hash = frame.facts.brokers.length
+    // Brokers list topics in any order.
+    for (const { topic, partition, leader = -1, isr } of frame.details.rows)
+      hash = (hash + mix(mix(mix(topic + 1, partition), leader), isr?.length ?? 0)) | 0
+    return this.#isRepeated(frame, hash)
+  }
+
+  #takeBrokerHeartbeat(frame: SeenFrame): number {
+    const body = bodyOf<Record<string, boolean>>(frame)
+    const state = BROKER_STATE.reduce((bits, name) => 2 * bits + Number(body[name] === true), 0)
+    const isKnown = this.#isRepeated(frame, state, frame.index === frame.request ? 2 : 1)
+    return (isKnown ? QUIET : 0) | (body.wantShutDown === true ? SHUTDOWN : 0)
+  }
+
+  #takeFetchRequest(frame: SeenFrame): number {
+    const { rows, forgotten, sessionEpoch } = frame.details
+    const isShared = frame.apiKey === API.ShareFetch
+    let isQuiet = forgotten.length === 0
+    for (const row of rows) {
+      const partition = this.model.partitions.of(row)
+      const fetched = this.#fetchedOn(frame, partition)
+      // A ShareFetch request names a partition to add it, or to acknowledge records.
+      const isNew = isShared || fetched.offset !== row.offset
+      fetched.offset = row.offset
+      isQuiet &&= !isNew
+      this.#mention(partition, isNew ? CHANGED : NAMED)
+    }
+    for (let at = 0; at < forgotten.length; at += 2)
+      this.#mention(this.model.partitions.of({ topic: forgotten[at]!, partition: forgotten[at + 1]! }), FORGOTTEN)
+    if (frame.details.replicaId < 0) this.memberships.takeFetch(frame, this.model)
+    return (isQuiet ? QUIET : 0) | (!isShared && sessionEpoch <= 0 ? FULL_FETCH : 0)
+  }
+
+  #takeFetchResponse(frame: SeenFrame): number {
+    let isQuiet = true
+    for (const row of frame.details.rows) {
+      const partition = this.model.partitions.of(row)
+      const fetched = this.#fetchedOn(frame, partition)
+      const hasMoved = fetched.highWatermark !== row.highWatermark || fetched.stableOffset !== row.stableOffset
+      const isNew = hasMoved || row.end > row.start || row.error !== 0
+      fetched.highWatermark = row.highWatermark
+      fetched.stableOffset = row.stableOffset
+      isQuiet &&= !isNew
+      this.#mention(partition, isNew ? CHANGED : NAMED)
+      if (row.end > row.start && partition.topic.name === '__transaction_state') this.#takeTransactionLog(frame, row)
+    }
+    return isQuiet ? QUIET : 0
+  }
+
+  #fetchedOn({ session }: SeenFrame, partition: Partition): Fetched {
+    const all = (this.#fetched[session.connection.index] ??= new Map<Partition, Fetched>())
+    let fetched = all.get(partition)
+    if (!fetched) all.set(partition, (fetched = { offset: -1, highWatermark: -1, stableOffset: -1 }))
+    return fetched
+  }
+
+  /** Markers name their transaction only by its producer id. */
+  #takeMarkers(frame: SeenFrame): void {
+    for (const { producerId } of bodyOf<{ markers: { producerId: bigint }[] }>(frame).markers ?? []) {
+      const transaction = this.model.transactions.byProducerId.get(Number(producerId))
+      if (transaction) this.#mention(transaction.id, CHANGED)
+    }
+  }
+
+  /** Followers replicate the coordinator's states. */
+  #takeTransactionLog({ bytes }: SeenFrame, row: PartitionRow): void {
+    for (const batch = this.#batches.open(bytes, row.start, row.end); batch.next();) {
+      if (batch.isLegacy || batch.isCompressed) continue
+      const records = bytes.subarray(batch.start + BATCH_HEADER, Math.min(row.end, batch.start + batch.size))
+      forEachKey(records, (start, end) => {
+        const id = utf8Decode(records.subarray(start + KEY_HEAD, end))
+        if (this.model.transactions.all.has(id)) this.#mention(id, CHANGED)
+      })
+    }
+  }
+
+  #mention(subject: Subject, how: Mention): void {
+    let index = this.#indices.get(subject)
+    if (index === undefined) this.#indices.set(subject, (index = this.#subjects.push(subject) - 1))
+    this.#mentions.push(4 * index + how)
+  }
+}
+
+/** Whether the heartbeat of a consumer, share or streams group joins, leaves, or says more than "still here". */
+function hasNews(frame: SeenFrame): boolean {
+  const body = bodyOf<Record<string, unknown>>(frame)
+  return Number(body.memberEpoch) <= 0 || NEWS.some((name) => (body[name] ?? null) !== null)
+}

@@ -1,0 +1,232 @@
+/** Words the rows of a sequence. Only here are bytes read, so the page does it for the rows in view. */
+import { visibleText } from '../../bytes/visible-text.ts'
+import { API, apiName } from '../../catalog/api-keys.ts'
+import { maskFrame } from '../../conversation/frame-secrets.ts'
+import { specOf } from '../../conversation/frame-spec-of.ts'
+import { findField } from '../../conversation/message-body.ts'
+import { formatCount, formatDuration } from '../../conversation/wording.ts'
+import { decodeAs, decodePlain } from '../../inside/decode.ts'
+import { openedAs } from '../../inside/choose-format.ts'
+import type { Layout } from '../../layout/layout.ts'
+import { KNOWN_TOPICS } from '../../payloads/carriers.ts'
+import type { ConversationAnalysis } from '../analysis.ts'
+import { isFirst } from '../exchanges.ts'
+import { hasFailed, lacksResponse, OUTCOME_LABELS, outcomeOf } from '../outcome.ts'
+import { isRoutineError } from '../usual-errors.ts'
+import { picksOf } from './api-fields.ts'
+import { CHANGED, foldKindOf, QUIET } from './changes.ts'
+import { endTimeOf, endTitle, isAbandoned } from './connection-ends.ts'
+import type { ArrowRow, FoldRow, FrameRange, Label, LabelPart, SequenceRow } from './diagram.ts'
+import { PROXIES } from './lanes.ts'
+import { join, partitionsIn, type Place, text } from './picks.ts'
+import { HELD_AFTER, type Sequence } from './sequence.ts'
+
+/** Undefined for a frame that was not read. Its arrow then has only what the analysis knows. */
+export type BytesOf = (frame: number) => Uint8Array | undefined
+
+/** In larger frames, the records of Kafka's own topics are only counted. */
+const MAX_OPENED_BYTES = 1 << 16
+const MAX_FOLDED_APIS = 3
+
+/** The frames whose bytes `describeRows` needs. */
+export function framesOfRows({ rows, list }: Sequence, from: number, to: number): number[] {
+  const frames: number[] = []
+  for (let row = from; row < Math.min(to, rows.length); row++) {
+    const [kind, frame] = [rows.kindOf(row), rows.frames.at(row)]
+    if (frame < list.first) continue
+    if (kind === 'exchange' || kind === 'request' || kind === 'response') frames.push(frame)
+    if (kind === 'exchange' && list.partner(frame) >= 0) frames.push(list.partner(frame))
+  }
+  return frames
+}
+
+/** The rows from `from` to before `to`. */
+export function describeRows(sequence: Sequence, from: number, to: number, bytesOf: BytesOf): SequenceRow[] {
+  const { rows, list } = sequence
+  return rows.barsOf(from, Math.min(to, rows.length)).map((bars, i): SequenceRow => {
+    const index = from + i
+    const [kind, frame, last] = [rows.kindOf(index), rows.frames.at(index), rows.lasts.at(index)]
+    const time = kind === 'close' ? endTimeOf(list.connections[last]!) : list.time(frame)
+    const range = sequence.rangeOf(index)
+    const base = { index, bars, range, folded: rows.folded.at(index), time: list.hasTimes ? time : undefined }
+    if (kind === 'close') return { ...base, ...describeClose(sequence, index) }
+    // Live traffic drops its oldest frames.
+    if (kind === 'fold' || kind === 'open-fold' || frame < list.first)
+      return { ...base, range: [frame, last], ...describeFold(sequence, [frame, last], kind === 'open-fold') }
+    return { ...base, ...describeArrow(sequence, index, kind, bytesOf) }
+  })
+}
+
+type Own<Row> = Omit<Row, 'index' | 'bars' | 'range' | 'folded' | 'time'>
+
+function describeFold(sequence: Sequence, range: FrameRange, isOpen: boolean): Own<FoldRow> {
+  const { list, lanes, analysis } = sequence
+  const counts = lanes.shown.map(() => 0)
+  /** By API key, times 2, plus 1 for an empty poll. */
+  const byApi = new Map<number, number>()
+  sequence.forEachIn(range, 'folded', (frame) => {
+    counts[lanes.clientOf(list.connection(frame))]!++
+    const apiKey = list.apiKey(frame)
+    const response = list.partner(frame)
+    const isEmpty = foldKindOf(apiKey) === 'polls' && (response < 0 || analysis.changes.has(response, QUIET))
+    byApi.set(2 * apiKey + Number(isEmpty), (byApi.get(2 * apiKey + Number(isEmpty)) ?? 0) + 1)
+  })
+  const apis = [...byApi].sort((a, b) => b[1] - a[1])
+  const words = apis
+    .slice(0, MAX_FOLDED_APIS)
+    .map(([key, count]) => `${formatCount(count, '', '')}${key & 1 ? 'empty ' : ''}${apiName(key >> 1)}`)
+  const others = apis.slice(MAX_FOLDED_APIS).reduce((sum, [, count]) => sum + count, 0)
+  if (others > 0) words.push(formatCount(others, 'other'))
+  const span = list.time(range[1]) - list.time(range[0])
+  const title = [span > 0 ? formatDuration(span) : '', words.join(', ')].filter(Boolean).join(': ')
+  return { kind: 'fold', isOpen, title, counts, stateFrame: isOpen ? range[0] - 1 : range[1] }
+}
+
+function describeClose({ rows, list, lanes, analysis }: Sequence, row: number): Own<ArrowRow> {
+  const connection = list.connections[rows.lasts.at(row)]!
+  const { index, closed, failure } = connection
+  const [client, broker] = [lanes.clientOf(index), lanes.brokerOf(index)]
+  const isByBroker = failure === undefined && closed?.by === 'broker'
+  const { parties } = analysis.notes.model
+  const pending = parties.oldestPending(parties.sessionOf(index))
+  const isOwed = pending >= 0 && (isByBroker || isAbandoned(analysis, connection))
+  return {
+    kind: 'close',
+    exchange: -1,
+    stateFrame: rows.frames.at(row) - 1,
+    from: isByBroker ? broker : client,
+    to: isByBroker ? client : broker,
+    title: endTitle(connection).replace('broker', lanes.shown[broker]!.section === PROXIES ? 'proxy' : 'broker'),
+    count: rows.counts.at(row),
+    client: lanes.sharedName(index),
+    request: isOwed ? { frame: -1, parts: [text(`${apiName(list.apiKey(pending))} gets no response`)] } : undefined,
+    response: undefined,
+    isFailed: isOwed || isByBroker || failure !== undefined,
+  }
+}
+
+function describeArrow(sequence: Sequence, row: number, kind: ArrowRow['kind'], bytesOf: BytesOf): Own<ArrowRow> {
+  const { rows, list, lanes, analysis } = sequence
+  const [frame, last, count] = [rows.frames.at(row), rows.lasts.at(row), rows.counts.at(row)]
+  const first = isFirst(list, frame) ? frame : list.partner(frame)
+  const exchange = analysis.exchangeAt(first)
+  const { request, response } = exchange
+  const connection = list.connection(frame)
+  const [client, broker] = [lanes.clientOf(connection), lanes.brokerOf(connection)]
+  const latency = request < 0 || response < 0 ? 0 : list.time(response) - list.time(request)
+  const asked = kind === 'response' ? undefined : labelOf(sequence, request, bytesOf(request))
+  const answered =
+    kind === 'request' || response < 0 ? undefined : labelOf(sequence, response, bytesOf(response), asked?.only)
+  const remarks = [
+    kind !== 'response' && !lanes.isFromProxy(connection) && exchange.notes().some((note) => note.kind === 'retry')
+      ? [text('retry')]
+      : [],
+    kind === 'request' && rows.hasBar(row) && latency > HELD_AFTER ? [text(`held for ${formatDuration(latency)}`)] : [],
+  ]
+  const isMissing = lacksResponse(exchange)
+  const outcome = OUTCOME_LABELS[outcomeOf(exchange)]
+  const isFailed = kind !== 'request' && (isMissing || hasFailed(exchange))
+  const missing: Label = { frame: -1, parts: [{ kind: isFailed ? 'error' : 'text', text: outcome }] }
+  const total = count > 1 ? totalOf(sequence, [frame, last]) : undefined
+  const isToken = list.kind(frame) === 'sasl-token'
+  return {
+    kind,
+    exchange: first,
+    stateFrame: kind === 'exchange' ? Math.max(last, list.partner(last)) : frame,
+    from: kind === 'response' ? broker : client,
+    to: kind === 'response' ? client : broker,
+    title: isToken ? 'SASL token' : list.apiKey(frame) < 0 ? 'Unknown' : apiName(list.apiKey(frame)),
+    count,
+    client: lanes.sharedName(connection),
+    request: asked && { frame: request, parts: join([total ?? asked.parts, ...remarks]) },
+    response:
+      kind !== 'request' && outcome !== '' && outcome !== OUTCOME_LABELS['one-way']
+        ? missing
+        : answered && { frame: response, parts: total ? answered.errors : orNoError(answered.parts, kind) },
+    isFailed,
+  }
+}
+
+/** An arrow of its own needs words. */
+const orNoError = (parts: LabelPart[], kind: ArrowRow['kind']): LabelPart[] =>
+  parts.length === 0 && kind === 'response' ? [text('no error')] : parts
+
+/** For repeated Produce requests: `stock-1, 6000 records`. */
+function totalOf(sequence: Sequence, range: FrameRange): LabelPart[] | undefined {
+  const { analysis } = sequence
+  const partitions = new Set<object | string>()
+  let records = 0
+  sequence.forEachIn(range, 'whole', (frame) => {
+    records += analysis.factsOf(frame)?.records ?? 0
+    analysis.changes.forEachMention(frame, (subject) => partitions.add(subject))
+  })
+  if (records === 0) return undefined
+  let name = analysis.factsOf(range[0])?.topics.map(analysis.notes.topicName).join(', ') ?? ''
+  if (partitions.size === 1)
+    analysis.changes.forEachMention(range[0], (one) => (name = typeof one === 'string' ? one : one.name))
+  return [text(`${visibleText(name)}, `), { kind: 'value', text: String(records) }, text(' records')]
+}
+
+interface FrameLabel {
+  readonly parts: LabelPart[]
+  readonly errors: LabelPart[]
+  /** Its partition, if it has only one. */
+  readonly only?: string | undefined
+}
+
+function decode({ list, notes }: ConversationAnalysis, frame: number, bytes: Uint8Array): Layout {
+  const [masked, spec] = [maskFrame(list, frame, bytes), specOf(list, frame, bytes)]
+  if (bytes.length > MAX_OPENED_BYTES && foldKindOf(list.apiKey(frame)) === 'polls') return decodePlain(masked, spec)
+  const layout = decodeAs(masked, spec)
+  if (list.apiKey(frame) !== API.Fetch) return layout
+  // Only the conversation knows that a topic id is that of one of Kafka's own topics.
+  const own = partitionsIn({ layout, row: 0, topicName: notes.topicName, rank: () => 0 })
+    .filter(({ topic }) => KNOWN_TOPICS.includes(topic))
+    .map(({ row, topic }) => [layout.path(row), `topic:${topic}`] as const)
+  return own.length === 0 ? layout : openedAs(layout, new Map(own))
+}
+
+function labelOf(
+  { list, analysis, scope }: Sequence,
+  frame: number,
+  bytes: Uint8Array | undefined,
+  known?: string,
+): FrameLabel {
+  const apiKey = list.apiKey(frame)
+  const isResponse = list.isResponse(frame)
+  const isReadable = bytes !== undefined && apiKey >= 0 && list.kind(frame) === 'message'
+  const layout = isReadable ? decode(analysis, frame, bytes) : undefined
+  const row = layout?.row('body') ?? -1
+  const facts = analysis.factsOf(frame)
+  const isMalformed = list.isComplete(frame) && layout?.tape.problems.some(({ severity }) => severity === 'error')
+  // The fields of a malformed frame are other bytes.
+  if (isMalformed) return { parts: [{ kind: 'error', text: 'malformed' }], errors: [] }
+  const errors = join(
+    (facts?.errors ?? []).map(({ code, name }): LabelPart[] => {
+      const at = layout ? findField(layout, /errorcode$/i, (value) => value === code) : -1
+      return [
+        {
+          kind: isRoutineError(apiKey, code) ? 'routine' : 'error',
+          text: name,
+          ...(at >= 0 && { path: layout!.path(at) }),
+        },
+      ]
+    }),
+  )
+  const truncated = list.isComplete(frame) ? [] : [text('truncated')]
+  if (!layout || row < 0) {
+    const topics = facts?.topics.map((topic) => [text(visibleText(analysis.notes.topicName(topic)))]) ?? []
+    return { parts: join([errors, ...topics.slice(0, 2), truncated]), errors }
+  }
+  const changed = new Set<string>()
+  analysis.changes.forEachMention(frame, (subject, how) => {
+    if (how === CHANGED && typeof subject !== 'string') changed.add(subject.name)
+  })
+  const rank = (name: string): number => 2 * Number(scope?.prefers?.(name) === true) + Number(changed.has(name))
+  const place: Place = { layout, row, topicName: analysis.notes.topicName, rank, known }
+  const picked = picksOf(apiName(apiKey), isResponse).map((pick) => pick(place))
+  const named = isResponse ? [] : partitionsIn(place)
+  const best = named.reduce((max, { name }) => Math.max(max, rank(name)), 0)
+  const shown = named.filter(({ name }) => rank(name) === best)
+  return { parts: join([errors, ...picked, truncated]), errors, only: shown.length === 1 ? shown[0]!.name : undefined }
+}

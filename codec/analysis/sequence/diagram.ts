@@ -1,0 +1,135 @@
+/**
+ * A sequence diagram as plain data. The page, pictures and text all draw these lanes and rows.
+ *
+ *     frames --FrameChanges--> what each one changes --+--> Sequence: lanes, and rows as numbers --describeRows--> SequenceRow
+ *     filter and Follow ------> exchanges -------------+
+ *
+ * Names and values in it are escaped by `visibleText`, and secrets are masked. They are still untrusted text.
+ */
+
+export interface Lane {
+  /** Stays the same when the scope changes. */
+  readonly id: string
+  readonly name: string
+  readonly kind: 'client' | 'broker'
+  /** The heading that it shares with its neighbours: `producers`, `group billing`, `brokers`. */
+  readonly section: string
+  /** Its addresses, member ids or clients. */
+  readonly detail: string
+  /** More than 1 if clients share it. */
+  readonly parties: number
+}
+
+/** `routine` is an error code that healthy clients get too. */
+export interface LabelPart {
+  readonly kind: 'text' | 'value' | 'routine' | 'error'
+  readonly text: string
+  /** The field that it is from. */
+  readonly path?: string
+}
+
+/** The deciding values of a frame. The texts of its parts, joined, are the whole label. */
+export interface Label {
+  /** -1 if there is no such frame, as for `no response`. */
+  readonly frame: number
+  readonly parts: readonly LabelPart[]
+}
+
+/** The part of a held request's bar in one row. */
+export interface Bar {
+  readonly lane: number
+  /** Bars that overlap stand side by side. */
+  readonly slot: number
+  readonly part: 'start' | 'middle' | 'end'
+}
+
+/** Both ends are included. */
+export type FrameRange = readonly [first: number, last: number]
+
+interface RowBase {
+  readonly index: number
+  /** Microseconds since the start of the list; undefined without times. */
+  readonly time: number | undefined
+  /** The state after this row is the model's after this frame. -1 before the first frame. */
+  readonly stateFrame: number
+  readonly bars: readonly Bar[]
+  /** Exchanges that were folded since the row before, if too little time has passed for a row of their own. */
+  readonly folded: number
+  /** What unfolds this row, or for an open fold what it has unfolded. */
+  readonly range: FrameRange | undefined
+}
+
+export interface ArrowRow extends RowBase {
+  /** An `exchange` is a request with its response. A `close` is also a connection that failed. */
+  readonly kind: 'exchange' | 'request' | 'response' | 'close'
+  /** The first frame of its exchange; -1 for a close. */
+  readonly exchange: number
+  /** Indices of lanes. They are equal if a broker calls itself. */
+  readonly from: number
+  readonly to: number
+  /** The API, or what happened to the connection. */
+  readonly title: string
+  /** How many alike it stands for. */
+  readonly count: number
+  /** The client, if its lane is shared. */
+  readonly client: string | undefined
+  readonly request: Label | undefined
+  readonly response: Label | undefined
+  readonly isFailed: boolean
+}
+
+export interface FoldRow extends RowBase {
+  readonly kind: 'fold'
+  /** An open fold is the heading of its rows. */
+  readonly isOpen: boolean
+  /** `2.5 s: 54 empty Fetch, 21 Heartbeat`. */
+  readonly title: string
+  /** Folded requests, by the lane that sent them. */
+  readonly counts: readonly number[]
+}
+
+export type SequenceRow = ArrowRow | FoldRow
+
+export const labelText = (label: Label | undefined): string => label?.parts.map(({ text }) => text).join('') ?? ''
+
+/** `Produce ×12`. */
+export const arrowTitle = ({ title, count }: ArrowRow): string => (count > 1 ? `${title} ×${count}` : title)
+
+/** A row as one line: `checkout to Broker 1: Produce orders-2, 1 record; response BaseOffset 1`. */
+export function rowText(row: SequenceRow, lanes: readonly Lane[]): string {
+  if (row.kind === 'fold') return `${row.isOpen ? 'Unfolded' : 'Folded'} ${row.title}`
+  const [from, to] = [row.from, row.to].map((lane) => {
+    const { name, kind } = lanes[lane]!
+    return kind === 'client' ? (row.client ?? name) : name
+  })
+  const [request, response] = [labelText(row.request), labelText(row.response)]
+  const words =
+    row.kind === 'close'
+      ? [arrowTitle(row), request].filter(Boolean).join(', ')
+      : row.kind === 'response'
+        ? `${arrowTitle(row)} response ${[response, request].filter(Boolean).join(', ')}`
+        : `${arrowTitle(row)} ${request}`.trimEnd() +
+          (response && `; ${row.response!.frame < 0 ? '' : 'response '}${response}`)
+  return `${from!} to ${to!}: ${words.trimEnd()}`
+}
+
+export const FOLLOW_KINDS = ['group', 'transaction', 'partition', 'finding'] as const
+
+export interface Followed {
+  readonly kind: (typeof FOLLOW_KINDS)[number]
+  /** A group id, a transactional id, `orders-2`, or the id of a finding. */
+  readonly name: string
+}
+
+/** `group:shop`, for URLs. */
+export const formatFollowed = ({ kind, name }: Followed): string => `${kind}:${name}`
+
+export function parseFollowed(text: string): Followed | undefined {
+  const kind = FOLLOW_KINDS.find((one) => text.startsWith(`${one}:`))
+  return kind && { kind, name: text.slice(kind.length + 1) }
+}
+
+/** What is folded if it changes nothing. `brokers` is all that brokers send, whatever it changes. */
+export type FoldKind = 'heartbeats' | 'polls' | 'handshakes' | 'repeats' | 'brokers'
+
+export const DEFAULT_FOLDS: readonly FoldKind[] = ['heartbeats', 'polls', 'handshakes', 'repeats']

@@ -1,0 +1,170 @@
+/** Follow: the exchanges that concern one group, transaction, partition or finding, also where they do not name it. */
+import { API } from '../../catalog/api-keys.ts'
+import type { Connection } from '../../conversation/frame-list.ts'
+import type { ConversationAnalysis } from '../analysis.ts'
+import { isFirst } from '../exchanges.ts'
+import type { FindingSubject } from '../findings/finding-log.ts'
+import { GROUP_PROTOCOLS } from '../model/groups.ts'
+import type { Session } from '../model/parties.ts'
+import type { Partition } from '../model/partitions.ts'
+import { foldKindOf, FORGOTTEN, FULL_FETCH, type Mention, NAMED, SHUTDOWN, type Subject } from './changes.ts'
+import type { Followed } from './diagram.ts'
+
+export interface Scope {
+  /** Call it for the exchanges in their order, because it replays fetch sessions. */
+  readonly includes: (first: number) => boolean
+  /** Whether a fetch changes something of the subject. Without it, any change counts. */
+  readonly isChangedBy?: (frame: number) => boolean
+  /** Whether a label shows this partition before others. */
+  readonly prefers?: (partition: string) => boolean
+  /** The first frames of exchanges that are never folded. */
+  readonly pinned?: ReadonlySet<number>
+  /** Whether a connection that failed or closed belongs to it. `isUsed` says whether one of its exchanges does. */
+  readonly includesEnd?: (connection: Connection, time: number, isUsed: boolean) => boolean
+}
+
+/** What leads to a finding, and what follows it, in microseconds. */
+const FINDING_MARGIN = 2e6
+
+export function scopeOf(analysis: ConversationAnalysis, { kind, name }: Followed | FindingSubject): Scope {
+  const { list } = analysis
+  const { model } = analysis.notes
+  const sessionOf = (first: number): Session => model.parties.sessionOf(list.connection(first))
+  switch (kind) {
+    case 'partition':
+      return partitionScope(analysis, (partition) => partition.name === name, true)
+    case 'topic':
+      return partitionScope(analysis, ({ topic }) => topic.name === name, true)
+    case 'group':
+      return groupScope(analysis, name)
+    case 'transaction':
+      return transactionScope(analysis, name)
+    case 'finding':
+      return findingScope(analysis, name)
+    case 'client':
+      return { includes: (first) => sessionOf(first).client === name }
+    case 'broker': {
+      const listeners = [...model.parties.listeners.values()].filter((listener) =>
+        [listener.address, model.brokers.nameOf(listener)].includes(name),
+      )
+      return { includes: (first) => listeners.includes(sessionOf(first).listener) }
+    }
+  }
+}
+
+/** Transactional ids count as groups, as in the filter. */
+const namesGroup = (analysis: ConversationAnalysis, first: number, name: string): boolean =>
+  analysis.factsOf(first)?.groups.includes(name) === true
+
+function mentions({ changes }: ConversationAnalysis, frame: number, name: string): boolean {
+  let isFound = false
+  changes.forEachMention(frame, (subject) => (isFound ||= subject === name))
+  return isFound
+}
+
+/** With `isWhole`, also what names only the topic, and the shutdown of a broker, which moves leaders. */
+function partitionScope(
+  analysis: ConversationAnalysis,
+  test: (partition: Partition) => boolean,
+  isWhole: boolean,
+): Scope {
+  const { list, changes, notes } = analysis
+  const partitions = [...notes.model.partitions].filter(test)
+  const [names, topics] = [
+    new Set(partitions.map(({ name }) => name)),
+    new Set(partitions.map(({ topic }) => topic.name)),
+  ]
+  // By name, because a partition that was first seen by its topic id can be two objects.
+  const known = new Map<Subject, boolean>()
+  const isOwn = (subject: Subject): boolean =>
+    known.get(subject) ?? known.set(subject, typeof subject !== 'string' && names.has(subject.name)).get(subject)!
+  /** Connections whose fetch session has it. */
+  const sessions = new Set<number>()
+  /** A bit for each way in which the frames name it. */
+  let found = 0
+  let rowCount = 0
+  const visit = (subject: Subject, how: Mention): void => {
+    if (typeof subject !== 'string') rowCount++
+    if (isOwn(subject)) found |= 1 << how
+  }
+  const includes = (first: number): boolean => {
+    const apiKey = list.apiKey(first)
+    found = rowCount = 0
+    changes.forEachMention(first, visit)
+    changes.forEachMention(list.partner(first), visit)
+    if (foldKindOf(apiKey) === 'polls') {
+      const connection = list.connection(first)
+      if (changes.has(first, FULL_FETCH)) sessions.delete(connection)
+      if (found & (1 << FORGOTTEN)) sessions.delete(connection)
+      else if (found !== 0) sessions.add(connection)
+      return found !== 0 || sessions.has(connection)
+    }
+    if (found !== 0 || !isWhole) return found !== 0
+    if (changes.has(first, SHUTDOWN)) return true
+    const namesOnlyTopics = rowCount === 0 && !(apiKey in GROUP_PROTOCOLS)
+    return (
+      namesOnlyTopics && analysis.factsOf(first)?.topics.some((topic) => topics.has(notes.topicName(topic))) === true
+    )
+  }
+  const isChangedBy = (frame: number): boolean => {
+    found = 0
+    changes.forEachMention(frame, visit)
+    return (found & ~(1 << NAMED)) !== 0
+  }
+  return { includes, isChangedBy, prefers: (name) => names.has(name) }
+}
+
+/** Its members read without naming it. */
+function groupScope(analysis: ConversationAnalysis, name: string): Scope {
+  const { list, changes } = analysis
+  const { groups, parties } = analysis.notes.model
+  const clients = new Set(groups.all.get(name)?.members.map(({ session }) => session?.party))
+  const isRead = (first: number): boolean => {
+    if (list.apiKey(first) !== API.Fetch && list.apiKey(first) !== API.ListOffsets) return false
+    const session = parties.sessionOf(list.connection(first))
+    return clients.has(session.party) && (changes.memberships.instanceOn(session)?.group ?? name) === name
+  }
+  return { includes: (first) => namesGroup(analysis, first, name) || isRead(first) || mentions(analysis, first, name) }
+}
+
+/** With its markers, the coordinator's log, and the consumers that wait for it. */
+function transactionScope(analysis: ConversationAnalysis, name: string): Scope {
+  const { list, changes } = analysis
+  const written = new Set<Subject>()
+  for (let frame = list.first; frame < analysis.searched; frame++)
+    if (list.apiKey(frame) === API.Produce && namesGroup(analysis, frame, name))
+      changes.forEachMention(frame, (partition) => written.add(partition))
+  const reads = partitionScope(analysis, (partition) => written.has(partition), false)
+  const isMentioned = (frame: number): boolean => mentions(analysis, frame, name)
+  const isRead = (first: number): boolean =>
+    list.apiKey(first) === API.Fetch &&
+    analysis.notes.model.parties.sessionOf(list.connection(first)).party.node === undefined &&
+    reads.includes(first)
+  return {
+    includes: (first) =>
+      isRead(first) || namesGroup(analysis, first, name) || isMentioned(first) || isMentioned(list.partner(first)),
+    isChangedBy: (frame) => isMentioned(frame) || reads.isChangedBy!(frame),
+    prefers: (partition) => reads.prefers!(partition) || partition.startsWith('__transaction_state-'),
+  }
+}
+
+/** Its occurrences, and what its subject did around them. */
+function findingScope(analysis: ConversationAnalysis, id: string): Scope {
+  const { list } = analysis
+  const finding = analysis.inspection.findings.report().find((one) => one.id === id)
+  if (!finding) return { includes: () => false }
+  const { occurrences, subject, start, end } = finding
+  const frames = occurrences.map(({ frame }) => frame).filter((frame) => frame >= list.first)
+  const pinned = new Set(frames.map((frame) => (isFirst(list, frame) ? frame : list.partner(frame))))
+  const isNear = (time: number): boolean => time >= start - FINDING_MARGIN && time <= end + FINDING_MARGIN
+  const scope = scopeOf(analysis, subject)
+  const addresses = new Set(occurrences.map(({ connection }) => list.connections[connection]?.names[1]))
+  return {
+    ...scope,
+    pinned,
+    includes: (first) => (scope.includes(first) && isNear(list.time(first))) || pinned.has(first),
+    includesEnd: ({ index, failure, names }, time, isUsed) =>
+      occurrences.some(({ connection, frame }) => connection === index && frame < 0) ||
+      (isNear(time) && (isUsed || (failure !== undefined && addresses.has(names[1])))),
+  }
+}

@@ -1,0 +1,338 @@
+/** The ways to pick a value out of a frame for a label. `api-fields.ts` says which ones each API uses. */
+import { visibleText } from '../../bytes/visible-text.ts'
+import { MEANINGS } from '../../catalog/meaning-tables.ts'
+import type { Layout } from '../../layout/layout.ts'
+import { MASK } from '../../layout/secrets.ts'
+import { BatchCursor } from '../../records/batch-header.ts'
+import { formatAssignment } from '../model/members.ts'
+import type { LabelPart } from './diagram.ts'
+
+/** A struct of a frame, and what the conversation knows. */
+export interface Place {
+  readonly layout: Layout
+  readonly row: number
+  readonly topicName: (idOrName: string) => string
+  /** Of a partition such as `orders-2`: higher ones are shown first. */
+  readonly rank: (partition: string) => number
+  /** The one partition that the label of the request has named already. */
+  readonly known?: string | undefined
+}
+
+/** Returns no parts if the frame has nothing to say there. */
+export type Pick = (place: Place) => LabelPart[]
+
+const MAX_LETTERS = 40
+const MAX_ITEMS = 3
+const MAX_NUMBERS = 8
+
+export const text = (words: string, path?: string): LabelPart => ({ kind: 'text', text: words, ...(path && { path }) })
+
+const shorten = (words: string): string =>
+  visibleText(words.length > MAX_LETTERS ? `${words.slice(0, MAX_LETTERS - 1)}…` : words)
+
+const valueAt = ({ layout }: Place, row: number, words: string): LabelPart => ({
+  kind: 'value',
+  text: layout.shape(row).secret === true ? MASK : shorten(words),
+  path: layout.path(row),
+})
+
+export const join = (items: readonly (readonly LabelPart[])[], separator = ', '): LabelPart[] =>
+  items.filter(({ length }) => length > 0).flatMap((parts, i) => (i === 0 ? parts : [text(separator), ...parts]))
+
+/** The rows below a struct that pass the test, apart from those inside them and inside batches. */
+export function findAll({ layout, row: top }: Place, test: (row: number) => boolean, limit = Infinity): number[] {
+  const rows: number[] = []
+  for (let row = top + 1, end = layout.subtreeEnd(top); row < end && rows.length < limit;) {
+    const isFound = test(row)
+    if (isFound) rows.push(row)
+    row = isFound || layout.shape(row).role === 'batch' ? layout.subtreeEnd(row) : row + 1
+  }
+  return rows
+}
+
+/** `names` are alternatives: `ProducerEpoch|V3AndBelowProducerEpoch`. */
+function findNamed(place: Place, names: string, limit?: number): number[] {
+  const wanted = names.split('|')
+  const { layout } = place
+  return findAll(place, (row) => layout.shape(row).role === 'field' && wanted.includes(layout.shape(row).name), limit)
+}
+
+const find = (place: Place, names: string): number => findNamed(place, names, 1)[0] ?? -1
+
+const childrenOf = ({ layout }: Place, row: number, role: string): number[] =>
+  layout.children(row).filter((child) => layout.shape(child).role === role)
+
+const childNamed = ({ layout }: Place, row: number, names: RegExp): number =>
+  layout.children(row).find((child) => names.test(layout.shape(child).name)) ?? -1
+
+const isArray = ({ layout }: Place, row: number): boolean => /array$/i.test(layout.shape(row).code)
+
+/** Null for a null field. */
+function wordsOf(place: Place, row: number, table?: string): string | null {
+  const value = place.layout.value(row)
+  if (value === null) return null
+  if (isArray(place, row)) {
+    const items = childrenOf(place, row, 'element')
+    const shown = items.slice(0, MAX_NUMBERS).map((item) => wordsOf(place, item, table))
+    const list = [...shown, ...(items.length > MAX_NUMBERS ? ['…'] : [])].join(', ')
+    return typeof place.layout.value(items[0] ?? row) === 'string' || table !== undefined ? list : `[${list}]`
+  }
+  if (place.layout.shape(row).secret === true) return MASK
+  if (typeof value === 'object' || value === undefined) return null
+  if (place.layout.shape(row).code === 'uuid') return place.topicName(String(value))
+  return (table !== undefined && MEANINGS.table(table)?.values[String(value)]?.name) || String(value) || '""'
+}
+
+interface FieldOptions {
+  /** The words before the value; by default the name of the field. */
+  readonly as?: string
+  /** Values that say nothing. */
+  readonly unless?: readonly (string | number)[]
+  /** The names of its values. */
+  readonly table?: string
+}
+
+/** `BaseOffset 17`. */
+export const field =
+  (names: string, { as, unless = [], table }: FieldOptions = {}): Pick =>
+  (place) => {
+    const row = find(place, names)
+    const words = row < 0 ? null : wordsOf(place, row, table)
+    if (words === null || unless.map(String).includes(words)) return []
+    const name = as ?? place.layout.shape(row).name
+    return [...(name === '' ? [] : [text(`${name} `)]), valueAt(place, row, words)]
+  }
+
+/** Only the value. */
+export const name = (names: string): Pick => field(names, { as: '', unless: ['""', ''] })
+
+/** A boolean as a word. */
+export const flag =
+  (names: string, ifTrue = names, ifFalse = ''): Pick =>
+  (place) => {
+    const row = find(place, names)
+    const words = row < 0 ? '' : place.layout.value(row) === true ? ifTrue : ifFalse
+    return words === '' ? [] : [valueAt(place, row, words)]
+  }
+
+const counted = (place: Place, row: number, number: number, noun: string): LabelPart[] => [
+  valueAt(place, row, String(number)),
+  text(` ${noun}${number === 1 ? '' : 's'}`),
+]
+
+/** `2 members`; nothing for an empty array. */
+export const count =
+  (names: string, noun: string): Pick =>
+  (place) => {
+    const row = find(place, names)
+    const length = row < 0 ? 0 : Number(place.layout.value(row))
+    return length > 0 ? counted(place, row, length, noun) : []
+  }
+
+const pickAll = (picks: readonly Pick[], place: Place, separator?: string): LabelPart[] =>
+  join(
+    picks.map((pick) => pick(place)),
+    separator,
+  )
+
+/** Picks with only a space between them. */
+export const words =
+  (...picks: readonly Pick[]): Pick =>
+  (place) =>
+    pickAll(picks, place, ' ')
+
+/** The picks, if a field has one of these values. */
+export const when =
+  (names: string, test: (value: unknown, place: Place) => boolean, ...picks: readonly Pick[]): Pick =>
+  (place) => {
+    const row = find(place, names)
+    return row >= 0 && test(place.layout.value(row), place) ? pickAll(picks, place) : []
+  }
+
+export const valueOf = (place: Place, names: string): unknown => {
+  const row = find(place, names)
+  return row < 0 ? undefined : place.layout.value(row)
+}
+
+/** Words that a field is the reason for. */
+export const says =
+  (names: string, sentence: string): Pick =>
+  (place) => [text(sentence, place.layout.path(find(place, names)))]
+
+function list(items: readonly LabelPart[][], total: number, separator = '; '): LabelPart[] {
+  const shown = items.filter(({ length }) => length > 0).slice(0, MAX_ITEMS)
+  return [...join(shown, separator), ...(shown.length > 0 && total > MAX_ITEMS ? [text(` +${total - MAX_ITEMS}`)] : [])]
+}
+
+/** The picks in the first elements of an array, or in a struct. */
+export const each =
+  (names: string, ...picks: readonly Pick[]): Pick =>
+  (place) => {
+    const row = find(place, names)
+    const rows = row < 0 ? [] : isArray(place, row) ? childrenOf(place, row, 'element') : [row]
+    return list(
+      rows.slice(0, MAX_ITEMS).map((one) => pickAll(picks, { ...place, row: one })),
+      rows.length,
+    )
+  }
+
+const TOPIC = /^(Topic|TopicName|Name|TopicId)$/
+const PARTITION = /^(Partition|PartitionIndex|Index)$/
+
+function topicIn(place: Place, struct: number): string {
+  const row = childNamed(place, struct, TOPIC)
+  const other = childNamed(place, struct, /^TopicId$/)
+  const value = (row < 0 ? null : place.layout.value(row)) ?? (other < 0 ? null : place.layout.value(other))
+  return typeof value === 'string' ? place.topicName(value) : ''
+}
+
+export interface NamedPartition {
+  readonly row: number
+  readonly topic: string
+  readonly name: string
+}
+
+export function partitionsIn(place: Place): NamedPartition[] {
+  const { layout } = place
+  const isPartition = (row: number): boolean =>
+    layout.shape(row).role === 'element' &&
+    layout.shape(row).struct?.fields.some(({ name }) => PARTITION.test(name)) === true
+  let [topic, topicEnd] = ['', -1]
+  return findAll(place, isPartition).map((row) => {
+    if (row >= topicEnd) {
+      const struct = layout.lineage(row).at(-3)!
+      topic = topicIn(place, struct)
+      topicEnd = layout.subtreeEnd(struct)
+    }
+    return { row, topic, name: `${topic}-${Number(layout.value(childNamed(place, row, PARTITION)))}` }
+  })
+}
+
+/** `orders-2, 1 record`: the picks for the partitions that matter most. */
+export const partitions =
+  (...picks: readonly Pick[]): Pick =>
+  (place) => {
+    const all = partitionsIn(place).map((one) => ({ ...one, rank: place.rank(one.name) }))
+    const best = all.reduce((max, { rank }) => Math.max(max, rank), 0)
+    const chosen = all.filter(({ rank }) => rank === best)
+    const items = chosen.slice(0, MAX_ITEMS).map(({ row, name: partition }) => {
+      const path = place.layout.path(childNamed(place, row, PARTITION))
+      const label = partition === place.known && chosen.length === 1 ? [] : [text(shorten(partition), path)]
+      const picked = pickAll(picks, { ...place, row })
+      return join([label, picked], picked[0]?.text === 'at ' ? ' ' : ', ')
+    })
+    return list(items, chosen.length)
+  }
+
+/** `orders [0, 1]`, from an array of topics that each have an array of partitions. An empty one is `[]`. */
+export const assignment =
+  (names: string, before = '', showsEmpty = true): Pick =>
+  (place) => {
+    const { layout } = place
+    const row = find(place, names)
+    if (row < 0 || layout.value(row) === null || (layout.value(row) === 0 && !showsEmpty)) return []
+    const items = childrenOf(place, row, 'element').map((struct) => {
+      const array = childNamed(place, struct, /^Partition(s|Indexes)$/)
+      const numbers = array < 0 ? [] : childrenOf(place, array, 'element').map((one) => Number(layout.value(one)))
+      const sorted = numbers.sort((a, b) => a - b)
+      const ranges =
+        sorted.length > MAX_NUMBERS ? formatAssignment([{ topic: '', partitions: sorted }]).slice(2) : sorted.join(', ')
+      const subtopology = childNamed(place, struct, /^SubtopologyId$/)
+      const topic = subtopology < 0 ? topicIn(place, struct) : wordsOf(place, subtopology)!
+      const path = layout.path(subtopology < 0 ? Math.max(childNamed(place, struct, TOPIC), 0) : subtopology)
+      return [text(`${shorten(topic)} `, path), valueAt(place, array < 0 ? struct : array, `[${ranges}]`)]
+    })
+    return [
+      ...(before === '' ? [] : [text(`${before} `)]),
+      ...(items.length === 0 ? [valueAt(place, row, '[]')] : list(items, items.length, ', ')),
+    ]
+  }
+
+/** `offsets 0-2`, from FirstOffset and LastOffset. */
+export const offsets: Pick = (place) => {
+  const [first, last] = [find(place, 'FirstOffset'), find(place, 'LastOffset')]
+  if (first < 0 || last < 0) return []
+  const [from, to] = [wordsOf(place, first)!, wordsOf(place, last)!]
+  return from === to
+    ? [valueAt(place, first, from)]
+    : [valueAt(place, first, from), text('-'), valueAt(place, last, to)]
+}
+
+/** The batches of a partition, whose fields `findAll` passes over. */
+export const batch =
+  (...picks: readonly Pick[]): Pick =>
+  (place) => {
+    const [row] = findAll(place, (one) => place.layout.shape(one).role === 'batch', 1)
+    return row === undefined ? [] : pickAll(picks, { ...place, row })
+  }
+
+const cursor = new BatchCursor()
+/** Records of Kafka's own that say all in their type, or in one field. */
+const RECORD_STATES = field('TransactionStatus', { as: '', table: 'transaction-states' })
+
+/** `2 records`, `commit marker`, or what the records of Kafka's own topics are. */
+export const records: Pick = (place) => {
+  const { layout } = place
+  const row = find(place, 'Records')
+  const bytes = row < 0 ? undefined : layout.content(row)
+  if (!bytes || bytes.length === 0) return []
+  let number = 0
+  for (cursor.open(bytes, 0, bytes.length); cursor.next();)
+    if (!cursor.isControl && !(cursor.isTruncated && cursor.start > 0)) number += cursor.count
+  const kinds = new Map<string, LabelPart[]>()
+  let described = 0
+  for (let at = row; at < layout.subtreeEnd(row); at++) {
+    const { carries, name: part } = layout.shape(at)
+    const parts = carries === undefined ? [] : describeRecord({ ...place, row: at }, carries, part)
+    if (parts.length > 0 && !parts[0]!.text.endsWith('marker')) described++
+    if (parts.length > 0 && !kinds.has(parts[0]!.text)) kinds.set(parts[0]!.text, parts)
+  }
+  const [first] = findAll({ ...place, row }, (one) => layout.shape(one).role === 'batch', 1)
+  const countRow = first === undefined ? -1 : childNamed(place, first, /^recordCount$/)
+  const total =
+    number > described || kinds.size === 0 ? counted(place, countRow < 0 ? row : countRow, number, 'record') : []
+  return join([total, list([...kinds.values()], kinds.size, ', ')])
+}
+
+function describeRecord(place: Place, format: string, part: string): LabelPart[] {
+  const type = find(place, 'Type')
+  if (part === 'key' && /^Control/.test(format) && type >= 0) {
+    const marker = ['abort', 'commit'][Number(place.layout.value(type))]
+    return marker === undefined ? [] : [valueAt(place, type, `${marker} marker`)]
+  }
+  const kind = /^(\w+(?:Record|Value|Message)) v\d+$/.exec(format)?.[1]
+  if (part !== 'value' || kind === undefined) return []
+  const state = RECORD_STATES(place)
+  return state.length > 0 ? state : [valueAt(place, place.row, kind)]
+}
+
+const NAMING_TYPES = ['topicName', 'groupId', 'transactionalId', 'brokerId', 'producerId']
+
+/** For other APIs: the names that the schema marks, or else the size of the first array. */
+export const byDefault: Pick = (place) => {
+  const { layout } = place
+  const isName = (row: number): boolean => {
+    const { role, field: own, name: fieldName } = layout.shape(row)
+    return (
+      role === 'field' &&
+      (NAMING_TYPES.includes(own?.schema.entityType ?? '') || /^(Resource|Group)Name$/.test(fieldName))
+    )
+  }
+  const all = findAll(place, isName).filter((row) => ![null, '""', '', '[]'].includes(wordsOf(place, row)))
+  const rows = all.filter((row) => layout.shape(row).name === layout.shape(all[0]!).name)
+  const items = rows.slice(0, MAX_ITEMS).map((row) => {
+    const isNumber = !/Name$|^(topicName|groupId|transactionalId)$/.test(
+      layout.shape(row).field?.schema.entityType ?? layout.shape(row).name,
+    )
+    return [...(isNumber ? [text(`${layout.shape(row).name} `)] : []), valueAt(place, row, wordsOf(place, row)!)]
+  })
+  return items.length > 0 ? list(items, rows.length, ', ') : firstCount(place)
+}
+
+/** `3 Groups`. */
+export const firstCount: Pick = (place) => {
+  const [row] = findAll(place, (one) => isArray(place, one) && Number(place.layout.value(one)) > 0, 1)
+  return row === undefined
+    ? []
+    : [text(`${place.layout.shape(row).name} `), valueAt(place, row, `×${Number(place.layout.value(row))}`)]
+}

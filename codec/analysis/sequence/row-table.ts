@@ -1,0 +1,98 @@
+/** The rows of a sequence as numbers, so that millions fit, and the bars that run through them. */
+import { Ints } from '../../conversation/ints.ts'
+import type { Bar } from './diagram.ts'
+
+export const ROW_KINDS = ['exchange', 'request', 'response', 'close', 'fold', 'open-fold'] as const
+export type RowKind = (typeof ROW_KINDS)[number]
+
+/** The bars that are open at every so many rows are listed, so that finding a row's bars does not start at the top. */
+const CHECKPOINT_ROWS = 256
+/** Further bars lie on the last one. */
+const MAX_SLOTS = 4
+
+interface Slot {
+  readonly lane: number
+  readonly slot: number
+}
+
+export class RowTable {
+  /** The frame at which a row stands. For a close, the next one. */
+  readonly frames = new Ints()
+  /** The last frame of a fold or of repeats; the connection of a close. */
+  readonly lasts = new Ints()
+  /** Exchanges or closes. */
+  readonly counts = new Ints()
+  /** Exchanges that were folded just before it. */
+  readonly folded = new Ints()
+  /** The kind, and above its three bits 0, or the key of the slot in which its bar starts or ends, plus 1. */
+  readonly #kinds = new Ints()
+  /** By the key of a slot: the requests that are held in it. */
+  readonly #open = new Map<number, number>()
+  readonly #checkpoints: (readonly (readonly [number, number])[])[] = []
+
+  get length(): number {
+    return this.frames.length
+  }
+
+  kindOf(row: number): RowKind {
+    return ROW_KINDS[this.#kinds.at(row) & 7]!
+  }
+
+  hasBar(row: number): boolean {
+    return this.#kinds.at(row) >> 3 > 0
+  }
+
+  /** A slot for a request that a lane holds. Pass it to `add` with the request, and again with its response. */
+  freeSlot(lane: number): number {
+    let key = lane * MAX_SLOTS
+    while (this.#open.has(key) && key % MAX_SLOTS < MAX_SLOTS - 1) key++
+    return key
+  }
+
+  add(kind: RowKind, frame: number, last: number, count: number, folded: number, slot = -1): void {
+    if (this.length % CHECKPOINT_ROWS === 0) this.#checkpoints.push([...this.#open])
+    this.frames.push(frame)
+    this.lasts.push(last)
+    this.counts.push(count)
+    this.folded.push(folded)
+    this.#kinds.push(ROW_KINDS.indexOf(kind) | ((slot + 1) << 3))
+    if (slot >= 0) hold(this.#open, slot, kind === 'request' ? 1 : -1)
+  }
+
+  /** The bars of each row from `from` to before `to`. */
+  barsOf(from: number, to: number): Bar[][] {
+    const checkpoint = Math.floor(from / CHECKPOINT_ROWS)
+    const open = new Map(this.#checkpoints[checkpoint])
+    const rows: Bar[][] = []
+    for (let row = checkpoint * CHECKPOINT_ROWS; row < to; row++) {
+      const key = (this.#kinds.at(row) >> 3) - 1
+      const isStart = this.kindOf(row) === 'request'
+      if (key >= 0 && !isStart) hold(open, key, -1)
+      if (row >= from) {
+        const bars = [...open.keys()].map((one): Bar => ({ ...slotOf(one), part: 'middle' }))
+        rows.push(key < 0 ? bars : [...bars, { ...slotOf(key), part: isStart ? 'start' : 'end' }])
+      }
+      if (key >= 0 && isStart) hold(open, key, 1)
+    }
+    return rows
+  }
+
+  /** The last row that stands at or before a frame, or -1. */
+  rowAt(frame: number): number {
+    let low = 0
+    for (let high = this.length; low < high;) {
+      const middle = (low + high) >> 1
+      if (this.frames.at(middle) <= frame) low = middle + 1
+      else high = middle
+    }
+    return low - 1
+  }
+}
+
+const slotOf = (key: number): Slot => ({ lane: Math.floor(key / MAX_SLOTS), slot: key % MAX_SLOTS })
+
+function hold(open: Map<number, number>, key: number, by: 1 | -1): void {
+  const count = (open.get(key) ?? 0) + by
+  if (count > 0) open.set(key, count)
+  else open.delete(key)
+}
