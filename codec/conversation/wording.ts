@@ -20,3 +20,5 @@ const MAX_NAMES = 3
 export const formatNames = (names: readonly string[]): string =>
   names.slice(0, MAX_NAMES).join(', ') +
   (names.length > MAX_NAMES ? ` and ${String(names.length - MAX_NAMES)} more` : '')
+
+export const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

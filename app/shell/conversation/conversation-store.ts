@@ -211,10 +211,10 @@ export class Conversation {
     })
   }
 
-  /** Shows only exchanges that match. */
-  filter(filter: string): void {
+  /** Shows only exchanges that match. While a word is being completed, the filter can be `applied` without it. */
+  filter(filter: string, applied = filter): void {
     this.store.setState({ filter })
-    this.#send((reader) => reader.filter(filter))
+    this.#send((reader) => reader.filter(applied))
   }
 
   /** Asks for these rows now and whenever they change; with `isEnd`, for as many of the newest. */

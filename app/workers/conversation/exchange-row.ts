@@ -4,6 +4,7 @@ import {
   API,
   apiName,
   clientIdOf,
+  capitalise,
   endpointsOf,
   formatCount,
   formatDuration,
@@ -48,10 +49,12 @@ export function exchangeRow(exchange: Exchange, inspection: Inspection): Exchang
   const apiKey = list.apiKey(frame)
   const { client, broker } = endpointsOf(list.connections[list.connection(frame)]!)
   const answer = outcomeOf(exchange)
+  const { parties, brokers } = inspection.model
   const queued = inspection.queued.get(request)
   const wait = list.hasTimes ? waitOf(exchange) : undefined
   return {
     ...{ kind: 'exchange', frame, broker, answer },
+    brokerName: broker && capitalise(brokers.nameOf(parties.sessionOf(list.connection(frame)).listener)),
     client: clientIdOf(exchange) || hostOf(client) || client,
     isRebalance: exchange.notes().some((note) => note.kind === 'rebalance'),
     time: !list.hasTimes ? undefined : list.time(frame),

@@ -4,6 +4,7 @@ import {
   type Inspection,
   intervalAt,
   isFirst,
+  listPartitions,
   type Occurrence,
   timeRangeOf,
   type TimeScale,
@@ -85,14 +86,17 @@ export class OverviewRun {
       if (this.#isUrgent) return undefined
       end = performance.now() + TURN
     }
+    const tables = traffic.tables()
+    const topics = new Set(tables.topics.map(({ name }) => name))
     return {
       isFinal,
       findings: inspection.findings.report(shown.filter.terms.length === 0 ? undefined : this.#matches),
       omittedFindings: inspection.findings.omitted,
-      tables: traffic.tables(),
+      tables,
+      partitions: listPartitions(inspection.model, topics),
       profiles: inspection.profiles.report(inspection.model.parties.software),
       groups: this.#histories(groups),
-      timeline: scale && { scale, totals, intervals: traffic.timeline() },
+      timeline: scale && { scale, totals, intervals: traffic.timeline(), lanes: traffic.lanes() },
     }
   }
 

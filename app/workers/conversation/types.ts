@@ -1,6 +1,8 @@
 /** What the page and the worker of a conversation say to each other. */
 import type {
+  BrokerLane,
   ClientProfile,
+  PartitionFigures,
   COUNTED,
   Coverage,
   Finding,
@@ -96,6 +98,7 @@ export interface TimelineData {
   readonly intervals: readonly TrafficFigures[]
   /** The exchanges in each interval, without the filter. */
   readonly totals: readonly number[]
+  readonly lanes: readonly BrokerLane[]
 }
 
 /** Of the exchanges that match the filter. */
@@ -106,7 +109,10 @@ export interface Overview {
   readonly tables: TrafficTables
   /** Of the whole conversation, whatever the filter. */
   readonly profiles: readonly ClientProfile[]
+  /** Their last values, whatever the filter; only of topics that it matches. */
+  readonly partitions: readonly PartitionFigures[]
   readonly groups: readonly GroupHistory[]
+
   /** Undefined without times. */
   readonly timeline: TimelineData | undefined
 }
@@ -119,7 +125,9 @@ export interface ExchangeRow {
   readonly time: number | undefined
   /** The client id, or else the host or file. */
   readonly client: string
+  /** Its address, and its name as elsewhere: `Broker 3`, or the address. */
   readonly broker: string
+  readonly brokerName: string
   readonly name: string
   readonly version: number
   /** What it is about, in a few words. */

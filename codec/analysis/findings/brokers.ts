@@ -1,6 +1,6 @@
 /** Brokers that are down or slow, and partitions without a leader. */
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
-import { formatCount, formatDuration, formatNames } from '../../conversation/wording.ts'
+import { capitalise, formatCount, formatDuration, formatNames } from '../../conversation/wording.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
 import { findOutages, type Outage } from '../model/outages.ts'
@@ -9,18 +9,7 @@ import { type LeaderChange, NO_LEADER } from '../model/partitions.ts'
 import { isRetriable } from '../model/retries.ts'
 import { MIN_WAIT, type Wait } from '../model/waits.ts'
 import type { Finding, Found } from './finding-log.ts'
-import {
-  capitalise,
-  formatTimes,
-  groupBy,
-  isWithin,
-  LONG_DELAY,
-  LONG_RECOVERY,
-  maxBy,
-  NEAR,
-  type Rule,
-  sumOf,
-} from './rule.ts'
+import { formatTimes, groupBy, isWithin, LONG_DELAY, LONG_RECOVERY, maxBy, NEAR, type Rule, sumOf } from './rule.ts'
 
 /** What clients go through when a broker fails them. */
 const SYMPTOMS: readonly string[] = [
@@ -77,7 +66,7 @@ export const brokerDown: Rule = ({ list, model }) => ({
         end: end ?? list.endTime,
         what: describeOutage(name, outage, stall, isLong),
         advice: isLong
-          ? `Its log or its host's has the reason. A controlled shutdown hands partitions over first; after a crash, that takes broker.session.timeout.ms.`
+          ? 'Check its log and its host. A controlled shutdown hands partitions over first; after a crash, that takes broker.session.timeout.ms.'
           : '',
         frames,
         count: 1,
@@ -208,9 +197,8 @@ export const slowReplication: Rule = ({ model, factsOf }) => ({
         const isProduce = apiKey === API.Produce
         return {
           ...found,
-          what: `${apiName(apiKey)} of ${formatNames(clients)}${topics[0] ? ` for ${formatNames(topics)}` : ''} took ${duration} at ${formatNames([...new Set(brokers)])}${times}. ${isProduce ? 'With acks=all, a write' : 'A commit'} waits for every follower in the ISR, so a slow follower is likely.`,
-          advice:
-            'Check the followers for pauses and slow disks. One that stays behind leaves the ISR after replica.lag.time.max.ms.',
+          what: `${apiName(apiKey)} of ${formatNames(clients)}${topics[0] ? ` for ${formatNames(topics)}` : ''} took ${duration} at ${formatNames([...new Set(brokers)].sort())}${times}.`,
+          advice: `${isProduce ? 'With acks=all, a write' : 'A commit'} waits for every follower in the ISR, so a slow follower is likely. Check them for pauses and slow disks. One that stays behind leaves the ISR after replica.lag.time.max.ms.`,
           path: isProduce ? 'body.Acks' : 'header',
         }
       }),

@@ -7,9 +7,9 @@ import { remember } from '../../conversation/remember.ts'
 import { type Advertised, advertisedIn, mayBeAt, normaliseAddress } from '../model/brokers.ts'
 import { SYN_TIMEOUT } from '../model/outages.ts'
 import { HANDSHAKE_APIS, type Session } from '../model/parties.ts'
-import { formatDuration, formatSize } from '../../conversation/wording.ts'
+import { capitalise, formatDuration, formatSize } from '../../conversation/wording.ts'
 import { titleOf } from './requests.ts'
-import { capitalise, failure, type Rule, type SeenFrame } from './rule.ts'
+import { failure, type Rule, type SeenFrame } from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 
 /** A client that has looked up brokers this often, and done nothing else, is stuck. */

@@ -25,10 +25,9 @@ const MIN_LAG_TIME = 1.5e6
 const MIN_LAG_RECORDS = 30
 
 /** Bursts make the lag jump, so its floor has to rise from each third of the samples to the next. */
-function findGrowth(trend: LagTrend | undefined): readonly LagSample[] | undefined {
-  const samples = trend?.list() ?? []
+function isGrowing(samples: readonly LagSample[]): boolean {
   const [first, last] = [samples[0]!, samples.at(-1)!]
-  if (samples.length < 3 || last.time - first.time < MIN_LAG_SPAN) return undefined
+  if (samples.length < 3 || last.time - first.time < MIN_LAG_SPAN) return false
   const [a, b, c] = [0, 1, 2].map((third) =>
     maxBy(
       samples.slice(Math.floor((third * samples.length) / 3), Math.floor(((third + 1) * samples.length) / 3)),
@@ -38,7 +37,13 @@ function findGrowth(trend: LagTrend | undefined): readonly LagSample[] | undefin
   const rises = (from: LagSample, to: LagSample): boolean =>
     to.lag - from.lag > MIN_LAG_SHARE * Math.max(0, to.end - from.end)
   const rate = (last.end - first.end) / (last.time - first.time)
-  return rises(a, b) && rises(b, c) && last.lag - first.lag >= rate * MIN_LAG_TIME ? samples : undefined
+  return rises(a, b) && rises(b, c) && last.lag - first.lag >= rate * MIN_LAG_TIME
+}
+
+/** It can have begun late. */
+function findGrowth(trend: LagTrend | undefined): readonly LagSample[] | undefined {
+  const samples = trend?.list() ?? []
+  return [1, 2, 4].map((part) => samples.slice(-Math.ceil(samples.length / part))).find(isGrowing)
 }
 
 export const consumerLag: Rule = ({ list, model }) => ({
@@ -59,11 +64,9 @@ export const consumerLag: Rule = ({ list, model }) => ({
       const [from, to] = [sumOf(all, (one) => one.first.lag), sumOf(all, (one) => one.last[key])]
       if (to - from < MIN_LAG_RECORDS) return []
       const { client, partition } = reader
-      const rateOf = (measure: (sample: LagSample) => number): string =>
-        formatNumber(
-          Math.round(
-            sumOf(all, (one) => (1e6 * (measure(one.last) - measure(one.first))) / (one.last.time - one.first.time)),
-          ),
+      const rateOf = (measure: (sample: LagSample) => number): number =>
+        Math.round(
+          sumOf(all, (one) => (1e6 * (measure(one.last) - measure(one.first))) / (one.last.time - one.first.time)),
         )
       return {
         severity: 'warning',
@@ -71,7 +74,10 @@ export const consumerLag: Rule = ({ list, model }) => ({
         client: client.name,
         start: first.time,
         end: last.time,
-        what: `${client.name} falls behind on ${partition.topic.name}: its lag grew from ${formatNumber(from)} to ${formatNumber(to)} in ${formatDuration(last.time - first.time)}. It ${isFetched ? 'reads' : 'commits'} ${rateOf(({ end, lag }) => end - lag)} records a second while ${rateOf(({ end }) => end)} arrive.`,
+        what: `${client.name} falls behind on ${partition.topic.name}: its lag grew from ${formatNumber(from)} to ${formatNumber(to)} in ${formatDuration(last.time - first.time)}. It ${isFetched ? 'reads' : 'commits'} ${formatCount(
+          rateOf(({ end, lag }) => end - lag),
+          'record',
+        )} a second while ${formatNumber(rateOf(({ end }) => end))} arrive.`,
         advice:
           all.length > 1
             ? 'Process records faster, or add consumers to share the partitions.'
@@ -103,7 +109,9 @@ export const readAgain: Rule = ({ list, model }) => ({
       const kind = reader.rewind && judgeRewind(reader, reader.rewind)
       return kind ? { reader, rewind: reader.rewind!, kind } : []
     })
-    return byClientAndTopic(repeating).map((all): Found => {
+    // Members that replace each other share a rewind.
+    const latest = groupBy(repeating, ({ rewind }) => rewind).map((all) => maxBy(all, ({ reader }) => reader.lastFetch))
+    return byClientAndTopic(latest).map((all): Found => {
       const { reader, rewind, kind } = maxBy(all, (one) => one.rewind.frames.count)
       const { client, partition, progress } = reader
       const { start, end, offset, delivered, frames, restarts } = rewind

@@ -1,7 +1,7 @@
 /** Error codes and retries that no other rule explains. Their severity comes from what follows. */
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import { append } from '../../conversation/remember.ts'
-import { formatCount, formatDuration, formatNames } from '../../conversation/wording.ts'
+import { formatDuration, formatNames } from '../../conversation/wording.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
 import type { Failure } from '../model/failures.ts'
 import type { Client } from '../model/parties.ts'
@@ -10,7 +10,7 @@ import type { Resend, Write } from '../model/writes.ts'
 import { isRoutineError, isTransientError } from '../usual-errors.ts'
 import { adviceFor, locateError } from './error-text.ts'
 import type { FindingSeverity } from './finding-log.ts'
-import { LONG_RECOVERY, type Rule, sumOf } from './rule.ts'
+import { formatTimes, LONG_RECOVERY, type Rule, sumOf } from './rule.ts'
 import { adviseFor } from './settings.ts'
 
 /** Healthy clients get these while a topic is created or a leader moves. */
@@ -166,7 +166,7 @@ export const retries: Rule = ({ list, model, report }) => {
             severity: isSerious ? 'warning' : 'info',
             outcome: !isRepaired ? 'failed' : isLong ? 'delayed' : 'recovered',
             error: error?.code,
-            what: `${party.name} retried ${apiName(apiKey)} ${formatCount(frames.length, 'time')} after ${error?.name ?? 'no response'}${isLong ? `, for ${formatDuration(delay)}` : ''}.${result}`,
+            what: `${party.name} retried ${apiName(apiKey)} ${formatTimes(frames.length)} after ${error?.name ?? 'no response'}${isLong ? `, for ${formatDuration(delay)}` : ''}.${result}`,
             advice: !isSerious
               ? ''
               : adviseFor(

@@ -75,8 +75,6 @@ export const failure = (what: () => string, advice: string, path?: string): Draf
 export const isWithin = ({ start, end }: Pick<Finding, 'start' | 'end'>, from: number, to: number): boolean =>
   start >= from - NEAR && end <= to + NEAR
 
-export const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
-
 /** `once`, `twice`, `3 times`. */
 export const formatTimes = (count: number): string => ['once', 'twice'][count - 1] ?? `${formatNumber(count)} times`
 

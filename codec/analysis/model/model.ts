@@ -57,6 +57,7 @@ export class ClusterModel {
   retryCause: RetryCause | undefined
   readonly #retries = new Retries()
   readonly #asked = new ShortLived<Asked>()
+  #followsAll = false
   #history: History | undefined
 
   constructor(readonly list: FrameList) {
@@ -72,8 +73,14 @@ export class ClusterModel {
     this.fetchSessions = new FetchSessions(list, this.reader)
   }
 
-  /** Call it before the first frame. It costs about 32 bytes for each change. */
+  /** Call it before the first frame. Without it, the model has only what notes need: parties, leaders, writes and transactions. */
+  followAll(): void {
+    this.#followsAll = true
+  }
+
+  /** Call it before the first frame too. It costs about 32 bytes for each change. */
   keepHistory(): void {
+    this.followAll()
     this.partitions.history = this.#history = new History()
   }
 
@@ -104,9 +111,10 @@ export class ClusterModel {
     if (this.partitions.announced.length > 0) this.partitions.announced = []
     // The fields of a malformed frame are other bytes.
     if (details.isMalformed) details.rows = []
-    if (list.kind(index) === 'record-batch') this.reads.takeBatches(frame)
-    else if (isMessage(frame) && isResponse) this.#takeResponse(frame)
-    else if (isMessage(frame)) this.#takeRequest(frame)
+    if (!isMessage(frame)) {
+      if (this.#followsAll && list.kind(index) === 'record-batch') this.reads.takeBatches(frame)
+    } else if (isResponse) this.#takeResponse(frame)
+    else this.#takeRequest(frame)
     return frame
   }
 
@@ -126,28 +134,31 @@ export class ClusterModel {
     this.parties.takeRequest(frame)
     this.brokers.takeRequest(frame)
     if (apiKey === API.Produce) this.retryCause = this.writes.takeRequest(frame)
-    else if (apiKey === API.Fetch) this.reads.takeFetchRequest(frame)
-    else if (apiKey in GROUP_PROTOCOLS) this.groups.takeRequest(frame)
     else if (TRANSACTION_APIS.has(apiKey)) this.transactions.takeRequest(frame)
     if (apiKey >= 0 && !facts.isOneWay && !asked!.writes?.length) this.retryCause = this.#retries.takeRequest(frame)
+    if (!this.#followsAll) return
+    if (apiKey === API.Fetch) this.reads.takeFetchRequest(frame)
+    else if (apiKey in GROUP_PROTOCOLS) this.groups.takeRequest(frame)
   }
 
   #takeResponse(frame: SeenFrame): void {
     const { apiKey } = frame
     this.#asked.delete(frame.request)
-    this.waits.takeResponse(frame)
+    if (this.#followsAll) this.waits.takeResponse(frame)
     this.parties.takeResponse(frame)
     this.brokers.takeResponse(frame)
     this.partitions.takeResponse(frame)
-    this.failures.takeResponse(frame)
+
     this.#retries.takeResponse(frame)
     if (apiKey === API.Produce) this.writes.takeResponse(frame)
-    else if (apiKey === API.Fetch) this.reads.takeFetchResponse(frame)
+    if (apiKey === API.Produce || TRANSACTION_APIS.has(apiKey)) this.transactions.takeResponse(frame)
+    if (!this.#followsAll) return
+    this.failures.takeResponse(frame)
+    if (apiKey === API.Fetch) this.reads.takeFetchResponse(frame)
     else if (apiKey === API.ShareFetch) this.reads.takeBatches(frame)
     else if (apiKey === API.OffsetCommit || apiKey === API.TxnOffsetCommit) this.reads.takeCommit(frame)
     else if (apiKey === API.OffsetFetch) this.reads.takeOffsetFetch(frame)
     else if (apiKey in GROUP_PROTOCOLS) this.groups.takeResponse(frame)
-    if (apiKey === API.Produce || TRANSACTION_APIS.has(apiKey)) this.transactions.takeResponse(frame)
   }
 }
 

@@ -129,7 +129,8 @@ export class Partitions {
 
   takeResponse(frame: SeenFrame): void {
     const { apiKey, details, asked } = frame
-    for (const [i, row] of details.rows.entries()) {
+    for (let i = 0; i < details.rows.length; i++) {
+      const row = details.rows[i]!
       const partition = this.of(row)
       if (apiKey === API.Produce || apiKey === API.Fetch) this.#takeUse(frame, partition, row)
       else if (apiKey === API.ListOffsets) takeListed(frame, partition, row, asked?.rows[i])

@@ -48,6 +48,7 @@ export class Inspection {
     readonly notes = new ConversationNotes(list),
   ) {
     this.model = notes.model
+    this.model.followAll()
     this.findings = new FindingLog(list, this.model.parties)
     this.#rules = Object.entries(RULES).map(([code, rule]) => {
       const hooks = rule(this.#contextFor(code))

@@ -27,9 +27,10 @@ export interface PartitionFigures {
 
 const recordsOf = ({ produced, fetched }: Partition): number => produced + fetched
 
-/** By topic name, then by index. */
-export function listPartitions({ partitions }: ClusterModel): PartitionFigures[] {
+/** By topic name, then by index. By default of all topics. */
+export function listPartitions({ partitions }: ClusterModel, topics?: ReadonlySet<string>): PartitionFigures[] {
   return partitions.topics
+    .filter(({ name }) => topics?.has(name) ?? true)
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap(({ name, partitions: byIndex }) => {
       const all = [...byIndex.values()].sort((a, b) => a.index - b.index)

@@ -1,58 +1,16 @@
 /** The limits of the rules and figures, on made-up traffic. cli/summary.test.ts has the recordings. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import {
-  encodeFrame,
-  encodeRecords,
-  formatSummary,
-  FrameList,
-  getApi,
-  Inspection,
-  outcomeOf,
-  summarise,
-  type Value,
-} from '../../index.ts'
+import { encodeRecords, formatSummary, outcomeOf, summarise } from '../../index.ts'
+import { type Body, Scene } from '../../testdata/scene.ts'
 import { ShortLived } from '../../conversation/remember.ts'
 import { Latencies } from './latencies.ts'
 
-type Body = Record<string, Value>
-
-/** One connection. Times are in milliseconds. */
-function connect(clientId = 'shop') {
-  const list = Object.assign(new FrameList(), { start: 1 })
-  const connection = Object.assign(list.connect(['10.0.0.7:40000', '10.0.0.1:9092']), { clientId })
-  const inspection = new Inspection(list)
-  const add = (ms: number, api: string, body: Body, request?: number): number => {
-    const [name, version] = api.split(' v')
-    const frame = { apiKey: getApi(name!)!.apiKey, version: Number(version) }
-    const isResponse = request !== undefined
-    const bytes = encodeFrame({
-      ...frame,
-      side: isResponse ? 'response' : 'request',
-      header: isResponse ? {} : { clientId },
-      body,
-    })
-    const index = list.add({
-      ...frame,
-      ...{ connection: 0, correlationId: 0, place: 0, mark: 0, isComplete: true },
-      isResponse,
-      time: ms * 1000,
-      size: bytes.length,
-    })
-    if (isResponse) list.pair(request, index)
-    inspection.take(index, bytes, [])
-    return index
-  }
-  return {
-    inspection,
-    /** Returns the function that responds. */
-    send: (ms: number, api: string, body: Body = {}) => {
-      const request = add(ms, api, body)
-      return (at: number, response: Body = {}) => add(at, api, response, request)
-    },
-    close: (ms: number, by: 'client' | 'broker') => (connection.closed = { by, reset: false, time: ms * 1000 }),
-    findings: () => summarise(inspection).findings.map(({ severity, code }) => `${severity} ${code}`),
-  }
+/** One connection. */
+function connect(clientId?: string) {
+  const scene = new Scene()
+  const findings = () => scene.summary().findings.map(({ severity, code }) => `${severity} ${code}`)
+  return { ...scene.connect(clientId), inspection: scene.inspection, findings }
 }
 
 const batch = (baseTimestamp: bigint, attributes = 0, value = 1) =>

@@ -130,6 +130,14 @@ export interface TimeScale {
 export const intervalAt = ({ start, step, count }: TimeScale, time: number): number =>
   Math.max(0, Math.min(count - 1, Math.floor((time - start) / step)))
 
+/** A broker's lane on the timeline: its requests and errors in each interval. */
+export interface BrokerLane {
+  /** As findings name it. */
+  readonly name: string
+  readonly requests: number[]
+  readonly errors: number[]
+}
+
 export class Traffic {
   readonly #clients = new Table<Subjects['clients']>()
   readonly #apis = new Table<Subjects['apis']>()
@@ -137,7 +145,8 @@ export class Traffic {
   readonly #brokers = new Table<Subjects['brokers']>()
   readonly #intervals: Sums[]
   readonly #byConnection: ReturnType<Table<Subjects['clients']>['row']>[] = []
-  readonly #byListener = new Map<Listener, Sums>()
+  readonly #byListener = new Map<Listener, { readonly sums: Sums; readonly lane: BrokerLane }>()
+  readonly #lanes = new Map<string, BrokerLane>()
 
   constructor(
     private readonly inspection: Inspection,
@@ -161,7 +170,13 @@ export class Traffic {
     const apiKey = list.apiKey(first)
     this.#clientSums(session, clientIdOf(exchange)).add(measured)
     this.#apis.row(apiKey, () => ({ apiKey, name: apiKey < 0 ? 'Unknown' : apiName(apiKey) })).sums.add(measured)
-    if (session.listener.address !== '') this.#brokerSums(session.listener).add(measured)
+    if (session.listener.address === '') return
+    const { sums, lane } = this.#brokerAt(session.listener)
+    sums.add(measured)
+    if (!this.scale) return
+    const interval = intervalAt(this.scale, list.time(first))
+    lane.requests[interval]!++
+    if (measured.isFailed) lane.errors[interval]!++
   }
 
   tables(): TrafficTables {
@@ -175,6 +190,10 @@ export class Traffic {
 
   timeline(): TrafficFigures[] {
     return this.#intervals.map((sums) => sums.figures())
+  }
+
+  lanes(): BrokerLane[] {
+    return [...this.#lanes.values()].sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   }
 
   #measure(exchange: Exchange): Measured {
@@ -227,14 +246,18 @@ export class Traffic {
     return row.sums
   }
 
-  #brokerSums(listener: Listener): Sums {
+  #brokerAt(listener: Listener): { readonly sums: Sums; readonly lane: BrokerLane } {
     const known = this.#byListener.get(listener)
     if (known) return known
-    const { id, key } = this.inspection.model.brokers.brokerAt(listener)
+    const { brokers } = this.inspection.model
+    const { id, key } = brokers.brokerAt(listener)
     const { subject, sums } = this.#brokers.row(key, () => ({ id, addresses: [] }))
     subject.addresses.push(listener.address)
     subject.addresses.sort()
-    this.#byListener.set(listener, sums)
-    return sums
+    const zeros = (): number[] => this.#intervals.map(() => 0)
+    const lane = this.#lanes.get(key) ?? { name: brokers.nameOf(listener), requests: zeros(), errors: zeros() }
+    this.#lanes.set(key, lane)
+    this.#byListener.set(listener, { sums, lane })
+    return { sums, lane }
   }
 }

@@ -128,8 +128,8 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
       }}
     >
       <span className="exchange-time">{timeText(row.time)}</span>
-      <span className="exchange-client">{visibleText(client)}</span>
-      <span className="exchange-broker">{visibleText(broker)}</span>
+      <ClientName name={client} />
+      <span className="exchange-broker">{visibleText(row.brokerName)}</span>
       <span className="exchange-api">
         <b>{row.name}</b> {version >= 0 && <small>v{version}</small>}
       </span>
@@ -165,4 +165,18 @@ function Latency({ answer, latency, wait }: Pick<ExchangeRow, 'answer' | 'latenc
       </span>
     )
   return <span className={`exchange-latency${wait === 'slow' ? ' is-slow' : ''}`}>{formatDuration(latency)}</span>
+}
+
+const KEPT_END = 8
+
+/** Truncated in the middle, because the ids of one application differ at their end. */
+function ClientName({ name }: { readonly name: string }) {
+  const letters = Array.from(visibleText(name))
+  if (letters.length <= KEPT_END + 6) return <span className="exchange-client">{letters.join('')}</span>
+  return (
+    <span className="exchange-client is-long">
+      <span>{letters.slice(0, -KEPT_END).join('')}</span>
+      {letters.slice(-KEPT_END).join('')}
+    </span>
+  )
 }

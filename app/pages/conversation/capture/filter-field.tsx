@@ -1,6 +1,6 @@
 /** The filter box, with completion of the term at the cursor. */
 import { useCombobox } from 'downshift'
-import { useState, type KeyboardEvent } from 'react'
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 import { completeFilter, type Completion, type FilterNames, formatCount, visibleText } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
@@ -30,6 +30,16 @@ export function FilterField({
   const [cursor, setCursor] = useState<number | null>(null)
   const items = cursor === null ? [] : completeFilter(text.slice(0, cursor), names)
   const isOpen = items.length > 0
+  // Half a word often matches nothing. The list then stays as it is without it, until the completions close.
+  const isHalf = isOpen && items.every((item) => item.text !== text.slice(item.start, cursor!))
+  const rest = isHalf ? text.slice(0, items[0]!.start) + text.slice(cursor!) : text
+  const findsNothing =
+    state.filter === text && !state.isFiltering && (state.matches === 0 || state.problem !== undefined)
+  const isHeld = useRef(false)
+  useEffect(() => {
+    if (isHalf ? findsNothing : isHeld.current) conversation.filter(text, rest)
+    isHeld.current = isHalf && (isHeld.current || findsNothing)
+  }, [conversation, isHalf, findsNothing, text, rest])
   const accept = ({ start, text: term }: Completion): void => {
     const end = start + term.length
     flushSync(() => {

@@ -1,8 +1,16 @@
 /** The findings by severity, each with a way to the field that proves it. */
-import { describeChecked, formatNumber, type Finding, formatCount, visibleText } from '../../../../../codec/index.ts'
+import {
+  describeChecked,
+  formatNumber,
+  type Finding,
+  formatCount,
+  nestFindings,
+  visibleText,
+} from '../../../../../codec/index.ts'
 import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../../ui/button.tsx'
 import type { ConversationState, Overview } from '../../../../workers/conversation/types.ts'
+import { timeText } from '../row-words.ts'
 import { useFirstRows } from './tables.tsx'
 
 const SEVERITY_LABELS = { error: 'Error', warning: 'Warning', info: 'Info' } as const
@@ -16,7 +24,12 @@ interface FindingsProps {
   readonly onShow: (frame: number, path?: string) => void
 }
 
-export function Findings({ overview: { findings, omittedFindings, isFinal }, state, onShow }: FindingsProps) {
+export function Findings({
+  overview: { findings: all, omittedFindings, isFinal, timeline },
+  state,
+  onShow,
+}: FindingsProps) {
+  const findings = nestFindings(all)
   const conversation = useConversation()
   const [shown, more] = useFirstRows(findings, FIRST_FINDINGS)
   const show = ({ occurrences, path }: Finding): void => {
@@ -38,20 +51,22 @@ export function Findings({ overview: { findings, omittedFindings, isFinal }, sta
         </p>
       )}
       <ul>
-        {shown.map((finding, i) => (
-          <li key={i} className={`is-${finding.severity}`}>
+        {shown.map(({ finding, effects }, i) => (
+          <li key={finding.id} className={`is-${finding.severity}`}>
             <strong>{SEVERITY_LABELS[finding.severity]}</strong>
             <div>
               <p id={`finding-${String(i)}`}>
                 <What {...finding} />
               </p>
-              <p>
+              <p className="finding-advice">
                 {visibleText(finding.advice)
                   .split(SETTING)
                   .map((part, n) => (n % 2 === 1 ? <code key={n}>{part}</code> : part))}
               </p>
+              {effects.length > 0 && <Effects effects={effects} onShow={show} />}
             </div>
             <small>
+              {timeline && <span>{whenOf(finding)}</span>}
               {finding.count > 1 && <b>{formatNumber(finding.count)}× </b>}
               {finding.code}
             </small>
@@ -66,6 +81,36 @@ export function Findings({ overview: { findings, omittedFindings, isFinal }, sta
         <p>{formatCount(omittedFindings, 'event')} could not be considered: there are too many different findings.</p>
       )}
     </section>
+  )
+}
+
+function whenOf({ start, end }: Finding): string {
+  const [from, to] = [start, end].map((time) => (time < 1e9 ? (time / 1e6).toFixed(1) : timeText(time)))
+  return `${from === to ? from! : `${from!} to ${to!}`}${end < 1e9 ? ' s' : ''}`
+}
+
+function Effects({
+  effects,
+  onShow,
+}: {
+  readonly effects: readonly Finding[]
+  readonly onShow: (finding: Finding) => void
+}) {
+  const [shown, more] = useFirstRows(effects)
+  return (
+    <details className="finding-effects">
+      <summary>{formatCount(effects.length, 'effect')}</summary>
+      <ul>
+        {shown.map((effect) => (
+          <li key={effect.id}>
+            <button type="button" onClick={() => onShow(effect)}>
+              <What {...effect} />
+            </button>
+          </li>
+        ))}
+      </ul>
+      {more}
+    </details>
   )
 }
 

@@ -10,6 +10,7 @@ import type { Overview as OverviewData } from '../../../../workers/conversation/
 import { Nothing, type TabProps } from '../conversation-list.tsx'
 import { Tabs } from '../../../../ui/tabs.tsx'
 import { Findings } from './findings.tsx'
+import { PartitionTable } from './partition-table.tsx'
 import { GroupTable, TrafficTable } from './tables.tsx'
 import { Timeline } from './timeline.tsx'
 import './overview.css'
@@ -37,7 +38,7 @@ export function Overview({ state, onOpen }: TabProps) {
           <b>{sample.title}</b> {sample.why}
         </p>
       )}
-      {overview.timeline && <Timeline {...overview.timeline} />}
+      {overview.timeline && <Timeline {...overview.timeline} findings={overview.findings} />}
       {(state.matches > 0 || overview.findings.length > 0) && (
         <Findings overview={overview} state={state} onShow={showField} />
       )}
@@ -62,6 +63,7 @@ function Breakdown({
   const tables = useMemo(() => labelTables(overview.tables), [overview.tables])
   const counted = [
     ...tables.map(({ title, rows }) => ({ id: title, title: `${title}s`, count: rows.length })),
+    { id: 'Partition', title: 'Partitions', count: overview.partitions.length },
     { id: 'Group', title: 'Groups', count: overview.groups.length },
   ].filter(({ count }) => count > 0)
   const { profiles } = overview
@@ -81,6 +83,7 @@ function Breakdown({
       />
       <div id="overview-table" className="overview-table" role="tabpanel" aria-label={tab.title}>
         {table && <TrafficTable {...table} />}
+        {tab.id === 'Partition' && <PartitionTable partitions={overview.partitions} />}
         {tab.id === 'Group' && <GroupTable groups={overview.groups} scale={overview.timeline?.scale} onShow={onShow} />}
         {tab.id === 'compare' && (
           <>

@@ -28,7 +28,7 @@ export function useFirstRows<Item>(items: readonly Item[], first = PAGE_SIZE): r
   return [items.slice(0, limit), more]
 }
 
-function useNarrowing(): (term: string) => void {
+export function useNarrowing(): (term: string) => void {
   const conversation = useConversation()
   return (term) => conversation.showList(narrowFilter(conversation.store.getState().filter, term))
 }

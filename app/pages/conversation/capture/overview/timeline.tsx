@@ -1,8 +1,11 @@
-/** Requests, errors and latency over time. Dragging, or Shift with arrow keys, puts a time range into the filter. */
+/** Requests, errors, latency, each broker and the findings over time. Dragging, or Shift with arrow keys, puts a time range into the filter. */
 import { useState, type KeyboardEvent, type PointerEvent } from 'react'
 import {
   formatNumber,
+  capitalise,
+  type Finding,
   formatCount,
+  visibleText,
   formatDuration,
   type TimeRange,
   timeRangeOf,
@@ -16,7 +19,15 @@ const percent = (share: number): string => `${String(100 * Math.max(0, Math.min(
 const seconds = (micros: number): string => timeText(micros) + (micros < 1e9 ? ' s' : '')
 const rangeText = ([from, to]: TimeRange): string => `${seconds(from)} to ${seconds(to)}`
 
-export function Timeline({ scale: { start, step, count }, intervals, totals }: TimelineData) {
+/** The table of brokers has all. */
+const MAX_LANES = 12
+const MAX_MARKS = 200
+
+interface TimelineProps extends TimelineData {
+  readonly findings: readonly Finding[]
+}
+
+export function Timeline({ scale: { start, step, count }, intervals, totals, lanes, findings }: TimelineProps) {
   const conversation = useConversation()
   const filter = useConversationState((open) => open.filter)
   /** Intervals: the one under the pointer or keyboard, and the one where a selection began. */
@@ -55,6 +66,14 @@ export function Timeline({ scale: { start, step, count }, intervals, totals }: T
   })
   const { requests, errors, p99Ms } = intervals[at]!
   const reading = `${rangeText(spanOf(at, at))}: ${formatCount(requests, 'request')}, ${formatCount(errors, 'error')}${p99Ms === null ? '' : `, p99 ${formatDuration(p99Ms * 1000)}`}`
+  const marked = findings.filter(({ cause }) => cause === null).slice(0, MAX_MARKS)
+  // The worst is drawn last.
+  const marks = marked
+    .toReversed()
+    .map(({ id, severity, start, end, what }) => (
+      <i key={id} className={`timeline-mark is-${severity}`} style={place([start, end])} title={visibleText(what)} />
+    ))
+  const busiest = Math.max(1, ...lanes.slice(0, MAX_LANES).flatMap(({ requests }) => requests))
   const latencies = intervals.map((one) => 1000 * (one.p99Ms ?? 0))
   return (
     <section className="timeline" aria-label="Timeline">
@@ -91,6 +110,24 @@ export function Timeline({ scale: { start, step, count }, intervals, totals }: T
         />
         <Band name="errors" title="Errors" values={intervals.map((one) => one.errors)} format={formatNumber} />
         <Band name="latency" title="p99 latency" values={latencies} format={formatDuration} />
+        {lanes.length > 1 &&
+          lanes.slice(0, MAX_LANES).map(({ name, requests, errors }, i) => (
+            <div key={i} className="timeline-band is-lane">
+              <span title={visibleText(name)}>{visibleText(capitalise(name))}</span>
+              <svg viewBox={`0 0 ${count} 1`} preserveAspectRatio="none" aria-hidden="true">
+                <path d={bars(requests, (value) => 0.25 + (0.4 * value) / busiest)} />
+                <path className="is-failed" d={bars(errors, () => 1)} />
+              </svg>
+            </div>
+          ))}
+        {marked.length > 0 && (
+          <div className="timeline-band is-findings">
+            <span>
+              <b>Findings</b>
+            </span>
+            {marks}
+          </div>
+        )}
       </div>
       <p className="timeline-axis">
         <span>{seconds(start)}</span>
@@ -124,22 +161,20 @@ interface BandProps {
 /** The smallest value is still visible. */
 const MIN_BAR = 0.05
 
+const bars = (values: readonly number[], height: (value: number) => number): string =>
+  values.map((value, x) => (value === 0 ? '' : `M${x + 0.1} 1V${1 - height(value)}h.8V1z`)).join('')
+
 function Band({ name, title, values, behind = [], format }: BandProps) {
   const max = Math.max(...values, ...behind)
-  const bars = (all: readonly number[]): string =>
-    all
-      .map((value, x) =>
-        value === 0 ? '' : `M${String(x + 0.1)} 1V${String(1 - Math.max(MIN_BAR, value / max))}h.8V1z`,
-      )
-      .join('')
+  const height = (value: number): number => Math.max(MIN_BAR, value / max)
   return (
     <div className={`timeline-band is-${name}`}>
       <span>
         <b>{title}</b> <small>{max === 0 ? 'none' : `max ${format(max)}`}</small>
       </span>
       <svg viewBox={`0 0 ${String(values.length)} 1`} preserveAspectRatio="none" aria-hidden="true">
-        <path className="is-behind" d={bars(behind)} />
-        <path d={bars(values)} />
+        <path className="is-behind" d={bars(behind, height)} />
+        <path d={bars(values, height)} />
       </svg>
     </div>
   )

@@ -1,0 +1,124 @@
+/** The last values seen of each partition, with a row for each of its consumers. */
+import { useMemo, useState } from 'react'
+import { formatNumber, type PartitionFigures, quoteFilterValue, visibleText } from '../../../../../codec/index.ts'
+import { useFirstRows, useNarrowing } from './tables.tsx'
+
+type Order = 'name' | 'records' | 'lag'
+
+const lagOf = ({ consumers }: PartitionFigures): number =>
+  consumers.reduce((max, { lag }) => Math.max(max, lag ?? -1), -1)
+
+const NO_CONSUMER = { client: null, group: null, position: null, committed: null, lag: null }
+
+interface FigureProps {
+  readonly value: number | null
+  readonly rowSpan?: number
+  readonly note?: string
+}
+
+const Figure = ({ value, rowSpan, note }: FigureProps) => (
+  <td rowSpan={rowSpan} className={value ? undefined : 'is-zero'}>
+    {note && <small>{note} </small>}
+    {value === null ? '–' : formatNumber(value)}
+  </td>
+)
+
+export function PartitionTable({ partitions }: { readonly partitions: readonly PartitionFigures[] }) {
+  const narrow = useNarrowing()
+  const [order, setOrder] = useState<Order>('name')
+  const sorted = useMemo(
+    () =>
+      order === 'name'
+        ? partitions
+        : partitions.toSorted((a, b) => (order === 'lag' ? lagOf(b) - lagOf(a) : b.records - a.records)),
+    [partitions, order],
+  )
+  const [shown, more] = useFirstRows(sorted)
+  const sortable = (by: Order, text: string, about?: string) => (
+    <th scope="col" aria-sort={order !== by ? undefined : by === 'name' ? 'ascending' : 'descending'}>
+      <button type="button" title={about} onClick={() => setOrder(by)}>
+        {text}
+      </button>
+    </th>
+  )
+  return (
+    <>
+      <table className="partition-table">
+        <thead>
+          <tr>
+            {sortable('name', 'Partition')}
+            <th scope="col" className="is-text">
+              Leader
+            </th>
+            {sortable('records', 'Records', 'Produced and fetched')}
+            <th scope="col" className="is-text">
+              Share of topic
+            </th>
+            <th scope="col">High watermark</th>
+            <th scope="col" className="is-text">
+              Consumer
+            </th>
+            <th scope="col">Position</th>
+            <th scope="col">Committed</th>
+            {sortable('lag', 'Lag', 'High watermark minus position')}
+          </tr>
+        </thead>
+        {shown.map(({ topic, partition, leader, records, produced, share, highWatermark, consumers }) => {
+          const rowSpan = Math.max(1, consumers.length)
+          return (
+            <tbody key={`${partition} ${topic}`}>
+              {(consumers.length > 0 ? consumers : [NO_CONSUMER]).map(
+                ({ client, group, position, committed, lag }, i) => (
+                  <tr key={i}>
+                    {i === 0 && (
+                      <>
+                        <th scope="rowgroup" rowSpan={rowSpan}>
+                          <button type="button" onClick={() => narrow(`topic=${quoteFilterValue(topic)}`)}>
+                            {visibleText(topic)}-{partition}
+                          </button>
+                        </th>
+                        <td rowSpan={rowSpan} className="is-text">
+                          {leader === null ? '–' : `Broker ${leader}`}
+                        </td>
+                        <Figure
+                          value={records}
+                          rowSpan={rowSpan}
+                          note={
+                            produced > 0 && produced < records
+                              ? `${formatNumber(produced)} in, ${formatNumber(records - produced)} out`
+                              : ''
+                          }
+                        />
+                        <td rowSpan={rowSpan} className="partition-share">
+                          {share === null ? (
+                            '–'
+                          ) : (
+                            <>
+                              <span>{(100 * share).toFixed(0)}%</span>
+                              <i style={{ width: `${80 * share}px` }} />
+                            </>
+                          )}
+                        </td>
+                        <Figure value={highWatermark} rowSpan={rowSpan} />
+                      </>
+                    )}
+                    <td className="is-text">
+                      {visibleText(client ?? '–')} {group !== null && <small>group {visibleText(group)}</small>}
+                    </td>
+                    <Figure value={position} />
+                    <Figure value={committed} />
+                    <Figure value={lag} />
+                  </tr>
+                ),
+              )}
+            </tbody>
+          )
+        })}
+      </table>
+      {more}
+      <p className="overview-more">
+        <small>As last seen in the whole capture. A dash means unknown.</small>
+      </p>
+    </>
+  )
+}

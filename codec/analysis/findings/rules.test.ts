@@ -1,0 +1,285 @@
+/** Where each finding begins, and its healthy twin, on made-up traffic. cli/incidents.test.ts has the recordings. */
+import { describe, expect, it } from 'vitest'
+import { encodeRecords } from '../../index.ts'
+import { type Body, Scene } from '../../testdata/scene.ts'
+
+type Link = ReturnType<Scene['connect']>
+
+const batchOf = (count: number, more: Body = {}) =>
+  encodeRecords([{ ...more, records: Array.from({ length: count }, () => ({ key: null, value: Uint8Array.of(1) })) }])
+const ten = await batchOf(10)
+/** The CRC does not cover the base offset. */
+function tenAt(offset: number): Uint8Array {
+  const bytes = ten.slice()
+  new DataView(bytes.buffer).setBigInt64(0, BigInt(offset))
+  return bytes
+}
+
+const produce = (records: Uint8Array, acks = -1): Body => ({
+  acks,
+  topicData: [{ name: 'a', partitionData: [{ records }] }],
+})
+const produced = (baseOffset: number, errorCode = 0): Body => ({
+  responses: [{ name: 'a', partitionResponses: [{ errorCode, baseOffset: BigInt(baseOffset) }] }],
+})
+const metadata = (leaderId: number): Body => ({
+  brokers: [1, 2].map((nodeId) => ({ nodeId, host: `10.0.0.${nodeId}`, port: 9092 })),
+  topics: [{ name: 'a', partitions: [{ leaderId }] }],
+})
+
+function fetch(link: Link, ms: number, offset: number, end: number, response: Body = {}, request: Body = {}) {
+  const partition = {
+    highWatermark: BigInt(end),
+    lastStableOffset: BigInt(end),
+    records: offset < end ? tenAt(offset) : null,
+  }
+  link.call(
+    ms,
+    'Fetch v11',
+    {
+      maxWaitMs: 500,
+      minBytes: 1,
+      topics: [{ topic: 'a', partitions: [{ fetchOffset: BigInt(offset) }] }],
+      ...request,
+    },
+    { responses: [{ topic: 'a', partitions: [{ ...partition, ...response }] }] },
+  )
+}
+const commit = (link: Link, ms: number, offset: number) =>
+  link.call(
+    ms,
+    'OffsetCommit v8',
+    { groupId: 'g', topics: [{ name: 'a', partitions: [{ committedOffset: BigInt(offset) }] }] },
+    { topics: [{ name: 'a', partitions: [{}] }] },
+  )
+const askCommitted = (link: Link, ms: number, offset: number) =>
+  link.call(
+    ms,
+    'OffsetFetch v7',
+    { groupId: 'g' },
+    { topics: [{ name: 'a', partitions: [{ committedOffset: BigInt(offset) }] }] },
+  )
+const join = (link: Link, ms: number, memberId: string) =>
+  link.call(ms, 'JoinGroup v5', { groupId: 'g', memberId, sessionTimeoutMs: 6000 }, { memberId })
+const times = (count: number): number[] => Array.from({ length: count }, (_, i) => i)
+
+describe('lag', () => {
+  it.each([
+    ['grows', (second: number) => 100 * (second + 1), ['warning consumer-lag']],
+    [
+      'grows only late in the capture',
+      (second: number) => 10 * (second + 1) + 100 * Math.max(0, second - 13),
+      ['warning consumer-lag'],
+    ],
+    ['shrinks', () => 5000, []],
+    ['stays', (second: number) => 500 + 10 * second, []],
+    ['jumps once', (second: number) => (second < 5 ? 10 * (second + 1) : 5000), []],
+    ['jumps at the very end', (second: number) => (second < 19 ? 10 * (second + 1) : 5000), []],
+  ])('that %s', (_, endAt, expected) => {
+    const scene = new Scene()
+    const link = scene.connect()
+    for (const second of times(20)) fetch(link, 1000 * second, 10 * second, endAt(second))
+    expect(scene.findings()).toEqual(expected)
+  })
+
+  it('shows in the commits of a client that fetches ahead', () => {
+    const scene = new Scene()
+    const link = scene.connect()
+    for (const second of times(20)) {
+      fetch(link, 1000 * second, 10 * second, 10 * (second + 1))
+      commit(link, 1000 * second + 5, second)
+    }
+    expect(scene.summary().findings[0]!.message).toContain('from 10 to 181 in 19.0 s. It commits 1 record')
+  })
+})
+
+describe('reading again', () => {
+  it.each([
+    [2, []],
+    [3, ['warning read-again']],
+  ])('in %i runs that start at one committed offset', (runs, expected) => {
+    const scene = new Scene()
+    for (const run of times(runs)) {
+      const link = scene.connect(`worker-${run}`)
+      askCommitted(link, 2000 * run, 7)
+      fetch(link, 2000 * run + 5, 7, 17)
+      link.close(2000 * run + 10, 'client')
+    }
+    expect(scene.findings()).toEqual(expected)
+  })
+
+  it('is nothing for consumers without a group that share a client id', () => {
+    const scene = new Scene()
+    const links = times(6).map(() => scene.connect('rdkafka'))
+    for (const step of times(5))
+      for (const [i, link] of links.entries()) fetch(link, 1000 * step + 10 * i, 10 * step, 50)
+    expect(scene.findings()).toEqual([])
+  })
+})
+
+describe('skipping', () => {
+  it('loses records after a restart without a commit', () => {
+    const scene = new Scene()
+    for (const offset of [0, 40]) {
+      const link = scene.connect()
+      askCommitted(link, 100 * offset, -1)
+      fetch(link, 100 * offset + 5, offset, offset + 10)
+    }
+    expect(scene.summary().findings).toMatchObject([
+      {
+        severity: 'error',
+        outcome: 'lost',
+        message: expect.stringContaining('skipped 30 offsets of a-0, from 10 to 40') as string,
+      },
+    ])
+  })
+
+  it('is not inferred from a response that the capture lacks', () => {
+    const scene = new Scene()
+    const link = scene.connect()
+    link.send(0, 'Fetch v11', { topics: [{ topic: 'a', partitions: [{ fetchOffset: 0n }] }] })
+    fetch(link, 10, 50, 60)
+    expect(scene.findings()).toEqual([])
+  })
+})
+
+it.each([
+  [3, true, []],
+  [3, false, ['info open-transaction']],
+  [12, true, ['warning open-transaction']],
+  [12, false, ['warning open-transaction']],
+])('judges a wait of %i s behind a transaction (ended: %s) by its length', (seconds, hasEnded, expected) => {
+  const scene = new Scene()
+  const link = scene.connect()
+  for (const second of times(seconds + 1))
+    fetch(link, 1000 * second, 0, 10, { lastStableOffset: 0n, records: null }, { isolationLevel: 1 })
+  if (hasEnded) fetch(link, 1000 * seconds + 10, 0, 10, {}, { isolationLevel: 1 })
+  expect(scene.findings()).toEqual(expected)
+})
+
+describe('a resend', () => {
+  it.each([
+    ['leaves a gap of its size', {}, {}, 20, 'warning duplicate-records'],
+    ['gets the next offset', {}, {}, 10, 'info closed-by-broker'],
+    ['keeps its sequence', { producerId: 1n }, { producerId: 1n }, 10, 'info closed-by-broker'],
+    [
+      'has a new epoch',
+      { producerId: 1n, producerEpoch: 0 },
+      { producerId: 1n, producerEpoch: 1 },
+      20,
+      'warning duplicate-records',
+    ],
+  ])('that %s', async (_, first, second, offset, expected) => {
+    const scene = new Scene()
+    const link = scene.connect()
+    link.call(0, 'Produce v9', produce(await batchOf(10, { baseTimestamp: 5n, producerId: 9n })), produced(0))
+    link.send(10, 'Produce v9', produce(await batchOf(10, first)))
+    link.close(11, 'broker')
+    scene.connect('shop', 1, 12).call(12, 'Produce v9', produce(await batchOf(10, second)), produced(offset))
+    expect(scene.findings()[0]).toBe(expected)
+    expect(scene.findings()).toContain('effect retries')
+  })
+
+  it('repairs an error quickly, but another batch does not repair a rejected one', async () => {
+    for (const [code, next, expected] of [
+      [19, ten, ['info error-response', 'effect retries']],
+      [10, await encodeRecords([{ records: [{ key: null, value: Uint8Array.of(2) }] }]), ['error error-response']],
+    ] as const) {
+      const scene = new Scene()
+      const link = scene.connect()
+      link.call(0, 'Produce v9', produce(ten), produced(-1, code))
+      link.call(100, 'Produce v9', produce(next), produced(0))
+      expect(scene.findings()).toEqual(expected)
+    }
+  })
+})
+
+describe('a broker that refuses connections', () => {
+  it.each([
+    ['has crashed if metadata keeps naming it', 9000, ['warning broker-down']],
+    ['has stopped in order if it does not', 0, ['info broker-down']],
+  ])('%s', (_, namedFor, expected) => {
+    const scene = new Scene()
+    const [first, second] = [scene.connect(), scene.connect('shop', 2)]
+    first.call(0, 'Metadata v9', {}, metadata(2))
+    second.call(10, 'Produce v9', produce(ten), produced(0))
+    second.close(1000, 'broker')
+    scene.connect('', 2, 1050).refuse()
+    first.call(900 + namedFor, 'Metadata v9', {}, metadata(2))
+    first.call(1100 + namedFor, 'Metadata v9', {}, metadata(1))
+    expect(scene.findings().filter((one) => !one.startsWith('effect'))).toEqual(expected)
+  })
+
+  it('has a wrong address if it has never worked', () => {
+    const scene = new Scene()
+    scene.connect().call(0, 'Metadata v9', {}, metadata(2))
+    scene.connect('', 2, 50).refuse()
+    expect(scene.findings()).toEqual(['error advertised-listener-unreachable'])
+  })
+})
+
+it.each([
+  ['Fetch v11', { maxWaitMs: 5000 }, {}, []],
+  ['Fetch v11', { maxWaitMs: 500 }, {}, ['warning slow-broker']],
+  ['Produce v9', produce(ten), {}, ['warning slow-replication']],
+  ['Produce v9', produce(ten, 1), { throttleTimeMs: 5000 }, ['warning throttled']],
+  ['JoinGroup v5', {}, {}, []],
+])('measures a wait of 5 s for %s against what the protocol allows', (api, body, before, expected) => {
+  const scene = new Scene()
+  const link = scene.connect()
+  link.call(0, 'Metadata v9', {}, before)
+  link.send(10, api, body)(5010)
+  expect(scene.findings()).toEqual(expected)
+})
+
+describe('members with one client id', () => {
+  const replace = (victimOf: (round: number) => number) => {
+    const scene = new Scene()
+    const start = (ms: number) => {
+      const link = scene.connect('rdkafka', 1, ms)
+      join(link, ms, `m${ms}`)
+      return link
+    }
+    const links = times(4).map((i) => start(10 * i))
+    for (const round of times(4)) {
+      links[victimOf(round)]!.close(5000 * (round + 1), 'client')
+      links[victimOf(round)] = start(5000 * (round + 1) + 100)
+    }
+    return scene.findings()
+  }
+  it('are deployed if each is replaced once', () => expect(replace((round) => round)).toEqual([]))
+  it('are in a loop if the replacements go too', () => expect(replace(() => 3)).toEqual(['warning rebalance-loop']))
+})
+
+it('names the session timeout that a member has exceeded, as its group protocol calls it', () => {
+  const scene = new Scene()
+  const [classic, modern] = [scene.connect('consumer-g-1'), scene.connect('consumer-h-1')]
+  join(classic, 0, 'm')
+  modern.call(5, 'ConsumerGroupHeartbeat v1', { groupId: 'h', memberId: 'n', memberEpoch: 0 }, { memberEpoch: 1 })
+  classic.call(8000, 'Heartbeat v3', { groupId: 'g', memberId: 'm' }, { errorCode: 25 })
+  modern.call(50_000, 'ConsumerGroupHeartbeat v1', { groupId: 'h', memberId: 'n', memberEpoch: 1 }, { errorCode: 25 })
+  const [first, second] = scene.summary().findings
+  expect(first!.message).toMatch(/8\.0 s, beyond its session timeout of 6\.0 s.* raise session\.timeout\.ms\.$/)
+  expect(second!.advice).toContain("the broker's group.consumer.session.timeout.ms")
+})
+
+it('blames the lifetime that a broker has announced for a close after it', () => {
+  const scene = new Scene()
+  const link = scene.connect()
+  link.call(0, 'SaslAuthenticate v1', {}, { sessionLifetimeMs: 5000n })
+  link.send(6000, 'Metadata v9')
+  link.close(6001, 'broker')
+  expect(scene.findings()).toEqual(['error sasl-session-expired', 'effect closed-by-broker'])
+})
+
+it.each([
+  ['producer-1', 'max.request.size'],
+  ['rdkafka', 'message.max.bytes'],
+  ['shop', 'the maximum size of a request'],
+])('gives %s advice in its own words', (client, setting) => {
+  const scene = new Scene()
+  scene.connect(client).call(0, 'Produce v9', produce(ten), produced(-1, 18))
+  expect(scene.summary().findings[0]!.advice).toBe(
+    `Send smaller records, lower ${setting}, or raise the topic's segment.bytes.`,
+  )
+})

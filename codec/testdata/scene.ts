@@ -1,0 +1,65 @@
+/** Made-up traffic for tests of the model and its findings. Times are in milliseconds. */
+import { encodeFrame, FrameList, getApi, Inspection, summarise, type Value } from '../index.ts'
+
+export type Body = Record<string, Value>
+
+export class Scene {
+  readonly list = Object.assign(new FrameList(), { start: 1 })
+  readonly inspection = new Inspection(this.list)
+  readonly model = this.inspection.model
+
+  constructor() {
+    this.model.keepHistory()
+  }
+
+  /** Broker N is at 10.0.0.N:9092. */
+  connect(clientId = 'shop', broker = 1, ms = 0) {
+    const { list } = this
+    const names = [`10.0.1.7:${40_000 + list.connections.length}`, `10.0.0.${broker}:9092`] as const
+    const connection = Object.assign(list.connect(names), { clientId, time: ms * 1000 })
+    const add = (at: number, api: string, body: Body, request?: number): number => {
+      const [name, version] = api.split(' v')
+      const message = { apiKey: getApi(name!)!.apiKey, version: Number(version) }
+      const isResponse = request !== undefined
+      const side = isResponse ? 'response' : 'request'
+      const bytes = encodeFrame({ ...message, side, header: isResponse ? {} : { clientId }, body })
+      const index = list.add({
+        ...message,
+        connection: connection.index,
+        correlationId: 0,
+        place: 0,
+        mark: 0,
+        isComplete: true,
+        isResponse,
+        time: at * 1000,
+        size: bytes.length,
+      })
+      if (isResponse) list.pair(request, index)
+      this.inspection.take(index, bytes, [])
+      return index
+    }
+    /** Returns the function that responds. */
+    const send = (at: number, api: string, body: Body = {}) => {
+      const request = add(at, api, body)
+      return (later: number, response: Body = {}): number => add(later, api, response, request)
+    }
+    return {
+      send,
+      /** With a response after a millisecond. */
+      call: (at: number, api: string, body: Body = {}, response: Body = {}): number =>
+        send(at, api, body)(at + 1, response),
+      close: (at: number, by: 'client' | 'broker'): void => {
+        connection.closed = { by, reset: false, time: at * 1000 }
+      },
+      refuse: (): void => {
+        connection.failure = 'refused'
+      },
+    }
+  }
+
+  readonly summary = () => summarise(this.inspection)
+
+  /** `warning retries`, or `effect retries`. */
+  readonly findings = (): string[] =>
+    this.summary().findings.map(({ severity, code, cause }) => `${cause === null ? severity : 'effect'} ${code}`)
+}
