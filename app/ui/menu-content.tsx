@@ -27,6 +27,8 @@ export interface MenuItem {
   readonly groups?: readonly MenuGroup[] | undefined
   /** Whether `onSelect` moves the focus. It then runs once the menu has closed and returned the focus. */
   readonly movesFocus?: boolean | undefined
+  /** For a checkbox of which one changes several. */
+  readonly staysOpen?: boolean | undefined
   readonly onSelect?: (() => void) | undefined
 }
 
@@ -156,11 +158,11 @@ function Groups({ groups, select }: GroupsProps) {
     .map(({ title, items }, i) => (
       <Dropdown.Group key={title ?? i} className="menu-group" aria-label={title}>
         {title !== undefined && <Dropdown.Label className="menu-title">{title}</Dropdown.Label>}
-        {items.map((item) =>
+        {items.map((item, at) =>
           item.groups ? (
             <Submenu key={item.label} item={item} groups={item.groups} select={select} />
           ) : (
-            <Item key={`${item.code} ${item.label}`} item={item} select={select} />
+            <Item key={`${at} ${item.label}`} item={item} select={select} />
           ),
         )}
       </Dropdown.Group>
@@ -175,8 +177,12 @@ function Item({ item, select }: ItemProps) {
   const { label, code, hint, keys, checked, isCurrent, isDimmed, disabled = false, href } = item
   const Tag = href === undefined ? 'div' : 'a'
   const role = checked !== undefined ? 'menuitemcheckbox' : isCurrent === undefined ? 'menuitem' : 'menuitemradio'
+  const onSelect = (event: Event): void => {
+    if (item.staysOpen === true) event.preventDefault()
+    select(item)
+  }
   return (
-    <Dropdown.Item asChild role={role} disabled={disabled} onSelect={() => select(item)}>
+    <Dropdown.Item asChild role={role} disabled={disabled} onSelect={onSelect}>
       <Tag className={isDimmed ? 'menu-item is-dimmed' : 'menu-item'} href={href} aria-checked={checked ?? isCurrent}>
         {code !== undefined && <code>{code}</code>} <span>{label}</span> {hint !== undefined && <small>{hint}</small>}
         {keys !== undefined && <kbd aria-hidden="true">{keys}</kbd>}

@@ -1,8 +1,14 @@
 /** A paste with several frames or with records is a conversation, shown with the lists, filter and notes of a capture. */
-import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react'
+import { type ReactNode, Suspense, useEffect, useState, useSyncExternalStore } from 'react'
+import { createPortal } from 'react-dom'
 import { useStore } from 'zustand'
 import { isBroken, isFramed, specTitle, worstOf } from '../../../codec/index.ts'
-import { Conversation, ConversationProvider } from '../../shell/conversation/conversation-store.ts'
+import { selectionStore } from '../../document/selection.ts'
+import {
+  Conversation,
+  ConversationProvider,
+  useConversationState,
+} from '../../shell/conversation/conversation-store.ts'
 import { pasteStore, usePaste } from '../../shell/paste/paste-store.ts'
 import { RecordFilter, RecordsView } from '../../shell/records/records-view.tsx'
 import { foreignWords } from '../../text/spec-words.ts'
@@ -14,13 +20,16 @@ import { ConversationRows } from './capture/conversation-rows.tsx'
 import { ExchangeNotes } from './capture/exchange-view.tsx'
 import { FilterField } from './capture/filter-field.tsx'
 import { SaveMenu } from './capture/head-parts.tsx'
-import { countFrameEdits, knownDocument, onFrameEdit } from './frame-documents.ts'
+import { countFrameEdits, documentOf, knownDocument, onFrameEdit } from './frame-documents.ts'
+import { SequenceMenus, SequenceTab } from './sequence/lazy-sequence.ts'
 
 interface PastedProps {
   readonly frames: readonly FoundFrame[]
   /** The index of the other frame of each exchange or record, from both sides. */
   readonly pairs: ReadonlyMap<number, number>
   readonly selected: number
+  /** While the sequence is shown in place of the frames: where it goes, and the way back. */
+  readonly sequence?: { readonly panel: Element; readonly onClose: () => void } | undefined
   /** How the selected frame is decoded. */
   readonly children: ReactNode
 }
@@ -51,7 +60,29 @@ export function PastedConversation(props: PastedProps) {
       ) : (
         <PastedExchanges {...props} {...{ conversation, isSingle }} />
       )}
+      {props.sequence && <PastedSequence {...props.sequence} frames={frames} />}
     </ConversationProvider>
+  )
+}
+
+function PastedSequence({
+  frames,
+  panel,
+  onClose,
+}: NonNullable<PastedProps['sequence']> & Pick<PastedProps, 'frames'>) {
+  const state = useConversationState((open) => open.state)
+  const openFrame = (frame: number, path: string | undefined): void => {
+    pasteStore.getState().select(frame)
+    onClose()
+    if (path !== undefined && frames[frame])
+      selectionStore.getState().select(documentOf(frames[frame]).id, path, 'link')
+  }
+  return createPortal(
+    <Suspense>
+      <SequenceMenus />
+      {state && <SequenceTab state={state} onOpenFrame={openFrame} />}
+    </Suspense>,
+    panel,
   )
 }
 

@@ -10,6 +10,7 @@ import type { ConversationReader } from '../../workers/conversation/conversation
 import type { TapAddress } from '../../workers/conversation/live-reading.ts'
 import type { ReaderHost } from '../../workers/conversation/reader-host.ts'
 import type { RecordList, RecordPlace, RecordsState } from '../../workers/conversation/record-list.ts'
+import type { SequenceRun, SequenceState } from '../../workers/conversation/sequence-run.ts'
 import type {
   ConversationReply,
   ConversationRow,
@@ -21,7 +22,7 @@ import type {
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { Stopped, WorkerClient } from '../../workers/worker-client.ts'
 
-export const CAPTURE_TABS = ['overview', 'exchanges', 'records'] as const
+export const CAPTURE_TABS = ['overview', 'sequence', 'exchanges', 'records'] as const
 export type CaptureTab = (typeof CAPTURE_TABS)[number]
 
 export interface OpenConversation {
@@ -29,6 +30,11 @@ export interface OpenConversation {
   /** Null until it has been computed. */
   readonly overview: Overview | null
   readonly records: RecordsState | null
+  readonly sequence: SequenceState | null
+  /** What the sequence follows, such as `group:shop`; empty for everything. */
+  readonly follow: string
+  /** The side of an exchange at which the sequence stands. It holds while that exchange is selected. */
+  readonly step: { readonly exchange: number; readonly frame: number } | null
   /** Where the selected exchange opens, if not at its error or body. */
   readonly field: {
     readonly isResponse: boolean
@@ -60,12 +66,14 @@ export interface OpenConversation {
 const NOTHING: OpenConversation = {
   ...{ files: [], isLive: false, state: null, failure: '', filter: '', from: 0, rows: [], map: new Uint8Array(0) },
   ...{ selected: null, exchange: null, wanted: null, tab: 'overview', overview: null, records: null, field: null },
+  ...{ sequence: null, follow: '', step: null },
 }
 
 /** What is shown of a conversation at first. */
 export interface FirstView {
   readonly tab?: CaptureTab
   readonly filter: string
+  readonly follow?: string
   readonly selected: number | null
 }
 
@@ -90,6 +98,7 @@ export class Conversation {
   /** Once anything was selected, the exchange of the URL no longer is. */
   #hasSelected = false
   #steps = Promise.resolve()
+  #stepWith: ((by: number) => void) | undefined
 
   constructor(private readonly start: () => Worker = startWorker) {}
 
@@ -100,8 +109,8 @@ export class Conversation {
   }
 
   /** Reads files in place of what is open. */
-  open(files: readonly File[], { filter, selected, tab = 'overview' }: FirstView): void {
-    this.#begin({ files, filter, tab }, selected)
+  open(files: readonly File[], { filter, selected, tab = 'overview', follow = '' }: FirstView): void {
+    this.#begin({ files, filter, tab, follow }, selected)
     if (tab === 'overview') this.watchOverview(true)
     const { keyLogs } = keyLogStore.getState()
     this.#send((reader) => reader.open(files, filter, keyLogs))
@@ -178,6 +187,16 @@ export class Conversation {
     this.filter(filter)
   }
 
+  /** Shows the sequence of one subject, such as `partition:orders-2`; with an empty string, of everything. */
+  follow(follow: string): void {
+    this.store.setState({ follow, tab: 'sequence' })
+  }
+
+  /** Lets a tab whose rows are not exchanges take the steps. */
+  takeSteps(step: ((by: number) => void) | undefined): void {
+    this.#stepWith = step
+  }
+
   watchOverview(isWatched: boolean): void {
     this.#send((reader) => reader.watchOverview(isWatched))
   }
@@ -189,6 +208,7 @@ export class Conversation {
 
   /** Moves the selection by so many exchanges; without a selection, the first step leads to the first one. */
   step(by: number): void {
+    if (this.#stepWith) return this.#stepWith(by)
     const move = async (): Promise<void> => {
       const { selected } = this.store.getState()
       const from = selected ?? (await this.#call((reader) => reader.find(0)))?.frame
@@ -252,6 +272,10 @@ export class Conversation {
     return this.#call((reader) => call(reader.records as unknown as Remote<RecordList>))
   }
 
+  callSequence<T>(call: (sequence: Remote<SequenceRun>) => Promise<T>): Promise<T> {
+    return this.#call((reader) => call(reader.sequence as unknown as Remote<SequenceRun>))
+  }
+
   /** Comlink forwards calls on a property too, though its types say that the property is copied. */
   #call<T>(call: Call<T>): Promise<T> {
     if (!this.#client || !this.#isOpen) return Promise.reject(new Stopped('Nothing is open'))
@@ -297,6 +321,7 @@ export class Conversation {
     this.#send(async (reader) => {
       const exchange = await reader.read(frame)
       if (!exchange || !isFree()) return
+      this.store.setState({ step: { exchange: exchange.frame, frame } })
       await this.select(exchange.frame)
       this.showSelected(true)
     })

@@ -27,7 +27,8 @@ export const defaultTab = (search: URLSearchParams): CaptureTab =>
 export function addressedView(search = new URLSearchParams(currentUrl().search)): Required<FirstView> {
   const tab = CAPTURE_TABS.find((name) => name === search.get('tab')) ?? defaultTab(search)
   const frame = Number.parseInt(search.get('exchange') ?? '', 10)
-  return { tab, filter: search.get('filter') ?? '', selected: Number.isNaN(frame) ? null : frame }
+  const follow = search.get('follow') ?? ''
+  return { tab, follow, filter: search.get('filter') ?? '', selected: Number.isNaN(frame) ? null : frame }
 }
 
 /** Shows files on the page of conversations. */

@@ -22,6 +22,7 @@ import { Participants } from './participants.ts'
 import { readExchange } from './read-exchange.ts'
 import type { Reading, ReadingParts } from './reading.ts'
 import { RecordList } from './record-list.ts'
+import { SequenceRun } from './sequence-run.ts'
 import { ShownList } from './shown-list.ts'
 import { pause } from './turns.ts'
 import type { ConversationReply, ConversationState, ExportForm, FoundRow, ReadExchange, SentRows } from './types.ts'
@@ -33,6 +34,7 @@ const MOST_REMARKS = 20
 
 export class ConversationReader {
   readonly records: RecordList
+  readonly sequence: SequenceRun
   readonly #tell: (reply: ConversationReply) => void
   readonly #stored = new StoredConversation()
   readonly #contents = new Contents(this.#stored)
@@ -82,6 +84,7 @@ export class ConversationReader {
       reading: () => this.#reading?.state,
       emit: (records) => tell({ records }),
     })
+    this.sequence = new SequenceRun({ ...common, shown: this.#shown, isFinal, emit: (sequence) => tell({ sequence }) })
     this.#parts = { ...common, shown: this.#shown, remark: this.#remark, progress }
   }
 
@@ -105,6 +108,7 @@ export class ConversationReader {
     this.#shown.view = previous.#shown.view
     this.#contents.records.schemas = previous.#contents.records.schemas
     this.records.succeed(previous.records)
+    this.sequence.succeed(previous.sequence)
     previous.#shown.setFilter('')
     if (previous.#loadingSources) void this.setSchemas(previous.#loadingSources)
   }
@@ -137,6 +141,7 @@ export class ConversationReader {
     this.#shown.setFilter(text)
     this.records.restart(this.#shown.filter)
     this.#overview.update(true)
+    this.sequence.update(true)
     this.#progress(true)
   }
 
@@ -248,6 +253,7 @@ export class ConversationReader {
     this.#tell({ state: this.#state(), ...this.#sentRows() })
     void this.#readVisible()
     this.#overview.update()
+    this.sequence.update()
     this.records.update()
     if (atOnce || now > this.#nextMap) this.#sendMap()
   }

@@ -15,6 +15,7 @@ import type {
 } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
 import type { RecordsState } from './record-list.ts'
+import type { SequenceState } from './sequence-run.ts'
 
 /** Filters that are counted for everybody, by the words of the filter. */
 export type Counted = (typeof COUNTED)[number]
@@ -194,6 +195,7 @@ export type ConversationReply =
   | SentRows
   | { readonly overview: Overview }
   | { readonly records: RecordsState | null }
+  | { readonly sequence: SequenceState }
   | { readonly warning: string }
   /** For each line: 0, or what the gravest exchange there is (`MARKS`). */
   | { readonly map: Uint8Array }

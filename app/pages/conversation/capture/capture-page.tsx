@@ -1,5 +1,5 @@
 /** The page of a capture, of another file with many frames, or of live traffic: its tabs, and the selected exchange. */
-import { useEffect, useRef, useState, type ReactNode } from 'react'
+import { Suspense, useEffect, useRef, useState, type ReactNode } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
 import { currentEntry, currentUrl, goBack, pushUrl } from '../../../shell/browser-history.ts'
 import {
@@ -26,6 +26,7 @@ import { RecordsTab } from './records-tab.tsx'
 import { Tabs } from '../../../ui/tabs.tsx'
 import { LiveHead } from '../live/live-head.tsx'
 import { NoTap } from '../live/no-tap.tsx'
+import { SequenceMenus, SequenceTab } from '../sequence/lazy-sequence.ts'
 import './capture-page.css'
 import './exchange-table.css'
 import '../live/live-page.css'
@@ -41,6 +42,7 @@ interface Tab {
 
 const TABS: Readonly<Record<CaptureTab, Tab>> = {
   overview: { title: 'Overview', Panel: Overview },
+  sequence: { title: 'Sequence', Panel: CaptureSequence },
   exchanges: { title: 'Exchanges', count: ({ matches }) => matches, Panel: ConversationList },
   records: { title: 'Records', count: (_, records) => records, Panel: RecordsTab },
 }
@@ -50,7 +52,9 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
   const failure = useConversationState((open) => open.failure)
   const records = useConversationState((open) => open.records?.count)
   const tab = useConversationState((open) => open.tab)
-  const exchange = useConversationState((open) => (open.tab === 'overview' ? null : open.exchange))
+  const exchange = useConversationState((open) =>
+    open.tab === 'overview' || open.tab === 'sequence' ? null : open.exchange,
+  )
   const [isMissing, setMissing] = useState(false)
   /** The visit whose files are open. A small file is read before that is known. */
   const [opened, setOpened] = useState<Visit>()
@@ -133,7 +137,13 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
                     count: TABS[id].count?.(state, records),
                   }))}
                 />
-                <Chips state={state} />
+                {tab === 'sequence' ? (
+                  <Suspense>
+                    <SequenceMenus />
+                  </Suspense>
+                ) : (
+                  <Chips state={state} />
+                )}
               </div>
               {tab !== 'records' &&
                 state.searchNotes.map((note) => (
@@ -162,23 +172,49 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
   )
 }
 
-/** Writes tab, filter and selection into the URL. */
+function CaptureSequence({ state, onOpen }: TabProps) {
+  const openFrame = (frame: number, path: string | undefined): void => {
+    captureConversation.showTab('exchanges')
+    captureConversation.showField(frame, path)
+    onOpen()
+  }
+  return (
+    <Suspense>
+      <SequenceTab state={state} onOpenFrame={openFrame} />
+    </Suspense>
+  )
+}
+
+/** Writes tab, filter, followed subject and selection into the URL. */
 function followAddress(visit: Visit): () => void {
-  return captureConversation.store.subscribe(({ files, isLive, filter, state, selected, tab }, before) => {
-    if (
-      (files.length > 0 || isLive) &&
-      (filter !== before.filter || selected !== before.selected || tab !== before.tab)
-    ) {
-      const search = new URLSearchParams(currentUrl().search)
-      const set = (name: string, value: string): void => (value === '' ? search.delete(name) : search.set(name, value))
-      set('filter', filter)
-      // The frames of live traffic have other numbers after a reload.
-      set('exchange', selected === null || isLive ? '' : String(selected))
-      set('tab', tab === defaultTab(search) ? '' : tab)
-      replaceAddress(visit, search.toString().replace(/\b(live|serve)=/, '$1'), currentUrl().hash)
-    }
-    if (state && before.state && state.filter !== before.state.filter) captureConversation.showSelected()
-  })
+  return captureConversation.store.subscribe(
+    ({ files, isLive, filter, state, selected, tab, follow, step }, before) => {
+      if (
+        (files.length > 0 || isLive) &&
+        (filter !== before.filter ||
+          selected !== before.selected ||
+          tab !== before.tab ||
+          follow !== before.follow ||
+          step !== before.step)
+      ) {
+        const search = new URLSearchParams(currentUrl().search)
+        const set = (name: string, value: string): void =>
+          value === '' ? search.delete(name) : search.set(name, value)
+        set('filter', filter)
+        set('follow', follow)
+        // The frames of live traffic have other numbers after a reload.
+        set(
+          'exchange',
+          selected === null || isLive
+            ? ''
+            : String(tab === 'sequence' && step?.exchange === selected ? step.frame : selected),
+        )
+        set('tab', tab === defaultTab(search) ? '' : tab)
+        replaceAddress(visit, search.toString().replace(/\b(live|serve)=/, '$1'), currentUrl().hash)
+      }
+      if (state && before.state && state.filter !== before.state.filter) captureConversation.showSelected()
+    },
+  )
 }
 
 /** J, K, F and P, wherever the focus is except in a field or a tree, whose keys are their own. */

@@ -75,7 +75,8 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, 
 }
 
 /** Gives the keyboard to the list. */
-export const focusList = (): void => document.querySelector<HTMLElement>('.exchange-rows, .record-table')?.focus()
+export const focusList = (): void =>
+  document.querySelector<HTMLElement>('.exchange-rows, .record-table, .sequence-rows')?.focus()
 
 const idOf = (frame: number): string => `exchange-${String(frame)}`
 

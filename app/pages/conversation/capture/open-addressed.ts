@@ -14,9 +14,10 @@ import { connect, isLiveAddress } from '../live/connect.ts'
 /** Resolves to whether the file is there. */
 export async function openAddressed({ document }: Visit): Promise<boolean> {
   const name = new URLSearchParams(currentUrl().search).get('capture') ?? ''
-  const { filter, selected, tab } = addressedView()
+  const { filter, selected, tab, follow } = addressedView()
   if (isLiveAddress()) {
     connect(filter, tab)
+    captureConversation.store.setState({ follow })
     return true
   }
   await (sampleCalled(name)?.hasSchemas === true ? borrowSampleSchemas(name) : returnBorrowedSchemas())
@@ -26,13 +27,14 @@ export async function openAddressed({ document }: Visit): Promise<boolean> {
   if (open.files === files) {
     // Back from another page.
     if (open.filter !== filter) captureConversation.filter(filter)
-    if (selected !== null && open.selected !== null && open.selected !== selected)
+    captureConversation.store.setState({ follow })
+    if (selected !== null && open.selected !== null && open.selected !== selected && open.step?.frame !== selected)
       void captureConversation.select(selected)
     captureConversation.showTab(tab)
     return true
   }
   rememberFiles(document, files)
-  captureConversation.open(files, { filter, selected, tab })
+  captureConversation.open(files, { filter, selected, tab, follow })
   return true
 }
 

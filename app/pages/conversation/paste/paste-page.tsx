@@ -1,5 +1,14 @@
 /** The pasted text and its frames on one screen. The frames follow as the text is typed. */
-import { type CSSProperties, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import {
+  type CSSProperties,
+  type ReactNode,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react'
 import { useStore } from 'zustand'
 import { describePrinted } from '../../../../codec/index.ts'
 import { openFiles } from '../../../shell/conversation/open-files.ts'
@@ -13,6 +22,7 @@ import { navigate, PASTE_HREF, type Visit } from '../../../shell/router.ts'
 import { Button } from '../../../ui/button.tsx'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { Splitter } from '../../../ui/splitter.tsx'
+import { Tabs } from '../../../ui/tabs.tsx'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, onFrameEdit } from '../frame-documents.ts'
 import { FrameView } from '../frame-view.tsx'
@@ -26,6 +36,10 @@ import './paste-page.css'
 /** More frames are worth a capture's view, with times and lanes. */
 const FEW_FRAMES = 4
 const NO_FRAMES: readonly FoundFrame[] = []
+const VIEWS = [
+  { id: 'frames', title: 'Frames' },
+  { id: 'sequence', title: 'Sequence' },
+] as const
 
 export function PastePage({ visit }: { readonly visit: Visit }) {
   const [ready, setReady] = useState<Visit>()
@@ -51,6 +65,10 @@ function LivePaste() {
   const isAbsent = frame?.printed?.record[frame.printed.part] === null
   const choice = current && !isAbsent && <SpecChoice document={current} />
   const rowCount = frames.length - pairs.size / 2
+  const [view, setView] = useState<(typeof VIEWS)[number]['id']>('frames')
+  const [panel, setPanel] = useState<HTMLElement | null>(null)
+  const hasSequence = rowCount > 1 && !hasRecords
+  const sequence = panel ? { panel, onClose: () => setView('frames') } : undefined
   usePageCommands(
     useMemo(
       () => ({
@@ -62,7 +80,11 @@ function LivePaste() {
   return (
     <div className="column is-fixed">
       <main id="main" className={`paste-page live-paste ${isStale ? 'is-stale' : ''}`} tabIndex={-1} data-page="paste">
-        <Head frames={frames} />
+        <Head frames={frames}>
+          {hasSequence && (
+            <Tabs className="capture-tabs" label="Views" panel="main" tabs={VIEWS} value={view} onChange={setView} />
+          )}
+        </Head>
         <div
           className="paste-input"
           data-list={hasRecords ? 'records' : rowCount > 1 ? 'exchanges' : undefined}
@@ -73,14 +95,16 @@ function LivePaste() {
           <div className="paste-side">
             <Notes />
             {frames.length > 1 || hasRecords ? (
-              <PastedConversation {...{ frames, pairs, selected }}>{choice}</PastedConversation>
+              <PastedConversation {...{ frames, pairs, selected, sequence }}>{choice}</PastedConversation>
             ) : (
               choice
             )}
           </div>
         </div>
         <Splitter name="paste-input" label="Height of the text" orientation="horizontal" />
-        {isAbsent ? (
+        {hasSequence && view === 'sequence' ? (
+          <div ref={setPanel} className="paste-sequence" role="tabpanel" aria-label="Sequence" />
+        ) : isAbsent ? (
           <p className="paste-samples paste-note">{describePrinted(frame.printed)}</p>
         ) : frame ? (
           <FrameView frames={frames} selected={selected} partner={pairs.get(selected)} place={foot} />
@@ -94,7 +118,7 @@ function LivePaste() {
 }
 
 /** The title, what the text was recognised as, and what can be done with it as a whole. */
-function Head({ frames }: { readonly frames: readonly FoundFrame[] }) {
+function Head({ frames, children }: { readonly frames: readonly FoundFrame[]; readonly children: ReactNode }) {
   const title = useRef<HTMLHeadingElement>(null)
   const hasInput = usePaste(({ text, file }) => text !== '' || file !== null)
   const size = useSyncExternalStore(onFrameEdit, () => frames.reduce((sum, frame) => sum + bytesNow(frame).length, 0))
@@ -122,6 +146,7 @@ function Head({ frames }: { readonly frames: readonly FoundFrame[] }) {
       </h1>
       {hasInput && <InputSummary size={size} />}
       <div className="paste-actions">
+        {children}
         {isEdited && !hasPrinted && (
           <Button look="line" title="Replaces the text with the edited bytes, as hex" onClick={writeBack}>
             Update text

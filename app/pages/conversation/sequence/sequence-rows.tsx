@@ -1,0 +1,114 @@
+/** The diagram of the Sequence tab: only the rows in view are drawn. For screen readers they are an ordered list. */
+import { useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { formatCount, type Lane, rowText, type SequenceRow } from '../../../../codec/index.ts'
+import { VirtualList } from '../../../ui/virtual-list.tsx'
+import { measureLanes } from '../../../viewer/sequence/geometry.ts'
+import { LaneHeads } from '../../../viewer/sequence/lane-heads.tsx'
+import { RowPicture, stepTime } from '../../../viewer/sequence/row-picture.tsx'
+import type { SequenceState } from '../../../workers/conversation/sequence-run.ts'
+import { NewRows } from '../live/new-rows.tsx'
+import { useSequenceChoice, useSequenceControl } from './sequence-store.ts'
+import { decidingField } from './step-bytes.tsx'
+
+/** Rows above and below the visible ones that are there already. */
+const AROUND = 12
+/** Until it is measured. */
+const USUAL_WIDTH = 1090
+
+interface SequenceRowsProps {
+  readonly sequence: SequenceState
+  readonly isLive: boolean
+  readonly onOpenFrame: (frame: number, path: string | undefined) => void
+}
+
+export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProps) {
+  const control = useSequenceControl()
+  const wanted = useSequenceChoice((choices) => choices.wanted)
+  const { count, rows, moved, step, scope, stepFrame } = sequence
+  const lanes = useSame(sequence.lanes)
+  const box = useRef<HTMLDivElement>(null)
+  const heads = useRef<HTMLDivElement>(null)
+  const [room, setRoom] = useState(USUAL_WIDTH)
+  useLayoutEffect(() => {
+    const list = box.current!.querySelector('.sequence-rows')!
+    const measure = (): void => setRoom(list.clientWidth || USUAL_WIDTH)
+    const observer = new ResizeObserver(measure)
+    measure()
+    observer.observe(list)
+    return () => observer.disconnect()
+  }, [])
+  const geometry = useMemo(() => measureLanes(lanes, room), [lanes, room])
+  const looked = useRef({ from: 0, to: 0, isEnd: false, scope })
+  const onView = (first: number, visible: number, isEnd: boolean): void => {
+    control.setFirstVisible(Math.ceil(first))
+    const before = looked.current
+    const isThere = before.from <= Math.max(0, first - AROUND / 3) && before.to >= first + visible + AROUND / 3
+    if (isEnd === before.isEnd && scope === before.scope && (isEnd ? before.to >= visible : isThere)) return
+    const from = isEnd ? 0 : Math.max(0, Math.floor(first) - AROUND)
+    const to = Math.ceil((isEnd ? 0 : first) + visible) + AROUND
+    looked.current = { from, to, isEnd, scope }
+    control.send((run) => run.look(from, to, isEnd))
+  }
+  const onOpen = (): void => {
+    const field = step && step.kind !== 'fold' && step.count === 1 ? decidingField(step) : undefined
+    if (field) onOpenFrame(field.frame, field.path)
+    else if (step) control.toggle(step)
+  }
+  return (
+    <div ref={box} className="sequence-list">
+      <div ref={heads} className="sequence-heads">
+        <LaneHeads lanes={lanes} geometry={geometry} onExpand={({ section }) => control.switch('expanded', section)} />
+      </div>
+      <VirtualList
+        {...{ count, moved, wanted, isLive, onView, onOpen, NewRows }}
+        className="sequence-rows"
+        role="group"
+        aria-label="Steps"
+        filter={scope}
+        selected={step ? stepFrame : null}
+        rowHeight={geometry.rowHeight}
+        onStep={control.move}
+        onScroll={({ currentTarget }) => void (heads.current!.scrollLeft = currentTarget.scrollLeft)}
+      >
+        {(topOf) => (
+          <ol style={{ width: geometry.width }}>
+            {rows.map((row) => (
+              // oxlint-disable-next-line jsx-a11y/click-events-have-key-events -- the list has the keys
+              <li
+                key={row.index}
+                value={row.index + 1}
+                aria-posinset={row.index + 1}
+                aria-setsize={count}
+                aria-current={row.index === step?.index ? 'step' : undefined}
+                data-kind={row.kind}
+                style={{ transform: `translateY(${topOf(row.index)}px)` }}
+                onClick={() => {
+                  control.select(row.index)
+                  if (row.kind === 'fold') control.toggle(row)
+                }}
+                onDoubleClick={row.kind === 'fold' ? undefined : onOpen}
+              >
+                <span className="visually-hidden">{describeStep(row, lanes)}</span>
+                <RowPicture row={row} lanes={lanes} geometry={geometry} onUnfold={control.toggle} />
+              </li>
+            ))}
+          </ol>
+        )}
+      </VirtualList>
+      <p className="visually-hidden" aria-live="polite">
+        {step && `Step ${step.index + 1} of ${count}. ${describeStep(step, lanes)}`}
+      </p>
+    </div>
+  )
+}
+
+const describeStep = (row: SequenceRow, lanes: readonly Lane[]): string =>
+  (row.time === undefined ? '' : `At ${stepTime(row.time)} s, `) +
+  rowText(row, lanes) +
+  (row.folded > 0 ? `. After ${formatCount(row.folded, 'folded exchange')}` : '')
+
+/** The worker sends a new copy each time. */
+function useSame(lanes: readonly Lane[]): readonly Lane[] {
+  const text = JSON.stringify(lanes)
+  return useMemo(() => JSON.parse(text) as Lane[], [text])
+}

@@ -1,0 +1,108 @@
+/** The Sequence tab of any conversation: the diagram, and beside it the selected step. */
+import { useEffect } from 'react'
+import { parseFollowed } from '../../../../codec/index.ts'
+import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { Button } from '../../../ui/button.tsx'
+import { SequenceLegend } from '../../../viewer/sequence/row-picture.tsx'
+import type { ConversationState } from '../../../workers/conversation/types.ts'
+import { Nothing } from '../capture/conversation-list.tsx'
+import { SequenceRows } from './sequence-rows.tsx'
+import { useSequenceChoice, useSequenceControl } from './sequence-store.ts'
+import { StepPanel } from './step-panel.tsx'
+import './sequence-tab.css'
+
+export { SequenceMenus } from './sequence-menus.tsx'
+
+export interface SequenceTabProps {
+  readonly state: ConversationState
+  /** Leaves the tab for a whole frame. */
+  readonly onOpenFrame: (frame: number, path: string | undefined) => void
+}
+
+export function SequenceTab({ state, onOpenFrame }: SequenceTabProps) {
+  const sequence = useConversationState((open) => open.sequence)
+  useSequence()
+  return (
+    <div className="sequence-tab" aria-busy={sequence?.isFinal !== true && !state.tap}>
+      <section className="sequence-diagram" aria-label="Sequence diagram">
+        {sequence && <SequenceRows sequence={sequence} isLive={state.tap !== undefined} onOpenFrame={onOpenFrame} />}
+        {sequence?.count === 0 && (sequence.isFinal || state.tap) && <NoSteps state={state} />}
+        <p className="sequence-legend">
+          <SequenceLegend />
+          <span className="sequence-hint">
+            A quick exchange is one arrow, with its response at the right. A number counts folded requests.
+          </span>
+          <span className="sequence-keys">
+            <kbd>J</kbd>
+            <kbd>K</kbd> step
+          </span>
+        </p>
+      </section>
+      <StepPanel step={sequence?.step} onOpenFrame={onOpenFrame} />
+    </div>
+  )
+}
+
+/** Has the worker draw while the tab is open, and keeps the step on the selected exchange. */
+function useSequence(): void {
+  const conversation = useConversation()
+  const control = useSequenceControl()
+  const follow = useConversationState((open) => open.follow)
+  const folds = useSequenceChoice((choices) => choices.folds)
+  const hidden = useSequenceChoice((choices) => choices.hidden)
+  const expanded = useSequenceChoice((choices) => choices.expanded)
+  useEffect(
+    () => control.send((run) => run.watch({ follow: parseFollowed(follow), folds, hidden, expanded })),
+    [control, follow, folds, hidden, expanded],
+  )
+  useEffect(() => {
+    conversation.takeSteps(control.move)
+    return () => {
+      conversation.takeSteps(undefined)
+      control.send((run) => run.watch(undefined))
+      control.store.setState({ wanted: null })
+      conversation.store.setState({ sequence: null })
+    }
+  }, [conversation, control])
+  const selected = useConversationState((open) => open.selected)
+  const scope = useConversationState(({ sequence, isLive }) =>
+    sequence?.isFinal === true || isLive ? sequence?.scope : undefined,
+  )
+  useEffect(() => {
+    const { step, sequence } = conversation.store.getState()
+    const isOwn = step?.exchange === selected && sequence?.step !== undefined
+    if (selected === null || scope === undefined) return
+    if (isOwn) control.store.setState({ wanted: { row: sequence.step.index } })
+    else control.reveal(step?.exchange === selected ? step.frame : selected)
+  }, [conversation, control, selected, scope])
+}
+
+function NoSteps({ state }: { readonly state: ConversationState }) {
+  const conversation = useConversation()
+  const control = useSequenceControl()
+  const follow = useConversationState((open) => open.follow)
+  const hasHidden = useSequenceChoice(({ hidden }) => hidden.length > 0)
+  if (state.rows === 0) return <Nothing state={state} />
+  const showAll = (): void => {
+    conversation.follow('')
+    control.store.setState({ hidden: [] })
+  }
+  return (
+    <div className="list-nothing">
+      {follow === '' && !hasHidden ? (
+        <p>There are no requests or responses to draw.</p>
+      ) : (
+        <>
+          <p>
+            {hasHidden
+              ? 'No exchange is left between the lanes that are shown.'
+              : 'No exchange in the list concerns what you follow.'}
+          </p>
+          <Button look="line" onClick={showAll}>
+            Show all
+          </Button>
+        </>
+      )}
+    </div>
+  )
+}

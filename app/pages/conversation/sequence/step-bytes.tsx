@@ -1,0 +1,96 @@
+/** The bytes behind the values on an arrow, in the Fields view. */
+import { useMemo, useState } from 'react'
+import { type ArrowRow, frameParts, type Label, type Layout } from '../../../../codec/index.ts'
+import { useDocument } from '../../../document/shown-bytes.ts'
+import { useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { excerptLines } from '../../../viewer/fields/field-lines.ts'
+import { FieldsView } from '../../../viewer/fields/fields-view.tsx'
+import type { FoundFrame } from '../../../workers/paste-types.ts'
+import { documentOf } from '../frame-documents.ts'
+
+type OpenFrame = (frame: number, path: string | undefined) => void
+
+/** Of a value with fields of its own. */
+const MAX_PARTS = 5
+
+const pathsOf = ({ parts }: Label): string[] => parts.flatMap(({ path }) => path ?? [])
+
+/** The field that says most: an error, or else the first value. */
+const mainPath = ({ parts }: Label): string | undefined =>
+  (
+    parts.find(({ kind, path }) => kind !== 'text' && path !== undefined) ??
+    parts.find(({ path }) => path !== undefined)
+  )?.path
+
+/** Where the whole frame of a step opens. */
+export function decidingField({
+  request,
+  response,
+  exchange,
+}: ArrowRow): { readonly frame: number; readonly path: string | undefined } | undefined {
+  const labels = [response, request].filter((label) => label !== undefined).filter(({ frame }) => frame >= 0)
+  const label = labels.find((one) => mainPath(one) !== undefined) ?? labels.at(-1)
+  return label && exchange >= 0 ? { frame: label.frame, path: mainPath(label) } : undefined
+}
+
+export function StepBytes({ step, onOpenFrame }: { readonly step: ArrowRow; readonly onOpenFrame: OpenFrame }) {
+  const exchange = useConversationState((open) => open.exchange)
+  if (exchange?.frame !== step.exchange) return null
+  return (['request', 'response'] as const).map((side) => {
+    const [label, frame] = [step[side], exchange[side]]
+    return (
+      label &&
+      label.frame >= 0 &&
+      frame && <FrameBytes key={label.frame} title={`${step.title} ${side}`} {...{ label, frame, onOpenFrame }} />
+    )
+  })
+}
+
+interface FrameBytesProps {
+  readonly title: string
+  readonly label: Label
+  readonly frame: FoundFrame
+  readonly onOpenFrame: OpenFrame
+}
+
+function FrameBytes({ title, label, frame, onOpenFrame }: FrameBytesProps) {
+  const document = documentOf(frame)
+  const layout = useDocument(document, (state) => state.layout)
+  const [chosen, setChosen] = useState<string>()
+  const paths = pathsOf(label).join('\n')
+  const lines = useMemo(() => excerptLines(layout, partsAt(layout, paths.split('\n'))), [layout, paths])
+  const selected = chosen ?? mainPath(label)
+  return (
+    <section className="step-part">
+      <h3>
+        {title}
+        <button
+          type="button"
+          className="step-link"
+          aria-label={`Open the whole frame: ${title}`}
+          onClick={() => onOpenFrame(label.frame, selected)}
+        >
+          Open the whole frame
+        </button>
+      </h3>
+      <FieldsView
+        {...{ document, lines, selected }}
+        label={`Deciding fields of the ${title}`}
+        onSelect={setChosen}
+        isReadOnly
+      />
+    </section>
+  )
+}
+
+/** A frame without deciding values shows its error code. */
+function partsAt(layout: Layout, paths: readonly string[]) {
+  const rows = paths
+    .map((path) => (path === '' ? layout.row('body.ErrorCode') : layout.row(path)))
+    .filter((row) => row >= 0)
+  return rows.flatMap((row) => {
+    const parts = frameParts(layout, { start: layout.start(row), end: layout.end(row) })
+    // The count of an array of structs is enough.
+    return parts.slice(0, layout.shape(row).field?.schema.fields ? 1 : MAX_PARTS)
+  })
+}

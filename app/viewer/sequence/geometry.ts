@@ -1,0 +1,88 @@
+/**
+ * Where the lanes of a sequence diagram stand. Every arrow between a client and a broker crosses the gap, so labels form a column.
+ *
+ *     time   clients          labels          brokers
+ *     3.512    |  |  Produce orders-2  BaseOffset 1  |  |
+ *
+ * On a phone the lanes spread over the whole width, and the labels lie across them.
+ */
+import type { Lane } from '../../../codec/index.ts'
+
+export interface Geometry {
+  /** More than the room that it was given, if the lanes need that. */
+  readonly width: number
+  readonly rowHeight: number
+  readonly headHeight: number
+  readonly isNarrow: boolean
+  /** By lane: its line, and the room for its name. */
+  readonly x: readonly number[]
+  readonly pitch: readonly number[]
+  readonly timeX: number
+  readonly labelStart: number
+  readonly labelEnd: number
+}
+
+const NARROW_WIDTH = 640
+const LANES_START = 76
+const MIN_PITCH = 62
+const MAX_PITCH = 132
+const MIN_NARROW_PITCH = 26
+const SECTION_GAP = 8
+const MIN_LABEL_WIDTH = 300
+/** Lanes widen only while labels have this much. */
+const FULL_LABEL_WIDTH = 400
+const LABEL_MARGIN = 16
+const END_MARGIN = 14
+const LETTER_WIDTH = 6.4
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0)
+
+export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
+  if (room < NARROW_WIDTH) return measureNarrow(lanes, room)
+  const clients = lanes.filter(({ kind }) => kind === 'client').length
+  const gaps = lanes.map(({ section }, i) =>
+    i > 0 && i !== clients && section !== lanes[i - 1]!.section ? SECTION_GAP : 0,
+  )
+  const least = LANES_START + END_MARGIN + sum(gaps) + lanes.length * MIN_PITCH
+  const width = Math.max(room, least + MIN_LABEL_WIDTH)
+  const wishes = lanes.map(({ name, section }, i) => {
+    const isAlone = lanes[i - 1]?.section !== section && lanes[i + 1]?.section !== section
+    const letters = Math.max(name.length, isAlone ? section.length - 1 : 0)
+    return Math.max(0, Math.min(MAX_PITCH, letters * LETTER_WIDTH + 10) - MIN_PITCH)
+  })
+  const share = Math.max(0, Math.min(1, (width - least - FULL_LABEL_WIDTH) / (sum(wishes) || 1)))
+  const pitch = wishes.map((wish) => Math.floor(MIN_PITCH + wish * share))
+  const gap = width - LANES_START - END_MARGIN - sum(gaps) - sum(pitch)
+  let edge = LANES_START
+  const x = pitch.map((own, i) => {
+    edge += gaps[i]! + own + (i === clients ? gap : 0)
+    return Math.round(edge - own / 2)
+  })
+  return {
+    width,
+    rowHeight: 30,
+    headHeight: 50,
+    isNarrow: false,
+    x,
+    pitch,
+    timeX: 20,
+    labelStart: (x[clients - 1] ?? LANES_START) + LABEL_MARGIN + 8,
+    labelEnd: (x[clients] ?? width) - LABEL_MARGIN,
+  }
+}
+
+function measureNarrow(lanes: readonly Lane[], room: number): Geometry {
+  const [start, end] = [58, 8]
+  const own = Math.max(MIN_NARROW_PITCH, Math.floor((room - start - end) / (lanes.length || 1)))
+  return {
+    width: Math.max(room, start + end + own * lanes.length),
+    rowHeight: 48,
+    headHeight: own < MIN_PITCH - 10 ? 84 : 50,
+    isNarrow: true,
+    x: lanes.map((_, i) => Math.round(start + own * (i + 0.5))),
+    pitch: lanes.map(() => own),
+    timeX: 8,
+    labelStart: start + 4,
+    labelEnd: room - end,
+  }
+}

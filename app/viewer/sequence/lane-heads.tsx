@@ -1,0 +1,65 @@
+/** The names of the lanes of a sequence diagram, under the headings of their sections. */
+import type { Lane } from '../../../codec/index.ts'
+import type { Geometry } from './geometry.ts'
+import './sequence.css'
+
+interface LaneHeadsProps {
+  readonly lanes: readonly Lane[]
+  readonly geometry: Geometry
+  /** Gives the clients that share a lane their own ones. */
+  readonly onExpand?: ((lane: Lane) => void) | undefined
+}
+
+export function LaneHeads({ lanes, geometry, onExpand }: LaneHeadsProps) {
+  const { x, pitch, width, headHeight } = geometry
+  const isUpright = headHeight > 50
+  const edge = (lane: number, side: 1 | -1): number => x[lane]! + side * (pitch[lane]! / 2 - 4)
+  const starts = lanes.flatMap(({ section }, i) => (section === lanes[i - 1]?.section ? [] : [i]))
+  return (
+    <svg className="sequence lane-heads" width={width} height={headHeight} aria-hidden="true">
+      {!isUpright &&
+        starts.map((first, i) => {
+          const [left, right] = [edge(first, -1), edge((starts[i + 1] ?? lanes.length) - 1, 1)]
+          const { section } = lanes[first]!
+          return (
+            <g key={first}>
+              <foreignObject x={left - 6} y={4} width={right - left + 12} height={17}>
+                <p className="lane-section" title={section}>
+                  {section.length * 5.6 > right - left + 12 ? section.replace(/^group | clients$/, '') : section}
+                </p>
+              </foreignObject>
+              <path className="lane-bracket" d={`M${left} 27v-4H${right}v4`} />
+            </g>
+          )
+        })}
+      {lanes.map((lane, i) => (
+        <foreignObject
+          key={lane.id}
+          x={x[i]! - pitch[i]! / 2}
+          y={isUpright ? 4 : 28}
+          width={pitch[i]}
+          height={headHeight - (isUpright ? 6 : 30)}
+          onClick={lane.parties > 1 ? () => onExpand?.(lane) : undefined}
+        >
+          <p
+            className={`lane-name ${lane.parties > 1 ? 'is-shared' : ''} ${isUpright ? 'is-upright' : ''}`}
+            title={[lane.name, lane.detail].filter(Boolean).join(': ')}
+          >
+            {isUpright && lane.parties > 1 ? lane.section.replace(/^group /, '') : <LaneName name={lane.name} />}
+          </p>
+        </foreignObject>
+      ))}
+    </svg>
+  )
+}
+
+/** Clients differ at the ends of their names, so a long one loses its middle. */
+function LaneName({ name }: { readonly name: string }) {
+  const letters = Array.from(name)
+  return (
+    <>
+      <span>{letters.slice(0, -3).join('')}</span>
+      {letters.slice(-3).join('')}
+    </>
+  )
+}

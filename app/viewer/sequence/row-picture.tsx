@@ -1,0 +1,227 @@
+/** Draws one row of a sequence diagram. It has no `style` attribute, so it can be prerendered. */
+import { memo, type MouseEvent } from 'react'
+import {
+  type ArrowRow,
+  arrowTitle,
+  type Bar,
+  type FoldRow,
+  formatNumber,
+  type Label,
+  labelText,
+  type Lane,
+  type SequenceRow,
+} from '../../../codec/index.ts'
+import type { Geometry } from './geometry.ts'
+import './sequence.css'
+
+interface RowPictureProps {
+  readonly row: SequenceRow
+  readonly lanes: readonly Lane[]
+  readonly geometry: Geometry
+  /** Called for a click on a count. */
+  readonly onUnfold?: ((row: SequenceRow) => void) | undefined
+}
+
+/** The height of an arrow above the bottom of its row. */
+const ARROW_BOTTOM = 8
+const BAR_WIDTH = 8
+const BAR_PITCH = 10
+const TIP = 8
+const LOOP = 22
+
+/** Seconds, to the millisecond while that fits. */
+export const stepTime = (micros: number): string => (micros / 1e6).toFixed(micros < 1e9 ? 3 : micros < 1e11 ? 1 : 0)
+
+export const RowPicture = memo(function RowPicture({ row, lanes, geometry, onUnfold }: RowPictureProps) {
+  const { width, rowHeight, x, timeX, isNarrow } = geometry
+  const y = rowHeight - ARROW_BOTTOM
+  const lines = (kind: Lane['kind']): string =>
+    lanes.map((lane, i) => (lane.kind === kind ? `M${x[i]!} 0v${rowHeight}` : '')).join('')
+  const unfold = (event: MouseEvent): void => {
+    if (!onUnfold) return
+    event.stopPropagation()
+    onUnfold(row)
+  }
+  return (
+    <svg className="sequence" width={width} height={rowHeight} aria-hidden="true">
+      <path className="lane" d={lines('client')} />
+      <path className="lane is-broker" d={lines('broker')} />
+      <g data-region="request">
+        {row.bars.map((bar) => (
+          <HeldBar key={`${bar.lane} ${bar.slot} ${bar.part}`} bar={bar} x={x[bar.lane]!} y={y} height={rowHeight} />
+        ))}
+      </g>
+      {row.time !== undefined && (
+        <text className="step-time" x={timeX} y={row.kind === 'fold' ? rowHeight / 2 + 4 : y - 1}>
+          {stepTime(row.time)}
+        </text>
+      )}
+      {row.folded > 0 && (
+        <text className="step-folded" x={timeX + (isNarrow ? 0 : 52)} y={isNarrow ? 18 : 11} onClick={unfold}>
+          <title>{`Unfold ${formatNumber(row.folded)} before this step`}</title>+{shortCount(row.folded)}
+        </text>
+      )}
+      {row.kind === 'fold' ? <Fold row={row} geometry={geometry} /> : <Arrow {...{ row, lanes, geometry, unfold }} />}
+    </svg>
+  )
+})
+
+const shortCount = (count: number): string =>
+  count < 1e4 ? String(count) : count < 1e6 ? `${Math.round(count / 1e3)}k` : `${Math.round(count / 1e6)}M`
+
+function HeldBar({
+  bar,
+  x,
+  y,
+  height,
+}: {
+  readonly bar: Bar
+  readonly x: number
+  readonly y: number
+  readonly height: number
+}) {
+  // The ends that go on lie outside the row, which clips them.
+  const [top, bottom] = [bar.part === 'start' ? y : -4, bar.part === 'end' ? y : height + 4]
+  return (
+    <rect
+      className="held"
+      x={x - BAR_WIDTH / 2 + bar.slot * BAR_PITCH}
+      y={top}
+      width={BAR_WIDTH}
+      height={bottom - top}
+      rx={1.5}
+    />
+  )
+}
+
+function Fold({ row, geometry }: { readonly row: FoldRow; readonly geometry: Geometry }) {
+  const { x, rowHeight, labelStart, labelEnd, isNarrow } = geometry
+  const y = isNarrow ? rowHeight - 12 : rowHeight / 2
+  return (
+    <>
+      {row.counts.map((count, lane) => {
+        const text = shortCount(count)
+        const width = Math.max(24, text.length * 7 + 10)
+        return (
+          count > 0 && (
+            <g key={lane}>
+              <rect className="fold-count" x={x[lane]! - width / 2} y={y - 8} width={width} height={16} rx={8} />
+              <text className="step-time" x={x[lane]} y={y + 4} textAnchor="middle">
+                {text}
+              </text>
+            </g>
+          )
+        )
+      })}
+      <foreignObject x={labelStart} y={isNarrow ? 6 : y - 9} width={labelEnd - labelStart} height={18}>
+        <p className="step-label">
+          <span className={row.isOpen ? 'fold-title is-open' : 'fold-title'} title={row.title}>
+            {row.isOpen ? `Fold ${row.title}`.trim() : row.title}
+          </span>
+        </p>
+      </foreignObject>
+    </>
+  )
+}
+
+interface ArrowProps {
+  readonly row: ArrowRow
+  readonly lanes: readonly Lane[]
+  readonly geometry: Geometry
+  readonly unfold: (event: MouseEvent) => void
+}
+
+function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
+  const { x, rowHeight, labelStart, labelEnd, isNarrow } = geometry
+  const { kind, from, to, request, response, client } = row
+  const y = rowHeight - ARROW_BOTTOM
+  const isResponse = kind === 'response'
+  const bar = row.bars.find(({ part }) => part !== 'middle')
+  const isLoop = from === to
+  const toRight = x[to]! > x[from]!
+  /** An arrow touches the near side of its bar. */
+  const at = (lane: number, side: 1 | -1): number =>
+    x[lane]! + (bar?.lane === lane ? bar.slot * BAR_PITCH + (side * BAR_WIDTH) / 2 : 0)
+  const way = toRight || isLoop ? 1 : -1
+  const [start, end] = isLoop ? [at(from, -1), at(to, -1)] : [at(from, way), at(to, way === 1 ? -1 : 1)]
+  const stop = end - way * (kind === 'close' ? TIP + 2 : TIP - 2)
+  const leftmost = Math.min(start, end) - (isLoop ? LOOP : 0)
+  const isAmongBrokers = lanes[from]!.kind === 'broker' && lanes[to]!.kind === 'broker'
+  const title = arrowTitle(row)
+  return (
+    <g
+      data-region={kind === 'close' ? 'frame' : isResponse ? 'response' : 'request'}
+      className={row.isFailed ? 'is-failed' : undefined}
+    >
+      {isAmongBrokers && !isNarrow && <path className="step-leader" d={`M${labelStart} ${y}H${leftmost - 6}`} />}
+      <path className="arrow" d={isLoop ? `M${start} ${y - 9}h${-LOOP}v9H${stop}` : `M${start} ${y}H${stop}`} />
+      {kind === 'close' ? (
+        <path className="arrow" d={`M${stop - 4} ${y - 4}l8 8m0 -8l-8 8`} />
+      ) : (
+        <path className="tip" d={`M${end} ${y}l${-way * TIP} -3.5v7z`} />
+      )}
+      {!isResponse && <circle className="tip" cx={start} cy={isLoop ? y - 9 : y} r={2.5} />}
+      <foreignObject x={labelStart} y={isNarrow ? 1 : y - 19} width={labelEnd - labelStart} height={isNarrow ? 35 : 17}>
+        <p
+          className={isNarrow ? 'step-label is-narrow' : 'step-label'}
+          title={[client, title, labelText(request), labelText(response)].filter(Boolean).join(' · ')}
+        >
+          <span className="step-request">
+            {client !== undefined && <i>{client}</i>}
+            <b className={isResponse ? 'is-response' : undefined} onClick={row.count > 1 ? unfold : undefined}>
+              {title}
+            </b>
+            <Words label={request} />
+          </span>
+          {labelText(response) !== '' && (
+            <span className="step-response" data-region="response">
+              <Words label={response} />
+            </span>
+          )}
+        </p>
+      </foreignObject>
+    </g>
+  )
+}
+
+function Words({ label }: { readonly label: Label | undefined }) {
+  return label?.parts.map(({ kind, text }, i) =>
+    kind === 'text' ? (
+      text
+    ) : (
+      <code key={i} className={`is-${kind}`}>
+        {text}
+      </code>
+    ),
+  )
+}
+
+/** What the three kinds of lines mean. */
+export function SequenceLegend() {
+  return (
+    <>
+      <span data-region="request">
+        <svg className="sequence" width={26} height={10} aria-hidden="true">
+          <path className="arrow" d="M0 5h20" />
+          <path className="tip" d="M26 5l-8 -3.5v7z" />
+        </svg>
+        request
+      </span>
+      <span data-region="response">
+        <svg className="sequence" width={26} height={10} aria-hidden="true">
+          <g data-region="response">
+            <path className="arrow" d="M26 5H6" />
+            <path className="tip" d="M0 5l8 -3.5v7z" />
+          </g>
+        </svg>
+        response
+      </span>
+      <span data-region="request">
+        <svg className="sequence" width={10} height={14} aria-hidden="true">
+          <rect className="held" x={1} y={1} width={BAR_WIDTH} height={12} rx={1.5} />
+        </svg>
+        held by the broker
+      </span>
+    </>
+  )
+}

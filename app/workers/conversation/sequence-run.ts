@@ -1,0 +1,306 @@
+/** Lays out the sequence of the exchanges that match the filter, again when they change, and words the rows in view. */
+import {
+  describeRows,
+  type FoldKind,
+  type Followed,
+  type FrameRange,
+  framesOfRows,
+  type Lane,
+  Sequence,
+  type SequenceRow,
+  type StoredConversation,
+  timeRangeOf,
+  withTimeRange,
+} from '../../../codec/index.ts'
+import type { Contents } from './contents.ts'
+import { type Followable, followablesOf, stateAt, type StepState } from './sequence-state.ts'
+import type { ShownList, View } from './shown-list.ts'
+import { pause, TURN } from './turns.ts'
+
+/** What the user has chosen. */
+export interface SequenceView {
+  readonly follow: Followed | undefined
+  readonly folds: readonly FoldKind[]
+  /** The ids of lanes, and the names of sections. */
+  readonly hidden: readonly string[]
+  readonly expanded: readonly string[]
+}
+
+export interface SequenceState {
+  /** The filter and the followed subject that it is for. */
+  readonly scope: string
+  /** Whether the rows will not change any more. */
+  readonly isFinal: boolean
+  readonly count: number
+  readonly exchanges: number
+  readonly lanes: readonly Lane[]
+  /** With the hidden ones. */
+  readonly allLanes: readonly Lane[]
+  /** The rows in view, and some around them. */
+  readonly rows: readonly SequenceRow[]
+  /** Rows that came before those in view, less those that went. */
+  readonly moved: number
+  /** The selected row, also when it is out of view. */
+  readonly step: SequenceRow | undefined
+  /** The frame at which it stands. */
+  readonly stepFrame: number
+}
+
+export interface SequenceParts {
+  readonly stored: StoredConversation
+  readonly contents: Contents
+  readonly shown: ShownList
+  readonly isFinal: () => boolean
+  readonly emit: (state: SequenceState) => void
+  readonly onFailure: (error: unknown) => void
+}
+
+/** A row that can be found again in another layout: its frame, and how many rows stand there after it. */
+type Anchor = readonly [frame: number, before: number]
+
+/** Larger frames are labelled without being read. */
+const MAX_LABELLED_BYTES = 1 << 22
+const MAX_CACHED_ROWS = 1000
+/** While input arrives, the worker rests this many times as long as a layout took. */
+const REST_FACTOR = 4
+const MAX_UNFOLDED = 100
+
+export class SequenceRun {
+  #view: SequenceView | undefined
+  #window: View = { from: 0, to: 60 }
+  #sequence: Sequence | undefined
+  #scope = ''
+  #isFinal = false
+  #unfolded: readonly FrameRange[] = []
+  #anchor: Anchor | undefined
+  #moved = 0
+  #described = new Map<number, SequenceRow>()
+  /** Another number abandons the layout that is being made. */
+  #run = 0
+  #running: Promise<void> | undefined
+  #isStale = false
+  #rest: ReturnType<typeof setTimeout> | undefined
+  #sending = Promise.resolve()
+  #sent = 0
+
+  constructor(private readonly parts: SequenceParts) {}
+
+  /** The latest layout, for exports. */
+  get current(): Sequence | undefined {
+    return this.#sequence
+  }
+
+  /** Nothing is computed unless the page shows it. */
+  watch(view: SequenceView | undefined): void {
+    this.#view = view
+    if (view) return this.update(true)
+    this.#run++
+    this.#sequence = undefined
+    this.#window = { from: 0, to: this.#window.to - this.#window.from }
+  }
+
+  /** Takes over from the reader of a paste that has changed. */
+  succeed(previous: SequenceRun): void {
+    this.#view = previous.#view
+    this.#window = previous.#window
+    this.#moved = previous.#moved
+    previous.watch(undefined)
+  }
+
+  /** An urgent update abandons the current layout, and does not wait. */
+  update(isUrgent = this.parts.isFinal()): void {
+    this.#isStale = true
+    if (!this.#view || (!isUrgent && (this.#running || this.#rest !== undefined))) return
+    clearTimeout(this.#rest)
+    this.#rest = undefined
+    const run = ++this.#run
+    const started = performance.now()
+    this.#running = this.#build(run)
+      .catch(this.parts.onFailure)
+      .then(() => {
+        if (run !== this.#run) return
+        this.#running = undefined
+        const resume = (): void => {
+          this.#rest = undefined
+          if (this.#isStale) this.update()
+        }
+        this.#rest = setTimeout(resume, REST_FACTOR * (performance.now() - started))
+      })
+  }
+
+  /** Sends these rows, now and when they change. With `isEnd`, as many of the newest. */
+  look(from: number, to: number, isEnd = false): void {
+    this.#window = { from, to, isEnd }
+    void this.#send()
+  }
+
+  /** Selects a row. Resolves to it. */
+  async select(row: number): Promise<SequenceRow | undefined> {
+    const count = this.#sequence?.rows.length ?? 0
+    if (count === 0) return undefined
+    const index = Math.max(0, Math.min(count - 1, row))
+    this.#anchor = this.#anchorOf(index)
+    await this.#send()
+    return this.#described.get(index)
+  }
+
+  /** Selects the row that is so many further; without a selection, the first one in view. */
+  move(by: number, firstVisible = 0): Promise<SequenceRow | undefined> {
+    const row = this.#rowOf(this.#anchor)
+    return this.select(row >= 0 ? row + by : Math.abs(by) > 1 ? firstVisible + by : firstVisible)
+  }
+
+  /** Selects the row of a frame, which it unfolds if need be. Undefined if the frame is left out. */
+  async reveal(frame: number): Promise<SequenceRow | undefined> {
+    await this.#settled()
+    let found = this.#sequence?.find(frame)
+    const range = found?.isFolded === true ? this.#sequence!.rangeOf(found.row) : undefined
+    if (range) {
+      await this.toggle(range, true)
+      found = this.#sequence?.find(frame)
+    }
+    if (found) return this.select(found.row)
+    this.#anchor = undefined
+    await this.#send()
+    return undefined
+  }
+
+  /** Unfolds the frames of a row's range, or folds them again. */
+  async toggle(range: FrameRange, isOpen: boolean): Promise<void> {
+    const others = this.#unfolded.filter(([first, last]) => last < range[0] || first > range[1])
+    this.#unfolded = isOpen ? [...others.slice(-MAX_UNFOLDED), range] : others
+    const [frame = -1] = this.#anchor ?? []
+    // A fold that was selected stays selected, as the heading of its rows.
+    const isFold = frame === range[0] && this.#sequence?.rows.kindOf(this.#rowOf(this.#anchor)) === 'fold'
+    if (isOpen ? isFold : frame >= range[0] && frame <= range[1]) this.#anchor = [range[0], Number(isOpen)]
+    this.update(true)
+    await this.#settled()
+  }
+
+  /** What can be followed. */
+  followables(): Followable[] {
+    return followablesOf(this.parts.contents)
+  }
+
+  /** The state after a frame, for the step of this exchange. */
+  stateAt(frame: number, exchange: number): StepState {
+    return stateAt(this.parts.contents, { frame, exchange, followed: this.#view?.follow })
+  }
+
+  async #settled(): Promise<void> {
+    for (let running; running !== this.#running; await running) running = this.#running
+  }
+
+  async #build(run: number): Promise<void> {
+    // A keystroke in the filter comes first.
+    await pause()
+    const { contents, shown } = this.parts
+    if (run !== this.#run || !this.#view) return
+    this.#isStale = false
+    const isFinal = this.parts.isFinal()
+    const { text } = shown.filter
+    const scope = JSON.stringify([text, this.#view.follow])
+    if (scope !== this.#scope) this.#unfolded = []
+    const sequence = new Sequence(contents, {
+      ...this.#view,
+      unfolded: this.#unfolded,
+      isFiltered: withTimeRange(text, undefined) !== '',
+      timeRange: timeRangeOf(text),
+    })
+    const steps = sequence.build(shown.rows.firstFrames())
+    for (let end = performance.now() + TURN; steps.next().done !== true;) {
+      if (performance.now() < end) continue
+      await pause()
+      if (run !== this.#run) return
+      end = performance.now() + TURN
+    }
+    this.#replace(sequence, scope)
+    this.#isFinal = isFinal
+    await this.#send()
+  }
+
+  /** Keeps what is in view there. Another scope begins at its top, and keeps only a step that it has too. */
+  #replace(sequence: Sequence, scope: string): void {
+    const { from, to, isEnd } = this.#window
+    const selected = this.#rowOf(this.#anchor)
+    const row = selected >= from && selected < to ? selected : from
+    const isKept = scope === this.#scope && from > 0 && isEnd !== true && row < (this.#sequence?.rows.length ?? 0)
+    const top = isKept ? this.#anchorOf(row) : undefined
+    this.#sequence = sequence
+    this.#described = new Map()
+    if (top) {
+      const by = Math.max(-from, this.#rowOf(top) - row)
+      this.#moved += by
+      this.#window = { from: from + by, to: to + by }
+    } else if (scope !== this.#scope && isEnd !== true) this.#window = { from: 0, to: to - from }
+    if (scope !== this.#scope && sequence.rows.frames.at(this.#rowOf(this.#anchor)) !== this.#anchor?.[0])
+      this.#anchor = undefined
+    this.#scope = scope
+  }
+
+  #anchorOf(row: number): Anchor {
+    const { rows } = this.#sequence!
+    return [rows.frames.at(row), rows.rowAt(rows.frames.at(row)) - row]
+  }
+
+  /** -1 without one. */
+  #rowOf(anchor: Anchor | undefined): number {
+    const rows = this.#sequence?.rows
+    if (!anchor || !rows || rows.length === 0) return -1
+    const last = rows.rowAt(anchor[0])
+    const row = last - anchor[1]
+    return Math.max(0, row >= 0 && rows.frames.at(row) === anchor[0] ? row : last)
+  }
+
+  /** Of several that wait, only the latest is sent. */
+  #send(): Promise<void> {
+    const number = ++this.#sent
+    this.#sending = this.#sending
+      .then(() => (number === this.#sent ? this.#sendNow() : undefined))
+      .catch(this.parts.onFailure)
+    return this.#allSent()
+  }
+
+  async #allSent(): Promise<void> {
+    for (let sending; sending !== this.#sending; await sending) sending = this.#sending
+  }
+
+  async #sendNow(): Promise<void> {
+    const sequence = this.#sequence
+    if (!sequence) return
+    const { length } = sequence.rows
+    const { from: start, to: end, isEnd } = this.#window
+    const [from, to] = isEnd === true ? [Math.max(0, length - (end - start)), length] : [start, Math.min(end, length)]
+    const selected = this.#rowOf(this.#anchor)
+    if (this.#described.size > MAX_CACHED_ROWS) this.#described = new Map()
+    const described = this.#described
+    await this.#describe(sequence, described, from, to)
+    if (selected >= 0) await this.#describe(sequence, described, selected, selected + 1)
+    if (sequence !== this.#sequence) return
+    this.parts.emit({
+      scope: this.#scope,
+      isFinal: this.#isFinal,
+      count: length,
+      exchanges: sequence.exchanges,
+      lanes: sequence.lanes.shown,
+      allLanes: sequence.lanes.all,
+      rows: Array.from({ length: to - from }, (_, i) => described.get(from + i)!),
+      moved: this.#moved,
+      step: described.get(selected),
+      stepFrame: selected < 0 ? -1 : sequence.rows.frames.at(selected),
+    })
+  }
+
+  async #describe(sequence: Sequence, described: Map<number, SequenceRow>, start: number, end: number): Promise<void> {
+    let [from, to] = [start, end]
+    while (from < to && described.has(from)) from++
+    while (from < to && described.has(to - 1)) to--
+    if (from >= to) return
+    const bytes = new Map<number, Uint8Array>()
+    const frames = framesOfRows(sequence, from, to).filter((frame) => sequence.list.size(frame) <= MAX_LABELLED_BYTES)
+    await this.parts.stored
+      .readFrames(frames, (index, found, gaps) => void bytes.set(index, found.subarray(0, gaps[0]?.at)))
+      .catch(this.parts.onFailure)
+    for (const row of describeRows(sequence, from, to, (frame) => bytes.get(frame))) described.set(row.index, row)
+  }
+}

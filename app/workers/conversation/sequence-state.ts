@@ -1,0 +1,73 @@
+/** What the Sequence tab shows beside its diagram: the state after a step, and the subjects that can be followed. */
+import { type ConversationAnalysis, type Followed, framesOf } from '../../../codec/index.ts'
+
+export interface Followable extends Followed {
+  /** Of a finding: what happened. */
+  readonly title?: string
+}
+
+export interface StepQuery {
+  /** The state is that after this frame. */
+  readonly frame: number
+  /** The first frame of the step's exchange; -1 for a fold or a close. */
+  readonly exchange: number
+  readonly followed: Followed | undefined
+}
+
+export interface StepState {
+  /** The frame that it is for. */
+  readonly frame: number
+  /** What the step is about. */
+  readonly subjects: readonly Followed[]
+}
+
+const MAX_STEP_SUBJECTS = 6
+/** Of each kind. The filter finds the others, and a step then offers them. */
+const MAX_FOLLOWABLES = 100
+
+export function stateAt(analysis: ConversationAnalysis, { frame, exchange }: StepQuery): StepState {
+  return { frame, subjects: exchange < 0 ? [] : subjectsOf(analysis, exchange) }
+}
+
+function subjectsOf(analysis: ConversationAnalysis, exchange: number): Followed[] {
+  const { list, changes, notes } = analysis
+  const { groups, transactions, parties } = notes.model
+  const { group } = parties.sessionOf(list.connection(exchange)).party
+  const names = new Set([...(analysis.factsOf(exchange)?.groups ?? []), ...(group === undefined ? [] : [group])])
+  const partitions = new Set<string>()
+  for (const frame of framesOf(list, exchange))
+    changes.forEachMention(frame, (one) => (typeof one === 'string' ? names.add(one) : partitions.add(one.name)))
+  return [
+    ...[...names].map((name): Followed => ({
+      kind: transactions.all.has(name) && !groups.all.has(name) ? 'transaction' : 'group',
+      name,
+    })),
+    ...[...partitions].map((name): Followed => ({ kind: 'partition', name })),
+  ].slice(0, MAX_STEP_SUBJECTS)
+}
+
+export function followablesOf({ notes, inspection }: ConversationAnalysis): Followable[] {
+  const { groups, transactions, partitions } = notes.model
+  const named = (kind: Followed['kind'], names: Iterable<string>): Followable[] =>
+    [...new Set(names)]
+      // Kafka's own topics come last.
+      .sort(
+        (a, b) =>
+          Number(a.startsWith('__')) - Number(b.startsWith('__')) || a.localeCompare(b, 'en', { numeric: true }),
+      )
+      .slice(0, MAX_FOLLOWABLES)
+      .map((name) => ({ kind, name }))
+  const all = [...partitions]
+  return [
+    ...named('group', [...groups.all.keys(), ...all.flatMap((one) => [...(one.groups?.keys() ?? [])])]),
+    ...named('transaction', transactions.all.keys()),
+    ...named(
+      'partition',
+      all.map(({ name }) => name),
+    ),
+    ...inspection.findings
+      .report()
+      .slice(0, MAX_FOLLOWABLES)
+      .map(({ id, what }): Followable => ({ kind: 'finding', name: id, title: what })),
+  ]
+}
