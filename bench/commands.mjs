@@ -1,20 +1,33 @@
 /** Measures the CLI as a whole process, alone and against tshark. */
 import { spawnSync } from 'node:child_process'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 export const ROUNDS = 3
 export const CLI = fileURLToPath(new URL('../lib/cli/wirescope.js', import.meta.url))
 
 /** The resource usage of one run of the CLI. */
-export function measureUsage(args) {
+export function measureUsage(args, cli = CLI) {
   const report = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`
-  const { status, stderr } = spawnSync(process.execPath, ['--import', report, CLI, ...args], {
+  const { status, stderr } = spawnSync(process.execPath, ['--import', report, cli, ...args], {
     encoding: 'utf8',
     stdio: ['ignore', 'ignore', 'pipe'],
   })
   if (status !== 0) throw new Error(stderr)
   return JSON.parse(stderr.trim().split('\n').at(-1))
 }
+
+/** The least CPU time and peak memory of several runs. */
+export function bestUsage(args, cli = CLI) {
+  const rounds = Array.from({ length: ROUNDS }, () => measureUsage(args, cli))
+  return {
+    seconds: Math.min(...rounds.map((one) => one.userCPUTime + one.systemCPUTime)) / 1e6,
+    megabytes: (Math.min(...rounds.map((one) => one.maxRSS)) * 1024) / 1e6,
+  }
+}
+
+/** The CLI of the built checkout that `--against` names. */
+export const OTHER_CLI = process.env.BENCH_AGAINST && join(process.env.BENCH_AGAINST, 'lib/cli/wirescope.js')
 
 /** Runs the two commands alternately, and takes the best times of each. With `frames`, tshark must first dissect that many. */
 export function compareWithTshark(file, { input, goal, options = [], tsharkOptions, frames }) {

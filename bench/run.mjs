@@ -1,6 +1,7 @@
 /**
  * `npm run bench`: one table with the speed of Wirescope beside other programs and beside its goals. `-- --json` prints the
- * rows as JSON, `-- --only records,metadata` measures only these groups. docs/performance.md explains the table.
+ * rows as JSON, `-- --only records,metadata` measures only these groups, and `-- --against FOLDER` also measures the CLI of
+ * another built checkout. docs/performance.md explains the table.
  */
 // @ts-check
 import { spawnSync } from 'node:child_process'
@@ -22,6 +23,7 @@ const GROUPS = [
   'verdict',
   'compare',
   'captures',
+  'model',
   'tls',
   'values',
   'segment',
@@ -29,9 +31,11 @@ const GROUPS = [
 
 /** @typedef {import('./measure.mjs').Row} Row */
 
-const { json, only, group } = parseArgs({
-  options: { json: { type: 'boolean' }, only: { type: 'string' }, group: { type: 'string' } },
+const { json, only, group, against } = parseArgs({
+  options: { json: { type: 'boolean' }, only: { type: 'string' }, group: { type: 'string' }, against: { type: 'string' } },
 }).values
+// The processes of the groups inherit it.
+if (against !== undefined) process.env['BENCH_AGAINST'] = against
 if (group === undefined) printAll(only?.split(',') ?? GROUPS)
 else console.log(JSON.stringify(await (await import(`./groups/${group}.mjs`)).rows()))
 

@@ -6,7 +6,7 @@ import { mkdtempSync, openSync, readSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { FrameList, readConversation } from '../../lib/index.js'
-import { compareWithTshark, measureUsage, ROUNDS } from '../commands.mjs'
+import { bestUsage, compareWithTshark, OTHER_CLI } from '../commands.mjs'
 import { cpuTime } from '../measure.mjs'
 import { writeCapture } from '../write-capture.mjs'
 
@@ -42,16 +42,19 @@ export async function rows() {
 
 /** The whole command, with the best of each figure. */
 function summarise(file) {
-  const rounds = Array.from({ length: ROUNDS }, () => measureUsage(['summary', file]))
+  const { seconds, megabytes } = bestUsage(['summary', file])
+  const other = OTHER_CLI && bestUsage(['summary', file], OTHER_CLI)
   const what = `wirescope summary, ${MEGABYTES} MB`
+  const against = 'the other build'
   return [
-    { what, value: Math.min(...rounds.map((one) => one.userCPUTime + one.systemCPUTime)) / 1e6, unit: 's', goal: 8 },
-    {
-      what: `${what}: peak memory`,
-      value: (Math.min(...rounds.map((one) => one.maxRSS)) * 1024) / 1e6,
-      unit: 'MB',
-      goal: 300,
-    },
+    { what, value: seconds, unit: 's' },
+    { what: `${what}: peak memory`, value: megabytes, unit: 'MB' },
+    ...(other
+      ? [
+          { what, against, value: seconds / other.seconds, unit: 'times the time', goal: 1.5 },
+          { what, against, value: megabytes / other.megabytes, unit: 'times the memory', goal: 1.5 },
+        ]
+      : []),
   ]
 }
 
