@@ -1,11 +1,37 @@
 /** The overview of a capture, and the ways from it to the bytes. */
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
 import { pcapFile } from '../codec/testdata/traffic/files.ts'
 import { exchanges as heartbeats, scripted, toPackets } from '../codec/testdata/traffic/scripted.ts'
 import { findings as violations } from './support/axe.ts'
 import { captureBytes, exchanges, frame, selected, startDrop } from './support/conversation.ts'
 import { freshTest, test } from './support/shared-tab.ts'
+
+test('a dead broker is one finding with its effects, beside the lanes and partitions that show it', async ({
+  page,
+}) => {
+  await page.goto('')
+  await startDrop(page, 'killed.pcap.gz', readFileSync('codec/testdata/incidents/broker-killed.pcap.gz'))
+  const findings = page.locator('.findings').getByRole('listitem')
+  await expect(findings).toHaveText([/^WarningBroker 3 .* went down at 9\.3 s.*9\.3 to 37\.7 s/])
+  await expect(page.locator('.is-lane')).toHaveText(['Broker 1', 'Broker 2', 'Broker 3'])
+  await expect(page.locator('.timeline-mark')).toHaveCount(1)
+  await page.getByRole('tab', { name: /^Partitions/ }).click()
+  await expect(page.getByRole('row', { name: /orders-2/ })).toContainText('Broker 1')
+  await page.getByText(/^\d effects$/).click()
+  expect(await violations(page)).toEqual([])
+  await page
+    .getByRole('button', { name: /Broker 3 reset a connection of order-api without responding to Produce/ })
+    .click()
+  await expect(page.getByRole('option', { selected: true })).toContainText('Broker 3Produce')
+
+  // Half a word leaves the list as it is, until its completions close.
+  const filter = page.getByRole('searchbox', { name: 'Filter exchanges' })
+  await filter.pressSequentially('SyncGroup thrott')
+  await expect(exchanges(page)).toHaveCount(1)
+  await filter.press('Escape')
+  await expect(exchanges(page)).toHaveCount(0)
+})
 
 test('an operator finds out which clients fail, and sees the proof', async ({ page }) => {
   await page.goto('')

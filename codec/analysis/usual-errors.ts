@@ -34,3 +34,14 @@ export const isRoutineError = (apiKey: number, code: number): boolean =>
   isTransientError(code) ||
   usualError(apiKey, code) !== undefined ||
   (apiKey === API.CreateTopics && code === ERROR.TOPIC_ALREADY_EXISTS)
+
+const MEMBERSHIP: readonly (number | undefined)[] = [
+  ERROR.ILLEGAL_GENERATION,
+  ERROR.UNKNOWN_MEMBER_ID,
+  ERROR.REBALANCE_IN_PROGRESS,
+  ERROR.FENCED_MEMBER_EPOCH,
+  ERROR.STALE_MEMBER_EPOCH,
+]
+
+/** Whether it says that the group has gone on without the sender. */
+export const isMembershipError = (code: number | undefined): boolean => MEMBERSHIP.includes(code)

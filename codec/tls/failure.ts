@@ -13,8 +13,8 @@ export class FailureDetector {
   #readable: TlsFailure | undefined
   /** Who was the first to send an encrypted record that can only be an alert. */
   #firstAlert: Side | undefined
-  /** Whether the client has sent more than an alert under encryption, and the broker has after that. */
-  #hasFinished = false
+  /** Encrypted records of the client that are more than an alert, and whether the broker has sent one after the first. */
+  #clientRecords = 0
   #isServed = false
 
   takeAlert(by: Side, alert: number | undefined): void {
@@ -26,16 +26,19 @@ export class FailureDetector {
     if (length <= MAX_ALERT_RECORD) this.#firstAlert ??= by
     else if (by === 'client') {
       // An empty Certificate message is as small as an alert, but Finished follows it.
-      if (!this.#hasFinished && this.#firstAlert === 'client') this.#firstAlert = undefined
-      this.#hasFinished = true
-    } else this.#isServed ||= this.#hasFinished
+      if (this.#clientRecords === 0 && this.#firstAlert === 'client') this.#firstAlert = undefined
+      this.#clientRecords++
+    } else this.#isServed ||= this.#clientRecords > 0
   }
 
   /** `isWhole` is false if the handshake or any bytes are missing. */
   judge(isWhole: boolean, closedBy: Side | undefined): TlsFailure | undefined {
-    if (this.#readable || !isWhole || this.#isServed) return this.#readable
+    if (this.#readable || !isWhole) return this.#readable
     const alert = this.#firstAlert
-    if (!this.#hasFinished) return alert === 'client' ? { by: 'client', hasAlert: true } : undefined
+    // Node.js checks the certificate after the handshake, and then closes without a request.
+    if (this.#clientRecords === 1 && (alert ?? closedBy) === 'client') return { by: 'client', hasAlert: false }
+    if (this.#isServed) return undefined
+    if (this.#clientRecords === 0) return alert === 'client' ? { by: 'client', hasAlert: true } : undefined
     return (alert ?? closedBy) === 'broker' ? { by: 'broker', hasAlert: alert !== undefined } : undefined
   }
 }

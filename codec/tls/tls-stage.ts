@@ -155,7 +155,7 @@ class Session {
     const isWhole = !this.lateStart && !this.#directions.some((one) => one.hasGap || one.hasPlaintext)
     // A client also sends an alert when a plaintext listener closes the connection.
     const failure = this.#hasServerData ? this.#failure.judge(isWhole, close && this.#sideOf(close.peer)) : undefined
-    const problem = failure ? 'handshake-failed' : this.#findProblem()
+    const problem = failure?.hasAlert === true ? 'handshake-failed' : this.#findProblem()
     const failedRecords = problem ? 0 : this.#directions.reduce((sum, one) => sum + one.failedRecords, 0)
     connection.tls = { problem, failure, failedRecords, unsupported: this.#handshake.unsupported }
     if (problem) connection.protocol = 'tls'

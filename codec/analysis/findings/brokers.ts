@@ -40,7 +40,7 @@ export const brokerDown: Rule = ({ list, model }) => ({
       const name = model.brokers.nameOf(listener)
       const { key } = model.brokers.brokerAt(listener)
       const isOwn = (session: Session): boolean => model.brokers.brokerAt(session.listener).key === key
-      const isOffline = stuck.length > 0 || moved.some(({ to }) => to === NO_LEADER)
+      const isOffline = stuck.length > 0 || outage.offline.length > 0
       // It is noticed after broker.session.timeout.ms, and leaves the ISR at the same time.
       const settled = isOffline ? (end ?? list.endTime) : moved.reduce((max, { time }) => Math.max(max, time), start)
       const stalls = waits.filter((wait) => wait.isReplicated && Math.abs(wait.start - start) < NEAR)
@@ -76,7 +76,8 @@ export const brokerDown: Rule = ({ list, model }) => ({
             ? isOwn(session) && isWithin(other, start - NEAR, end ?? Infinity)
             : other.code === 'advertised-listener-unreachable'
               ? other.subject.name === name
-              : isSymptom(other) && isWithin(other, outage.hasHandedOver ? start - NEAR : start, until + NEAR),
+              : isSymptom(other) &&
+                isWithin(other, outage.hasHandedOver || isOffline ? start - NEAR : start, until + NEAR),
       }
     })
   },
@@ -93,7 +94,10 @@ function describeOutage(name: string, outage: Outage, stall: Wait | undefined, i
       ? 'The capture has no later response from it'
       : `Its next response came ${formatDuration(end - start)} later`
   const elected = moved.filter(({ to }) => to !== NO_LEADER)
-  const offline = moved.filter(({ to }) => to === NO_LEADER).map(({ partition }) => partition.name)
+  // Those in use come first.
+  const offline = [...new Set(outage.offline)]
+    .sort((a, b) => b.lastUsed - a.lastUsed || 0)
+    .map((partition) => partition.name)
   const [first] = elected
   const more = elected.length > 1 ? `, and so did ${formatCount(elected.length - 1, 'more partition')}` : ''
   return [

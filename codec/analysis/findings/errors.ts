@@ -4,13 +4,14 @@ import { append } from '../../conversation/remember.ts'
 import { formatDuration, formatNames } from '../../conversation/wording.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
 import type { Failure } from '../model/failures.ts'
+import type { Group } from '../model/members.ts'
 import type { Client } from '../model/parties.ts'
 import { isRetriable } from '../model/retries.ts'
 import type { Resend, Write } from '../model/writes.ts'
-import { isRoutineError, isTransientError } from '../usual-errors.ts'
+import { isMembershipError, isRoutineError, isTransientError } from '../usual-errors.ts'
 import { adviceFor, locateError } from './error-text.ts'
 import type { FindingSeverity } from './finding-log.ts'
-import { formatTimes, LONG_RECOVERY, type Rule, sumOf } from './rule.ts'
+import { formatTimes, LONG_DELAY, LONG_RECOVERY, type Rule, type SeenFrame, sumOf } from './rule.ts'
 import { adviseFor } from './settings.ts'
 
 /** Healthy clients get these while a topic is created or a leader moves. */
@@ -40,6 +41,11 @@ function severityOf(apiKey: number, { code, name }: FrameError, attempts: number
   return mayPass && isRetriable(code) ? 'warning' : 'error'
 }
 
+const hasJustLeft = (group: Group | undefined, { session, time }: SeenFrame): boolean => {
+  const { departure } = group?.members.findLast((one) => one.session === session) ?? {}
+  return departure?.how === 'left' && time - departure.time < LONG_DELAY
+}
+
 /** What the occurrences of one finding have collected. */
 interface Collected {
   readonly failures: Failure[]
@@ -61,6 +67,12 @@ export const errorResponse: Rule = ({ model, report }) => {
       const { code, name } = error
       if (isRoutineError(apiKey, code) && (!isTransientError(code) || apiKey === API.Heartbeat)) return true
       const { party } = session
+      const group = isMembershipError(code) ? asked?.facts.groups.at(-1) : undefined
+      // A request that was on its way when its member left.
+      if (group !== undefined && hasJustLeft(model.groups.all.get(group), frame)) return true
+      // The partition can have gone to another member, whose commit then counts.
+      const isTakenOver = ({ subject, end }: Failure): boolean =>
+        group !== undefined && typeof subject !== 'string' && (subject.groups?.get(group)?.lastCommit ?? -1) > end
       const key = `${apiKey} ${name} ${party.host}`
       const { failures, rejected } = collect(party, key)
       const fresh = model.failures.latest.filter((one) => (one.code ?? code) === code)
@@ -73,10 +85,10 @@ export const errorResponse: Rule = ({ model, report }) => {
         return {
           path,
           judge(frames) {
-            const open = failures.filter(({ repairedAt }) => repairedAt === undefined)
+            const open = failures.filter((one) => one.repairedAt === undefined && !isTakenOver(one))
             const lost = sumOf(rejected, ({ resend, records }) => (resend?.storedAt === undefined ? records : 0))
             const isRepaired = failures.length > 0 && open.length === 0 && lost === 0
-            // Only a producer is sure to have been waiting until its success.
+            // A client that tries again much later has not been waiting.
             const delay = failures.reduce(
               (max, { start, end, repairedAt = end }) =>
                 Math.max(max, Math.min(repairedAt, end + LONG_RECOVERY / 2) - start),

@@ -124,8 +124,8 @@ export class FindingLog {
   }
 
   /**
-   * By severity, then by time; what has recovered comes after the rest, and effects come last. Only occurrences that `isWanted`
-   * are counted, but the verdict considers all.
+   * By severity, then by time. Info is in the order of the rules, followed by what has recovered and by effects. Only occurrences
+   * that `isWanted` are counted, but the verdict considers all.
    */
   report(isWanted?: (occurrence: Occurrence) => boolean): Finding[] {
     this.omitted = this.#omittedEntries
@@ -140,10 +140,19 @@ export class FindingLog {
     const all = byCode.flat()
     const causes = new Set(all.flatMap((one) => (one.isWanted ? (one.cause ?? []) : [])))
     const order = (one: Finding): number => (one.cause === null ? Number(one.outcome === 'recovered') : 2)
+    const codes = [...this.#reviews.keys()]
+    const weight = ({ severity, outcome, code }: Finding): number =>
+      severity === 'info' && outcome !== 'recovered' ? codes.indexOf(code) : 0
     return all
       .filter((one) => one.isWanted || causes.has(one.id))
       .map(({ explains: _, session: __, isWanted: ___, ...finding }) => finding)
-      .sort((a, b) => rankOf(a) - rankOf(b) || order(a) - order(b) || a.start - b.start)
+      .sort(
+        (a, b) =>
+          rankOf(a) - rankOf(b) ||
+          order(a) - order(b) ||
+          (a.cause === null ? weight(a) - weight(b) : 0) ||
+          a.start - b.start,
+      )
   }
 
   #judge(code: string): Found[] {

@@ -1,27 +1,20 @@
 /** Members that keep their group from working. */
 import { quotedText } from '../../bytes/visible-text.ts'
-import { API, ERROR } from '../../catalog/api-keys.ts'
+import { API } from '../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../conversation/wording.ts'
 import type { Group, Member } from '../model/members.ts'
 import type { Client, Session } from '../model/parties.ts'
 import type { Rebalance } from '../model/rebalances.ts'
+import { isMembershipError } from '../usual-errors.ts'
 import type { Finding, Found } from './finding-log.ts'
 import { formatTimes, groupBy, maxBy, type Rule } from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
-
-const MEMBERSHIP_ERRORS: readonly (number | undefined)[] = [
-  ERROR.ILLEGAL_GENERATION,
-  ERROR.UNKNOWN_MEMBER_ID,
-  ERROR.REBALANCE_IN_PROGRESS,
-  ERROR.FENCED_MEMBER_EPOCH,
-  ERROR.STALE_MEMBER_EPOCH,
-]
 
 /** What a member that drops out does to its group. */
 const explainsIn =
   ({ name }: Group, codes: readonly string[]) =>
   (other: Finding, { party }: Session): boolean =>
-    party.group === name && (codes.includes(other.code) || MEMBERSHIP_ERRORS.includes(other.error))
+    party.group === name && (codes.includes(other.code) || isMembershipError(other.error))
 
 const EFFECTS: readonly string[] = ['rebalance-loop', 'read-again', 'consumer-lag']
 

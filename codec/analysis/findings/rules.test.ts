@@ -283,3 +283,27 @@ it.each([
     `Send smaller records, lower ${setting}, or raise the topic's segment.bytes.`,
   )
 })
+
+it('names the partition that a broker takes with it when it stops in order', () => {
+  const scene = new Scene()
+  const [first, second] = [scene.connect(), scene.connect('shop', 2)]
+  second.call(0, 'Metadata v9', {}, metadata(2))
+  first.call(20_000, 'Metadata v9', {}, metadata(-1))
+  second.close(21_000, 'broker')
+  first.call(30_000, 'Metadata v9', {}, metadata(-1))
+  expect(scene.summary().findings[0]).toMatchObject({
+    code: 'broker-down',
+    severity: 'warning',
+    message: expect.stringContaining('No leader was left for a-0') as string,
+  })
+})
+
+it('lets the next owner of a partition repair a commit that came too late', () => {
+  const scene = new Scene()
+  scene
+    .connect('old')
+    .call(0, 'OffsetCommit v8', { groupId: 'g' }, { topics: [{ name: 'a', partitions: [{ errorCode: 22 }] }] })
+  expect(scene.findings()).toEqual(['error error-response'])
+  commit(scene.connect('new'), 500, 7)
+  expect(scene.findings()).toEqual(['info error-response'])
+})

@@ -1,4 +1,5 @@
 /** TLS handshakes that fail. Up to TLS 1.2 the alert is readable; in TLS 1.3 it mostly is not. */
+import { remember } from '../../conversation/remember.ts'
 import { formatCount } from '../../conversation/wording.ts'
 import type { TlsFailure } from '../../net/byte-stream.ts'
 import type { Session } from '../model/parties.ts'
@@ -54,7 +55,7 @@ const ALERTS: Readonly<Record<number, Alert>> = {
 function describe(
   { host }: Session,
   listener: string,
-  { by, alert: code }: TlsFailure,
+  { by, alert: code, hasAlert }: TlsFailure,
   count: number,
 ): [what: string, advice: string] {
   const client = `a client at ${host}`
@@ -73,7 +74,7 @@ function describe(
     return [`${sender} ends the TLS handshake with ${receiver} by the alert ${alert.name}.`, alert.advice ?? see]
   return by === 'client'
     ? [
-        `${sender} ends the TLS handshake with ${listener} after it has got the certificate, which it likely does not trust. The alert is encrypted.`,
+        `${sender} ends the TLS handshake with ${listener} after it has got the certificate, which it likely does not trust. ${hasAlert ? 'The alert is encrypted' : 'It sends no request'}.`,
         "Check the certificate's CA, dates and names. The client's log has the reason.",
       ]
     : [
@@ -82,28 +83,39 @@ function describe(
       ]
 }
 
-export const tlsFailed: Rule = ({ list, listenerOf, report }) => ({
-  end(session) {
-    const { tls, closed } = session.connection
-    const failure = tls?.failure
-    if (!failure) return
-    session.isExplained = true
-    const key = [session.broker, session.host, failure.by, failure.alert].join()
-    const judge = (places: readonly number[]) => {
-      // Without an alert, one connection alone can have met a broker that was stopping.
-      if (failure.alert === undefined && !failure.hasAlert && places.length < 2) return undefined
-      const [what, advice] = describe(session, listenerOf(session), failure, places.length)
-      const subject = { kind: 'broker', name: session.broker } as const
-      const end = list.connections[~places.at(-1)!]?.closed?.time ?? closed?.time
-      return {
-        severity: 'error',
-        outcome: 'failed',
-        subject,
-        what,
-        advice,
-        ...(end === undefined ? {} : { end }),
-      } as const
-    }
-    report({ session, index: -1 }, key, () => ({ judge }), true)
-  },
-})
+const MIN_REPEATS = 3
+
+export const tlsFailed: Rule = ({ list, listenerOf, report }) => {
+  /** Hosts and listeners with a connection that got beyond the handshake. */
+  const served = new Map<string, true>()
+  return {
+    end(session) {
+      const { tls, closed, isSilent } = session.connection
+      const failure = tls?.failure
+      const pair = `${session.host} ${session.broker}`
+      if (tls && !failure && isSilent !== true) remember(served, pair, true)
+      if (!failure) return
+      session.isExplained = true
+      const key = [session.broker, session.host, failure.by, failure.alert].join()
+      const judge = (places: readonly number[]) => {
+        // Without a readable alert, it can be a broker that was stopping, or a health check.
+        const isDoubtful = failure.hasAlert
+          ? failure.by === 'broker' && served.has(pair) && places.length < MIN_REPEATS
+          : served.has(pair) || places.length < MIN_REPEATS
+        if (failure.alert === undefined && isDoubtful) return undefined
+        const [what, advice] = describe(session, listenerOf(session), failure, places.length)
+        const subject = { kind: 'broker', name: session.broker } as const
+        const end = list.connections[~places.at(-1)!]?.closed?.time ?? closed?.time
+        return {
+          severity: 'error',
+          outcome: 'failed',
+          subject,
+          what,
+          advice,
+          ...(end === undefined ? {} : { end }),
+        } as const
+      }
+      report({ session, index: -1 }, key, () => ({ judge }), true)
+    },
+  }
+}

@@ -5,7 +5,7 @@
 import { METADATA_TOPIC } from '../facts/topic-index.ts'
 import type { ClusterModel } from './model.ts'
 import type { Listener, Session } from './parties.ts'
-import type { LeaderChange, Partition } from './partitions.ts'
+import { type LeaderChange, NO_LEADER, type Partition } from './partitions.ts'
 
 /** Times are in microseconds. */
 export interface Outage {
@@ -24,6 +24,8 @@ export interface Outage {
   /** Of the partitions in use that it led: those that got another leader or none, and those that did not. */
   readonly moved: readonly LeaderChange[]
   readonly stuck: readonly Partition[]
+  /** Those that were left without a leader, in use or not. */
+  readonly offline: readonly Partition[]
   /** For how long clients were evidently still sent to it. */
   readonly delay: number
 }
@@ -111,14 +113,16 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
   const stuck = [...model.partitions].filter(
     (one) => one.leader.value === node && one.leader.time < start && one.resigned !== node && isInUse(one),
   )
+  const lastRefusal = (until: number): number => refused.map(openedAt).findLast((time) => time <= until) ?? start
   // A broker that shuts down hands its partitions over first, so that no Metadata response names it afterwards.
-  const lastSentThere = (confirmed: number, until: number): number =>
-    model.brokers.lastMetadata > start
-      ? Math.min(confirmed, until)
-      : (refused.map(openedAt).findLast((time) => time <= until) ?? start)
   const delay = [
-    ...moved.map(({ confirmed, time }) => lastSentThere(confirmed, time)),
-    ...stuck.map(({ leaderConfirmed }) => lastSentThere(leaderConfirmed, before)),
+    ...moved.map(({ confirmed, time }) => (confirmed > start ? time : lastRefusal(time))),
+    // Other clients can keep trying a broker whose partitions nobody has asked about since.
+    ...stuck.map(({ leaderConfirmed }) =>
+      model.brokers.lastMetadata > start && leaderConfirmed <= start
+        ? start
+        : Math.max(Math.min(leaderConfirmed, before), lastRefusal(before)),
+    ),
   ].reduce((max, time) => Math.max(max, time - start), 0)
   return {
     listener,
@@ -126,7 +130,8 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
     start,
     end: before < Infinity ? before : undefined,
     hasWorked,
-    hasHandedOver: changes.some(({ time }) => time <= start),
+    hasHandedOver: changes.some(({ time, to }) => time <= start && to !== NO_LEADER),
+    offline: changes.flatMap(({ partition, to }) => (to === NO_LEADER ? partition : [])),
     closed,
     refused,
     moved,

@@ -86,6 +86,8 @@ export class Reader {
   outOfRange: number | undefined
   /** The latest Fetch request that named the partition; -1 without one. */
   lastFetch = -1
+  /** The latest response that told it its group's committed offset. */
+  lastLookup = -1
 
   constructor(
     readonly client: Client,

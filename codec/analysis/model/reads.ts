@@ -124,8 +124,9 @@ export class Reads {
       if (group === undefined || row.error !== 0) continue
       const partition = this.partitions.of(row)
       // Admin tools ask too, but never fetch.
-      const { progress } = this.readerIn(group, party, partition)
-      progress.committed.set(row.offset, frame, 'CommittedOffset', row)
+      const reader = this.readerIn(group, party, partition)
+      reader.lastLookup = frame.index
+      reader.progress.committed.set(row.offset, frame, 'CommittedOffset', row)
     }
   }
 
@@ -169,7 +170,8 @@ export class Reads {
     if (!known) fetcher.cursors.set(partition, cursor)
     const { reader } = cursor
     const { progress } = reader
-    const isShared = progress.group !== undefined
+    // A new connection that has not asked for the group's offset can be another program with the same client id.
+    const isShared = progress.group !== undefined && (known !== undefined || reader.lastLookup > reader.lastFetch)
     if (cursor.awaited > fetcher.lastResponse) cursor.delivered = progress.delivered = -1
     // Members hand a partition on, and what one has received counts for all.
     const delivered = isShared ? progress.delivered : cursor.delivered
