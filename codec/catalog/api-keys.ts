@@ -1,4 +1,4 @@
-/** The API keys and error codes that the analysis of a conversation refers to, by Kafka's names. */
+/** The API keys and error codes that the code refers to, by Kafka's names. */
 import { getApi } from './apis.ts'
 
 export const API = {

@@ -1,6 +1,7 @@
 /** Finds out whether bytes are the start of a frame, from the bytes alone. */
 import { int32At, uint16At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
+import { API } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import { mayFit } from '../diagnose/may-fit.ts'
 
@@ -14,14 +15,13 @@ export const MOST_BYTES = 1 << 30
 /** Longer client ids are legal, but more likely a coincidence. */
 const MAX_CLIENT_ID = 1024
 const FETCH = 1
-const API_VERSIONS = 18
 /** Versions above the newest known one that a request may have. */
 const NEWER_VERSIONS = 5
 
 /** Whether these can be the size of a request, and its API and version. Clients may ask for any version of ApiVersions. */
 export function isRequest(size: number, second: number): boolean {
   const isSize = size >= REQUEST_HEAD - SIZE_LENGTH && size <= MOST_BYTES && !isTls(size)
-  const isFirst = second >> 16 === API_VERSIONS && second << 16 >= 0
+  const isFirst = second >> 16 === API.ApiVersions && second << 16 >= 0
   return isSize && (isFirst || isNearVersion(second))
 }
 
@@ -91,7 +91,7 @@ export function isResponseStart(bytes: Uint8Array, at: number, end: number, apiK
   const { versions } = getApi(apiKey) ?? {}
   if (!versions || version < versions.lo || version > versions.hi) return true
   // A broker that does not know the version answers in the first one.
-  const isOldForm = apiKey === API_VERSIONS && fits(bytes, at, end, whole, 'response', apiKey, 0)
+  const isOldForm = apiKey === API.ApiVersions && fits(bytes, at, end, whole, 'response', apiKey, 0)
   return isOldForm || fits(bytes, at, end, whole, 'response', apiKey, version)
 }
 

@@ -1,6 +1,7 @@
 /** What unknown bytes can be read as: every format, API and version that fits, sorted by how much in the bytes supports it. */
 import { int32At } from '../bytes/numbers.ts'
 import { spliced } from '../bytes/byte-arrays.ts'
+import { API } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
@@ -264,16 +265,15 @@ function fitting(context: Context, specs: Iterable<FrameSpec>, any: boolean): Ca
 function withHeaderTags(context: Context): Candidate[] {
   const { bytes } = context
   if (bytes[8] !== 0) return []
-  const { lo, hi } = getApi(API_VERSIONS)!.versions
+  const { lo, hi } = getApi(API.ApiVersions)!.versions
   const specs = Array.from({ length: hi - lo + 1 }, (_, i): FrameSpec => {
-    return { format: 'size+header+body', side: 'response', apiKey: API_VERSIONS, version: hi - i, headerVersion: 1 }
+    return { format: 'size+header+body', side: 'response', apiKey: API.ApiVersions, version: hi - i, headerVersion: 1 }
   })
   return fitting(context, specs, false).map(({ spec: { headerVersion: _, ...spec }, score }) => {
     return { spec, clean: false, score: score + CLEAN - TAGS }
   })
 }
 
-const API_VERSIONS = 18
 /** Points against this mistake. */
 const TAGS = 4
 

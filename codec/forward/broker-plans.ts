@@ -4,9 +4,6 @@ import { headerVersionOf, messageOf, resolveHeader } from '../frame/header.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import type { ResolvedField, ResolvedStruct, ResolvedType } from '../schema/types.ts'
 
-/** The key of the API by which clients learn which versions a broker offers. */
-export const API_VERSIONS = 18
-
 /** A response in two parts: only the second one names brokers, and it never has records. */
 export interface ResponsePlan {
   readonly front: readonly ResolvedStruct[]

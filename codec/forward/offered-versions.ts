@@ -1,6 +1,7 @@
 /** Limits what brokers offer to versions whose brokers' addresses can be rewritten. */
+import { API } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
-import { apisNamingBrokers, responsePlan, isKnown, API_VERSIONS } from './broker-plans.ts'
+import { apisNamingBrokers, responsePlan, isKnown } from './broker-plans.ts'
 import { FieldReader, type ReadField } from './field-reader.ts'
 
 /** UNSUPPORTED_VERSION: the answer to an ApiVersions request of a version that the broker does not know. It has the oldest form. */
@@ -12,7 +13,7 @@ const UNSUPPORTED = 35
  */
 export function withKnownVersions(body: Uint8Array, version: number): Uint8Array | undefined {
   for (const form of [version, 0]) {
-    const limited = isKnown(API_VERSIONS, form) ? limitedIn(body, form) : undefined
+    const limited = isKnown(API.ApiVersions, form) ? limitedIn(body, form) : undefined
     if (limited) return limited
   }
   return undefined
@@ -23,12 +24,12 @@ function limitedIn(body: Uint8Array, version: number): Uint8Array | undefined {
   let isRefusal = false
   /** The last two fields. */
   let [key, lowest]: (ReadField | undefined)[] = []
-  const reader = new FieldReader([responsePlan(API_VERSIONS, version).tail], {
+  const reader = new FieldReader([responsePlan(API.ApiVersions, version).tail], {
     field: (read) => {
       if (read.field.name === 'ErrorCode') isRefusal = read.value === UNSUPPORTED
       if (key?.field.name === 'ApiKey' && lowest && read.field.name === 'MaxVersion') {
         // After a refusal, the client asks again with the version that it finds here.
-        const isLimited = apisNamingBrokers().has(key.value) || (isRefusal && key.value === API_VERSIONS)
+        const isLimited = apisNamingBrokers().has(key.value) || (isRefusal && key.value === API.ApiVersions)
         const newest = isLimited ? (getApi(key.value)?.versions.hi ?? read.value) : read.value
         // Where all that the broker offers is newer, its oldest version is left.
         const offered = Math.min(read.value, Math.max(lowest.value, newest))

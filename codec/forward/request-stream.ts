@@ -1,10 +1,11 @@
 /** What a client sends on its way to a broker: remembers which requests get an answer. */
 import { int32At, uint16At } from '../bytes/numbers.ts'
+import { API } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import { headerVersionOf, messageOf, resolveHeader } from '../frame/header.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import type { ResolvedStruct } from '../schema/types.ts'
-import { API_VERSIONS, divided, isKnown } from './broker-plans.ts'
+import { divided, isKnown } from './broker-plans.ts'
 import { FieldReader } from './field-reader.ts'
 import { FramePieces } from './frame-pieces.ts'
 import type { PendingRequests } from '../frame/pairing.ts'
@@ -60,7 +61,7 @@ export class RequestStream {
     const version = uint16At(bytes, at + 6)
     const request = { apiKey, version, correlationId: int32At(bytes, at + 8) }
     this.#waiting.add(request.correlationId, request)
-    if (apiKey === API_VERSIONS && version > getApi(apiKey)!.versions.hi) {
+    if (apiKey === API.ApiVersions && version > getApi(apiKey)!.versions.hi) {
       bytes[at + 6] = UNKNOWN_VERSION >> 8
       bytes[at + 7] = UNKNOWN_VERSION & 0xff
     }

@@ -1,7 +1,8 @@
 /** What a broker sends on its way to a client: brokers get the addresses at which the client reaches them. */
 import { int32At } from '../bytes/numbers.ts'
+import { API } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
-import { API_VERSIONS, apisNamingBrokers, brokerPlan, isKnown, responsePlan } from './broker-plans.ts'
+import { apisNamingBrokers, brokerPlan, isKnown, responsePlan } from './broker-plans.ts'
 import { FramePieces } from './frame-pieces.ts'
 import { HeldResponse } from './held-response.ts'
 import { findBrokers, withAddresses, withAddressesInPlace, type Broker, type BrokerAddress } from './named-brokers.ts'
@@ -81,7 +82,7 @@ export class ResponseStream {
     const { apiKey, version } = request
     this.#request = request
     const plan =
-      apiKey === API_VERSIONS
+      apiKey === API.ApiVersions
         ? responsePlan(apiKey, isKnown(apiKey, version) ? version : 0)
         : brokerPlan(apiKey, version)
     if (plan) this.#held = new HeldResponse(plan)
@@ -92,7 +93,7 @@ export class ResponseStream {
   *#changed(held: HeldResponse): Work<Uint8Array | undefined> {
     const request = this.#request!
     const tail = held.tail()
-    if (request.apiKey === API_VERSIONS) return tail && withKnownVersions(tail, request.version)
+    if (request.apiKey === API.ApiVersions) return tail && withKnownVersions(tail, request.version)
     const named = tail && findBrokers(tail, brokerPlan(request.apiKey, request.version)!.tail)
     if (!named) this.#tellUnread(request)
     if (!named || named.brokers.length === 0) return undefined

@@ -1,8 +1,7 @@
 /** Says why the header of a frame has its version, which is the first thing that authors of clients get wrong. */
+import { API } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { LayoutSubject } from '../layout/layout.ts'
-
-const API_VERSIONS = 18
 
 /** A few words to read after the version, and whole sentences. */
 export interface HeaderReason {
@@ -24,7 +23,7 @@ export function headerReason({
   const flexible = api.flexible !== null && version >= api.flexible.lo
   const what = `v${String(version)} of ${api.name}`
   if (side === 'response') {
-    if (api.apiKey === API_VERSIONS)
+    if (api.apiKey === API.ApiVersions)
       return {
         brief: 'always, so that every client can read it',
         text: `An ApiVersions response always has header v0, in flexible versions too: the client does not know yet which versions the broker supports, so it must be able to decode any response (KIP-511).`,

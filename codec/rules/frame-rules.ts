@@ -1,4 +1,5 @@
 /** Rules that hold for every API: versions, the limits of Kafka's readers, and the values of enums. */
+import { API } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import { MEANINGS } from '../catalog/meaning-tables.ts'
 import type { Layout } from '../layout/layout.ts'
@@ -8,7 +9,6 @@ import type { Rule, RuleText } from './rule.ts'
 /** The newest release that the catalog and the rules are tested against. */
 const NEWEST_RELEASE = '4.4'
 export const KNOWN_RELEASES = `${NEWEST_RELEASE} and earlier`
-const API_VERSIONS = 18
 
 /** About the version, not about the request's content. */
 export const VERSION_CODES: readonly string[] = ['removed-version', 'unstable-version', 'future-version']
@@ -20,7 +20,7 @@ export function findVersionRule({ subject: { apiKey = -1, version = 0 } }: Layou
   if (version < versions.lo || version > versions.hi)
     return {
       code: 'future-version',
-      reaction: apiKey === API_VERSIONS ? 'UNSUPPORTED_VERSION' : 'closed',
+      reaction: apiKey === API.ApiVersions ? 'UNSUPPORTED_VERSION' : 'closed',
       ...(version > versions.hi && { releases: KNOWN_RELEASES }),
       sentence: `${name} v${version} is in no known release.`,
     }
