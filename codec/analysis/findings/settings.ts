@@ -21,7 +21,7 @@ type Names = readonly [neutral: string, Name, Name, Name, Name, Name, Name]
 // prettier-ignore
 export const SETTINGS = {
   acks: ['acks', 'acks', 'acks', 'Producer.RequiredAcks', 'RequiredAcks', 'acks', 'acks'],
-  idempotence: ['idempotence', 'enable.idempotence', 'enable.idempotence', 'Producer.Idempotent', null, 'idempotent', 'enable_idempotence'],
+  idempotence: ['idempotence', 'enable.idempotence', 'enable.idempotence', 'Producer.Idempotent', 'idempotence by removing DisableIdempotentWrite', 'idempotent', 'enable_idempotence'],
   linger: ['the time that the producer waits to fill a batch', 'linger.ms', 'linger.ms', 'Producer.Flush.Frequency', 'ProducerLinger', null, 'linger_ms'],
   requestSize: ['the maximum size of a request', 'max.request.size', 'message.max.bytes', 'Producer.MaxMessageBytes', 'ProducerBatchMaxBytes', null, 'max_request_size'],
   produceTimeout: ['the timeout of Produce requests', 'request.timeout.ms', 'request.timeout.ms', 'Producer.Timeout', 'ProduceRequestTimeout', 'timeout', 'request_timeout_ms'],
@@ -37,14 +37,14 @@ export const SETTINGS = {
   fetchMinBytes: ['MinBytes', 'fetch.min.bytes', 'fetch.min.bytes', 'Consumer.Fetch.Min', 'FetchMinBytes', 'minBytes', 'fetch_min_bytes'],
   offsetReset: ['where the consumer starts without a valid offset', 'auto.offset.reset', 'auto.offset.reset', 'Consumer.Offsets.Initial', 'ConsumeResetOffset', 'fromBeginning', 'auto_offset_reset'],
   autoCommit: ['automatic commits', 'enable.auto.commit', 'enable.auto.commit', 'Consumer.Offsets.AutoCommit.Enable', null, 'autoCommit', 'enable_auto_commit'],
-  pollRecords: ['the number of records handled at once', 'max.poll.records', null, null, null, null, 'max_poll_records'],
+  pollRecords: ['the number of records handled at once', 'max.poll.records', null, null, 'the limit given to PollRecords', null, 'max_poll_records'],
   pollInterval: ['the poll interval', 'max.poll.interval.ms', 'max.poll.interval.ms', 'Consumer.Group.Rebalance.Timeout', 'RebalanceTimeout', 'rebalanceTimeout', 'max_poll_interval_ms'],
   sessionTimeout: ['the session timeout', 'session.timeout.ms', 'session.timeout.ms', 'Consumer.Group.Session.Timeout', 'SessionTimeout', 'sessionTimeout', 'session_timeout_ms'],
   instanceId: ['group instance id', 'group.instance.id', 'group.instance.id', 'Consumer.Group.InstanceId', 'InstanceID', null, 'group_instance_id'],
   assignor: ['assignor', 'partition.assignment.strategy', 'partition.assignment.strategy', 'Consumer.Group.Rebalance.GroupStrategies', 'Balancers', 'partitionAssigners', 'partition_assignment_strategy'],
   securityProtocol: ['the security protocol', 'security.protocol', 'security.protocol', null, null, null, 'security_protocol'],
-  saslMechanism: ['the SASL mechanism', 'sasl.mechanism', 'sasl.mechanism', 'Net.SASL.Mechanism', null, 'sasl.mechanism', 'sasl_mechanism'],
-  password: ["the client's settings", 'sasl.jaas.config', 'sasl.password', 'Net.SASL.Password', null, 'sasl.password', 'sasl_plain_password'],
+  saslMechanism: ['the SASL mechanism', 'sasl.mechanism', 'sasl.mechanism', 'Net.SASL.Mechanism', 'the mechanism in kgo.SASL', 'sasl.mechanism', 'sasl_mechanism'],
+  password: ["the client's settings", 'sasl.jaas.config', 'sasl.password', 'Net.SASL.Password', 'kgo.SASL', 'sasl.password', 'sasl_plain_password'],
   apiVersion: ['the Kafka version that the client assumes', null, null, 'Version', 'MaxVersions', null, 'api_version'],
 } as const satisfies Record<string, Names>
 

@@ -1,0 +1,19 @@
+import java.util.Set;
+import kafka.server.KafkaConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.storage.internals.log.LogConfig;
+
+/** Prints a line each with the names of all configs of the producer, the consumer, the broker and a topic. */
+public class SettingNames {
+  public static void main(String[] args) {
+    print(ProducerConfig.configNames());
+    print(ConsumerConfig.configNames());
+    print(KafkaConfig.configDef().names());
+    print(Set.copyOf(LogConfig.configNames()));
+  }
+
+  static void print(Set<String> names) {
+    System.out.println(String.join(" ", names));
+  }
+}
