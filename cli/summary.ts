@@ -17,6 +17,7 @@ import { EXIT } from './command.ts'
 import { noteCoverage } from './coverage.ts'
 import { readInputs } from './frames/open-input.ts'
 import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from './frames/tls-keys.ts'
+import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from './frames/topic-names.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
 import { Progress } from './progress.ts'
@@ -35,6 +36,7 @@ ${columns([
     'error or warning: exit with status 1 if a finding is at least this severe, or nothing was read',
   ],
   KEYLOG_HELP,
+  ...TOPIC_NAME_HELP,
   ['--color WHEN', 'auto, always or never'],
 ])}
 
@@ -52,6 +54,7 @@ export const SUMMARY: Command = {
   help: HELP,
   options: {
     ...KEYLOG_OPTION,
+    ...TOPIC_NAME_OPTIONS,
     format: { type: 'string', short: 'f' },
     'fail-on': { type: 'string' },
     color: { type: 'string' },

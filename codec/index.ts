@@ -137,6 +137,15 @@ export {
 export { canHoldRecords, type RecordFrame, RecordReader, toRecordFrame } from './analysis/records/record-reader.ts'
 export type { RecordExchange, RecordOrigin } from './analysis/records/record-scan.ts'
 export { createRecordTest, mayHaveRecords, RecordOrigins, RecordScan } from './analysis/records/record-scan.ts'
+export { FactReader } from './analysis/facts/fact-reader.ts'
+export {
+  isTopicName,
+  parseTopicDescriptions,
+  parseTopicId,
+  TopicIndex,
+  topicIndexOf,
+} from './analysis/facts/topic-index.ts'
+export { describeRecords } from './output/exchange-line.ts'
 export { RecordWriter } from './output/record-writer.ts'
 export { searchRecords } from './analysis/records/record-terms.ts'
 export {

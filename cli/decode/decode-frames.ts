@@ -2,12 +2,13 @@
 import type { Diagnosis, FoundFrame, FoundInput, FrameSpec, Layout, Severity } from '../../codec/index.ts'
 import {
   diagnoseFound,
+  FactReader,
+  FrameList,
   isBroken,
   judgeDiagnosis,
   openAllCompressed,
   openValues,
   readAs,
-  RecordReader,
   withRecords,
   worstOf,
   type LayoutVerdict,
@@ -39,6 +40,8 @@ export interface OpenOptions {
   /** The topic of all records. */
   readonly topic?: string
   readonly supply?: SchemaSupply
+  /** By topic id, as the user gave them. */
+  readonly topicNames?: ReadonlyMap<string, string>
   /** Gets a sentence if batches are left compressed. */
   readonly onLimit?: (note: string) => void
 }
@@ -48,10 +51,11 @@ export async function* decodeFrames(
   { count, frames }: Pick<FoundInput, 'count' | 'frames'>,
   chosen: Partial<FrameSpec>,
   progress: Progress,
-  { limit, topic, supply, onLimit }: OpenOptions = {},
+  { limit, topic, supply, topicNames = new Map(), onLimit }: OpenOptions = {},
 ): AsyncGenerator<DecodedFrame> {
   let index = 0
-  const reader = new RecordReader({ ignoresTransactions: true })
+  const reader = new FactReader(new FrameList())
+  for (const [id, name] of topicNames) reader.nameTopic(id, name)
   for await (const found of frames) {
     const diagnosed = diagnoseFound(found, chosen)
     const read = topic === undefined ? diagnosed.layout : readAs(diagnosed.layout, '', `topic:${topic}`)
@@ -59,8 +63,8 @@ export async function* decodeFrames(
     if (supply?.isGiven === true) reader.learn(frame)
     const whole = withRecords(read)
     const layout = openValues(whole, {
-      schemas: await supply?.fetchFor([frame]),
-      topicNames: reader.topicNames,
+      schemas: await supply?.fetchFor([frame], reader.topics),
+      topicNames: reader.topics.names,
       printed: found.printed,
     })
     const diagnosis = { ...diagnosed, layout, ...(layout.tape !== whole.tape && { problems: layout.problems }) }

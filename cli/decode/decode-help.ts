@@ -1,5 +1,6 @@
 /** The help of `wirescope decode`, and the part of it that `wirescope picture` has too. */
 import { KEYLOG_HELP } from '../frames/tls-keys.ts'
+import { TOPIC_NAME_HELP } from '../frames/topic-names.ts'
 import { columns } from '../help.ts'
 import { KNOWN_TOPICS, listInputForms } from '../../codec/index.ts'
 import { SCHEMA_HELP } from '../schemas/schema-options.ts'
@@ -24,6 +25,7 @@ export const READ_HELP: readonly (readonly [option: string, meaning: string])[] 
   ['--topic NAME', `the topic of the records, for its schemas or as one of Kafka's own:\n${wrapped(KNOWN_TOPICS)}`],
   ...SCHEMA_HELP,
   KEYLOG_HELP,
+  ...TOPIC_NAME_HELP,
   ['--limit BYTES', 'the maximum size of one batch after decompression: 64MiB by default'],
 ]
 

@@ -32,6 +32,7 @@ import {
 } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
 import { KEYLOG_OPTION } from '../frames/tls-keys.ts'
+import { readTopicNames, TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
 import { SECTION_LENGTH } from '../input.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
@@ -52,6 +53,7 @@ export const READ_OPTIONS = {
   limit: { type: 'string' },
   ...SCHEMA_OPTIONS,
   ...KEYLOG_OPTION,
+  ...TOPIC_NAME_OPTIONS,
 } as const
 
 const FORM_NAMES = listInputForms().map(({ form }) => form)
@@ -139,6 +141,7 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
     ...(limit !== undefined && { limit }),
     ...(topic !== undefined && { topic }),
     supply,
+    topicNames: await readTopicNames(args.values, io),
     onLimit: (note) => {
       found.isIncomplete = true
       io.note(note)

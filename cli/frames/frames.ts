@@ -1,12 +1,11 @@
 /** `wirescope frames`: every frame of captures, logs and other files, as exchanges or as JSON Lines. */
 import {
-  captureForm,
+  type Connection,
   FrameList,
   hasUnreadableInput,
-  InputSequence,
+  loadCodecs,
   NotTrafficError,
-  peek,
-  type Connection,
+  topicIndexOf,
 } from '../../codec/index.ts'
 import { whileOutputIsOpen } from '../closed-output.ts'
 import type { Arguments, Command } from '../command.ts'
@@ -18,9 +17,11 @@ import { Progress } from '../progress.ts'
 import { readWithSchemas } from '../schemas/read-with-schemas.ts'
 import { openSchemas } from '../schemas/schema-options.ts'
 import { UsageError } from '../usage-error.ts'
-import { canReadTwice, type Inputs, openInputs } from './open-input.ts'
+import { findLastFrames, lookAhead } from './look-ahead.ts'
+import { afterEach, canReadTwice } from './open-input.ts'
 import { Printer } from './printer.ts'
 import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from './tls-keys.ts'
+import { TOPIC_NAME_ADVICE } from './topic-names.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from './writer-options.ts'
 
 const HELP = `Usage: wirescope frames [OPTIONS] [FILE | FOLDER | -]...
@@ -51,11 +52,26 @@ export const FRAMES: Command = {
 async function frames(args: Arguments, io: Io): Promise<number> {
   const list = new FrameList()
   const supply = await openSchemas(args, io)
-  const writer = openWriter(list, args, io, supply, { unansweredLast: true })
+  const isFile = await canReadTwice(args.positionals, io)
+  const writer = openWriter(list, args, io, supply, { unansweredLast: true, waitsForNames: isFile })
   const inputs = await resolveInputs(args, io)
   const progress = new Progress(io)
   const printer = new Printer(writer, io, () => progress.clear())
-  const lastFrames = writer.format === 'jsonl' ? await findLastFrames(inputs, io, progress) : undefined
+  const topics = topicIndexOf(list)
+  // Only a compressed message of an old format needs its codec to be counted.
+  await loadCodecs()
+  let lastFrames: ReadonlyMap<number, Connection> | undefined
+  // A connection can close long after its last frame, whose JSON line says so.
+  if (isFile && writer.format === 'jsonl') {
+    const ahead = await lookAhead(inputs, io, { topics, progress, onlyCaptures: true })
+    lastFrames = findLastFrames(ahead.list)
+    if (ahead.isWhole) writer.resume()
+  }
+  const findNames = afterEach(async () => {
+    if (!writer.isWaiting) return
+    await lookAhead(inputs, io, { topics, progress })
+    writer.resume()
+  })
   await whileOutputIsOpen(async () => {
     await readWithSchemas(supply, inputs, list, io, {
       sink: (index, bytes, gaps) => {
@@ -72,43 +88,13 @@ async function frames(args: Arguments, io: Io): Promise<number> {
       },
       onClose: writer.close,
       progress,
-      follow: (chunks) => printer.follow(chunks, !lastFrames),
+      follow: (chunks) => printer.follow(findNames(chunks), !lastFrames),
     })
     await printer.end()
   })
   progress.clear()
   noteCoverage(io, list, writer.caveats, supply.caveats)
-  for (const note of writer.listNotes(supply.advice)) io.note(note)
+  for (const note of writer.listNotes(supply.advice, TOPIC_NAME_ADVICE)) io.note(note)
   if (list.length === 0) io.note('The input has no Kafka frame.')
   return hasUnreadableInput(list.skipped) || list.connections.length === 0 ? EXIT.broken : supply.status
-}
-
-/** Enough to recognise a capture. */
-const HEAD_BYTES = 24
-
-/**
- * Indexes captures in advance, because a connection can close long after its last frame, whose JSON line says so. Gives
- * the closed connections by that frame; undefined if the input cannot be read twice.
- */
-async function findLastFrames(
-  inputs: Inputs,
-  io: Io,
-  progress: Progress,
-): Promise<ReadonlyMap<number, Connection> | undefined> {
-  if (!(await canReadTwice(inputs.names, io))) return undefined
-  const list = new FrameList()
-  const sequence = new InputSequence(list, {
-    tls: inputs.tls,
-    onProgress: () => progress.step(`Indexing: ${String(list.length)} frames`),
-  })
-  // The second pass reports what is wrong with the input.
-  for await (const input of openInputs(inputs, { ...io, note: () => undefined })) {
-    const { head, chunks } = await peek(input.chunks, HEAD_BYTES)
-    if (!captureForm(head)) break
-    await sequence.read({ ...input, chunks })
-  }
-  sequence.end()
-  const last = new Map<Connection, number>()
-  for (let index = 0; index < list.length; index++) last.set(list.connections[list.connection(index)]!, index)
-  return new Map([...last].flatMap(([connection, index]) => (connection.closed ? [[index, connection] as const] : [])))
 }

@@ -1,9 +1,10 @@
 /** The input of `wirescope frames`: files, folders and standard input, decompressed where they are compressed. */
 import type { Decryption, FrameList, ReadOptions, SourceInput } from '../../codec/index.ts'
-import { decompressFile, InputSequence, orderInputs, storedKind, visibleText } from '../../codec/index.ts'
+import { decompressFile, InputSequence, orderInputs, storedKind, topicIndexOf, visibleText } from '../../codec/index.ts'
 import type { Io } from '../io.ts'
 import type { Progress } from '../progress.ts'
 import { UsageError } from '../usage-error.ts'
+import { describeWrongNames } from './topic-names.ts'
 
 /** The first packet of a capture is within these bytes. */
 const HEAD_BYTES = 1 << 20
@@ -19,16 +20,28 @@ export interface Inputs {
   /** Files that were read as key logs. A folder is listed without them. */
   readonly keyLogs: ReadonlySet<string>
   readonly tls: Decryption
+  /** By topic id, as the user gave them. */
+  readonly topicNames: ReadonlyMap<string, string>
 }
 
-/** One input for each file; folders give their files. Without names it is standard input. `onDamage` is told of truncated or corrupt compression. */
-export async function* openInputs(inputs: Inputs, io: Io, onDamage?: () => void): AsyncGenerator<SourceInput> {
+interface OpenOptions {
+  readonly note: Io['note']
+  /** Is told of truncated or corrupt compression. */
+  readonly onDamage?: () => void
+}
+
+/** One input for each file; folders give their files. Without names it is standard input. */
+export async function* openInputs(
+  inputs: Inputs,
+  io: Io,
+  { note, onDamage }: OpenOptions,
+): AsyncGenerator<SourceInput> {
   const { names, keyLogs } = inputs
-  for await (const name of listInputs(names.length === 0 ? ['-'] : names, io, keyLogs)) {
+  for await (const name of listInputs(names.length === 0 ? ['-'] : names, io, keyLogs, note)) {
     const isNamed = names.length > 1 || name !== (names[0] ?? '-')
     const chunks = decompressFile(io.chunks(name, true), (text) => {
       onDamage?.()
-      io.note(isNamed ? `${name}: ${text}` : text)
+      note(isNamed ? `${name}: ${text}` : text)
     })
     yield { name, chunks: io.isFile?.(name) === true ? chunks : followKeyLogs(chunks, inputs, io), isNamed }
   }
@@ -68,13 +81,15 @@ export async function readInputs(
     progress.clear()
     io.note(text)
   }
+  const topics = topicIndexOf(list)
+  for (const [id, name] of inputs.topicNames) if (!topics.names.has(id)) topics.name(id, name)
   const sequence = new InputSequence(list, {
     ...options,
     tls: inputs.tls,
     onRemark: note,
     onProgress: (bytes) => progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(0)} MiB, ${String(list.length)} frames`),
   })
-  for await (const input of openInputs(inputs, { ...io, note }, () => list.skip('damaged-file'))) {
+  for await (const input of openInputs(inputs, io, { note, onDamage: () => list.skip('damaged-file') })) {
     let atLastChunk = { ...list.skipped }
     const chunks = afterEach(() => void (atLastChunk = { ...list.skipped }))(input.chunks)
     await sequence.read({ ...input, chunks: follow?.(chunks) ?? chunks })
@@ -82,6 +97,7 @@ export async function readInputs(
   }
   sequence.end()
   progress.clear()
+  for (const text of describeWrongNames(inputs.topicNames, topics)) io.note(text)
 }
 
 /** Ctrl+C can stop the writer inside a packet or line, which is no damage. A compressed stream breaks off too. */
@@ -102,6 +118,7 @@ export async function* listInputs(
   names: readonly string[],
   io: Io,
   keyLogs: Inputs['keyLogs'],
+  note: Io['note'] = (text) => io.note(text),
 ): AsyncGenerator<string> {
   const files: { readonly name: string; readonly folder?: string }[] = []
   const folders: string[] = []
@@ -125,7 +142,7 @@ export async function* listInputs(
   if (empty !== undefined) throw new UsageError(`${empty} has neither log segments nor captures`)
   const skipped = others.filter((file) => !isWanted(file)).map(({ name }) => visibleText(name))
   if (skipped.length > MAX_NAMED) skipped.push(`and ${String(skipped.splice(MAX_NAMED).length)} more`)
-  if (skipped.length > 0) io.note(`Skipped, neither a capture nor a log segment or index: ${skipped.join(', ')}.`)
+  if (skipped.length > 0) note(`Skipped, neither a capture nor a log segment or index: ${skipped.join(', ')}.`)
   for (const { name } of wanted) yield name
 }
 

@@ -5,6 +5,7 @@ import type { Arguments } from '../command.ts'
 import { type Io, plainBytes } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
 import { canReadTwice, type Inputs } from './open-input.ts'
+import { readTopicNames } from './topic-names.ts'
 
 export const KEYLOG_OPTION = { keylog: { type: 'string', multiple: true } } as const
 export const KEYLOG_HELP = ['--keylog FILE', 'decrypt TLS with this key log (SSLKEYLOGFILE); can be repeated'] as const
@@ -34,6 +35,7 @@ export const NODE_CRYPTO: TlsCrypto = {
 
 /** Reads all keys, so that the order of the arguments does not matter. Throws UsageError. */
 export async function resolveInputs({ values, positionals }: Arguments, io: Io): Promise<Inputs> {
+  const topicNames = await readTopicNames(values, io)
   const keys = new KeyLog()
   const keyLogs = new Set<string>()
   const isLive = !(await canReadTwice(positionals, io))
@@ -64,6 +66,6 @@ export async function resolveInputs({ values, positionals }: Arguments, io: Io):
   const tls = { keys, crypto: NODE_CRYPTO }
   // A key log alone stays an input, whose reader says what it is for.
   return names.length === 0 && positionals.length > 0
-    ? { names: positionals, keyLogs: new Set(), tls }
-    : { names, keyLogs, tls }
+    ? { names: positionals, keyLogs: new Set(), tls, topicNames }
+    : { names, keyLogs, tls, topicNames }
 }

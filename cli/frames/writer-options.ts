@@ -9,6 +9,7 @@ import type { Io } from '../io.ts'
 import { SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { UsageError } from '../usage-error.ts'
+import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from './topic-names.ts'
 
 export const WRITER_OPTIONS = {
   filter: { type: 'string' },
@@ -16,6 +17,7 @@ export const WRITER_OPTIONS = {
   'show-secrets': { type: 'boolean' },
   color: { type: 'string' },
   ...SCHEMA_OPTIONS,
+  ...TOPIC_NAME_OPTIONS,
 } as const
 
 export const WRITER_HELP = [
@@ -25,6 +27,7 @@ export const WRITER_HELP = [
     'text, or jsonl: one JSON object for each frame;\npcapng (a capture) or raw bytes, with secrets masked, which can invalidate checksums',
   ],
   ...SCHEMA_HELP,
+  ...TOPIC_NAME_HELP,
   ['--show-secrets', 'show passwords and tokens'],
   ['--color WHEN', 'auto, always or never'],
 ] as const
@@ -56,7 +59,7 @@ export function openWriter(
   args: Arguments,
   io: Io,
   supply: SchemaSupply,
-  { unansweredLast = false } = {},
+  { unansweredLast = false, waitsForNames = false } = {},
 ): ConversationWriter {
   const format = choiceOption(args, 'format', CONVERSATION_FORMATS) ?? 'text'
   if ((format === 'pcapng' || format === 'raw') && io.outIsTerminal)
@@ -69,6 +72,7 @@ export function openWriter(
     paint,
     schemas: supply.isGiven ? () => supply.schemas : undefined,
     unansweredLast,
+    waitsForNames,
     showSecrets: flagOption(args, 'show-secrets'),
   })
 }

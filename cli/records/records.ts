@@ -11,7 +11,7 @@ import {
   RecordReader,
   RecordScan,
   RecordWriter,
-  toRecordFrame,
+  topicIndexOf,
   type Filter,
   type RecordExchange,
   type RecordFormat,
@@ -21,8 +21,10 @@ import { choiceOption, flagOption } from '../arguments.ts'
 import { whileOutputIsOpen } from '../closed-output.ts'
 import { type Arguments, type Command, EXIT } from '../command.ts'
 import { noteCoverage } from '../coverage.ts'
-import { afterEach, canReadTwice, type Inputs, readInputs } from '../frames/open-input.ts'
+import { lookAhead } from '../frames/look-ahead.ts'
+import { afterEach, canReadTwice, readInputs } from '../frames/open-input.ts'
 import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
+import { TOPIC_NAME_ADVICE, TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
 import { FILTER_HELP, filterOption } from '../frames/writer-options.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
@@ -43,6 +45,7 @@ ${columns([
   ['-f, --format FORMAT', 'text (default), jsonl or csv'],
   ...SCHEMA_HELP,
   KEYLOG_HELP,
+  ...TOPIC_NAME_HELP,
   ['--show-secrets', 'show passwords and tokens in configuration topics'],
 ])}
 
@@ -61,6 +64,7 @@ export const RECORDS: Command = {
   options: {
     ...SCHEMA_OPTIONS,
     ...KEYLOG_OPTION,
+    ...TOPIC_NAME_OPTIONS,
     filter: { type: 'string' },
     format: { type: 'string', short: 'f' },
     'show-secrets': { type: 'boolean' },
@@ -79,8 +83,9 @@ async function records(args: Arguments, io: Io): Promise<number> {
   const inputs = await resolveInputs(args, io)
   await loadCodecs()
   const progress = new Progress(io)
-  const reader = new RecordReader({ showSecrets: flagOption(args, 'show-secrets') })
   const list = new FrameList()
+  const topics = topicIndexOf(list)
+  const reader = new RecordReader({ showSecrets: flagOption(args, 'show-secrets'), topics })
   const scan = new RecordScan(list, reader)
   const printer = new RecordPrinter(scan, { format, filter, supply, progress, io })
   let canLookAhead = await canReadTwice(inputs.names, io)
@@ -88,7 +93,7 @@ async function records(args: Arguments, io: Io): Promise<number> {
   const print = async (exchanges: readonly RecordExchange[]): Promise<void> => {
     if (canLookAhead && dependsOnLaterFrames(reader, exchanges)) {
       canLookAhead = false
-      await lookAhead(inputs, reader, io, progress)
+      await lookAhead(inputs, io, { topics, progress, onFrame: (frame) => reader.learn(frame) })
     }
     await printer.print(exchanges)
   }
@@ -110,21 +115,8 @@ async function records(args: Arguments, io: Io): Promise<number> {
 }
 
 const dependsOnLaterFrames = (reader: RecordReader, exchanges: readonly RecordExchange[]): boolean =>
-  reader.unnamedIds.size > 0 || exchanges.some(({ frames }) => frames.some((frame) => reader.hasOpenTransaction(frame)))
-
-/** Learns all topic names and ends of transactions. The main pass reports what is wrong with the input. */
-function lookAhead(inputs: Inputs, reader: RecordReader, io: Io, progress: Progress): Promise<void> {
-  const list = new FrameList()
-  return readInputs(
-    inputs,
-    list,
-    { ...io, note: () => undefined },
-    {
-      sink: (...frame) => reader.learn(toRecordFrame(list, ...frame)),
-      progress,
-    },
-  )
-}
+  reader.topics.unnamed.size > 0 ||
+  exchanges.some(({ frames }) => frames.some((frame) => reader.hasOpenTransaction(frame)))
 
 interface PrinterOptions {
   readonly format: RecordFormat
@@ -154,7 +146,7 @@ class RecordPrinter {
     const { filter, supply, io } = this.options
     reader.schemas = await supply.fetchFor(
       exchanges.flatMap(({ frames }) => frames),
-      reader.topicNames,
+      reader.topics,
     )
     for (const exchange of exchanges) {
       const matches = createRecordTest(exchange, filter, this.notes)
@@ -178,7 +170,7 @@ class RecordPrinter {
     return [
       ...(this.#isEmpty ? [isSearch ? 'No record matches the filter.' : 'There is no record to show.'] : []),
       ...this.notes.format(this.options.supply.advice),
-      ...describeUnnamedTopics([...this.#unnamedIds]),
+      ...describeUnnamedTopics([...this.#unnamedIds], TOPIC_NAME_ADVICE),
     ]
   }
 

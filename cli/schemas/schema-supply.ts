@@ -12,6 +12,7 @@ import {
   type SchemaFile,
   type Schemas,
   subjectOf,
+  type TopicIndex,
   toRegistryTarget,
   visibleText,
 } from '../../codec/index.ts'
@@ -33,7 +34,7 @@ export class SchemaSupply {
   readonly #files: Map<string, SchemaFile>
   /** When a target that failed can be requested again. */
   readonly #failed = new Map<string, number>()
-  readonly #reader = new RecordReader({ ignoresTransactions: true })
+  readonly #reader = new RecordReader()
   readonly #noted = new Set<string>()
   #hasWarned = false
   #failuresInRow = 0
@@ -78,14 +79,10 @@ export class SchemaSupply {
     },
   }
 
-  /**
-   * Fetches the schemas that the records of these frames name. Never rejects because of the registry. Without `topicNames`,
-   * it learns the names of topic ids from the frames that it is given.
-   */
-  async fetchFor(frames: readonly RecordFrame[], topicNames?: ReadonlyMap<string, string>): Promise<Schemas> {
+  /** Fetches the schemas that the records of these frames name. Never rejects because of the registry. */
+  async fetchFor(frames: readonly RecordFrame[], topics: TopicIndex): Promise<Schemas> {
     if (!this.registry) return this.schemas
-    if (!topicNames) for (const frame of frames) this.#reader.learn(frame)
-    for (const [target, request] of this.#listRequests(frames, topicNames)) {
+    for (const [target, request] of this.#listRequests(frames, topics)) {
       const { bound } = this.schemas
       const isDue = Date.now() >= Math.max(this.#retryAt, this.#failed.get(target) ?? 0)
       if (isDue && !bound.has(target) && !bound.has(`id:${request.id}`))
@@ -94,7 +91,7 @@ export class SchemaSupply {
     return this.schemas
   }
 
-  #listRequests(frames: readonly RecordFrame[], topicNames?: ReadonlyMap<string, string>): Map<string, SchemaRequest> {
+  #listRequests(frames: readonly RecordFrame[], topics: TopicIndex): Map<string, SchemaRequest> {
     const requests = new Map<string, SchemaRequest>()
     const add = (framing: Framing | undefined, subject: string): void => {
       if (framing && framing.name !== 'glue' && framing.name !== 'avro-single-object')
@@ -104,7 +101,7 @@ export class SchemaSupply {
       if (frame.spec.format === 'reading:record-value' && !frame.printed)
         add(detectPrefix(frame.bytes, this.schemas), subjectOf(frame.spec.topic, 'value'))
       for (const { raw, batch } of this.#reader.read([frame])) {
-        const topic = batch.topic ?? topicNames?.get(batch.topicId ?? '')
+        const topic = batch.topic ?? topics.names.get(batch.topicId ?? '')
         for (const part of ['key', 'value'] as const)
           if (raw[part] && !batch.formats)
             add(detectHeader(raw.headers, part) ?? detectPrefix(raw[part], this.schemas), subjectOf(topic, part))

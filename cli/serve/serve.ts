@@ -8,6 +8,7 @@ import { flagOption, integerOption } from '../arguments.ts'
 import { EXIT, type Arguments, type Command } from '../command.ts'
 import { type Inputs, listInputs } from '../frames/open-input.ts'
 import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
+import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
@@ -36,6 +37,7 @@ ${columns([
   ['-p, --port N', `the port; by default ${DEFAULT_PORT}, or a free one if that is in use`],
   ...SCHEMA_HELP,
   KEYLOG_HELP,
+  ...TOPIC_NAME_HELP,
   ...BROKER_HELP,
 ])}
 
@@ -54,6 +56,7 @@ export const SERVE: Command = {
     port: { type: 'string', short: 'p' },
     ...SCHEMA_OPTIONS,
     ...KEYLOG_OPTION,
+    ...TOPIC_NAME_OPTIONS,
     ...BROKER_OPTIONS,
   },
   usesNetwork: true,
@@ -90,7 +93,7 @@ async function serve(args: Arguments, io: Io): Promise<number> {
       opensBrowser: flagOption(args, 'open'),
       secret: newSecret(),
       ...firstPage(files.length > 0, supply.isGiven, broker !== undefined),
-      routes: { ...supply.routes, ...fileRoutes(files), ...session?.routes },
+      routes: { ...supply.routes, ...fileRoutes(files, inputs), ...session?.routes },
     })
     io.note('Press Ctrl+C to stop.')
     await stopped
@@ -135,10 +138,14 @@ async function openFile(path: string, io: Io): Promise<ServedFile> {
 }
 
 /** Files are requested by index, so no part of a URL ever becomes a path. */
-function fileRoutes(files: readonly ServedFile[]): Routes {
-  const names = JSON.stringify(files.map(({ name }) => name))
+function fileRoutes(files: readonly ServedFile[], { topicNames }: Inputs): Routes {
+  const json =
+    (value: unknown): Route =>
+    (response) =>
+      void response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(value))
   return {
-    'GET /live/files': (response) => void response.writeHead(200, { 'content-type': 'application/json' }).end(names),
+    'GET /live/files': json(files.map(({ name }) => name)),
+    'GET /live/topic-names': json([...topicNames]),
     ...Object.fromEntries(files.map((file, index) => [`GET /live/files/${index}`, fileRoute(file)])),
   }
 }

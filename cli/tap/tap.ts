@@ -1,11 +1,12 @@
 /** `wirescope tap`: forwards between clients and brokers, and shows every frame in the terminal and in a page. */
-import { type ConversationWriter, toRecordFrame } from '../../codec/index.ts'
+import { type ConversationWriter, FactReader, loadCodecs, topicIndexOf, toRecordFrame } from '../../codec/index.ts'
 import { flagOption, sizeOption, textOption } from '../arguments.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { whileOutputIsOpen } from '../closed-output.ts'
 import { noteCoverage } from '../coverage.ts'
 import { Printer } from '../frames/printer.ts'
+import { readTopicNames } from '../frames/topic-names.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from '../frames/writer-options.ts'
 import { columns } from '../help.ts'
 import type { Io, OutputFile } from '../io.ts'
@@ -81,6 +82,9 @@ async function tap(args: Arguments, io: Io): Promise<number> {
     note: (text) => io.note(text),
   })
   const { kept } = conversation
+  const topicNames = [...(await readTopicNames(args.values, io))]
+  for (const [id, topic] of topicNames) topicIndexOf(conversation.list).name(id, topic)
+  await loadCodecs()
   const writer = openWriter(conversation.list, args, io, supply)
   const forwarding = await startTap(options, conversation).catch((error: unknown) => {
     throw new UsageError((error as Error).message)
@@ -93,7 +97,12 @@ async function tap(args: Arguments, io: Io): Promise<number> {
   try {
     const brokers = options.brokers.map(addressText)
     io.note(`Clients: ${forwarding.address}, in place of ${brokers.join(',')}`)
-    page = await openTapPage(args, io, { kept, tap: { address: forwarding.address, brokers, keep } }, supply.routes)
+    page = await openTapPage(
+      args,
+      io,
+      { kept, tap: { address: forwarding.address, brokers, keep, topicNames } },
+      supply.routes,
+    )
     // Last, because it empties the file: a tap that cannot start leaves it as it was.
     if (name !== undefined) recorded = record(kept, await io.create(name), io)
     void example?.play(forwarding.address, ending.signal).then(
@@ -117,10 +126,15 @@ async function tap(args: Arguments, io: Io): Promise<number> {
 /** Prints what the tap sees, until it ends. */
 async function print(kept: KeptFrames, writer: ConversationWriter, supply: SchemaSupply, io: Io): Promise<void> {
   const printer = new Printer(writer, io)
+  const reader = new FactReader(kept.list)
   for await (const steps of printer.follow(readKept(kept), true)) {
     for (const step of steps)
       if ('bytes' in step) {
-        if (supply.registry) await supply.fetchFor([toRecordFrame(kept.list, step.index, step.bytes)])
+        if (supply.registry) {
+          const frame = toRecordFrame(kept.list, step.index, step.bytes)
+          reader.learn(frame)
+          await supply.fetchFor([frame], reader.topics)
+        }
         // Frames can be dropped while the registry responds.
         if (step.index >= kept.list.first) writer.take(step.index, step.bytes, [])
         else io.note(lostText(1))

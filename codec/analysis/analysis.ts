@@ -1,6 +1,6 @@
 /** What is known of all exchanges in a list, for random access: facts, notes, counts, and whether there are secrets. */
 import { ExchangeTracker, isFirst } from './exchanges.ts'
-import type { FrameFacts } from './facts/frame-facts.ts'
+import { countDeclared, type FrameFacts } from './facts/frame-facts.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 import { frameHasSecrets } from '../conversation/frame-secrets.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
@@ -122,7 +122,7 @@ export class ConversationAnalysis {
     const facts = exchange.facts()
     const isOneWay = facts[0]?.isOneWay === true
     if (facts.some(({ errors }) => errors.length > 0)) counts.error += by
-    if (facts.some(({ records }) => records > 0)) counts.records += by
+    if (facts.some((one) => countDeclared(one) > 0)) counts.records += by
     if (facts.some(({ throttle }) => throttle > 0)) counts.throttled += by
     if (exchange.response < 0 && !isOneWay && list.kind(exchange.request) === 'message') counts.unanswered += by
     this.hasOneWay ||= isOneWay

@@ -1,6 +1,7 @@
 /** How the bytes of a frame in the list are read. */
+import { API } from '../catalog/api-keys.ts'
 import type { Format, FrameSpec } from '../inside/frame-spec.ts'
-import { uint16At } from '../bytes/numbers.ts'
+import { int32At, uint16At } from '../bytes/numbers.ts'
 import { specOfPrinted } from '../find-frames/printed-frames.ts'
 import type { FrameKind, FrameList } from './frame-list.ts'
 import { RESPONSE_HEAD } from './frame-start.ts'
@@ -27,7 +28,6 @@ export const KIND_FORMATS: Readonly<Record<Exclude<FrameKind, 'message'>, Format
 export const kindOfFormat = (format: Format): FrameKind | undefined =>
   (Object.keys(KIND_FORMATS) as (keyof typeof KIND_FORMATS)[]).find((kind) => KIND_FORMATS[kind] === format)
 
-const API_VERSIONS = 18
 const UNSUPPORTED_VERSION = 35
 
 /** With the bytes, also a response is known that has another version than its request. */
@@ -49,7 +49,7 @@ export function specOf(list: FrameList, index: number, bytes?: Uint8Array): List
 
 /** How to read the response to a request. A broker that lacks the request's version of ApiVersions responds at v0. */
 export function responseSpec({ apiKey, version }: Pick<FrameSpec, 'apiKey' | 'version'>, bytes: Uint8Array): FrameSpec {
-  const isOldForm = apiKey === API_VERSIONS && uint16At(bytes, RESPONSE_HEAD) === UNSUPPORTED_VERSION
+  const isOldForm = apiKey === API.ApiVersions && uint16At(bytes, RESPONSE_HEAD) === UNSUPPORTED_VERSION
   return { format: 'size+header+body', side: 'response', apiKey, version: isOldForm ? 0 : version }
 }
 
@@ -64,4 +64,10 @@ export function topicOfFile(name: string): string | undefined {
 export function partitionOfFile(list: FrameList, index: number): number {
   const [path] = list.connections[list.connection(index)]!.names
   return Number(/-(\d+)(?:\.[\da-f]{32}-[a-z]+)?\/[^/]+$/.exec(path)?.[1] ?? 0)
+}
+
+/** A pasted frame can start with its header, which the list does not record. */
+export function lacksSize(list: FrameList, index: number, bytes: Uint8Array): boolean {
+  const first = list.isResponse(index) ? list.correlationId(index) : (list.apiKey(index) << 16) | list.version(index)
+  return int32At(bytes, 0) === first && int32At(bytes, 4) !== first && list.kind(index) === 'message'
 }

@@ -64,8 +64,8 @@ it('pairs the response to a truncated request', () => {
 })
 
 it.each([
-  [20, '2 records'],
-  [records.length - 30, '1 record'],
+  [20, '0 records (+2 truncated)'],
+  [records.length - 30, '0 records (+1 truncated)'],
 ])('counts the records of a batch that lacks %i bytes', (missing, count) => {
   expect(writeExchange({ filter: parseFilter('records') }, missing).text()).toContain(count)
   expect(writeExchange({ filter: parseFilter('-records'), format: 'raw' }, missing).text()).toBe('')

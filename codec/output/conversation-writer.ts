@@ -4,6 +4,7 @@ import { utf8Encode } from '../bytes/utf8.ts'
 import { ExchangeTracker } from '../analysis/exchanges.ts'
 import { type Exchange, type Filter, matchesFilter } from '../analysis/filter/filter.ts'
 import type { FrameFacts } from '../analysis/facts/frame-facts.ts'
+import { type TopicIndex, topicIndexOf } from '../analysis/facts/topic-index.ts'
 import type { Connection, FrameList } from '../conversation/frame-list.ts'
 import type { CaveatCounts } from '../conversation/coverage.ts'
 import { findFrameSecrets } from '../conversation/frame-secrets.ts'
@@ -30,6 +31,8 @@ export interface WriterOptions {
   readonly schemas?: (() => Schemas) | undefined
   /** Facts that are known already. With a subset of the frames, JSON Lines would otherwise lack topic names. */
   readonly factsOf?: (frame: number) => FrameFacts | undefined
+  /** Holds the output from the first topic id without a name until `resume`, so that the caller can look for the name. */
+  readonly waitsForNames?: boolean
   /** Colours parts of the text. */
   readonly paint?: LinePaint
 }
@@ -60,6 +63,11 @@ export class ConversationWriter {
   readonly #deferredCloses: Connection[] = []
   readonly #exchangeLines: ExchangeLines
   readonly #records: WriterRecords | undefined
+  readonly #topics: TopicIndex
+  /** What waits for names, in order. Undefined if nothing does any more. */
+  #held: (() => void)[] | undefined
+  /** How many of the late names came before anything was filtered without them. */
+  #timelyNames = 0
   #hasMatches = false
   #notes: ConversationNotes | undefined
   #parts: Uint8Array[] = []
@@ -71,7 +79,10 @@ export class ConversationWriter {
     this.#list = list
     this.#options = options
     this.#exchangeLines = new ExchangeLines(options.paint)
-    if (format === 'text' || terms.length > 0) this.#tracker = new ExchangeTracker(list, this.#writeExchange)
+    if (format === 'text' || terms.length > 0)
+      this.#tracker = new ExchangeTracker(list, (exchange) => this.#takeExchange(exchange))
+    this.#topics = topicIndexOf(list)
+    if (options.waitsForNames === true && (format === 'text' || options.filter?.usesTopics === true)) this.#held = []
     if (format !== 'text' || options.schemas || terms.some(({ needs }) => needs === 'bytes')) this.#buffered = new Map()
     if (this.#tracker && (this.#buffered ?? options.filter?.usesTopics))
       this.#records = new WriterRecords(list, options.showSecrets)
@@ -90,7 +101,6 @@ export class ConversationWriter {
       throw new NotTrafficError("this is a file from a broker's log directory, not traffic")
     const position = this.#lines?.locate(index, bytes)
     if (this.#tracker) {
-      this.#records?.learn({ index, bytes, gaps })
       this.#buffered?.set(index, { index, bytes: new Uint8Array(bytes), gaps, position })
       this.#tracker.take(index, bytes, gaps)
     } else this.#writeFrame({ index, bytes, gaps, position })
@@ -106,9 +116,21 @@ export class ConversationWriter {
       }
       this.#tracker.end((request) => list.connection(request) === connection.index)
     }
-    this.#lines?.close(connection)
-    if (this.#packets && connection.closed)
-      this.#parts.push(this.#packets.close(connection, list.start + connection.closed.time))
+    if (this.#holds()) this.#held!.push(() => this.#writeClose(connection))
+    else this.#writeClose(connection)
+  }
+
+  /** Whether output is held because of `waitsForNames`. */
+  get isWaiting(): boolean {
+    return this.#held !== undefined && this.#topics.unnamed.size > 0
+  }
+
+  /** Writes what has waited for names, and never waits again. */
+  resume(): void {
+    const held = this.#held ?? []
+    this.#held = undefined
+    this.#timelyNames = this.#topics.namedLate.size
+    for (const write of held) write()
   }
 
   /** Takes a failed attempt to connect. Only pcapng can hold it. */
@@ -134,6 +156,7 @@ export class ConversationWriter {
 
   /** Ends the input. Pending requests are unanswered. */
   end(): void {
+    if (this.#held) this.resume()
     this.#tracker?.end()
     for (const connection of this.#deferredCloses.splice(0)) this.close(connection)
     this.release()
@@ -145,9 +168,14 @@ export class ConversationWriter {
   }
 
   /** Sentences on what the filter could not search, and on what it lost. */
-  listNotes(schemaAdvice?: string): string[] {
+  listNotes(schemaAdvice?: string, topicAdvice?: string): string[] {
     const { filter } = this.#options
-    return (filter && this.#records?.listNotes(filter, this.#hasMatches, schemaAdvice)) ?? []
+    const missed = [...[...this.#topics.namedLate].slice(this.#timelyNames), ...this.#topics.unnamed]
+    return (
+      (filter &&
+        this.#records?.listNotes(filter, this.#hasMatches, missed, { schemas: schemaAdvice, topics: topicAdvice })) ??
+      []
+    )
   }
 
   /** What was written since the last call. */
@@ -159,7 +187,25 @@ export class ConversationWriter {
     return bytes
   }
 
-  readonly #writeExchange = (exchange: Exchange): void => {
+  /** Whether the next output has to wait. If not, what has waited is written first. */
+  #holds(): boolean {
+    if (this.isWaiting) return true
+    if (this.#held?.length) for (const write of this.#held.splice(0)) write()
+    return false
+  }
+
+  #writeClose(connection: Connection): void {
+    this.#lines?.close(connection)
+    if (this.#packets && connection.closed)
+      this.#parts.push(this.#packets.close(connection, this.#list.start + connection.closed.time))
+  }
+
+  #takeExchange(exchange: Exchange): void {
+    if (this.#holds()) this.#held!.push(() => this.#writeExchange(exchange))
+    else this.#writeExchange(exchange)
+  }
+
+  #writeExchange(exchange: Exchange): void {
     const { filter, schemas } = this.#options
     const frames = this.#buffered && [exchange.request, exchange.response].flatMap((i) => this.#buffered?.get(i) ?? [])
     this.#buffered?.delete(exchange.request)

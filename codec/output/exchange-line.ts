@@ -3,6 +3,7 @@ import { visibleText } from '../bytes/visible-text.ts'
 import { apiName } from '../catalog/api-keys.ts'
 import { clientIdOf } from '../analysis/filter/filter-terms.ts'
 import { type FrameFacts, NO_FACTS } from '../analysis/facts/frame-facts.ts'
+import { type TopicIndex, topicIndexOf } from '../analysis/facts/topic-index.ts'
 import type { Connection } from '../conversation/frame-list.ts'
 import { type Exchange, isTlsAlert, latencyOf, OUTCOME_LABELS, outcomeOf } from '../analysis/outcome.ts'
 import { formatNames, formatSize } from '../conversation/wording.ts'
@@ -24,6 +25,7 @@ export class ExchangeLines {
   readonly #peers = new Map<number, string>()
   readonly #clients = new Map<string, string>()
   readonly #names = new Map<number | string, string>()
+  #topics: TopicIndex | undefined
 
   constructor(paint: LinePaint = (_, text) => text) {
     this.#paint = paint
@@ -38,7 +40,11 @@ export class ExchangeLines {
     const api = kind === 'message' ? (list.apiKey(first) << 16) | (list.version(first) & 0xffff) : kind
     const facts = exchange.facts()
     const notes = exchange.notes()
-    const { subject, errors } = describe(facts[0] ?? NO_FACTS, facts[1] ?? NO_FACTS)
+    const { subject, errors } = describe(
+      facts[0] ?? NO_FACTS,
+      facts[1] ?? NO_FACTS,
+      (this.#topics ??= topicIndexOf(list)),
+    )
     const sizes =
       kind === 'message'
         ? `${sizeText(exchange, request)} → ${sizeText(exchange, response)}`
@@ -79,28 +85,40 @@ interface Description {
   /** Topics, groups and records, each with its separator in front. */
   readonly subject: string
   readonly errors: string
+  /** How many topic ids had been named late when it was made. */
+  readonly lateNames: number
 }
 
 /** Frames that are about the same share their facts, so a large capture has few different pairs. */
 const descriptions = new WeakMap<FrameFacts, WeakMap<FrameFacts, Description>>()
 
-function describe(first: FrameFacts, second: FrameFacts): Description {
+function describe(first: FrameFacts, second: FrameFacts, index: TopicIndex): Description {
   let cached = descriptions.get(first)
   if (!cached) descriptions.set(first, (cached = new WeakMap()))
   const known = cached.get(second)
-  if (known) return known
-  const records = first.records + second.records
+  const lateNames = index.namedLate.size
+  if (known?.lateNames === lateNames) return known
   const parts = [
-    formatNames([...new Set([...first.topics, ...first.groups, ...second.topics, ...second.groups])]),
-    records === 0 ? '' : `${String(records)} record${records === 1 ? '' : 's'}`,
+    formatNames([...new Set([first, second].flatMap(({ topics, groups }) => [...index.resolve(topics), ...groups]))]),
+    describeRecords([first, second]),
     formatNames([...first.contents, ...second.contents]),
   ]
   const description = {
+    lateNames,
     subject: parts.map((part) => (part === '' ? '' : `  ${visibleText(part)}`)).join(''),
     errors: formatNames([...new Set([...first.errors, ...second.errors].map(({ name }) => name))]),
   }
   cached.set(second, description)
   return description
+}
+
+/** `5 records (+3 truncated)`; empty without records. */
+export function describeRecords(facts: readonly FrameFacts[], format: (count: number) => string = String): string {
+  const records = facts.reduce((sum, one) => sum + one.records, 0)
+  const truncated = facts.reduce((sum, one) => sum + (one.truncatedRecords ?? 0), 0)
+  if (records + truncated === 0) return ''
+  const count = `${format(records)} record${records === 1 ? '' : 's'}${truncated === 0 ? '' : ` (+${format(truncated)} truncated)`}`
+  return facts.some((one) => one.hasMoreRecords) ? `at least ${count}` : count
 }
 
 function nameOf({ list, request, response }: Exchange): string {

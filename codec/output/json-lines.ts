@@ -4,6 +4,7 @@ import { quotedText, visibleJson } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
 import { MAX_PENDING } from '../analysis/exchanges.ts'
 import type { FrameFacts } from '../analysis/facts/frame-facts.ts'
+import { topicIndexOf } from '../analysis/facts/topic-index.ts'
 import type { Connection, FrameKind, FrameList } from '../conversation/frame-list.ts'
 import { specOf } from '../conversation/frame-spec-of.ts'
 import { clientIdAt } from '../conversation/frame-start.ts'
@@ -91,7 +92,7 @@ export class JsonLines {
     gaps: readonly Gap[],
     secrets: readonly Range[],
     { n, request, clientId }: FramePosition,
-    { topics, records, errors }: FrameFacts,
+    { topics, records, hasMoreRecords, truncatedRecords, errors }: FrameFacts,
   ): void {
     const list = this.#list
     const stream = list.connection(index)
@@ -120,8 +121,10 @@ export class JsonLines {
       problems: complete ? listProblems(list, index, bytes, clientId) : listGaps(gaps, list.size(index) - bytes.length),
       ...(isTraffic && names[1] !== '' && { client: names[client], broker: names[otherPeer(client)] }),
       clientId: clientId === '' ? null : clientId,
-      topics,
+      topics: topicIndexOf(list).resolve(topics),
       records,
+      ...(hasMoreRecords === true && { hasMoreRecords }),
+      truncatedRecords,
       errors,
       latencyMs: latencyMsOf(list, index),
     })

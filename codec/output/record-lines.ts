@@ -30,9 +30,10 @@ export function listMarks(record: ListedRecord): string[] {
   const marks: string[] = []
   if (batch.isControl) marks.push(`control: ${controlTypeOf(raw.key)}`)
   else if (raw.value === null && !record.isUnknown('value')) marks.push('tombstone')
+  if (batch.isTruncated) marks.push('truncated batch')
   if (batch.hasWrongCrc) marks.push('wrong CRC')
   if (batch.isAborted) marks.push('aborted')
-  if (batch.error !== undefined) marks.push(`rejected: ${batch.error}`)
+  if (batch.error !== undefined) marks.push(`${batch.outcome!}: ${batch.error}`)
   return marks
 }
 
@@ -131,9 +132,10 @@ function toJson(record: ListedRecord, { apiName, stream, n }: RecordOrigin): str
     schemaToJson('key', key) +
     schemaToJson('value', value) +
     `,"tombstone":${!value && !batch.isControl},"control":${control},"aborted":${batch.isAborted}` +
+    (batch.isTruncated ? ',"truncated":true' : '') +
     (batch.hasWrongCrc ? ',"wrongCrc":true' : '') +
     (batch.topicId === undefined ? '' : `,"topicId":"${batch.topicId}"`) +
-    (batch.error === undefined ? '}' : `,"error":"${batch.error}"}`)
+    (batch.error === undefined ? '}' : `,"error":"${batch.error}","outcome":"${batch.outcome!}"}`)
   )
 }
 

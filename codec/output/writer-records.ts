@@ -1,4 +1,6 @@
 /** What a conversation writer needs of records: searching them, printing them, and saying what was missed. */
+import { FactReader } from '../analysis/facts/fact-reader.ts'
+import { TopicIndex, topicIndexOf } from '../analysis/facts/topic-index.ts'
 import type { Exchange, Filter } from '../analysis/filter/filter.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
@@ -18,20 +20,24 @@ interface Frame {
   readonly gaps: readonly Gap[]
 }
 
+/** How to supply what is missing, a sentence each. */
+interface NoteAdvice {
+  readonly schemas: string | undefined
+  readonly topics: string | undefined
+}
+
 export class WriterRecords {
   readonly reader: RecordReader
-  readonly #saved = new RecordReader({ ignoresTransactions: true })
+  /** Learns only the frames that are written. */
+  readonly #saved: FactReader
   readonly notes = new RecordNotes()
 
   constructor(
     readonly list: FrameList,
     showSecrets: boolean | undefined,
   ) {
-    this.reader = new RecordReader({ showSecrets, ignoresTransactions: true })
-  }
-
-  learn(frame: Frame): void {
-    this.reader.learn(this.#toRecordFrame(frame))
+    this.reader = new RecordReader({ showSecrets, topics: topicIndexOf(list) })
+    this.#saved = new FactReader(list, new TopicIndex())
   }
 
   learnSaved(frame: Frame): void {
@@ -52,11 +58,12 @@ export class WriterRecords {
     }).join('')
   }
 
-  listNotes(filter: Filter, hasMatches: boolean, schemaAdvice: string | undefined): string[] {
+  /** `missedIds` had no name when their exchanges were filtered. */
+  listNotes(filter: Filter, hasMatches: boolean, missedIds: readonly string[], advice: NoteAdvice): string[] {
     return [
-      ...this.notes.format(schemaAdvice),
-      ...describeUnnamedTopics(filter.usesTopics === true ? [...this.reader.unnamedIds] : []),
-      ...describeLostTopicNames(this.reader, this.#saved),
+      ...this.notes.format(advice.schemas),
+      ...describeUnnamedTopics(filter.usesTopics === true ? missedIds : [], advice.topics),
+      ...describeLostTopicNames(this.reader.topics, this.#saved.topics),
       ...(hasMatches ? [] : describeBareWord(filter)),
     ]
   }

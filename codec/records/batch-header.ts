@@ -16,10 +16,13 @@ export const BATCH_OFFSETS = {
   recordCount: 57,
 } as const
 
-const LEGACY_CRC = 12
+/** Offsets in a message of magic 0 or 1. Only the latter has a timestamp. */
+export const MESSAGE_OFFSETS = { crc: 12, attributes: 17, timestamp: 18 } as const
+
+// Bits of the attributes.
 const CODEC_MASK = 7
-const TRANSACTIONAL = 0x10
-const CONTROL = 0x20
+export const TRANSACTIONAL = 0x10
+export const CONTROL = 0x20
 
 /** `for (cursor.open(bytes, start, end); cursor.next(); )`. Offsets and ids are exact up to 2^53. */
 export class BatchCursor {
@@ -51,6 +54,12 @@ export class BatchCursor {
     return true
   }
 
+  /** After the last batch: whether the bytes end inside a header. */
+  get endsInHeader(): boolean {
+    const { bytes, start } = this
+    const magic = start + MAGIC_OFFSET < this.#end ? bytes[start + MAGIC_OFFSET]! : 2
+    return start < this.#end && start + (MESSAGE_HEAD[magic] ?? BATCH_HEADER) > this.#end
+  }
   get isLegacy(): boolean {
     return this.magic < 2
   }
@@ -59,7 +68,9 @@ export class BatchCursor {
   }
   get attributes(): number {
     const { bytes, start } = this
-    return this.isLegacy ? bytes[start + MAGIC_OFFSET + 1]! & 0x0f : uint16At(bytes, start + BATCH_OFFSETS.attributes)
+    return this.isLegacy
+      ? bytes[start + MESSAGE_OFFSETS.attributes]! & 0x0f
+      : uint16At(bytes, start + BATCH_OFFSETS.attributes)
   }
   get isCompressed(): boolean {
     return (this.attributes & CODEC_MASK) !== 0
@@ -71,7 +82,7 @@ export class BatchCursor {
     return (this.attributes & CONTROL) !== 0
   }
   get crc(): number {
-    return int32At(this.bytes, this.start + (this.isLegacy ? LEGACY_CRC : BATCH_OFFSETS.crc))
+    return int32At(this.bytes, this.start + (this.isLegacy ? MESSAGE_OFFSETS.crc : BATCH_OFFSETS.crc))
   }
   /** A compressed legacy message has the offset of its last record here. */
   get baseOffset(): number {

@@ -3,17 +3,10 @@ import { crc32 } from '../bytes/crc32.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { int32At, int64At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
+import { BATCH_OFFSETS, BatchCursor, MESSAGE_OFFSETS } from './batch-header.ts'
 import { codecOf } from './compression/codecs.ts'
 import { decompressLoaded } from './decompress.ts'
-import {
-  BATCH_HEADER,
-  CRC_START,
-  LOG_APPEND_TIME,
-  LOG_OVERHEAD,
-  MAGIC_OFFSET,
-  MESSAGE_HEAD,
-  type RecordHeader,
-} from './value.ts'
+import { BATCH_HEADER, CRC_START, LOG_APPEND_TIME, MAGIC_OFFSET, MESSAGE_HEAD, type RecordHeader } from './value.ts'
 
 /** A bigint only beyond 2^53. */
 export type Long = number | bigint
@@ -51,44 +44,38 @@ export interface PlainRecord {
 export type BatchFault = 'truncated' | 'corrupt' | 'over-limit'
 type OnFault = (fault: BatchFault) => void
 
-const TRANSACTIONAL = 0x10
-const CONTROL = 0x20
-// Offsets in the header of a batch.
-const ATTRIBUTES = 22
-const BASE_TIMESTAMP = 27
-const MAX_TIMESTAMP = 35
-const PRODUCER_ID = 43
-const RECORD_COUNT = 57
-
 const NO_HEADERS: readonly RecordHeader[] = []
 
+function toBatch(cursor: BatchCursor): Batch {
+  const { start, size, isTruncated, magic, attributes, isControl } = cursor
+  const bytes = cursor.bytes.subarray(start, start + size)
+  const transaction = cursor.isTransactional ? longAt(bytes, BATCH_OFFSETS.producerId) : undefined
+  return { bytes, isTruncated, magic, attributes, baseOffset: longAt(bytes, 0), isControl, transaction }
+}
+
 export function* listBatches(set: Uint8Array, onFault?: OnFault): Generator<Batch, void> {
-  for (let at = 0; at < set.length;) {
-    const magic = set[at + MAGIC_OFFSET] ?? 2
-    const head = MESSAGE_HEAD[magic] ?? BATCH_HEADER
-    const size = LOG_OVERHEAD + int32At(set, at + 8)
-    if (at + head > set.length) return onFault?.('truncated')
-    // A preallocated segment ends with zeros.
-    if (magic > 2 || size < head) return set.subarray(at).some((byte) => byte !== 0) ? onFault?.('corrupt') : undefined
-    const bytes = set.subarray(at, (at += size))
-    const attributes = magic === 2 ? bytes[ATTRIBUTES]! : bytes[MAGIC_OFFSET + 1]! & 0x0f
-    yield {
-      bytes,
-      isTruncated: bytes.length < size,
-      magic,
-      attributes,
-      baseOffset: longAt(bytes, 0),
-      isControl: (attributes & CONTROL) !== 0,
-      transaction: (attributes & TRANSACTIONAL) === 0 ? undefined : longAt(bytes, PRODUCER_ID),
-    }
-  }
+  const cursor = new BatchCursor().open(set, 0, set.length)
+  while (cursor.next()) yield toBatch(cursor)
+  if (cursor.endsInHeader) onFault?.('truncated')
+  // A preallocated segment ends with zeros.
+  else if (onFault && set.subarray(cursor.start).some((byte) => byte !== 0)) onFault('corrupt')
+}
+
+/** The messages in a compressed message of magic 0 or 1. It is exact if all can be read, which needs `loadCodecs`. */
+export function countWrapped(cursor: BatchCursor): { readonly count: number; readonly isExact: boolean } {
+  const batch = toBatch(cursor)
+  const { bytes, fault } = inflate(batch, readPlainMessage(batch)?.value ?? new Uint8Array(0))
+  const inner = new BatchCursor().open(bytes, 0, bytes.length)
+  let count = 0
+  while (inner.next() && !inner.isTruncated) count++
+  return { count, isExact: fault === undefined && inner.start === bytes.length }
 }
 
 /** Whether the checksum of the whole batch or message at `[at, end)` is right. */
 export const hasRightChecksum = (bytes: Uint8Array, at: number, end: number): boolean =>
   bytes[at + MAGIC_OFFSET] === 2
-    ? crc32c(bytes, at + CRC_START, end) === int32At(bytes, at + CRC_START - 4) >>> 0
-    : crc32(bytes, at + MAGIC_OFFSET, end) === int32At(bytes, at + LOG_OVERHEAD) >>> 0
+    ? crc32c(bytes, at + CRC_START, end) === int32At(bytes, at + BATCH_OFFSETS.crc) >>> 0
+    : crc32(bytes, at + MAGIC_OFFSET, end) === int32At(bytes, at + MESSAGE_OFFSETS.crc) >>> 0
 
 /** After a failed read, `at` is Infinity. */
 class RecordCursor {
@@ -108,6 +95,14 @@ class RecordCursor {
     return -1
   }
 
+  /** Moves from the start of a record to the length of its key, and returns where the record ends. */
+  skipToKey(): number {
+    const end = this.varint() + this.at++
+    this.varint()
+    this.varint()
+    return end
+  }
+
   int32(): number {
     return int32At(this.bytes, (this.at += 4) - 4)
   }
@@ -125,6 +120,29 @@ class RecordCursor {
       headers.push({ key: key ? utf8Decode(key) : '', value: this.content(this.varint()) })
     }
     return headers
+  }
+}
+
+/** Where the length of a record's key is, and where the record ends. Undefined if it is malformed. */
+export function findKeyStart(
+  bytes: Uint8Array,
+  at: number,
+): { readonly key: number; readonly end: number } | undefined {
+  const cursor = new RecordCursor(bytes)
+  cursor.at = at
+  const end = cursor.skipToKey()
+  return cursor.at < end ? { key: cursor.at, end } : undefined
+}
+
+/** Visits the keys that are neither null nor empty, in the uncompressed records of a batch. */
+export function forEachKey(records: Uint8Array, visit: (start: number, end: number, record: number) => void): void {
+  const cursor = new RecordCursor(records)
+  for (let i = 0; cursor.at < records.length; i++) {
+    const end = cursor.skipToKey()
+    if (cursor.at >= end || end > records.length) return
+    const length = cursor.varint()
+    if (length > 0 && cursor.at + length <= end) visit(cursor.at, cursor.at + length, i)
+    cursor.at = end
   }
 }
 
@@ -148,9 +166,9 @@ export function* listRecords(batch: Batch, onFault?: OnFault): Generator<PlainRe
 function* readBatch(batch: Batch): Generator<PlainRecord, BatchFault | undefined> {
   const { bytes, fault } = inflate(batch, batch.bytes.subarray(BATCH_HEADER))
   const isAppendTime = (batch.attributes & LOG_APPEND_TIME) !== 0
-  const baseTimestamp = longAt(batch.bytes, isAppendTime ? MAX_TIMESTAMP : BASE_TIMESTAMP)
+  const baseTimestamp = longAt(batch.bytes, isAppendTime ? BATCH_OFFSETS.maxTimestamp : BATCH_OFFSETS.baseTimestamp)
   const cursor = new RecordCursor(bytes)
-  for (let left = int32At(batch.bytes, RECORD_COUNT); left > 0; left--) {
+  for (let left = int32At(batch.bytes, BATCH_OFFSETS.recordCount); left > 0; left--) {
     const end = cursor.varint() + cursor.at
     // The attributes of a record are unused.
     cursor.at++
@@ -169,7 +187,7 @@ function* readBatch(batch: Batch): Generator<PlainRecord, BatchFault | undefined
 function readPlainMessage({ bytes, magic, baseOffset }: Batch): PlainRecord | undefined {
   const cursor = new RecordCursor(bytes)
   cursor.at = MESSAGE_HEAD[magic] ?? Infinity
-  const timestamp = magic === 0 ? -1 : longAt(bytes, MAGIC_OFFSET + 2)
+  const timestamp = magic === 0 ? -1 : longAt(bytes, MESSAGE_OFFSETS.timestamp)
   const key = cursor.content(cursor.int32())
   const value = cursor.content(cursor.int32())
   if (cursor.at !== bytes.length) return undefined

@@ -1,13 +1,11 @@
 /** Rules of Produce, in the broker's order: `KafkaApis`, `ProduceRequest`, `ReplicaManager`, `UnifiedLog`, `LogValidator`. */
+import { CONTROL, TRANSACTIONAL } from '../records/batch-header.ts'
 import { codecOf } from '../records/compression/codecs.ts'
 import type { Field } from './field.ts'
 import { isNull, type Rule } from './rule.ts'
 
 const RECORDS = 'Produce.TopicData[].PartitionData[].Records'
 const inBatch = (name: string): string[] => [`${RECORDS}[].${name}`]
-
-const TRANSACTIONAL = 0x10
-const CONTROL = 0x20
 
 const lengthOf = ({ layout, row }: Field): number => (layout.isLeaf(row) ? NaN : Number(layout.value(row + 1) ?? -1))
 const isBatch = (field: Field): boolean => field.sibling('magic').number === 2

@@ -35,6 +35,8 @@ export interface OpenConversation {
   readonly follow: string
   /** The side of an exchange at which the sequence stands. It holds while that exchange is selected. */
   readonly step: { readonly exchange: number; readonly frame: number } | null
+  /** The names that the user has given to topic ids. */
+  readonly topicNames: ReadonlyMap<string, string>
   /** Where the selected exchange opens, if not at its error or body. */
   readonly field: {
     readonly isResponse: boolean
@@ -67,6 +69,7 @@ const NOTHING: OpenConversation = {
   ...{ files: [], isLive: false, state: null, failure: '', filter: '', from: 0, rows: [], map: new Uint8Array(0) },
   ...{ selected: null, exchange: null, wanted: null, tab: 'overview', overview: null, records: null, field: null },
   ...{ sequence: null, follow: '', step: null },
+  topicNames: new Map(),
 }
 
 /** What is shown of a conversation at first. */
@@ -79,6 +82,9 @@ export interface FirstView {
 
 /** The TLS key logs of this tab. They are apart from a conversation's files, which can be stored. */
 export const keyLogStore = createStore<{ readonly keyLogs: readonly File[] }>()(() => ({ keyLogs: [] }))
+
+/** The names that the user has given to topic ids, by the first file of a conversation. */
+export const givenTopicNames = new WeakMap<File, ReadonlyMap<string, string>>()
 
 type Client = WorkerClient<ReaderHost, ConversationReply>
 type Call<T> = (reader: Remote<ConversationReader>) => Promise<T>
@@ -110,7 +116,9 @@ export class Conversation {
 
   /** Reads files in place of what is open. */
   open(files: readonly File[], { filter, selected, tab = 'overview', follow = '' }: FirstView): void {
-    this.#begin({ files, filter, tab, follow }, selected)
+    const topicNames = givenTopicNames.get(files[0]!) ?? NOTHING.topicNames
+    this.#begin({ files, filter, tab, follow, topicNames }, selected)
+    if (topicNames.size > 0) this.#send((reader) => reader.nameTopics(topicNames))
     if (tab === 'overview') this.watchOverview(true)
     const { keyLogs } = keyLogStore.getState()
     this.#send((reader) => reader.open(files, filter, keyLogs))
@@ -199,6 +207,16 @@ export class Conversation {
 
   watchOverview(isWatched: boolean): void {
     this.#send((reader) => reader.watchOverview(isWatched))
+  }
+
+  /** Replaces the names given to topic ids. Files are read again, so that findings are judged with the names from the start. */
+  nameTopics(topicNames: ReadonlyMap<string, string>): void {
+    const view = this.store.getState()
+    const [first] = view.files
+    if (first) givenTopicNames.set(first, topicNames)
+    if (first) return this.open(view.files, view)
+    this.store.setState({ topicNames })
+    this.#send((reader) => reader.nameTopics(topicNames))
   }
 
   /** The clients, topics, groups and brokers so far. */

@@ -3,6 +3,7 @@ import { keptDocuments } from '../kept.ts'
 import { pasteStore } from '../paste/paste-store.ts'
 import { take } from '../paste/take.ts'
 import type { Visit } from '../router.ts'
+import { givenTopicNames } from './conversation-store.ts'
 import { rememberFiles } from './kept-files.ts'
 import { fetchFromCli } from './tap-secret.ts'
 
@@ -45,7 +46,9 @@ async function fetchFiles(signal: AbortSignal): Promise<File[]> {
     return response.blob().catch(() => Promise.reject(new Error(ERRORS.transfer)))
   }
   const names = JSON.parse(await (await get('files')).text()) as string[]
+  const topicNames = new Map(JSON.parse(await (await get('topic-names')).text()) as [string, string][])
   const files: File[] = []
   for (const [index, name] of names.entries()) files.push(new File([await get(`files/${index}`)], name))
+  for (const file of files) givenTopicNames.set(file, topicNames)
   return files
 }

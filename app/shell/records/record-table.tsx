@@ -139,7 +139,7 @@ function PartCell({
   return (
     <span role="gridcell" className="record-part" title={[problem ?? schema, text].filter(Boolean).join('\n')}>
       {marks.map((mark) => (
-        <b key={mark} className={/^(?:aborted|rejected|wrong CRC)/.test(mark) ? 'is-bad' : undefined}>
+        <b key={mark} className={/^(?:aborted|rejected|unknown|wrong CRC)/.test(mark) ? 'is-bad' : undefined}>
           {mark}
         </b>
       ))}

@@ -18,6 +18,7 @@ const NOT_STARTED: RecordsState = {
   revision: 0,
   first: 0,
   count: 0,
+  counted: 0,
   progress: 0,
   status: 'listing',
   notes: [],
@@ -51,7 +52,7 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
     return () => void conversation.callRecords((records) => records.watch(false)).catch(report)
   }, [conversation, isOpen])
 
-  const { count, status, notes } = state
+  const { count, counted, status, notes } = state
   const cells = rows.flatMap(({ key, value }) => [key, value])
   const missing = isPasted ? [] : [...new Set(cells.flatMap(({ missingId }) => missingId ?? []))]
   const isListing = status === 'listing'
@@ -62,7 +63,7 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
       <div className="records-bar">
         {children}
         <p role="status" aria-busy={isListing} hidden={isPasted && filter === '' && !showsProgress}>
-          <b>{formatNumber(count)}</b> {count === 1 ? 'record' : 'records'}
+          <b>{formatNumber(counted)}</b> {counted === 1 ? 'record' : 'records'}
           {isListing ? ' so far' : status === 'cancelled' && ', cancelled'}
         </p>
         {isListing && showsProgress && <progress value={state.progress} aria-label="Listing records" />}
@@ -87,6 +88,11 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
         </Button>
         <Menu label="Export" name="Export records" Open={ExportMenu} />
       </div>
+      {!isPasted && count > counted && (
+        <p className="records-note">
+          Also listed, but not counted: {formatNumber(count - counted)} from control batches or truncated batches.
+        </p>
+      )}
       {!isPasted &&
         notes.map((note) => (
           <p key={note} className="records-note">

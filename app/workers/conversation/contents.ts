@@ -7,6 +7,7 @@ import {
   lacksResponse,
   RecordReader,
   sidesOf,
+  topicIndexOf,
   toRecordFrame,
   type Connection,
   type Exchange,
@@ -30,7 +31,8 @@ interface Seen {
 export class Contents extends ConversationAnalysis {
   /** Kafka connections that were closed, in that order. */
   readonly closes: Connection[] = []
-  readonly records = new RecordReader()
+  readonly topics = topicIndexOf(this.list)
+  readonly records = new RecordReader({ topics: this.topics })
   readonly #stored: StoredConversation
   /** For what somebody looks at before the search comes to it. */
   readonly #early: ConversationNotes

@@ -4,11 +4,12 @@
  */
 import {
   describeLostTopicNames,
+  FactReader,
   framesOf,
   loadSchemas,
   measureCoverage,
-  RecordReader,
   StoredConversation,
+  TopicIndex,
   type FilterNames,
   type SchemaSources,
 } from '../../../codec/index.ts'
@@ -57,6 +58,8 @@ export class ConversationReader {
   #toldStep = 0
   #later: ReturnType<typeof setTimeout> | undefined
   #isLooking = false
+  /** How many topic ids had been named late when the filter started. */
+  #lateNames = 0
   /** Of the map. */
   #lines = 0
   /** Wakes those who wait for more frames or facts. */
@@ -138,6 +141,7 @@ export class ConversationReader {
 
   /** Shows only exchanges that match. */
   filter(text: string): void {
+    this.#lateNames = this.#contents.topics.namedLate.size
     this.#shown.setFilter(text)
     this.records.restart(this.#shown.filter)
     this.#overview.update(true)
@@ -159,6 +163,12 @@ export class ConversationReader {
     this.#contents.records.schemas = schemas
     if (this.#shown.filter.terms.length > 0) this.filter(this.#shown.filter.text)
     else this.records.update()
+  }
+
+  /** Names topic ids that no frame has named. */
+  nameTopics(names: ReadonlyMap<string, string>): void {
+    for (const [id, name] of names) this.#contents.notes.model.reader.nameTopic(id, name)
+    if (this.#reading) this.filter(this.#shown.filter.text)
   }
 
   names(): FilterNames {
@@ -199,14 +209,14 @@ export class ConversationReader {
     const { list } = this.#stored
     const exchanges = frame === undefined ? rows.firstFrames() : [frame]
     const failures = rows.failures === 0 || frame !== undefined ? [] : list.connections
-    const saved = new RecordReader({ ignoresTransactions: true })
+    const saved = new FactReader(list, new TopicIndex())
     const blob = await exportFrames(
       this.#stored,
       { format, showSecrets, saved, factsOf: (index) => this.#contents.factsOf(index) },
       exchanges.flatMap((first) => framesOf(list, first)).filter((index) => list.kind(index) !== 'other-bytes'),
       failures.filter(({ failure }) => failure !== undefined),
     )
-    for (const warning of describeLostTopicNames(this.#contents.records, saved)) this.#tell({ warning })
+    for (const warning of describeLostTopicNames(this.#contents.topics, saved.topics)) this.#tell({ warning })
     return blob
   }
 
@@ -232,13 +242,19 @@ export class ConversationReader {
   /** Says how far things are, if that was not said a moment ago. */
   #progress(atOnce = false): void {
     const now = performance.now()
-    const { length } = this.#shown.exchanges
+    const {
+      filter,
+      exchanges: { length },
+    } = this.#shown
     const isFirstTime = this.#told === 0 && length > 0
     if (!atOnce && !isFirstTime && now - this.#lastTold < TELL) {
       // Nothing else may come for a long time.
       if (this.#shown.step !== this.#toldStep) this.#later ??= setTimeout(() => this.#progress(true), TELL)
       return
     }
+    // What the filter has passed over can match now.
+    if (filter.usesTopics === true && this.#contents.topics.namedLate.size > this.#lateNames)
+      return this.filter(filter.text)
     clearTimeout(this.#later)
     this.#later = undefined
     this.#toldStep = this.#shown.step
@@ -271,6 +287,7 @@ export class ConversationReader {
         remarks: [...this.#remarks],
         coverage: measureCoverage(list),
         hasSecrets: isSecret,
+        unnamedTopics: [...this.#contents.topics.unnamed],
       },
       // Several exchanges are one rebalance.
       counts: {

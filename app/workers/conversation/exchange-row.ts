@@ -5,10 +5,11 @@ import {
   apiName,
   clientIdOf,
   capitalise,
+  describeRecords,
   endpointsOf,
-  formatCount,
   formatDuration,
   formatNames,
+  formatNumber,
   hostOf,
   isRoutineError,
   latencyOf,
@@ -81,12 +82,11 @@ export function exchangeRow(exchange: Exchange, inspection: Inspection): Exchang
 }
 
 function aboutOf(facts: readonly FrameFacts[], hasReasons: boolean, topicName: (id: string) => string): string {
-  const records = facts.reduce((sum, one) => sum + one.records, 0)
   const names = [...new Set(facts.flatMap(({ topics, groups }) => [...topics.map(topicName), ...groups]))]
   const contents = facts.flatMap((one) => one.contents)
   return [
     formatNames(names),
-    records > 0 ? formatCount(records, 'record') : '',
+    describeRecords(facts, formatNumber),
     (hasReasons ? facts.flatMap(({ reasons }) => reasons)[0] : undefined) ?? '',
     contents[0] ?? '',
   ]

@@ -3,9 +3,9 @@ import {
   ConversationWriter,
   toRecordFrame,
   type Connection,
+  type FactReader,
   type FrameFacts,
   type Gap,
-  type RecordReader,
   type StoredConversation,
 } from '../../../codec/index.ts'
 import type { ExportForm } from './types.ts'
@@ -20,7 +20,7 @@ export async function exportFrames(
     readonly format: ExportForm
     readonly showSecrets: boolean
     /** Learns the frames that are written. */
-    readonly saved: RecordReader
+    readonly saved: FactReader
     readonly factsOf: (frame: number) => FrameFacts | undefined
   },
   frames: readonly number[],

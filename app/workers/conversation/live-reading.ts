@@ -73,6 +73,7 @@ export class LiveReading implements Reading {
     }
     const known = this.#info
     this.#info = { ...NO_INFO, ...(JSON.parse(info) as TapInfo) }
+    for (const [id, name] of this.#info.topicNames ?? []) this.#parts.contents.notes.model.reader.nameTopic(id, name)
     // It still has the frames that it gave before.
     if (known.since !== undefined && known.since === this.#info.since) this.#forgetAll()
     this.#change('open')

@@ -30,7 +30,7 @@ export async function readExchange(
   if (first < list.first) return null
   const found = new Map<number, FoundFrame>()
   await stored.readFrames(framesOf(list, first), (index, bytes, gaps) => {
-    const { topicNames: names, partitionCounts } = visible.contents.records
+    const { names, partitionCounts } = visible.contents.topics
     const { partition } = toRecordFrame(list, index, bytes).spec
     found.set(index, { ...foundFrame(list, index, bytes, gaps), topics: { names, partitionCounts, partition } })
   })

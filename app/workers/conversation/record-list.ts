@@ -4,7 +4,6 @@ import {
   describeCoverage,
   describePartProblem,
   describeSchema,
-  describeUnnamedTopics,
   formatTimestamp,
   getApi,
   headersToText,
@@ -31,7 +30,9 @@ export interface RecordsState {
   readonly revision: number
   /** The number of the first row; above 0 when live traffic has dropped some. */
   readonly first: number
+  /** Rows, and those of them that count as records: no control records, and none of a truncated batch. */
   readonly count: number
+  readonly counted: number
   /** From 0 to 1. */
   readonly progress: number
   readonly status: 'listing' | 'done' | 'cancelled'
@@ -191,6 +192,7 @@ export class RecordList {
       revision: ++this.#revision,
       first: run.dropped,
       count: run.count,
+      counted: run.count - run.uncounted,
       progress: run.next / Math.max(1, stored.list.length),
       status: run.isStopped ? 'cancelled' : isListing ? 'listing' : 'done',
       notes: [
@@ -198,7 +200,6 @@ export class RecordList {
           (text) => !inHead.includes(text),
         ),
         ...run.notes.format(SCHEMA_ADVICE),
-        ...describeUnnamedTopics(this.#filter.usesTopics === true ? [...run.unnamedIds] : []),
       ],
     })
   }

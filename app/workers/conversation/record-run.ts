@@ -23,7 +23,6 @@ const CLOCK_STEP = 512
 
 export class RecordRun {
   readonly notes = new RecordNotes()
-  readonly unnamedIds = new Set<string>()
   /** Rows that went with the oldest frames of live traffic. Row numbers count them too. */
   dropped = 0
   /** The next frame to look at. */
@@ -32,6 +31,8 @@ export class RecordRun {
   /** For each row: the first frame of its exchange, and its position among the records there. */
   readonly #exchanges = new Ints()
   readonly #ordinals = new Ints()
+  /** The rows that are listed but not counted. */
+  readonly #uncounted = new Ints()
   /** Live requests whose response can still come. */
   readonly #awaited = new Set<number>()
 
@@ -43,6 +44,10 @@ export class RecordRun {
 
   get count(): number {
     return this.#ordinals.length
+  }
+
+  get uncounted(): number {
+    return this.#uncounted.length
   }
 
   /** Indexes the frames whose contents are known. */
@@ -59,11 +64,10 @@ export class RecordRun {
             if (await this.#pause()) return
             sliceEnd = performance.now() + TURN
           }
-          if (record.batch.topic === null && record.batch.topicId !== undefined)
-            this.unnamedIds.add(record.batch.topicId)
           if (matches(record)) {
             this.#exchanges.push(first)
             this.#ordinals.push(ordinal)
+            if (!record.isCounted) this.#uncounted.push(this.dropped + this.count - 1)
           }
           ordinal++
         }
@@ -101,6 +105,9 @@ export class RecordRun {
     const { first } = this.stored.list
     let count = 0
     while (count < this.count && this.#exchanges.at(count) < first) count++
+    let uncounted = 0
+    while (uncounted < this.uncounted && this.#uncounted.at(uncounted) < this.dropped + count) uncounted++
+    this.#uncounted.drop(uncounted)
     this.#exchanges.drop(count)
     this.#ordinals.drop(count)
     this.dropped += count

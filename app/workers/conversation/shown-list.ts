@@ -96,7 +96,7 @@ export class ShownList {
         (text) => !inHead.includes(text),
       ),
       ...(this.#matches?.run.notes.format(SCHEMA_ADVICE) ?? []),
-      ...describeUnnamedTopics(filter.usesTopics === true ? [...this.#contents.records.unnamedIds] : []),
+      ...describeUnnamedTopics(filter.usesTopics === true ? [...this.#contents.topics.unnamed] : []),
       ...(this.rows.exchanges === 0 && !this.isFiltering ? describeBareWord(filter) : []),
     ]
   }

@@ -44,6 +44,8 @@ export interface ConversationState {
   readonly hasKeys?: boolean
   /** TLS connections that the right key log would decrypt. */
   readonly withoutKey?: number
+  /** The topic ids that have no name. */
+  readonly unnamedTopics?: readonly string[]
   readonly coverage: Coverage
   /** Details on what could not be read, a sentence each. */
   readonly remarks: readonly string[]
@@ -81,6 +83,8 @@ export interface TapInfo {
   readonly dropped: number
   /** When it was started: another number is another tap, with other frames. */
   readonly since?: number
+  /** The names that the user has given to topic ids. */
+  readonly topicNames?: readonly (readonly [id: string, name: string])[]
 }
 
 export interface TapState extends TapInfo {

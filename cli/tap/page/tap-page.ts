@@ -19,7 +19,12 @@ const DEFAULT_PORT = 4181
 interface TapSource {
   readonly kept: KeptFrames
   /** What the page says of the tap. */
-  readonly tap: { readonly address: string; readonly brokers: readonly string[]; readonly keep: number }
+  readonly tap: {
+    readonly address: string
+    readonly brokers: readonly string[]
+    readonly keep: number
+    readonly topicNames?: readonly (readonly [id: string, name: string])[]
+  }
 }
 
 export async function openTapPage(args: Arguments, io: Io, source: TapSource, routes: Routes): Promise<Page> {

@@ -14,6 +14,8 @@ export const WHATS = [
   ...(['partError', 'earlyError', 'failedTopic'] as const),
   // For the rows of partitions. `nextError` comes before the index of its partition.
   ...(['nextError', 'offset', 'logStartOffset', 'leaderEpoch', 'replica', 'isr', 'replicaId', 'minBytes'] as const),
+  // A topic id after or before its name, and what a count of records leaves out.
+  ...(['namedId', 'earlyId', 'moreRecords', 'truncatedRecords'] as const),
 ]
 export type What = (typeof WHATS)[number]
 
@@ -79,7 +81,7 @@ export const wanted: Wanted<What> = ({ name, type, schema }, message, parent) =>
   if (own !== undefined) return own
   if (name === 'ThrottleTimeMs') return 'throttle'
   if (kind === 'records') return 'records'
-  if (kind === 'uuid') return /^topicid$/i.test(name) ? 'topicId' : undefined
+  if (kind === 'uuid') return /^topicid$/i.test(name) ? topicIdIn(parent, name) : undefined
   if (kind === 'int16') return /errorcode$/i.test(name) ? errorIn(parent, name) : undefined
   const of = kind === 'array' ? type.element.kind : kind
   if (of !== 'string') return undefined
@@ -89,6 +91,16 @@ export const wanted: Wanted<What> = ({ name, type, schema }, message, parent) =>
     : entityType === 'groupId' || entityType === 'transactionalId'
       ? 'group'
       : undefined
+}
+
+/** A name belongs to an id only if it is a single string beside it. */
+function topicIdIn(parent: ResolvedField | undefined, name: string): What {
+  const type = parent?.type.kind === 'array' ? parent.type.element : parent?.type
+  const fields = type?.kind === 'struct' ? type.struct.fields : []
+  const topic = fields.findIndex((field) => field.type.kind === 'string' && field.schema.entityType === 'topicName')
+  const id = fields.findIndex((field) => field.name === name)
+  if (topic >= 0 && topic < id) return 'namedId'
+  return topic === id + 1 && !fields[topic]!.nullable ? 'earlyId' : 'topicId'
 }
 
 function errorIn(parent: ResolvedField | undefined, name: string): What {

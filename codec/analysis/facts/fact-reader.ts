@@ -2,10 +2,13 @@
 import { base64UrlEncode } from '../../bytes/base64.ts'
 import { int32At, uint16At } from '../../bytes/numbers.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
+import { uuidBytes } from '../../bytes/uuid.ts'
+import { API } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { headerVersionOf, messageOf, resolveHeader, type Side } from '../../frame/header.ts'
 import { readAs } from '../../inside/choose-format.ts'
 import { decodeAs } from '../../inside/decode.ts'
+import { type FrameSpec, hasHeader, headerStart } from '../../inside/frame-spec.ts'
 import { Skimmer } from '../../message/skim.ts'
 import { KNOWN_TOPICS } from '../../payloads/carriers.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
@@ -15,12 +18,12 @@ import { memberTopics, wanted, WHATS, type What } from './fact-fields.ts'
 import { newDetails, resetDetails } from './frame-details.ts'
 import { FactTable, NO_FACTS, type FrameFacts } from './frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { partitionOfFile, specOf } from '../../conversation/frame-spec-of.ts'
+import { lacksSize, partitionOfFile, specOf } from '../../conversation/frame-spec-of.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
 import { hashOf, Names } from '../../conversation/names.ts'
 import { ownRecords } from './own-records.ts'
 import { PartitionRow, placeOf } from './partition-rows.ts'
-import { TopicIndex } from './topic-index.ts'
+import { type TopicIndex, topicIndexOf } from './topic-index.ts'
 
 /** Names that are kept of one frame. */
 const MOST = 10_000
@@ -28,6 +31,7 @@ const MOST = 10_000
 const FEW = 64
 /** Bytes by which a message is recognised when it is sent again: the checksum of a batch is among them. */
 const HASHED = 512
+const UUID_LENGTH = 16
 
 const CODES = Object.fromEntries(WHATS.map((what, code) => [what, code])) as Readonly<Record<What, number>>
 
@@ -35,13 +39,15 @@ const CODES = Object.fromEntries(WHATS.map((what, code) => [what, code])) as Rea
 export class FactReader {
   /** Of the frame that was read last. */
   readonly details = newDetails()
-  readonly topics = new TopicIndex()
+  readonly topics: TopicIndex
   /** Called when a topic id gets a name. `previous` is the number that the id has had so far, if any. */
   onNamed: ((topic: number, previous: number | undefined, id: number) => void) | undefined
   readonly #list: FrameList
   readonly #texts = new Names()
   readonly #topicIds = new Names(base64UrlEncode)
   readonly #nameOfId = new Map<number, number>()
+  /** The ids that `onNamed` was called for. */
+  readonly #named = new Set<number>()
   readonly #clients: number[] = []
   readonly #table = new FactTable((id) => this.#texts.textOf(id))
   readonly #skimmer = new Skimmer<What>(wanted, (what, start, end) => this.#take(what, start, end))
@@ -52,7 +58,9 @@ export class FactReader {
   readonly #seen = new Set<number>()
   #bytes: Uint8Array = new Uint8Array(0)
   #last: What | undefined
-  #isWholeResponse = false
+  #countsRecords = true
+  /** Where a topic id is whose name comes next. */
+  #earlyId = -1
   #hasEarlyError = false
   #topic = -1
   #row: PartitionRow | undefined
@@ -62,11 +70,13 @@ export class FactReader {
   #topicIndex = -1
   #rowIndex = 0
   #records = 0
+  #truncatedRecords = 0
   /** The request inside an Envelope, with four bytes before it, where a frame has its size. */
   #forwarded: Uint8Array | undefined
 
-  constructor(list: FrameList) {
+  constructor(list: FrameList, topics = topicIndexOf(list)) {
     this.#list = list
+    this.topics = topics
   }
 
   /** The name of a topic in the details. */
@@ -77,27 +87,46 @@ export class FactReader {
     const list = this.#list
     const end = gaps[0]?.at ?? bytes.length
     this.#reset(bytes)
-    this.#isWholeResponse = list.isResponse(index) && list.isComplete(index)
     if (list.kind(index) === 'record-batch') return this.#ofBatches(index, bytes.subarray(0, end))
     if (list.kind(index) === 'printed-record') return this.#ofPrinted(list.printed.get(index)?.record.topic ?? null)
     const spec = specOf(list, index, bytes)
     const { side = 'request', apiKey, version = 0 } = spec
     if (apiKey === undefined) return NO_FACTS
-    const start = this.#skim(bytes, end, side, apiKey, version)
+    const start = this.#skim(bytes, lacksSize(list, index, bytes) ? 0 : 4, end, side, apiKey, version)
     if (side === 'request') {
       this.details.bodyHash = hashOf(bytes, start, Math.min(end, start + HASHED)) ^ (end - start)
       this.#rememberClient(list.connection(index))
     }
     if (this.#forwarded) {
       const inner = (this.#bytes = this.#forwarded)
-      this.#skim(inner, inner.length, 'request', uint16At(inner, 4), uint16At(inner, 6))
+      this.#skim(inner, 4, inner.length, 'request', uint16At(inner, 4), uint16At(inner, 6))
     }
     this.details.isMalformed &&= list.isComplete(index) && int32At(bytes, 0) + 4 === end
     return this.#facts()
   }
 
-  /** Returns where the body begins; 0 if that is not known. */
-  #skim(bytes: Uint8Array, end: number, side: Side, apiKey: number, version: number): number {
+  /** Reads only the topics of a frame, which need not be in the list. */
+  learn({ bytes, spec }: { readonly bytes: Uint8Array; readonly spec: FrameSpec }): void {
+    const { side = 'request', apiKey, version = 0 } = spec
+    if (apiKey === undefined) return
+    this.#reset(bytes)
+    this.#countsRecords = false
+    this.#skim(bytes, hasHeader(spec) ? headerStart(spec) : -1, bytes.length, side, apiKey, version)
+  }
+
+  /** False for most frames of a list: Produce and Fetch have names or ids, never both. */
+  canNameTopics(index: number): boolean {
+    return this.#list.apiKey(index) > API.Fetch
+  }
+
+  /** Takes a name that the user gives, unless a frame has given one. */
+  nameTopic(id: string, name: string): void {
+    if (this.topics.names.has(id)) return
+    this.#name(this.#topicIds.idOf(uuidBytes(id)!, 0, UUID_LENGTH), this.#idOfText(name))
+  }
+
+  /** `header` is where the header begins, or -1 without one. Returns where the body begins; 0 if that is not known. */
+  #skim(bytes: Uint8Array, header: number, end: number, side: Side, apiKey: number, version: number): number {
     const id = (apiKey << 16) | (version << 1) | (side === 'request' ? 0 : 1)
     let schemas = this.#schemas.get(id)
     if (!schemas) {
@@ -109,7 +138,7 @@ export class FactReader {
       ]
       this.#schemas.set(id, schemas)
     }
-    const start = this.#skimmer.scan(schemas[0], bytes, 4, end)
+    const start = header < 0 ? 0 : this.#skimmer.scan(schemas[0], bytes, header, end)
     this.details.isMalformed ||= start < 0 || this.#skimmer.scan(schemas[1], bytes, start, end) !== end
     return Math.max(0, start)
   }
@@ -117,18 +146,13 @@ export class FactReader {
   /** A part of a file of a broker. What is in its records is only read for topics that Kafka itself writes. */
   #ofBatches(index: number, bytes: Uint8Array): FrameFacts {
     const { topic, ...spec } = specOf(this.#list, index)
-    this.#records = countRecords(bytes, 0, bytes.length)
-    if (topic === undefined) return this.#facts()
-    const id = this.#idOfText(topic)
-    const row = new PartitionRow(id, partitionOfFile(this.#list, index), 0)
-    row.end = bytes.length
-    row.records = this.#records
-    this.details.rows.push(row)
-    if (KNOWN_TOPICS.includes(topic))
-      return { ...this.#facts(), contents: ownRecords(readAs(decodeAs(bytes, spec), '', `topic:${topic}`)) }
-    this.#add('topic', id)
-    this.details.recordSets.push(row)
-    return this.#facts()
+    if (topic !== undefined) this.#topic = this.#idOfText(topic)
+    if (topic !== undefined) this.#add('topic', this.#topic)
+    const row = (this.#row = new PartitionRow(this.#topic, partitionOfFile(this.#list, index), 0))
+    if (topic !== undefined) this.details.rows.push(row)
+    this.#takeRecords(0, bytes.length)
+    if (topic === undefined || !KNOWN_TOPICS.includes(topic)) return this.#facts()
+    return { ...this.#facts(), contents: ownRecords(readAs(decodeAs(bytes, spec), '', `topic:${topic}`)) }
   }
 
   #ofPrinted(topic: string | null): FrameFacts {
@@ -140,20 +164,22 @@ export class FactReader {
   #reset(bytes: Uint8Array): void {
     resetDetails(this.details)
     this.#hasEarlyError = false
+    this.#countsRecords = true
     this.#bytes = bytes
     clear(this.#key)
     if (this.#seen.size > 0) this.#seen.clear()
     this.#last = this.#forwarded = this.#row = undefined
-    this.#topic = this.#groupIndex = this.#topicIndex = -1
-    this.#records = this.#nextError = 0
+    this.#topic = this.#groupIndex = this.#topicIndex = this.#earlyId = -1
+    this.#records = this.#truncatedRecords = this.#nextError = 0
   }
 
   #facts(): FrameFacts {
     let openOffsets = 0
-    for (const { records, stableOffset, highWatermark } of this.details.rows)
-      if (records === 0 && stableOffset >= 0 && stableOffset < highWatermark)
+    for (const { declaredRecords, stableOffset, highWatermark } of this.details.rows)
+      if (declaredRecords === 0 && stableOffset >= 0 && stableOffset < highWatermark)
         openOffsets += highWatermark - stableOffset
     if (this.#records > 0) this.#add('records', this.#records)
+    if (this.#truncatedRecords > 0) this.#add('truncatedRecords', this.#truncatedRecords)
     if (openOffsets > 0) this.#add('stableOffset', openOffsets)
     return this.#table.factsOf(this.#key)
   }
@@ -187,11 +213,21 @@ export class FactReader {
       case 'port':
         this.#push(what, int32At(bytes, start))
         break
+      case 'earlyId':
+        this.#earlyId = start
+        break
       case 'topic':
       case 'topicId':
+      case 'namedId':
       case 'forgotten':
       case 'forgottenId':
         this.#takeTopic(what, start, end)
+        // An empty name names nothing.
+        if (what === 'topic' && end === start) this.#topic = -1
+        if (what !== 'topic' || this.#earlyId < 0) break
+        this.#last = what
+        this.#takeTopic('namedId', this.#earlyId, this.#earlyId + UUID_LENGTH)
+        this.#earlyId = -1
         break
       case 'cluster':
         details.clusterId = this.#texts.textOf(this.#texts.idOf(bytes, start, end))
@@ -214,7 +250,7 @@ export class FactReader {
         if (bytes[start] === 1) this.#add(what, 1)
         break
       case 'records':
-        this.#takeRecords(start, end)
+        if (this.#countsRecords) this.#takeRecords(start, end)
         break
       case 'partition': {
         const place = placeOf(Math.max(0, this.#groupIndex), Math.max(0, this.#topicIndex), this.#rowIndex++)
@@ -257,9 +293,10 @@ export class FactReader {
     const row = this.#row ?? new PartitionRow(this.#topic, -1, 0)
     row.start = start
     row.end = end
-    row.records = countRecords(this.#bytes, start, end, this.#isWholeResponse)
+    if (!countRecords(this.#bytes, row)) this.#add('moreRecords', 1)
     this.#records += row.records
-    if (row.records > 0) this.details.recordSets.push(row)
+    this.#truncatedRecords += row.declaredRecords - row.records
+    if (row.declaredRecords > 0) this.details.recordSets.push(row)
   }
 
   #takeError(what: What, code: number): void {
@@ -272,9 +309,10 @@ export class FactReader {
   }
 
   /** A name, or an id whose name an earlier frame may have told. */
-  #takeTopic(what: 'topic' | 'topicId' | 'forgotten' | 'forgottenId', start: number, end: number): void {
+  #takeTopic(what: 'topic' | 'topicId' | 'namedId' | 'forgotten' | 'forgottenId', start: number, end: number): void {
     const bytes = this.#bytes
-    if (what === 'topic' || this.#last !== 'topic') {
+    const followsName = what === 'namedId' && this.#last === 'topic'
+    if (!followsName) {
       this.#topicIndex++
       this.#rowIndex = 0
       this.#row = undefined
@@ -284,21 +322,26 @@ export class FactReader {
     else {
       if (isZero(bytes, start, end)) return
       const id = this.#topicIds.idOf(bytes, start, end)
-      if (this.#last !== 'topic') this.#topic = this.#nameOfId.get(id) ?? this.#nameUnknown(id)
-      else if (this.#nameOfId.get(id) !== this.#topic) {
-        this.onNamed?.(this.#topic, this.#nameOfId.get(id), id)
-        this.#nameOfId.set(id, this.#topic)
-        this.topics.names.set(this.#topicIds.textOf(id), this.topicOf(this.#topic))
-      }
+      if (followsName && this.#topic >= 0) this.#name(id, this.#topic)
+      else this.#topic = this.#nameOfId.get(id) ?? this.#lookUp(id)
     }
-    if (what === 'topic' || what === 'topicId') this.#add('topic', this.#topic)
+    if (what !== 'forgotten' && what !== 'forgottenId') this.#add('topic', this.#topic)
     if (this.#hasEarlyError) this.#add('failedTopic', this.#topic)
     this.#hasEarlyError = false
   }
 
-  /** The id itself, until a frame tells the name. */
-  #nameUnknown(id: number): number {
-    const name = this.#idOfText(this.topics.nameOf(this.#topicIds.textOf(id)))
+  #name(id: number, topic: number): void {
+    const previous = this.#nameOfId.get(id)
+    if (previous === topic && this.#named.has(id)) return
+    this.#named.add(id)
+    this.onNamed?.(topic, previous, id)
+    this.#nameOfId.set(id, topic)
+    this.topics.name(this.#topicIds.textOf(id), this.topicOf(topic))
+  }
+
+  /** A name that was known beforehand; otherwise the id itself, until a frame tells the name. */
+  #lookUp(id: number): number {
+    const name = this.#idOfText(this.topics.use(this.#topicIds.textOf(id)))
     this.#nameOfId.set(id, name)
     return name
   }

@@ -13,14 +13,18 @@ export interface FrameError {
 export interface FrameFacts {
   /** Also where the request leaves it out, because the client has said it before (KIP-1313). */
   readonly clientId: string | undefined
-  /** Names, without repetition. */
+  /** Without repetition. A topic that has no name when its frame is read is its id. */
   readonly topics: readonly string[]
   readonly groups: readonly string[]
   readonly errors: readonly FrameError[]
   /** The topics that the errors are of, if they are not of the whole response. */
   readonly failedTopics?: readonly string[] | undefined
-  /** Records that applications wrote, as the headers of their batches say. */
+  /** Records in whole batches, without control records. */
   readonly records: number
+  /** Whether that is a minimum, because a compressed message of magic 0 or 1 could not be opened. */
+  readonly hasMoreRecords?: boolean
+  /** The records that the headers of truncated batches declare. */
+  readonly truncatedRecords?: number
   /** What the records of Kafka's own topics say. */
   readonly contents: readonly string[]
   /** Why a client joins or leaves a group, in its own words. */
@@ -44,6 +48,9 @@ export const NO_FACTS: FrameFacts = {
   ...{ clientId: undefined, topics: [], groups: [], errors: [], records: 0, contents: [], reasons: [], brokers: [] },
   ...{ throttle: 0, maxWait: 0, isReadCommitted: false, openOffsets: 0, isOneWay: false },
 }
+
+/** The records that a frame was sent with, also if some are truncated. */
+export const countDeclared = ({ records, truncatedRecords = 0 }: FrameFacts): number => records + truncatedRecords
 
 interface Kept {
   readonly key: readonly number[]
@@ -95,6 +102,8 @@ export class FactTable {
       errors: numbers('error').map((code) => ({ code, name: errorName(code) })),
       failedTopics: values.has('failedTopic') ? texts('failedTopic') : undefined,
       records: number('records'),
+      ...(values.has('moreRecords') && { hasMoreRecords: true }),
+      ...(values.has('truncatedRecords') && { truncatedRecords: number('truncatedRecords') }),
       contents: [],
       reasons: texts('reason'),
       brokers: numbers('node').flatMap((node, i) =>

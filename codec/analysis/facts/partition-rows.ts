@@ -16,10 +16,12 @@ export class PartitionRow {
   leaderEpoch = -1
   replicas: number[] | undefined = undefined
   isr: number[] | undefined = undefined
-  /** Its batches in the frame, and the records in them. */
+  /** Its batches in the frame, and the records in the whole ones. */
   start = 0
   end = 0
   records = 0
+  /** With those that the header of a truncated batch declares. */
+  declaredRecords = 0
 
   constructor(
     /** As `FactReader.topicOf` takes it. */

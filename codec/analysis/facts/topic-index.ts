@@ -1,4 +1,6 @@
-/** What a conversation says about its topics: names by id (KIP-516), and partition counts. */
+/** What is known of a conversation's topics: names by id (KIP-516), and partition counts. Names are resolved when they are used. */
+import { uuidBytes, uuidText, ZERO_UUID } from '../../bytes/uuid.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
 import { METADATA_TOPIC_ID } from '../../payloads/carriers.ts'
 
 export const METADATA_TOPIC = '__cluster_metadata'
@@ -8,7 +10,56 @@ export class TopicIndex {
   readonly names = new Map([[METADATA_TOPIC_ID, METADATA_TOPIC]])
   /** By name, from Metadata responses. */
   readonly partitionCounts = new Map<string, number>()
+  /** The ids that frames have used, and that have no name so far. */
+  readonly unnamed = new Set<string>()
+  /** The ids that got their name after they were used. What was filtered or printed until then lacks it. */
+  readonly namedLate = new Set<string>()
 
   /** The name of a topic id if it is known by now; otherwise the text itself. */
   readonly nameOf = (text: string): string => this.names.get(text) ?? text
+
+  /** The same for an id that a frame uses. */
+  use(id: string): string {
+    if (!this.names.has(id)) this.unnamed.add(id)
+    return this.nameOf(id)
+  }
+
+  name(id: string, name: string): void {
+    this.names.set(id, name)
+    if (this.unnamed.delete(id)) this.namedLate.add(id)
+  }
+
+  /** Without repetition. The array itself if no name has come late. */
+  resolve(topics: readonly string[]): readonly string[] {
+    return this.namedLate.size === 0 ? topics : [...new Set(topics.map(this.nameOf))]
+  }
+}
+
+const indexes = new WeakMap<FrameList, TopicIndex>()
+
+/** The one index of a conversation. Every `FactReader` of the list fills it. */
+export function topicIndexOf(list: FrameList): TopicIndex {
+  let index = indexes.get(list)
+  if (!index) indexes.set(list, (index = new TopicIndex()))
+  return index
+}
+
+/** Kafka's base64 form of a topic id, from that or from a UUID with dashes. Undefined for other text. */
+export function parseTopicId(text: string): string | undefined {
+  const bytes = uuidBytes(text)
+  const id = bytes ? uuidText(bytes) : undefined
+  return id === ZERO_UUID ? undefined : id
+}
+
+/** As `Topic.validate` in Kafka. */
+export const isTopicName = (text: string): boolean => /^(?!\.\.?$)[\w.-]{1,249}$/.test(text)
+
+/** The names by id in the output of `kafka-topics.sh --describe`. */
+export function parseTopicDescriptions(text: string): Map<string, string> {
+  const names = new Map<string, string>()
+  for (const [, name = '', given = ''] of text.matchAll(/\bTopic: ?(\S{1,249})[ \t]+TopicId: ?(\S{22,36})(?!\S)/g)) {
+    const id = parseTopicId(given)
+    if (id !== undefined && isTopicName(name)) names.set(id, name)
+  }
+  return names
 }

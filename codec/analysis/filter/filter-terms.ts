@@ -3,7 +3,8 @@ import { listApis } from '../../catalog/apis.ts'
 import { endpointsOf } from '../../net/byte-stream.ts'
 import { API, apiName } from '../../catalog/api-keys.ts'
 import { compare, type Operator } from './filter-fields.ts'
-import type { FrameFacts } from '../facts/frame-facts.ts'
+import { countDeclared, type FrameFacts } from '../facts/frame-facts.ts'
+import { parseTopicId, topicIndexOf } from '../facts/topic-index.ts'
 import type { Connection } from '../../conversation/frame-list.ts'
 import { NOTE_KINDS } from '../notes.ts'
 import { type Exchange, firstFrameOf, hasFailed, lacksResponse, latencyOf, waitOf } from '../outcome.ts'
@@ -23,15 +24,30 @@ const SIZES: Readonly<Record<string, number>> = { b: 1, kb: 1e3, mb: 1e6, kib: 2
 
 const ofList = (matches: FilterTerm['matches']): FilterTerm => ({ needs: 'list', matches })
 
-/** Most exchanges share their facts with others, so each is looked at once. */
-function ofFacts(matches: (facts: FrameFacts) => boolean): FilterTerm {
-  const known = new WeakMap<FrameFacts, boolean>()
-  const look = (facts: FrameFacts): boolean => {
-    const found = known.get(facts) ?? matches(facts)
-    known.set(facts, found)
-    return found
+/** Most exchanges share their facts with others, so each is looked at once, until a topic id gets its name. */
+function ofFacts(matches: (facts: FrameFacts, topics: readonly string[]) => boolean): FilterTerm {
+  let known = new WeakMap<FrameFacts, boolean>()
+  let lateNames = 0
+  return {
+    needs: 'facts',
+    matches: (exchange) => {
+      const index = topicIndexOf(exchange.list)
+      if (index.namedLate.size !== lateNames) [known, lateNames] = [new WeakMap(), index.namedLate.size]
+      return exchange.facts().some((facts) => {
+        const found = known.get(facts) ?? matches(facts, index.resolve(facts.topics))
+        known.set(facts, found)
+        return found
+      })
+    },
   }
-  return { needs: 'facts', matches: (exchange) => exchange.facts().some(look) }
+}
+
+/** A whole topic id finds its topic, also when that has a name. */
+function orTopicId(value: string, term: FilterTerm): FilterTerm {
+  const id = parseTopicId(value)
+  if (id === undefined) return term
+  const hasId = (exchange: Exchange): boolean => NAMES.topic!(exchange).includes(topicIndexOf(exchange.list).nameOf(id))
+  return { needs: 'facts', matches: (exchange) => term.matches(exchange) || hasId(exchange) }
 }
 
 const framesOf = ({ request, response }: Exchange): number[] => [request, response].filter((frame) => frame >= 0)
@@ -87,7 +103,7 @@ const NAMES: Readonly<Record<string, (exchange: Exchange) => readonly string[]>>
   broker: (exchange) => [endpointsOf(connectionOf(exchange)).broker],
   client: (exchange) => [clientIdOf(exchange)],
   group: (exchange) => exchange.facts().flatMap(({ groups }) => groups),
-  topic: (exchange) => exchange.facts().flatMap(({ topics }) => topics),
+  topic: (exchange) => exchange.facts().flatMap(({ topics }) => topicIndexOf(exchange.list).resolve(topics)),
 }
 
 /** Properties are in lower case, because `Topic` and `Size` are also fields. */
@@ -103,12 +119,14 @@ export function property(name: string, operator: Operator, value: string): Filte
     )
   }
   if (operator !== '=' && operator !== '!=') return `${name} can only be compared with = and !=.`
-  return { needs: 'facts', matches: (exchange) => namesOf(exchange).includes(value) === (operator === '=') }
+  const isNamed: FilterTerm = { needs: 'facts', matches: (exchange) => namesOf(exchange).includes(value) }
+  const { matches } = name === 'topic' ? orTopicId(value, isNamed) : isNamed
+  return { needs: 'facts', matches: (exchange) => matches(exchange) === (operator === '=') }
 }
 
 const WORDS: Readonly<Record<string, () => FilterTerm>> = {
   error: () => ofFacts(({ errors }) => errors.length > 0),
-  records: () => ofFacts(({ records }) => records > 0),
+  records: () => ofFacts((facts) => countDeclared(facts) > 0),
   throttled: () => ofFacts(({ throttle }) => throttle > 0),
   waiting: () => ({ needs: 'facts', matches: (exchange) => waitOf(exchange) === 'waits' }),
   slow: () => ({ needs: 'facts', matches: (exchange) => waitOf(exchange) === 'slow' }),
@@ -140,7 +158,7 @@ export function word(text: string): FilterTerm | string {
   if (kind !== undefined)
     return { needs: 'facts', matches: (exchange) => exchange.notes().some((note) => note.kind === kind) }
   const isName = ofFacts(
-    ({ clientId = '', topics, groups, contents, reasons, brokers, errors }) =>
+    ({ clientId = '', groups, contents, reasons, brokers, errors }, topics) =>
       has([clientId, ...topics, ...groups, ...contents, ...reasons, ...brokers], text) ||
       errors.some(({ code, name }) => String(code) === text || has([name], text)),
   )
@@ -168,7 +186,11 @@ const KEYS: Readonly<Record<string, (value: string, isQuoted?: boolean) => Filte
     Object.hasOwn(STATES, value)
       ? { needs: 'facts', matches: STATES[value]! }
       : `There is no filter "is:${value}"; there are is:failed and is:no-response.`,
-  topic: (value) => ofFacts(({ topics }) => has(topics, value)),
+  topic: (value) =>
+    orTopicId(
+      value,
+      ofFacts((_, topics) => has(topics, value)),
+    ),
   group: (value) => ofFacts(({ groups }) => has(groups, value)),
   client: (value) => ofFacts(({ clientId = '' }) => has([clientId], value)),
   error: (value) =>

@@ -3,6 +3,7 @@ import { formatNumber } from '../../bytes/numbers.ts'
 import { API, apiName } from '../../catalog/api-keys.ts'
 import { remember } from '../../conversation/remember.ts'
 import { formatCount, formatDuration } from '../../conversation/wording.ts'
+import { countDeclared } from '../facts/frame-facts.ts'
 import { fieldPath } from '../model/observed.ts'
 import type { Client } from '../model/parties.ts'
 import { Samples } from '../model/samples.ts'
@@ -35,10 +36,11 @@ export const smallBatches: Rule = ({ list, notes, report }) => {
       const { client, party } = frame.session
       const sums = clients.get(client) ?? { requests: 0, batches: 0, records: 0, quick: 0, time: -Infinity, busy: 0 }
       if (sums.requests++ === 0) remember(clients, client, sums)
-      const isSmall = facts.records <= MAX_RECORDS_PER_BATCH * batches && list.size(index) < MAX_SMALL_BYTES * batches
+      const isSmall =
+        countDeclared(facts) <= MAX_RECORDS_PER_BATCH * batches && list.size(index) < MAX_SMALL_BYTES * batches
       allRequests++
       sums.batches += batches
-      sums.records += facts.records
+      sums.records += countDeclared(facts)
       if (isSmall && time - sums.time < MAX_LINGER) {
         sums.quick++
         sums.busy += time - sums.time
@@ -191,7 +193,7 @@ export const busyPolling: Rule = ({ list }) => {
   return {
     apis: [API.Fetch],
     response({ facts, asked, session: { party }, request, time }) {
-      if (!asked || facts.records > 0 || facts.errors.length > 0 || asked.replicaId >= 0) return
+      if (!asked || countDeclared(facts) > 0 || facts.errors.length > 0 || asked.replicaId >= 0) return
       // A response with only a marker, or with news of the high watermark, comes early too.
       if (time - list.time(request) >= NO_WAIT || (asked.facts.maxWait * 1000 >= NO_WAIT && asked.minBytes > 0)) return
       if (!polls.has(party)) remember(polls, party, { flood: new Flood(), maxWait: 0 })

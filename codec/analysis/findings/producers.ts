@@ -2,6 +2,7 @@
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import { remember } from '../../conversation/remember.ts'
 import { formatCount, formatDuration, formatNames } from '../../conversation/wording.ts'
+import { countDeclared } from '../facts/frame-facts.ts'
 import type { Failure } from '../model/failures.ts'
 import { fieldPath } from '../model/observed.ts'
 import type { Client } from '../model/parties.ts'
@@ -25,10 +26,7 @@ export const acks0ConnectionClosed: Rule = ({ list, model, factsOf, markLost, re
       judge(frames) {
         // The last request either failed or was never read. Earlier ones may have failed too.
         const facts = frames.map(factsOf)
-        const records = formatCount(
-          sumOf(facts, (one) => one.records),
-          'record',
-        )
+        const records = formatCount(sumOf(facts, countDeclared), 'record')
         const topics = formatNames([...new Set(facts.flatMap((one) => one.topics).map(model.topics.nameOf))])
         return {
           severity: 'error',

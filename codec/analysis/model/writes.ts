@@ -160,7 +160,7 @@ export class Writes {
       request: index,
       time,
       place: row.place,
-      records: row.records,
+      records: row.declaredRecords,
       producerId,
       epoch: batch.producerEpoch,
       sequence: baseSequence,

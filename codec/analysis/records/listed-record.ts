@@ -33,8 +33,11 @@ export interface BatchContext {
   readonly isControl: boolean
   readonly isAborted: boolean
   readonly hasWrongCrc: boolean
-  /** The error with which the broker rejected produced records. */
+  /** Whether the end of the batch is missing. */
+  readonly isTruncated: boolean
+  /** The error with which the broker responded to produced records. After some errors they can be stored all the same. */
   readonly error: string | undefined
+  readonly outcome: 'rejected' | 'unknown' | undefined
   /** Of control records and of Kafka's own topics. */
   readonly formats: RecordFormats | undefined
   readonly isSecretTopic: boolean
@@ -85,6 +88,11 @@ export class ListedRecord {
     if (formats || isSecretTopic || schemas.all.length > 0 || framedParts.size > 0 || (value && hasProperties(value)))
       return false
     return !detectHeader(headers, 'key') && !detectHeader(headers, 'value')
+  }
+
+  /** Control records and those of a truncated batch are listed, but are in no count. */
+  get isCounted(): boolean {
+    return !this.batch.isControl && !this.batch.isTruncated
   }
 
   /** Whether a tool printed the record without this part. */

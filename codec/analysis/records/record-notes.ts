@@ -3,9 +3,9 @@ import { visibleText } from '../../bytes/visible-text.ts'
 import { describeProblem } from '../../layout/format-problem.ts'
 import type { RecordPart } from '../../values/types.ts'
 import type { Caveat, CaveatCounts } from '../../conversation/coverage.ts'
+import type { TopicIndex } from '../facts/topic-index.ts'
 import type { Filter } from '../filter/filter.ts'
 import type { DecodedPart, ListedRecord } from './listed-record.ts'
-import type { RecordReader } from './record-reader.ts'
 
 const MAX_NAMED = 5
 const MAX_IDS = 1000
@@ -57,16 +57,16 @@ export class RecordNotes {
 }
 
 /** No sentence, or one. */
-export const describeUnnamedTopics = (ids: readonly string[]): string[] =>
+export const describeUnnamedTopics = (ids: readonly string[], advice = ''): string[] =>
   ids.length === 0
     ? []
     : [
-        `Topic ids without a name: ${nameSome(ids)}. No earlier Metadata response names them, so topic: finds them only by id.`,
+        `Topic ids without a name: ${nameSome(ids)}. No earlier Metadata response names them, so topic: finds them only by id. ${advice}`.trimEnd(),
       ]
 
 /** No sentence, or a warning if the frames that `saved` has learned lack names that `all` knows. */
-export function describeLostTopicNames(all: RecordReader, saved: RecordReader): string[] {
-  const names = [...saved.unnamedIds].flatMap((id) => (saved.topicNames.has(id) ? [] : (all.topicNames.get(id) ?? [])))
+export function describeLostTopicNames(all: TopicIndex, saved: TopicIndex): string[] {
+  const names = [...saved.unnamed].flatMap((id) => all.names.get(id) ?? [])
   return names.length === 0
     ? []
     : [

@@ -1,9 +1,8 @@
 /** Lists the records of frames, with what other frames say about them: topic names, offsets, aborted transactions. */
-import { int32At } from '../../bytes/numbers.ts'
-import { MEANINGS } from '../../catalog/meaning-tables.ts'
+import { API } from '../../catalog/api-keys.ts'
 import type { PrintedRecord } from '../../input/parsed-input.ts'
 import type { FrameSpec } from '../../inside/frame-spec.ts'
-import { METADATA_TOPIC_ID, recordFormats, topicFormats } from '../../payloads/carriers.ts'
+import { recordFormats, topicFormats } from '../../payloads/carriers.ts'
 import { isSecretTopic, RECORD_MESSAGES } from '../../payloads/secret-records.ts'
 import {
   addToLong,
@@ -16,9 +15,12 @@ import {
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../../values/types.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Caveat } from '../../conversation/coverage.ts'
-import { partitionOfFile, specOf } from '../../conversation/frame-spec-of.ts'
+import { lacksSize, partitionOfFile, specOf } from '../../conversation/frame-spec-of.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
 import { remember } from '../../conversation/remember.ts'
+import { errorName } from '../facts/frame-facts.ts'
+import { TopicIndex } from '../facts/topic-index.ts'
+import { isOutcomeUnknown } from '../model/writes.ts'
 import { hasWrongCrc } from './batch-checksums.ts'
 import { type BatchContext, ListedRecord } from './listed-record.ts'
 import { FrameScanner, messageNameOf, type PartitionData, type ScannedFrame } from './scan-frame.ts'
@@ -52,12 +54,6 @@ export function toRecordFrame(
   return { index, bytes: captured, spec: { ...spec, partition: partitionOfFile(list, index) } }
 }
 
-/** A pasted frame can start with its header, which the list does not record. */
-function lacksSize(list: FrameList, index: number, bytes: Uint8Array): boolean {
-  const first = list.isResponse(index) ? list.correlationId(index) : (list.apiKey(index) << 16) | list.version(index)
-  return list.kind(index) === 'message' && int32At(bytes, 0) === first && int32At(bytes, 4) !== first
-}
-
 export const canHoldRecords = (spec: FrameSpec): boolean =>
   spec.format === 'recordset' || RECORD_MESSAGES.includes(messageNameOf(spec))
 
@@ -70,11 +66,14 @@ const BATCH_CAVEATS: Readonly<Record<BatchFault, Caveat>> = {
 export interface RecordReaderOptions {
   readonly schemas?: Schemas | undefined
   readonly showSecrets?: boolean | undefined
-  /** Saves the memory of their endings, on input without an end. */
-  readonly ignoresTransactions?: boolean
+  /** For the names of topic ids. */
+  readonly topics?: TopicIndex | undefined
 }
 
-interface BatchPlace extends Pick<BatchContext, 'frame' | 'start' | 'partition' | 'caveats' | 'hasWrongCrc'> {
+interface BatchPlace extends Pick<
+  BatchContext,
+  'frame' | 'start' | 'partition' | 'caveats' | 'hasWrongCrc' | 'isTruncated'
+> {
   readonly name: string | undefined
   readonly id: string | undefined
 }
@@ -86,29 +85,20 @@ export class RecordReader {
   hasCorruptRecords = false
   /** Replaced when a registry has supplied more. */
   schemas: Schemas
-  readonly topicNames = new Map([[METADATA_TOPIC_ID, '__cluster_metadata']])
-  readonly partitionCounts = new Map<string, number>()
-  /** Topic ids that occurred before their name, or without it. */
-  readonly unnamedIds = new Set<string>()
+  readonly topics: TopicIndex
   readonly #scanner = new FrameScanner()
   readonly #transactions = new Transactions()
   readonly #framedParts = new Map<string | undefined, Set<RecordPart>>()
 
   constructor(readonly options: RecordReaderOptions = {}) {
     this.schemas = options.schemas ?? NO_SCHEMAS
+    this.topics = options.topics ?? new TopicIndex()
   }
 
-  /** Takes any frame of the conversation, also a second time. */
+  /** Learns how transactions end. Takes any frame of the conversation, also a second time. */
   learn(frame: RecordFrame): void {
     const scanned = this.#scan(frame)
-    if (!scanned) return
-    const hasCounts = scanned.isComplete && messageNameOf(frame.spec) === 'MetadataResponse'
-    for (const { id, name = '', partitionCount } of scanned.topics) {
-      if (hasCounts && partitionCount > 0) this.partitionCounts.set(name, partitionCount)
-      if (id !== undefined && name !== '') this.topicNames.set(id, name)
-      else if (id !== undefined && !this.topicNames.has(id)) this.unnamedIds.add(id)
-    }
-    if (this.options.ignoresTransactions !== true) this.#transactions.learn(frame.index, scanned)
+    if (scanned) this.#transactions.learn(frame.index, scanned)
   }
 
   /** Forgets the transactions that ended before a frame. */
@@ -156,8 +146,14 @@ export class RecordReader {
   #readPrinted(frame: number, record: PrintedRecord): ListedRecord {
     const { topic, partition, offset, timestamp, caveats } = record
     this.hasLostRecords ||= caveats.key === 'reference' || caveats.value === 'reference'
-    const place = { frame, start: 0, name: topic ?? undefined, id: undefined, partition, caveats, hasWrongCrc: false }
-    return new ListedRecord(this.#createContext(place, false, false, 0), 0, record, offset, timestamp)
+    const place = { frame, start: 0, name: topic ?? undefined, id: undefined, partition, caveats }
+    return new ListedRecord(
+      this.#createContext({ ...place, hasWrongCrc: false, isTruncated: false }, false, false, 0),
+      0,
+      record,
+      offset,
+      timestamp,
+    )
   }
 
   *#readPartition(
@@ -190,12 +186,12 @@ export class RecordReader {
     offset: Long | null,
     errorCode: number,
   ): BatchContext {
-    const { id, name = this.topicNames.get(id ?? '') } = data.topic
+    const { id, name = this.topics.names.get(id ?? '') } = data.topic
     const start = batch.bytes.byteOffset - frame.bytes.byteOffset
     const isAborted = this.#isAborted(frame, data, batch, offset) === true
     const place = { frame: frame.index, start, name, id, partition: data.partition, caveats: undefined }
     return this.#createContext(
-      { ...place, hasWrongCrc: hasWrongCrc(batch, name ?? id) },
+      { ...place, hasWrongCrc: hasWrongCrc(batch, name ?? id), isTruncated: batch.isTruncated },
       batch.isControl,
       isAborted,
       errorCode,
@@ -215,10 +211,9 @@ export class RecordReader {
       isControl,
       isAborted,
       hasWrongCrc: place.hasWrongCrc,
-      error:
-        errorCode === 0
-          ? undefined
-          : (MEANINGS.table('errors')?.values[String(errorCode)]?.name ?? `error ${errorCode}`),
+      isTruncated: place.isTruncated,
+      error: errorCode === 0 ? undefined : errorName(errorCode),
+      outcome: errorCode === 0 ? undefined : isOutcomeUnknown(errorCode) ? 'unknown' : 'rejected',
       formats: isControl ? recordFormats('control') : topicFormats(name),
       isSecretTopic: isSecretTopic(name),
       showSecrets: this.options.showSecrets === true,
@@ -234,12 +229,12 @@ export class RecordReader {
 
   #scan({ bytes, spec }: RecordFrame): ScannedFrame | undefined {
     if (spec.format !== 'recordset') return this.#scanner.scan(bytes, spec)
-    const topic = { name: spec.topic, partitionCount: 0 }
-    return { topics: [], partitions: [{ topic, partition: spec.partition ?? null, records: bytes }], isComplete: true }
+    const topic = { name: spec.topic }
+    return { partitions: [{ topic, partition: spec.partition ?? null, records: bytes }], isComplete: true }
   }
 }
 
-const isProduced = ({ spec }: RecordFrame): boolean => spec.apiKey === 0
+const isProduced = ({ spec }: RecordFrame): boolean => spec.apiKey === API.Produce
 
 const partitionKeyOf = ({ topic, partition }: PartitionData): string =>
   `${topic.name ?? topic.id ?? ''} ${partition ?? ''}`

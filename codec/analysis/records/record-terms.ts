@@ -3,6 +3,7 @@ import { hexDecode } from '../../bytes/hex.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import type { Long } from '../../records/walk-records.ts'
 import type { RecordPart } from '../../values/types.ts'
+import { topicIndexOf } from '../facts/topic-index.ts'
 import { compare, type Operator } from '../filter/filter-fields.ts'
 import type { FilterTerm } from '../filter/filter-terms.ts'
 import { type Exchange, firstFrameOf } from '../outcome.ts'
@@ -33,7 +34,10 @@ function someRecord(exchange: Exchange, test: RecordTest, decodes: boolean): boo
       .map((bytes, side) =>
         toRecordFrame(exchange.list, side === 0 ? firstFrameOf(exchange) : exchange.response, bytes),
       )
-  return (exchange.someRecord ?? searchRecords(new RecordReader(), frames))(test, decodes)
+  return (exchange.someRecord ?? searchRecords(new RecordReader({ topics: topicIndexOf(exchange.list) }), frames))(
+    test,
+    decodes,
+  )
 }
 
 const ofRecords = (test: RecordTest, decodes = false): FilterTerm => ({

@@ -1,7 +1,7 @@
-/** Extracts from a frame what a list of records needs: record sets, assigned offsets, topic names, ends of transactions. */
+/** Extracts from a frame what a list of records needs: record sets, assigned offsets, ends of transactions. */
 import { int32At, uint16At } from '../../bytes/numbers.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
-import { uuidText, ZERO_UUID } from '../../bytes/uuid.ts'
+import { uuidText } from '../../bytes/uuid.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { headerVersionOf, messageOf, resolveHeader } from '../../frame/header.ts'
 import { type FrameSpec, hasHeader, headerStart } from '../../inside/frame-spec.ts'
@@ -10,9 +10,8 @@ import { type Long, longAt } from '../../records/walk-records.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 
 export interface TopicRef {
-  name?: string | undefined
-  id?: string
-  partitionCount: number
+  readonly name?: string | undefined
+  readonly id?: string
 }
 
 export interface PartitionData {
@@ -28,7 +27,6 @@ export interface PartitionData {
 }
 
 export interface ScannedFrame {
-  readonly topics: TopicRef[]
   readonly partitions: PartitionData[]
   /** Of an EndTxn request. */
   ending?: { readonly producerId: Long; readonly isAborted: boolean }
@@ -42,13 +40,9 @@ const FETCHED = [...TOPIC, 'PartitionIndex', 'Records']
 const WANTED: Readonly<Record<string, readonly string[]>> = {
   ProduceRequest: [...TOPIC, 'Index', 'Records'],
   ProduceResponse: [...TOPIC, 'Index', 'ErrorCode', 'BaseOffset', 'LogAppendTimeMs'],
-  FetchRequest: TOPIC,
   FetchResponse: [...FETCHED, 'ProducerId', 'FirstOffset'],
   ShareFetchResponse: FETCHED,
   FetchSnapshotResponse: [...TOPIC, 'Index', 'UnalignedRecords'],
-  MetadataResponse: [...TOPIC, 'PartitionIndex'],
-  CreateTopicsResponse: TOPIC,
-  DescribeTopicPartitionsResponse: TOPIC,
   EndTxnRequest: ['ProducerId', 'Committed'],
 }
 
@@ -56,13 +50,12 @@ export const messageNameOf = ({ apiKey, side = 'request' }: FrameSpec): string =
 
 export class FrameScanner {
   readonly #skimmer = new Skimmer<string>(
-    ({ name }, { schema }, parent) =>
-      parent?.name !== 'Configs' && WANTED[schema.name]?.includes(name) === true ? name : undefined,
+    ({ name }, { schema }) => (WANTED[schema.name]?.includes(name) === true ? name : undefined),
     (field, start, end) => this.#take(field, start, end),
   )
   #bytes: Uint8Array = new Uint8Array(0)
-  #frame: ScannedFrame = { topics: [], partitions: [], isComplete: true }
-  #previousField = ''
+  #frame: ScannedFrame = { partitions: [], isComplete: true }
+  #topic: TopicRef = {}
   #producerId: Long = -1
 
   /** Undefined for messages that have nothing of interest. A newer version is read as the latest known one. */
@@ -71,9 +64,9 @@ export class FrameScanner {
     if (!WANTED[messageNameOf(spec)] || sent < 0) return undefined
     const api = getApi(apiKey)!
     const version = Math.min(sent, api.versions.hi)
-    const frame: ScannedFrame = (this.#frame = { topics: [], partitions: [], isComplete: false })
+    const frame: ScannedFrame = (this.#frame = { partitions: [], isComplete: false })
     this.#bytes = bytes
-    this.#previousField = ''
+    this.#topic = {}
     const header = resolveHeader(side, spec.headerVersion ?? headerVersionOf(api, side, version))
     const body = hasHeader(spec) ? this.#skimmer.scan(header, bytes, headerStart(spec), bytes.length) : 0
     frame.isComplete =
@@ -83,22 +76,15 @@ export class FrameScanner {
 
   #take(field: string, start: number, end: number): void {
     const bytes = this.#bytes
-    const { topics, partitions } = this.#frame
+    const { partitions } = this.#frame
     const partition = partitions.at(-1)
-    if (field === 'Name' || field === 'Topic')
-      topics.push({ name: utf8Decode(bytes.subarray(start, end)), partitionCount: 0 })
-    else if (field === 'TopicId') {
-      const id = uuidText(bytes.subarray(start, end))
-      if (this.#previousField !== 'Name') topics.push({ id, partitionCount: 0 })
-      else if (id !== ZERO_UUID) topics.at(-1)!.id = id
-    } else if (field === 'Index' || field === 'PartitionIndex') {
-      const topic = topics.at(-1) ?? { partitionCount: 0 }
-      topic.partitionCount++
-      partitions.push({ topic, partition: int32At(bytes, start) })
-    } else if (field === 'ProducerId') this.#producerId = longAt(bytes, start)
+    if (field === 'Name' || field === 'Topic') this.#topic = { name: utf8Decode(bytes.subarray(start, end)) }
+    else if (field === 'TopicId') this.#topic = { id: uuidText(bytes.subarray(start, end)) }
+    else if (field === 'Index' || field === 'PartitionIndex')
+      partitions.push({ topic: this.#topic, partition: int32At(bytes, start) })
+    else if (field === 'ProducerId') this.#producerId = longAt(bytes, start)
     else if (field === 'Committed') this.#frame.ending = { producerId: this.#producerId, isAborted: bytes[start] === 0 }
     else if (partition) this.#takeOfPartition(partition, field, bytes.subarray(start, end))
-    this.#previousField = field
   }
 
   #takeOfPartition(partition: PartitionData, field: string, bytes: Uint8Array): void {

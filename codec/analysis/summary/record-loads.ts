@@ -101,15 +101,13 @@ export class RecordLoads {
     client: string,
     onBatch?: (batch: OpenedBatch) => void,
   ): void {
-    const before = load.records
+    load.records += set.records
     for (const batch = this.#batches.open(bytes, set.start, set.end); batch.next();) {
       const { start: at, size, isLegacy, isCompressed, isTruncated } = batch
-      // The set's count leaves out the truncated batch that ends a Fetch response.
-      const count = batch.isControl || load.records - before >= set.records ? 0 : batch.count
-      load.records += count
+      const count = batch.isControl || isTruncated ? 0 : batch.count
       // The messages of the old formats are one batch for each partition.
       if (count > 0 && (!isLegacy || at === set.start)) load.batches++
-      if (count === 0 || isTruncated || (isLegacy && isCompressed)) continue
+      if (count === 0 || (isLegacy && isCompressed)) continue
       const { records, ratio } = isCompressed
         ? this.#sample(bytes.subarray(at, at + size), batch.attributes, `${String(set.topic)} ${client}`)
         : { records: onBatch && bytes.subarray(at + BATCH_HEADER, at + size), ratio: 1 }

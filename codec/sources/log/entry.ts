@@ -1,6 +1,7 @@
 /** What the header of a batch, or of a message of the older formats, says about it. */
-import { int32At } from '../../bytes/numbers.ts'
-import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET, MESSAGE_HEAD } from '../../records/value.ts'
+import { int32At, int64At } from '../../bytes/numbers.ts'
+import { BATCH_OFFSETS, MESSAGE_OFFSETS } from '../../records/batch-header.ts'
+import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET, MESSAGE_HEAD } from '../../records/value.ts'
 
 /** Bytes up to the magic, which say where an entry ends. */
 export const ENTRY_HEAD = MAGIC_OFFSET + 1
@@ -8,16 +9,12 @@ export const ENTRY_HEAD = MAGIC_OFFSET + 1
 const MOST_BYTES = 1 << 27
 /** The entries of both formats have a key and a value, or their lengths. */
 const MESSAGE_LENGTHS = 8
-const LAST_OFFSET_DELTA = 23
-const MAX_TIMESTAMP = 35
-const RECORD_COUNT = 57
-const MESSAGE_TIMESTAMP = MAGIC_OFFSET + 2
 
 /** The size of the entry at `at`; -1 if none can begin there, 0 if there are too few bytes to say it. */
 export function entrySize(bytes: Uint8Array, at: number, end: number): number {
   if (end - at < ENTRY_HEAD) return 0
   const magic = bytes[at + MAGIC_OFFSET]!
-  const size = LOG_OVERHEAD + int32At(bytes, at + 8)
+  const size = LOG_OVERHEAD + int32At(bytes, at + BATCH_OFFSETS.length)
   const least = magic === 2 ? BATCH_HEADER : (MESSAGE_HEAD[magic] ?? Infinity) + MESSAGE_LENGTHS
   return size >= least && size <= MOST_BYTES ? size : -1
 }
@@ -27,14 +24,15 @@ export function mayBegin(bytes: Uint8Array, at: number, end: number): boolean {
   // The first byte of an offset; offsets are never that large.
   if (bytes[at] !== 0 || entrySize(bytes, at, end) <= 0) return false
   if (bytes[at + MAGIC_OFFSET] !== 2 || end - at < BATCH_HEADER) return true
-  return bytes[at + CRC_START] === 0 && bytes[at + LAST_OFFSET_DELTA]! < 0x80 && bytes[at + RECORD_COUNT]! < 0x80
+  const { attributes, lastOffsetDelta, recordCount } = BATCH_OFFSETS
+  return bytes[at + attributes] === 0 && bytes[at + lastOffsetDelta]! < 0x80 && bytes[at + recordCount]! < 0x80
 }
 
 /** The latest timestamp in an entry, in ms since 1970; undefined if it has none. */
 export function timestampOf(bytes: Uint8Array, at: number, end: number): number | undefined {
   const magic = bytes[at + MAGIC_OFFSET]!
-  const from = at + (magic === 2 ? MAX_TIMESTAMP : MESSAGE_TIMESTAMP)
+  const from = at + (magic === 2 ? BATCH_OFFSETS.maxTimestamp : MESSAGE_OFFSETS.timestamp)
   if (magic === 0 || from + 8 > end) return undefined
-  const time = int32At(bytes, from) * 2 ** 32 + (int32At(bytes, from + 4) >>> 0)
+  const time = int64At(bytes, from)
   return time < 0 ? undefined : time
 }

@@ -50,7 +50,7 @@ const TABS: Readonly<Record<CaptureTab, Tab>> = {
 export function CapturePage({ visit }: { readonly visit: Visit }) {
   const state = useConversationState((open) => open.state)
   const failure = useConversationState((open) => open.failure)
-  const records = useConversationState((open) => open.records?.count)
+  const records = useConversationState((open) => open.records?.counted)
   const tab = useConversationState((open) => open.tab)
   const exchange = useConversationState((open) =>
     open.tab === 'overview' || open.tab === 'sequence' ? null : open.exchange,

@@ -10,6 +10,7 @@ import { EncryptedNote } from './encrypted-note.tsx'
 import { FilterField } from './filter-field.tsx'
 import { Remarks, SaveMenu } from './head-parts.tsx'
 import { plural } from './row-words.ts'
+import { TopicNamesNote } from './topic-names-note.tsx'
 
 export function FileHead({ state }: { readonly state: ConversationState }) {
   const conversation = useConversation()
@@ -76,6 +77,7 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
         </p>
       )}
       {withoutKey > 0 && <EncryptedNote count={withoutKey} />}
+      {(phase === 'done' || phase === 'stopped') && <TopicNamesNote unnamed={state.unnamedTopics} />}
       {!isReading && <Remarks state={state} isOpen={exchanges === 0} />}
       {(hasSecrets || hasKeys) && phase === 'done' && (
         <p className="list-note">

@@ -9,6 +9,7 @@ import { focusList } from '../capture/conversation-rows.tsx'
 import { FilterField } from '../capture/filter-field.tsx'
 import { Remarks, SaveMenu } from '../capture/head-parts.tsx'
 import { plural } from '../capture/row-words.ts'
+import { TopicNamesNote } from '../capture/topic-names-note.tsx'
 import { connectAgain } from './connect.ts'
 
 interface LiveHeadProps {
@@ -93,6 +94,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
           {formatNumber(Math.round(keep / 2 ** 20))} MiB are kept.
         </p>
       )}
+      <TopicNamesNote unnamed={state.unnamedTopics} />
       <Remarks state={state} />
     </>
   )

@@ -1,0 +1,38 @@
+/** Offers to name the topic ids that no frame names, as in a capture that begins mid-stream. */
+import { Suspense, useState } from 'react'
+import { useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { Button } from '../../../ui/button.tsx'
+import { lazyPart } from '../../../ui/lazy-part.tsx'
+import { Awaited } from '../../../ui/overlay.ts'
+import { plural } from './row-words.ts'
+
+const TopicNamesDialog = lazyPart(
+  async () => (await import('./topic-names-dialog.tsx')).TopicNamesDialog,
+  'The dialog',
+  'away',
+)
+
+export function TopicNamesNote({ unnamed = [] }: { readonly unnamed: readonly string[] | undefined }) {
+  // Live traffic cannot be read again, so a name stays once it is given.
+  const given = useConversationState(({ isLive, topicNames }) => (isLive ? 0 : topicNames.size))
+  const [isOpen, setOpen] = useState(false)
+  const close = (): void => setOpen(false)
+  if (unnamed.length + given === 0) return null
+  return (
+    <p className="encrypted-note">
+      <span>
+        {unnamed.length > 0
+          ? `No frame gives the name of ${plural(unnamed.length, 'topic id')}.`
+          : `You have named ${plural(given, 'topic id')}.`}
+      </span>
+      <Button look="line" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+        {unnamed.length > 0 ? 'Name topics' : 'Change names'}
+      </Button>
+      {isOpen && (
+        <Suspense fallback={<Awaited onLeave={close} />}>
+          <TopicNamesDialog unnamed={unnamed} onClose={close} />
+        </Suspense>
+      )}
+    </p>
+  )
+}
