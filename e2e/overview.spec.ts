@@ -23,7 +23,7 @@ test('a dead broker is one finding with its effects, beside the lanes and partit
   await page
     .getByRole('button', { name: /Broker 3 reset a connection of order-api without responding to Produce/ })
     .click()
-  await expect(page.getByRole('option', { selected: true })).toContainText('Broker 3Produce')
+  await expect(page.locator('.exchange-row[aria-selected=true]')).toContainText('Broker 3Produce')
 
   // Half a word leaves the list as it is, until its completions close.
   const filter = page.getByRole('searchbox', { name: 'Filter exchanges' })

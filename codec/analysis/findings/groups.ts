@@ -155,7 +155,8 @@ export const rebalanceLoop: Rule = ({ list, model, notes }) => {
     const [start, end] = [chain[0]?.time ?? 0, chain.at(-1)?.time ?? 0]
     // Consumers that run one after another disturb nobody.
     const hasBystander = group.members.some(
-      (one) => (one.joined?.time ?? -Infinity) < chain.at(-2)?.time! && (endingOf(one)?.time ?? Infinity) > end,
+      (one) =>
+        (one.joined?.time ?? -Infinity) < (chain.at(-2)?.time ?? start) && (endingOf(one)?.time ?? Infinity) > end,
     )
     const isOneProcess = chain.every(({ member }) => member.session === chain[0]!.member.session)
     if (

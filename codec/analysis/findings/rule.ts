@@ -78,8 +78,8 @@ export const isWithin = ({ start, end }: Pick<Finding, 'start' | 'end'>, from: n
 /** `once`, `twice`, `3 times`. */
 export const formatTimes = (count: number): string => ['once', 'twice'][count - 1] ?? `${formatNumber(count)} times`
 
-export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Item[][] {
-  const groups = new Map<Key, Item[]>()
+export function groupBy<Item>(items: Iterable<Item>, keyOf: (item: Item) => unknown): Item[][] {
+  const groups = new Map<unknown, Item[]>()
   for (const item of items) {
     const key = keyOf(item)
     if (!groups.get(key)?.push(item)) groups.set(key, [item])

@@ -127,8 +127,8 @@ export class Transactions {
   }
 
   #takeMarkers(frame: SeenFrame): void {
-    for (const { producerId, transactionResult } of (frame.asked?.body as Partial<ProducerFields> | undefined)
-      ?.markers ?? []) {
+    const { markers = [] }: Partial<ProducerFields> = frame.asked?.body ?? {}
+    for (const { producerId, transactionResult } of markers) {
       const transaction = this.byProducerId.get(Number(producerId))
       // The producer may have begun its next transaction by now.
       if (transaction && transaction.state.frame < frame.index && transaction.began <= frame.list.time(frame.request))
