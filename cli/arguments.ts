@@ -18,7 +18,7 @@ export function readArguments(args: readonly string[], options: NonNullable<Pars
 }
 
 /** At most one argument: the file to read. */
-export function fileOf({ positionals }: Arguments): string | undefined {
+export function fileOf({ positionals }: Pick<Arguments, 'positionals'>): string | undefined {
   if (positionals.length > 1)
     throw new UsageError(`one file at a time: "${positionals[1]!}" is too many${hexAdvice(positionals.join(''))}`)
   return positionals[0]

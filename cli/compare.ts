@@ -21,7 +21,7 @@ import {
 import { choiceOption, flagOption, integerOption } from './arguments.ts'
 import type { Arguments, Command } from './command.ts'
 import { READ_HELP } from './decode/decode-help.ts'
-import { READ_OPTIONS, readFrames } from './decode/read-frames.ts'
+import { frameOptions, READ_OPTIONS, readFrames } from './decode/read-frames.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
 import { UsageError } from './usage-error.ts'
@@ -123,7 +123,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
 async function readInput(file: string, option: string, args: Arguments, io: Io): Promise<Input> {
   const number = integerOption(args, option, 1, Number.MAX_SAFE_INTEGER)
   try {
-    const { found, frames, progress } = await readFrames({ ...args, positionals: [file] }, io)
+    const { found, frames, progress } = await readFrames(await frameOptions(args, io, [file]), io)
     for await (const {
       index,
       bytes,

@@ -11,8 +11,13 @@ export interface Input extends FileContent {
   readonly isDamaged: () => boolean
 }
 
-/** With `isRaw`, the bytes are neither decompressed nor taken for text. Throws InputError and UsageError. */
-export async function openInput(file: string | undefined, io: Io, progress: Progress, isRaw = false): Promise<Input> {
+/** Opens a file, standard input, or bytes that were read already. With `isRaw`, the bytes are neither decompressed nor taken for text. Throws InputError and UsageError. */
+export async function openInput(
+  file: string | Uint8Array | undefined,
+  io: Io,
+  progress: Progress,
+  isRaw = false,
+): Promise<Input> {
   let isDamaged = false
   const note = (text: string): void => {
     progress.clear()
@@ -20,7 +25,7 @@ export async function openInput(file: string | undefined, io: Io, progress: Prog
   }
   async function* read(): AsyncGenerator<Uint8Array> {
     let bytes = 0
-    for await (const chunk of io.chunks(file)) {
+    for await (const chunk of file instanceof Uint8Array ? [file] : io.chunks(file)) {
       progress.step(`Reading: ${((bytes += chunk.length) / 2 ** 20).toFixed(1)} MiB`)
       yield chunk
     }

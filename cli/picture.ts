@@ -17,7 +17,7 @@ import { EXIT } from './command.ts'
 import { type DecodedFrame, statusOf } from './decode/decode-frames.ts'
 import { READ_HELP } from './decode/decode-help.ts'
 import { findings, heading, isRecognised } from './decode/findings.ts'
-import { READ_OPTIONS, type ReadFrames, readFrames } from './decode/read-frames.ts'
+import { frameOptions, READ_OPTIONS, type ReadFrames, readFrames } from './decode/read-frames.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
 import { placeNamed } from './place-named.ts'
@@ -94,7 +94,7 @@ async function picture(args: Arguments, io: Io): Promise<number> {
   const showSecrets = flagOption(args, 'show-secrets')
   const [at, to] = [textOption(args, 'at'), textOption(args, 'to')]
   if (to !== undefined && at === undefined) throw new UsageError('--to needs --at, the first field of the picture')
-  const frame = await frameNumber(await readFrames(args, io), number, io)
+  const frame = await frameNumber(await readFrames(await frameOptions(args, io), io), number, io)
   if (!frame) return EXIT.broken
 
   if (frame.severity === 'warning' || statusOf(frame) !== EXIT.decoded || !frame.found.sure) {

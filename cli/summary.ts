@@ -16,7 +16,7 @@ import type { Arguments, Command } from './command.ts'
 import { EXIT } from './command.ts'
 import { noteCoverage } from './coverage.ts'
 import { readInputs } from './frames/open-input.ts'
-import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from './frames/tls-keys.ts'
+import { inputOptions, KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from './frames/tls-keys.ts'
 import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from './frames/topic-names.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
@@ -87,6 +87,9 @@ export async function inspectInputs(args: Arguments, io: Io): Promise<Inspection
   const list = new FrameList()
   const inspection = new Inspection(list)
   await loadCodecs()
-  await readInputs(await resolveInputs(args, io), list, io, { sink: inspection.take, progress: new Progress(io) })
+  await readInputs(await resolveInputs(inputOptions(args), io), list, io, {
+    sink: inspection.take,
+    progress: new Progress(io),
+  })
   return inspection
 }

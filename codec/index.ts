@@ -146,6 +146,8 @@ export {
   topicIndexOf,
 } from './analysis/facts/topic-index.ts'
 export { describeRecords } from './output/exchange-line.ts'
+export { ListedChunks } from './sources/listed-chunks.ts'
+export { FrameFinder } from './find-frames/find-frames.ts'
 export { RecordWriter } from './output/record-writer.ts'
 export { searchRecords } from './analysis/records/record-terms.ts'
 export {

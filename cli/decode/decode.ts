@@ -15,7 +15,7 @@ import { frameJson } from './frame-json.ts'
 import { treeLines } from './frame-tree.ts'
 import { skippedIn, skippedText } from './input-notes.ts'
 import { jsonPieces } from './json-pieces.ts'
-import { READ_OPTIONS, readFrames, type InputSummary, type ReadFrames } from './read-frames.ts'
+import { frameOptions, READ_OPTIONS, readFrames, type InputSummary, type ReadFrames } from './read-frames.ts'
 
 export const PRINT_OPTIONS = {
   format: { type: 'string', short: 'f' },
@@ -29,7 +29,7 @@ export const DECODE: Command = {
   summary: 'decode bytes in any format, and diagnose errors',
   help: DECODE_HELP,
   options: { ...READ_OPTIONS, ...PRINT_OPTIONS },
-  run: (args, io) => printFrames(args, io, () => readFrames(args, io)),
+  run: (args, io) => printFrames(args, io, async () => readFrames(await frameOptions(args, io), io)),
 }
 
 /** Calls `read` once the options are known to be right. Resolves to the exit status. */

@@ -1,58 +1,90 @@
-/** Opens the input of `decode`. A capture is read as by `wirescope frames`, and handed on as its JSON Lines. */
+/** Opens the input of `decode`. A capture is read as by `wirescope frames`, and any other input as a paste. */
 import { PassThrough } from 'node:stream'
-import { captureForm, ConversationWriter, FrameList, hasUnreadableInput, InputError } from '../../codec/index.ts'
+import {
+  captureForm,
+  type FindOptions,
+  findFramesInFile,
+  type FoundSection,
+  FrameFinder,
+  FrameList,
+  hasUnreadableInput,
+  InputError,
+  ListedChunks,
+} from '../../codec/index.ts'
 import { fileOf } from '../arguments.ts'
-import type { Arguments } from '../command.ts'
 import { noteCoverage } from '../coverage.ts'
 import { type Inputs, readInputs } from '../frames/open-input.ts'
-import { resolveInputs } from '../frames/tls-keys.ts'
-import { type Input, openInput } from '../input.ts'
+import { type Input, openInput, SECTION_LENGTH } from '../input.ts'
 import type { Io } from '../io.ts'
 import type { Progress } from '../progress.ts'
 
-/** Throws InputError and UsageError. */
-export async function openFrames(
-  args: Arguments,
-  io: Io,
-  progress: Progress,
-  isRaw: boolean,
-): Promise<Input & { readonly isCapture?: true }> {
-  const inputs = await resolveInputs(args, io)
-  const file = fileOf({ ...args, positionals: inputs.names })
-  const input = await openInput(file, io, progress, isRaw)
-  // A dump such as that of `tcpdump -X` can be decrypted too.
-  if (!captureForm(input.head) && (inputs.keyLogs.size === 0 || isRaw)) return input
-  const list = new FrameList()
-  const lines = new PassThrough({ objectMode: true, highWaterMark: 1 })
-  const write: Io['write'] = (bytes) =>
-    new Promise((resolve) => lines.write(Buffer.from(bytes).toString(), () => resolve()))
-  writeJsonLines(inputs, list, { ...io, chunks: () => input.chunks, write }, progress).then(
-    () => lines.end(),
-    (error: unknown) => lines.destroy(error as Error),
-  )
-  const isDamaged = (): boolean => input.isDamaged() || hasUnreadableInput(list.skipped)
-  return { ...input, text: lines, isDamaged, isCapture: true }
+/** A capture with up to this many bytes of frames is read at once, so its frames are counted before the first is printed. */
+const SECTION_BYTES = SECTION_LENGTH / 2
+
+export interface OpenedFrames {
+  /** The frames of each must be read before the next. */
+  readonly sections: AsyncGenerator<FoundSection, undefined>
+  readonly isCapture: boolean
+  readonly isDamaged: () => boolean
 }
 
-/** Secrets stay, because they are masked after decoding. An empty write says that live input is idle. */
-async function writeJsonLines(inputs: Inputs, list: FrameList, io: Io, progress: Progress): Promise<void> {
-  const writer = new ConversationWriter(list, { format: 'jsonl', showSecrets: true })
-  const flush = async (): Promise<void> => {
-    const output = writer.output()
-    if (output.length > 0) await io.write(output)
+/** `content` is that of the file, if it was read already. Throws InputError and UsageError. */
+export async function openFrames(
+  inputs: Inputs,
+  content: Uint8Array | undefined,
+  options: FindOptions,
+  io: Io,
+  progress: Progress,
+): Promise<OpenedFrames> {
+  const file = fileOf({ positionals: inputs.names })
+  const isRaw = options.form === 'binary'
+  const input = await openInput(content ?? file, io, progress, isRaw)
+  // A dump such as that of `tcpdump -X` can be decrypted too.
+  if (!captureForm(input.head) && (inputs.keyLogs.size === 0 || isRaw))
+    return { sections: findFramesInFile(input, options, SECTION_LENGTH), isCapture: false, isDamaged: input.isDamaged }
+  const list = new FrameList()
+  const opened = [{ name: file ?? '-', chunks: input.chunks }]
+  return {
+    sections: findInCapture({ ...inputs, opened }, list, new FrameFinder(options), io, progress),
+    isCapture: true,
+    isDamaged: () => input.isDamaged() || hasUnreadableInput(list.skipped),
   }
+}
+
+async function* findInCapture(
+  inputs: Inputs,
+  list: FrameList,
+  finder: FrameFinder,
+  io: Io,
+  progress: Progress,
+): AsyncGenerator<FoundSection, undefined> {
+  const listed = new ListedChunks(list)
+  // Reading waits until its section is taken.
+  const sections = new PassThrough({ objectMode: true, highWaterMark: 1 })
   async function* follow(chunks: Input['chunks']): Input['chunks'] {
     for await (const chunk of chunks) {
+      // An empty chunk says that live input is idle.
       const isIdle = chunk.length === 0
       yield chunk
-      if (isIdle) writer.release()
-      await flush()
-      if (isIdle) await io.write('')
+      if (listed.size > (isIdle ? 0 : SECTION_BYTES))
+        await new Promise((resolve) => sections.write(listed.drain(), resolve))
     }
   }
-  await readInputs(inputs, list, io, { sink: writer.take, onClose: writer.close, progress, follow })
-  writer.end()
-  await flush()
+  readInputs(inputs, list, io, { sink: listed.take, onClose: listed.close, progress, follow }).then(
+    () => sections.end(),
+    (error: unknown) => sections.destroy(error as Error),
+  )
+  const find = async (
+    { chunks, leftOut }: ReturnType<ListedChunks['drain']>,
+    isLast: boolean,
+  ): Promise<FoundSection> => ({
+    ...(await finder.find({ form: 'frame-lines', chunks, skipped: [], alternatives: [] })),
+    isLast,
+    skippedLines: leftOut,
+    damagedLines: [],
+  })
+  for await (const section of sections) yield await find(section as ReturnType<ListedChunks['drain']>, false)
   noteCoverage(io, list)
   if (list.length === 0) throw new InputError('The input has no Kafka frame.')
+  yield await find(listed.drain(), true)
 }

@@ -6,11 +6,12 @@ import type {
   FoundSection,
   FrameSpec,
   InputChunk,
+  InputForm,
   ParsedInput,
+  Side,
 } from '../../codec/index.ts'
 import {
   decodeAs,
-  findFramesInFile,
   formatDamagedLine,
   formatNewline,
   formatOfStoredFile,
@@ -31,12 +32,13 @@ import {
   textOption,
 } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
-import { KEYLOG_OPTION } from '../frames/tls-keys.ts'
-import { readTopicNames, TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
-import { SECTION_LENGTH } from '../input.ts'
+import type { Inputs } from '../frames/open-input.ts'
+import { inputOptions, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
+import { TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
 import type { Io } from '../io.ts'
 import { Progress } from '../progress.ts'
 import { openSchemas, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
+import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { UsageError } from '../usage-error.ts'
 import { type DecodedFrame, decodeFrames } from './decode-frames.ts'
 import { inputNotes } from './input-notes.ts'
@@ -82,30 +84,50 @@ export interface ReadFrames {
   readonly progress: Progress
 }
 
-/** Reads the file or standard input, and prints notes on it. Throws UsageError before it reads if an option is wrong. */
-export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
-  const stated = chosenSpec(args)
+/** What to read, and how. */
+export interface FrameOptions {
+  readonly inputs: Inputs
+  /** That of the file, if it was read already. */
+  readonly content?: Uint8Array
+  readonly form: InputForm | undefined
+  /** Applies to every frame. */
+  readonly chosen: Partial<FrameSpec>
+  readonly limit?: number | undefined
+  readonly topic?: string | undefined
+  readonly supply?: SchemaSupply
+}
+
+/** The form of the input and the spec of its frames, from the options or else from the name of the file. Throws UsageError. */
+export function formOptions(args: Arguments, file = '', usualSide?: Side): Pick<FrameOptions, 'form' | 'chosen'> {
+  const stated = chosenSpec(args, usualSide)
   // A short or preallocated index shows nothing but numbers.
-  const stored = Object.keys(stated).length === 0 ? formatOfStoredFile(args.positionals[0] ?? '') : undefined
+  const stored = Object.keys(stated).length === 0 ? formatOfStoredFile(file) : undefined
   const form = choiceOption(args, 'form', FORM_NAMES) ?? (stored && 'binary')
-  const chosen = stored ? { format: stored } : stated
+  return { form, chosen: stored ? { format: stored } : stated }
+}
+
+/** Reads `READ_OPTIONS`, and the schemas and keys that they name. Throws UsageError. */
+export async function frameOptions(args: Arguments, io: Io, files = args.positionals): Promise<FrameOptions> {
+  const { form, chosen } = formOptions(args, files[0])
   const limit = sizeOption(args, 'limit')
   const supply = await openSchemas(args, io)
-  const ofFolder = topicOfSegment(args.positionals[0] ?? '') ?? ''
+  const ofFolder = topicOfSegment(files[0] ?? '') ?? ''
   // The records of Kafka's own topics show their topic themselves.
   const isInFolder = hasOwnFormats(ofFolder) && !KNOWN_TOPICS.includes(ofFolder)
   const named = textOption(args, 'topic') ?? (isInFolder ? ofFolder : undefined)
   // Other topics matter only for choosing a schema.
   const topic = supply.isGiven || hasOwnFormats(named) ? named : choiceOption(args, 'topic', KNOWN_TOPICS)
+  return { inputs: await resolveInputs({ ...inputOptions(args), files }, io), form, chosen, limit, topic, supply }
+}
 
+/** Reads the file or standard input, and prints notes on it. */
+export async function readFrames(options: FrameOptions, io: Io): Promise<ReadFrames> {
+  const { inputs, form, chosen, limit, topic, supply } = options
   const progress = new Progress(io)
-  const content = await openFrames(args, io, progress, form === 'binary')
   const onProgress = (now: FindProgress): void => progress.step(progressWords(now))
-  const sections = findFramesInFile(
-    content,
-    { spec: chosen, schemas: supply.schemas, onProgress, form: content.isCapture ? 'frame-lines' : form },
-    SECTION_LENGTH,
-  )
+  const how = { spec: chosen, schemas: supply?.schemas, onProgress, form }
+  const content = await openFrames(inputs, options.content, how, io, progress)
+  const { sections } = content
   const first = (await sections.next()).value!
   const found: InputSummary = {
     form: content.isCapture ? 'capture' : isInputProblem(first.input) ? null : first.input.form,
@@ -113,7 +135,7 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
     skipped: [],
     moreSkipped: 0,
     skippedLines: 0,
-    isIncomplete: supply.status !== 0,
+    isIncomplete: (supply?.status ?? 0) !== 0,
   }
   async function* allFrames(): AsyncGenerator<FoundFrame> {
     for (let section: FoundSection | undefined = first; section; section = (await sections.next()).value) {
@@ -140,8 +162,8 @@ export async function readFrames(args: Arguments, io: Io): Promise<ReadFrames> {
   const frames = decodeFrames({ count: found.count, frames: allFrames() }, chosen, progress, {
     ...(limit !== undefined && { limit }),
     ...(topic !== undefined && { topic }),
-    supply,
-    topicNames: await readTopicNames(args.values, io),
+    ...(supply && { supply }),
+    topicNames: inputs.topicNames,
     onLimit: (note) => {
       found.isIncomplete = true
       io.note(note)
@@ -160,10 +182,10 @@ const progressWords = ({ stage, done, total }: FindProgress): string =>
 
 const FORMATS = /^(?:size\+header\+body|header\+body|body|recordset|metadata-record-value|(?:value|reading):.+)$/
 
-function chosenSpec(args: Arguments): Partial<FrameSpec> {
+function chosenSpec(args: Arguments, usualSide: Side | undefined): Partial<FrameSpec> {
   const name = textOption(args, 'api')
   const named = name === undefined ? undefined : apiNamed(name)
-  const side = sideOption(args) ?? named?.side
+  const side = sideOption(args) ?? usualSide ?? named?.side
   const version = integerOption(args, 'version', 0, 32767)
   const format = textOption(args, 'layout') as Format | undefined
   // A request says its version itself, and that can be newer than the catalog.

@@ -20,7 +20,7 @@ import { UsageError } from '../usage-error.ts'
 import { findLastFrames, lookAhead } from './look-ahead.ts'
 import { afterEach, canReadTwice } from './open-input.ts'
 import { Printer } from './printer.ts'
-import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from './tls-keys.ts'
+import { inputOptions, KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from './tls-keys.ts'
 import { TOPIC_NAME_ADVICE } from './topic-names.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from './writer-options.ts'
 
@@ -54,7 +54,7 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   const supply = await openSchemas(args, io)
   const isFile = await canReadTwice(args.positionals, io)
   const writer = openWriter(list, args, io, supply, { unansweredLast: true, waitsForNames: isFile })
-  const inputs = await resolveInputs(args, io)
+  const inputs = await resolveInputs(inputOptions(args), io)
   const progress = new Progress(io)
   const printer = new Printer(writer, io, () => progress.clear())
   const topics = topicIndexOf(list)

@@ -22,6 +22,8 @@ export interface Inputs {
   readonly tls: Decryption
   /** By topic id, as the user gave them. */
   readonly topicNames: ReadonlyMap<string, string>
+  /** Read in place of the files, by a command that has opened and decompressed them already. */
+  readonly opened?: readonly Pick<SourceInput, 'name' | 'chunks'>[]
 }
 
 interface OpenOptions {
@@ -36,14 +38,18 @@ export async function* openInputs(
   io: Io,
   { note, onDamage }: OpenOptions,
 ): AsyncGenerator<SourceInput> {
-  const { names, keyLogs } = inputs
+  const { names, keyLogs, opened } = inputs
+  const follow = (name: string, chunks: SourceInput['chunks']) =>
+    io.isFile?.(name) === true ? chunks : followKeyLogs(chunks, inputs, io)
+  for (const { name, chunks } of opened ?? []) yield { name, chunks: follow(name, chunks), isNamed: opened!.length > 1 }
+  if (opened) return
   for await (const name of listInputs(names.length === 0 ? ['-'] : names, io, keyLogs, note)) {
     const isNamed = names.length > 1 || name !== (names[0] ?? '-')
     const chunks = decompressFile(io.chunks(name, true), (text) => {
       onDamage?.()
       note(isNamed ? `${name}: ${text}` : text)
     })
-    yield { name, chunks: io.isFile?.(name) === true ? chunks : followKeyLogs(chunks, inputs, io), isNamed }
+    yield { name, chunks: follow(name, chunks), isNamed }
   }
 }
 
@@ -66,6 +72,8 @@ async function* followKeyLogs(chunks: SourceInput['chunks'], { keyLogs, tls }: I
 
 interface ReadInputsOptions extends Pick<ReadOptions, 'sink' | 'onClose'> {
   readonly progress: Progress
+  /** Leaves it to a later reading to say what is wrong with the input. */
+  readonly isQuiet?: boolean
   /** Wraps the chunks of each input, to print between them. */
   readonly follow?: (chunks: SourceInput['chunks']) => SourceInput['chunks']
 }
@@ -75,9 +83,10 @@ export async function readInputs(
   inputs: Inputs,
   list: FrameList,
   io: Io,
-  { progress, follow, ...options }: ReadInputsOptions,
+  { progress, follow, isQuiet = false, ...options }: ReadInputsOptions,
 ): Promise<void> {
   const note = (text: string): void => {
+    if (isQuiet) return
     progress.clear()
     io.note(text)
   }
@@ -97,7 +106,7 @@ export async function readInputs(
   }
   sequence.end()
   progress.clear()
-  for (const text of describeWrongNames(inputs.topicNames, topics)) io.note(text)
+  for (const text of describeWrongNames(inputs.topicNames, topics)) note(text)
 }
 
 /** Ctrl+C can stop the writer inside a packet or line, which is no damage. A compressed stream breaks off too. */

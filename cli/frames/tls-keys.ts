@@ -5,7 +5,7 @@ import type { Arguments } from '../command.ts'
 import { type Io, plainBytes } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
 import { canReadTwice, type Inputs } from './open-input.ts'
-import { readTopicNames } from './topic-names.ts'
+import { type GivenNames, readTopicNames } from './topic-names.ts'
 
 export const KEYLOG_OPTION = { keylog: { type: 'string', multiple: true } } as const
 export const KEYLOG_HELP = ['--keylog FILE', 'decrypt TLS with this key log (SSLKEYLOGFILE); can be repeated'] as const
@@ -33,12 +33,30 @@ export const NODE_CRYPTO: TlsCrypto = {
   },
 }
 
+/** What the arguments say about the input. */
+export interface InputOptions extends GivenNames {
+  /** Files and folders. Key logs can be among them. */
+  readonly files: readonly string[]
+  readonly keyLogFiles: readonly string[]
+}
+
+export function inputOptions({ values, positionals }: Arguments): InputOptions {
+  const all = (name: string): string[] => [values[name] ?? []].flat().map(String)
+  return {
+    files: positionals,
+    keyLogFiles: all('keylog'),
+    topicNames: all('topic-name'),
+    topicNameFiles: all('topic-names'),
+  }
+}
+
 /** Reads all keys, so that the order of the arguments does not matter. Throws UsageError. */
-export async function resolveInputs({ values, positionals }: Arguments, io: Io): Promise<Inputs> {
-  const topicNames = await readTopicNames(values, io)
+export async function resolveInputs(options: InputOptions, io: Io): Promise<Inputs> {
+  const { files } = options
+  const topicNames = await readTopicNames(options, io)
   const keys = new KeyLog()
   const keyLogs = new Set<string>()
-  const isLive = !(await canReadTwice(positionals, io))
+  const isLive = !(await canReadTwice(files, io))
   const note = (text: string): void => io.note(visibleText(text))
   const read = async (name: string): Promise<void> => {
     const damage: string[] = []
@@ -47,8 +65,8 @@ export async function resolveInputs({ values, positionals }: Arguments, io: Io):
     keyLogs.add(name)
     for (const text of damage) note(`${name}: ${text}`)
   }
-  for (const name of [values.keylog ?? []].flat().map(String)) {
-    if (name === '-' && (positionals.length === 0 || positionals.includes('-')))
+  for (const name of options.keyLogFiles) {
+    if (name === '-' && (files.length === 0 || files.includes('-')))
       throw new UsageError('the capture and the key log cannot both be standard input')
     // The capture has to start before the client, and so before the first secret.
     if (io.sizeOf?.(name) !== 0) await read(name)
@@ -59,13 +77,13 @@ export async function resolveInputs({ values, positionals }: Arguments, io: Io):
         `${name} is not a TLS key log: it has no line such as CLIENT_RANDOM or CLIENT_TRAFFIC_SECRET_0`,
       )
   }
-  for (const given of positionals.filter((name) => name !== '-'))
+  for (const given of files.filter((name) => name !== '-'))
     for (const name of (await io.filesIn(given)) ?? [given])
       if (!keyLogs.has(name) && storedKind(name) === undefined && io.isFile?.(name) === true) await read(name)
-  const names = positionals.filter((name) => !keyLogs.has(name))
+  const names = files.filter((name) => !keyLogs.has(name))
   const tls = { keys, crypto: NODE_CRYPTO }
   // A key log alone stays an input, whose reader says what it is for.
-  return names.length === 0 && positionals.length > 0
-    ? { names: positionals, keyLogs: new Set(), tls, topicNames }
+  return names.length === 0 && files.length > 0
+    ? { names: files, keyLogs: new Set(), tls, topicNames }
     : { names, keyLogs, tls, topicNames }
 }

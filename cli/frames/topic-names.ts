@@ -1,6 +1,5 @@
 /** The names that a user gives to topic ids, for a capture that begins after the Metadata responses. */
 import { isTopicName, parseTopicDescriptions, parseTopicId, type TopicIndex, visibleText } from '../../codec/index.ts'
-import type { Arguments } from '../command.ts'
 import { readSettingsFile } from '../input.ts'
 import type { Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
@@ -17,11 +16,19 @@ export const TOPIC_NAME_HELP = [
 
 export const TOPIC_NAME_ADVICE = 'Name them with --topic-name ID=NAME.'
 
+export interface GivenNames {
+  /** `ID=NAME`. */
+  readonly topicNames: readonly string[]
+  readonly topicNameFiles: readonly string[]
+}
+
 /** By id. Throws UsageError. */
-export async function readTopicNames(values: Arguments['values'], io: Io): Promise<ReadonlyMap<string, string>> {
-  const given = (option: keyof typeof TOPIC_NAME_OPTIONS): string[] => [values[option] ?? []].flat().map(String)
+export async function readTopicNames(
+  { topicNames, topicNameFiles }: GivenNames,
+  io: Io,
+): Promise<ReadonlyMap<string, string>> {
   const names = new Map<string, string>()
-  for (const file of given('topic-names')) {
+  for (const file of topicNameFiles) {
     if (file === '-') throw new UsageError('--topic-names needs a file, not standard input')
     const described = parseTopicDescriptions((await readSettingsFile(file, io)) ?? '')
     if (described.size === 0)
@@ -30,7 +37,7 @@ export async function readTopicNames(values: Arguments['values'], io: Io): Promi
       )
     for (const [id, name] of described) names.set(id, name)
   }
-  for (const text of given('topic-name')) {
+  for (const text of topicNames) {
     // Padded base64 ends with equals signs, and a name has none.
     const at = text.lastIndexOf('=')
     const [id, name] = [parseTopicId(text.slice(0, Math.max(0, at))), text.slice(at + 1)]

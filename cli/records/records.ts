@@ -23,7 +23,7 @@ import { type Arguments, type Command, EXIT } from '../command.ts'
 import { noteCoverage } from '../coverage.ts'
 import { lookAhead } from '../frames/look-ahead.ts'
 import { afterEach, canReadTwice, readInputs } from '../frames/open-input.ts'
-import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
+import { inputOptions, KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
 import { TOPIC_NAME_ADVICE, TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
 import { FILTER_HELP, filterOption } from '../frames/writer-options.ts'
 import { columns } from '../help.ts'
@@ -80,7 +80,7 @@ async function records(args: Arguments, io: Io): Promise<number> {
   const format = choiceOption(args, 'format', RECORD_FORMATS) ?? 'text'
   const filter = filterOption(args, io)
   const supply = await openSchemas(args, io)
-  const inputs = await resolveInputs(args, io)
+  const inputs = await resolveInputs(inputOptions(args), io)
   await loadCodecs()
   const progress = new Progress(io)
   const list = new FrameList()

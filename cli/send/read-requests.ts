@@ -15,11 +15,12 @@ import {
 import type { FoundFrame, InputForm } from '../../codec/index.ts'
 import { apiNamed, fileOf, textOption } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
-import { readFrames } from '../decode/read-frames.ts'
+import { formOptions, readFrames } from '../decode/read-frames.ts'
 import { type BodyDocument, parseFrameHex, readDocuments } from '../encode/documents.ts'
 import { encodeDocument, type EncodeOptions } from '../encode/encode-document.ts'
 import { readEncodeOptions } from '../encode/encode.ts'
-import { resolveInputs } from '../frames/tls-keys.ts'
+import type { Inputs } from '../frames/open-input.ts'
+import { inputOptions, resolveInputs } from '../frames/tls-keys.ts'
 import { openInput, readAtMost } from '../input.ts'
 import { type Io, plainBytes } from '../io.ts'
 import { Progress } from '../progress.ts'
@@ -51,8 +52,9 @@ export async function readRequests(args: Arguments, io: Io): Promise<InputReques
     throw new UsageError('only requests can be sent')
   const form = textOption(args, 'form')
   const progress = new Progress(io)
-  const file = await findInputFile(args, io)
-  const input = await openInput(file, io, progress, form === 'binary')
+  // Further files can be key logs.
+  const inputs = await resolveInputs(inputOptions(args), io)
+  const input = await openInput(fileOf({ positionals: inputs.names }), io, progress, form === 'binary')
   const bytes = await readAtMost(input.chunks, MAX_INPUT_BYTES, 'The input')
   progress.clear()
   if (input.isDamaged()) throw new InputError('Nothing was sent, because the file is damaged.')
@@ -61,7 +63,7 @@ export async function readRequests(args: Arguments, io: Io): Promise<InputReques
   const frames =
     text !== undefined && hasBodies(text, options)
       ? encodeBodies(text, options, io)
-      : findRequests(bytes, file, args, options, io)
+      : findRequests(bytes, inputs, args, options, io)
   const requests: InputRequest[] = []
   let responses = 0
   for await (const frame of frames)
@@ -71,13 +73,6 @@ export async function readRequests(args: Arguments, io: Io): Promise<InputReques
   if (requests.length === 0)
     throw new InputError('The input has no request. If its bytes only look like a response, add --side request.')
   return requests
-}
-
-/** Further files can be key logs. `readFrames` reads them again, and prints the notes on them. */
-async function findInputFile(args: Arguments, io: Io): Promise<string | undefined> {
-  if (args.positionals.length < 2) return fileOf(args)
-  const { names } = await resolveInputs({ ...args, values: {} }, { ...io, note: () => undefined })
-  return fileOf({ ...args, positionals: names })
 }
 
 /** A size that is too small splits a request in two. The broker would close the connection before it got the rest. */
@@ -144,7 +139,7 @@ function reencode(bytes: Uint8Array): Uint8Array {
 
 async function* findRequests(
   bytes: Uint8Array,
-  file: string | undefined,
+  inputs: Inputs,
   args: Arguments,
   options: EncodeOptions,
   io: Io,
@@ -154,11 +149,8 @@ async function* findRequests(
       '--client-id and --correlation-id are for JSON and for --layout body. Other bytes are sent unchanged',
     )
   // The options for schemas are about the responses.
-  const { form, api, version, layout, keylog, side = layout && 'request' } = args.values
-  const { found, frames, progress } = await readFrames(
-    { ...args, values: { form, api, version, layout, keylog, side } },
-    { ...io, chunks: (name = '-') => (name === (file ?? '-') ? Readable.from([bytes]) : io.chunks(name)) },
-  )
+  const how = formOptions(args, inputs.names[0], args.values.layout === undefined ? undefined : 'request')
+  const { found, frames, progress } = await readFrames({ inputs, content: bytes, ...how }, io)
   for await (const { index, found: frame } of frames) {
     progress.clear()
     if (isResponse(frame, found.count === 1)) yield 'response'

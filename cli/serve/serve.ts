@@ -7,7 +7,7 @@ import { decompressedName, decompressFile, FrameList, peek } from '../../codec/i
 import { flagOption, integerOption } from '../arguments.ts'
 import { EXIT, type Arguments, type Command } from '../command.ts'
 import { type Inputs, listInputs } from '../frames/open-input.ts'
-import { KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
+import { inputOptions, KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
 import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
@@ -74,7 +74,7 @@ async function serve(args: Arguments, io: Io): Promise<number> {
   const port = integerOption(args, 'port', 1, 65535)
   const broker = hasBrokerOptions(args) ? await readBrokerOptions(args, io) : undefined
   const supply = await openSchemas(args, io)
-  const inputs = await resolveInputs(args, io)
+  const inputs = await resolveInputs(inputOptions(args), io)
   if (inputs.names.length === 0 && !inputs.tls.keys.isEmpty) throw new UsageError('--keylog needs a capture to decrypt')
   io.endInputOnSignal?.()
   const files: ServedFile[] = []
@@ -113,15 +113,11 @@ function firstPage(hasFiles: boolean, hasSchemas: boolean, hasBroker: boolean): 
 
 /** The page never calls the registry, so the files are searched for schema ids first. The page reports what is wrong with them. */
 function fetchSchemas(files: readonly ServedFile[], inputs: Inputs, supply: SchemaSupply, io: Io): Promise<void> {
-  const names = files.map(({ name }, index) => `${index}/${name}`)
-  const served: Io = {
-    ...io,
-    chunks: (name) => files[names.indexOf(name!)]!.read(),
-    isFile: () => true,
-    filesIn: () => Promise.resolve(undefined),
-    note: () => undefined,
-  }
-  return readWithSchemas(supply, { ...inputs, names }, new FrameList(), served, { progress: new Progress(io) })
+  const opened = files.map(({ name, read }) => ({ name, chunks: read() }))
+  return readWithSchemas(supply, { ...inputs, opened }, new FrameList(), io, {
+    progress: new Progress(io),
+    isQuiet: true,
+  })
 }
 
 /** Throws UsageError for a file that is unreadable or empty. */

@@ -6,6 +6,7 @@ import { EXIT } from '../command.ts'
 import { whileOutputIsOpen } from '../closed-output.ts'
 import { noteCoverage } from '../coverage.ts'
 import { Printer } from '../frames/printer.ts'
+import { inputOptions } from '../frames/tls-keys.ts'
 import { readTopicNames } from '../frames/topic-names.ts'
 import { FILTER_HELP, openWriter, WRITER_HELP, WRITER_OPTIONS } from '../frames/writer-options.ts'
 import { columns } from '../help.ts'
@@ -82,7 +83,7 @@ async function tap(args: Arguments, io: Io): Promise<number> {
     note: (text) => io.note(text),
   })
   const { kept } = conversation
-  const topicNames = [...(await readTopicNames(args.values, io))]
+  const topicNames = [...(await readTopicNames(inputOptions(args), io))]
   for (const [id, topic] of topicNames) topicIndexOf(conversation.list).name(id, topic)
   await loadCodecs()
   const writer = openWriter(conversation.list, args, io, supply)

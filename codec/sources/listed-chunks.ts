@@ -1,0 +1,72 @@
+/** The frames of a list as chunks of an input, so that a capture is decoded like a text that names each frame's API. */
+import { visibleText } from '../bytes/visible-text.ts'
+import type { Connection, FrameList } from '../conversation/frame-list.ts'
+import { specOf } from '../conversation/frame-spec-of.ts'
+import type { FrameSink } from '../conversation/kafka-stream.ts'
+import type { InputChunk } from '../input/parsed-input.ts'
+import { endpointsOf } from '../net/byte-stream.ts'
+
+/** What a frame takes besides its bytes. */
+const CHUNK_OVERHEAD = 150
+
+export class ListedChunks {
+  /** About the memory of the chunks since the last `drain`, in bytes. */
+  size = 0
+  /** Frames since then that are neither traffic nor part of a broker's file. */
+  #leftOut = 0
+  #chunks: InputChunk[] = []
+  /** By connection: the position of its last chunk. */
+  readonly #last = new Map<number, number>()
+
+  constructor(readonly list: FrameList) {}
+
+  readonly take: FrameSink = (index, bytes, gaps) => {
+    const { list } = this
+    const kind = list.kind(index)
+    if (kind === 'printed-record' || kind === 'other-bytes') return void this.#leftOut++
+    const connection = list.connections[list.connection(index)]!
+    const isTraffic = kind === 'message' || kind === 'sasl-token'
+    const isResponse = isTraffic && list.isResponse(index)
+    const isKnown = kind === 'message' && (!isResponse || list.partner(index) >= 0 || list.apiKey(index) >= 0)
+    const isComplete = list.isComplete(index)
+    const size = list.size(index)
+    const { client, broker } = endpointsOf(connection)
+    const hasEndpoints = isTraffic && connection.names[1] !== ''
+    const holes = gaps.map(({ at, length }) => ({ at, length }))
+    const isAccounted = gaps.length > 0 && gaps.reduce((sum, { length }) => sum + length, bytes.length) >= size
+    this.#last.set(connection.index, this.#chunks.length)
+    this.size += bytes.length + CHUNK_OVERHEAD
+    this.#chunks.push({
+      bytes: new Uint8Array(bytes),
+      ...(isTraffic && { direction: isResponse ? 'server' : 'client' }),
+      holes: isComplete ? [] : isAccounted ? holes : [...holes, { at: bytes.length }],
+      frame: {
+        side: isResponse ? 'response' : 'request',
+        apiKey: isKnown ? list.apiKey(index) : -1,
+        version: isKnown ? list.version(index) : -1,
+        ...(kind !== 'message' && { format: specOf(list, index).format }),
+        ...(!isComplete && size >= bytes.length && { size }),
+      },
+      connection: {
+        id: connection.index,
+        ...(hasEndpoints && { client: visibleText(client), broker: visibleText(broker) }),
+      },
+      ...(list.hasTimes && { time: Math.round(list.time(index)) }),
+    })
+  }
+
+  /** Marks the last chunk of a connection, unless that was drained. */
+  readonly close = ({ index, closed }: Connection): void => {
+    const at = this.#last.get(index)
+    if (at === undefined || !closed) return
+    this.#chunks[at] = { ...this.#chunks[at]!, closed: { ...closed, time: Math.round(closed.time) } }
+  }
+
+  drain(): { readonly chunks: InputChunk[]; readonly leftOut: number } {
+    const drained = { chunks: this.#chunks, leftOut: this.#leftOut }
+    this.#chunks = []
+    this.#last.clear()
+    this.size = this.#leftOut = 0
+    return drained
+  }
+}
