@@ -86,7 +86,7 @@ async function records(args: Arguments, io: Io): Promise<number> {
   const list = new FrameList()
   const topics = topicIndexOf(list)
   const reader = new RecordReader({ showSecrets: flagOption(args, 'show-secrets'), topics })
-  const scan = new RecordScan(list, reader)
+  const scan = new RecordScan(list, reader, filter.terms.length > 0)
   const printer = new RecordPrinter(scan, { format, filter, supply, progress, io })
   let canLookAhead = await canReadTwice(inputs.names, io)
   const maxHeld = canLookAhead ? 0 : MAX_HELD_BYTES

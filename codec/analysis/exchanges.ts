@@ -33,13 +33,15 @@ export class ExchangeTracker {
   readonly notes: ConversationNotes
   readonly #list: FrameList
   readonly #onComplete: (exchange: Exchange) => void
+  readonly #needsNotes: boolean
   readonly #pending = new Map<number, { readonly facts: FrameFacts; readonly connection: number }>()
   readonly #pendingByConnection: number[] = []
   /** No request before this one is pending. */
   #oldest = 0
 
-  /** `onComplete` gets each exchange once, without its bytes. */
-  constructor(list: FrameList, onComplete: (exchange: Exchange) => void) {
+  /** `onComplete` gets each exchange once, without its bytes. Without `needsNotes` the model is not filled, which is faster. */
+  constructor(list: FrameList, onComplete: (exchange: Exchange) => void, needsNotes = true) {
+    this.#needsNotes = needsNotes
     this.#list = list
     this.#onComplete = onComplete
     this.notes = new ConversationNotes(list)
@@ -48,7 +50,9 @@ export class ExchangeTracker {
   /** Takes the next frame of the list. `canBeAnswered` is false if it is known that no response follows. */
   readonly take = (index: number, bytes: Uint8Array, gaps?: readonly Gap[], canBeAnswered = true): FrameFacts => {
     const list = this.#list
-    const facts = this.notes.take(index, bytes, gaps)
+    const facts = this.#needsNotes
+      ? this.notes.take(index, bytes, gaps)
+      : this.notes.model.reader.read(index, bytes, gaps)
     const partner = list.partner(index)
     if (list.isResponse(index)) {
       const request = this.#remove(partner)

@@ -57,13 +57,18 @@ export class RecordScan {
   constructor(
     readonly list: FrameList,
     readonly reader: RecordReader,
+    isFiltered = true,
   ) {
-    this.#tracker = new ExchangeTracker(list, (exchange) => {
-      const frames = [exchange.request, exchange.response].flatMap((index) => this.#pending.get(index) ?? [])
-      for (const { index } of frames) this.#pending.delete(index)
-      if (frames.length > 0) this.#complete.push({ exchange, frames })
-      this.#completeBytes += sizeOf(frames)
-    })
+    this.#tracker = new ExchangeTracker(
+      list,
+      (exchange) => {
+        const frames = [exchange.request, exchange.response].flatMap((index) => this.#pending.get(index) ?? [])
+        for (const { index } of frames) this.#pending.delete(index)
+        if (frames.length > 0) this.#complete.push({ exchange, frames })
+        this.#completeBytes += sizeOf(frames)
+      },
+      isFiltered,
+    )
   }
 
   readonly take: FrameSink = (index, bytes, gaps) => {
