@@ -23,7 +23,10 @@ export class ListedChunks {
   readonly take: FrameSink = (index, bytes, gaps) => {
     const { list } = this
     const kind = list.kind(index)
-    if (kind === 'printed-record' || kind === 'other-bytes') return void this.#leftOut++
+    if (kind === 'printed-record' || kind === 'other-bytes') {
+      this.#leftOut++
+      return
+    }
     const connection = list.connections[list.connection(index)]!
     const isTraffic = kind === 'message' || kind === 'sasl-token'
     const isResponse = isTraffic && list.isResponse(index)
