@@ -15,8 +15,8 @@ function readCapture(path: string): Uint8Array {
 }
 
 const CAPTURES = new Map<string, () => Uint8Array>([
-  ...['captures', 'incidents'].flatMap((folder) =>
-    readdirSync(new URL(folder, TESTDATA))
+  ...['captures', 'incidents', 'values'].flatMap((folder) =>
+    readdirSync(new URL(folder, TESTDATA), { recursive: true, encoding: 'utf8' })
       .filter((name) => /\.pcap(ng)?(\.gz)?$/.test(name))
       .map((name) => [`${folder}/${name}`, () => readCapture(`${folder}/${name}`)] as const),
   ),
