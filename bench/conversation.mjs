@@ -8,6 +8,7 @@ import { writeCapture } from './write-capture.mjs'
 
 const SIZE = 500e6
 const WORDS = 'Fetch error'
+const STEPS = 30
 
 /** @typedef {{ name: string, value: number, unit: string, aim: number }} Figure */
 
@@ -43,6 +44,13 @@ export async function measureCapture(browser, site) {
     await page.waitForTimeout(1000)
     await list.hover()
     const scrolling = await longestFrame(page)
+    const opened = Date.now()
+    await page.getByRole('tab', { name: 'Sequence' }).click()
+    await page.locator('.sequence-tab[aria-busy=false] li').first().waitFor({ timeout: 300_000 })
+    const drawn = Date.now() - opened
+    await page.getByRole('group', { name: 'Steps' }).hover()
+    const sequenceScrolling = await longestFrame(page)
+    const steps = await stepTimes(page)
     return [
       { name: 'first rows after the drop', value: first, unit: 'ms', aim: 100 },
       { name: 'all frames listed', value: listed / 1000, unit: 's', aim: NaN },
@@ -51,6 +59,10 @@ export async function measureCapture(browser, site) {
       { name: 'a key in the filter, median', value: keys[Math.floor(keys.length / 2)] ?? NaN, unit: 'ms', aim: 50 },
       { name: 'a key in the filter, slowest', value: keys.at(-1) ?? NaN, unit: 'ms', aim: 50 },
       { name: 'longest frame while scrolling', value: scrolling, unit: 'ms', aim: 50 },
+      { name: 'sequence drawn', value: drawn / 1000, unit: 's', aim: NaN },
+      { name: 'longest frame in the sequence', value: sequenceScrolling, unit: 'ms', aim: 50 },
+      { name: 'a step shows its state, median', value: steps[STEPS / 2] ?? NaN, unit: 'ms', aim: 100 },
+      { name: 'a step shows its state, slowest', value: steps.at(-1) ?? NaN, unit: 'ms', aim: 100 },
     ]
   } finally {
     await page.close()
@@ -107,6 +119,35 @@ async function keystrokes(page) {
     await page.keyboard.type(WORDS[length - 1] ?? '')
     times.push(await painted)
     await page.waitForTimeout(300)
+  }
+  return times.sort((a, b) => a - b)
+}
+
+/** From J to the painted state, in the middle of the sequence. @param {import('@playwright/test').Page} page */
+async function stepTimes(page) {
+  const list = page.getByRole('group', { name: 'Steps' })
+  await list.evaluate((element) => element.scrollTo(0, element.scrollHeight / 2))
+  await page.waitForTimeout(1000)
+  const times = []
+  for (let step = 0; step < STEPS; step++) {
+    const painted = page.evaluate(async () => {
+      const selected = () => document.querySelector('.sequence-rows [aria-current]')?.getAttribute('value')
+      const before = selected()
+      const start = await new Promise((resolve) =>
+        document.addEventListener('keydown', () => resolve(performance.now()), { once: true, capture: true }),
+      )
+      const hasState = () => {
+        const state = document.querySelector('[data-state-frame]')
+        return state !== null && state.getAttribute('data-state-frame') === state.getAttribute('data-step-frame')
+      }
+      while (selected() === before || !hasState()) await new Promise(requestAnimationFrame)
+      await new Promise((resolve) => setTimeout(resolve))
+      return performance.now() - start
+    })
+    await page.waitForTimeout(50)
+    await page.keyboard.press('j')
+    times.push(await painted)
+    await page.waitForTimeout(150)
   }
   return times.sort((a, b) => a - b)
 }

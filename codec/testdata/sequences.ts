@@ -9,7 +9,7 @@ import {
   type SequenceOptions,
   StoredConversation,
 } from '../index.ts'
-import { chunksOf } from './traffic/found-frames.ts'
+import { storedInput } from './traffic/scripted.ts'
 
 export const incidentBytes = (name: string): Uint8Array<ArrayBuffer> =>
   new Uint8Array(gunzipSync(readFileSync(`codec/testdata/incidents/${name}.pcap.gz`)))
@@ -17,12 +17,7 @@ export const incidentBytes = (name: string): Uint8Array<ArrayBuffer> =>
 /** Reads a capture once. `draw` lays it out, and words all rows. */
 export async function analyseCapture(bytes: Uint8Array) {
   const stored = new StoredConversation()
-  await stored.add({
-    name: 'test.pcap',
-    size: bytes.length,
-    read: (start, end) => Promise.resolve(bytes.slice(start, end)),
-    chunks: () => chunksOf(bytes, 1 << 20),
-  })
+  await stored.add(storedInput(bytes))
   const analysis = new ConversationAnalysis(stored.list)
   const frames: Uint8Array[] = []
   await stored.readAll((index, frame, gaps) => {

@@ -4,7 +4,7 @@
  *     time   clients          labels          brokers
  *     3.512    |  |  Produce orders-2  BaseOffset 1  |  |
  *
- * On a phone the lanes spread over the whole width, and the labels lie across them.
+ * Where the gap is too narrow, labels begin over the clients' lanes. On a phone the lanes spread over the whole width, and the labels lie across them.
  */
 import type { Lane } from '../../../codec/index.ts'
 
@@ -20,6 +20,8 @@ export interface Geometry {
   readonly timeX: number
   readonly labelStart: number
   readonly labelEnd: number
+  /** Whether labels lie over lanes. */
+  readonly isCrowded: boolean
 }
 
 const NARROW_WIDTH = 640
@@ -28,9 +30,11 @@ const MIN_PITCH = 62
 const MAX_PITCH = 132
 const MIN_NARROW_PITCH = 26
 const SECTION_GAP = 8
-const MIN_LABEL_WIDTH = 300
+const MIN_GAP = 16
+/** Brokers have arrows and bars between them. */
+const BROKER_PITCH = 92
 /** Lanes widen only while labels have this much. */
-const FULL_LABEL_WIDTH = 400
+const FULL_LABEL_WIDTH = 440
 const LABEL_MARGIN = 16
 const END_MARGIN = 14
 const LETTER_WIDTH = 6.4
@@ -44,8 +48,10 @@ export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
     i > 0 && i !== clients && section !== lanes[i - 1]!.section ? SECTION_GAP : 0,
   )
   const least = LANES_START + END_MARGIN + sum(gaps) + lanes.length * MIN_PITCH
-  const width = Math.max(room, least + MIN_LABEL_WIDTH)
-  const wishes = lanes.map(({ name, section }, i) => {
+  const width = Math.max(room, least + MIN_GAP)
+  const wishes = lanes.map(({ name, section, kind }, i) => {
+    if (kind === 'broker')
+      return Math.min(MAX_PITCH, Math.max(BROKER_PITCH, name.length * LETTER_WIDTH + 10)) - MIN_PITCH
     const isAlone = lanes[i - 1]?.section !== section && lanes[i + 1]?.section !== section
     const letters = Math.max(name.length, isAlone ? section.length - 1 : 0)
     return Math.max(0, Math.min(MAX_PITCH, letters * LETTER_WIDTH + 10) - MIN_PITCH)
@@ -58,6 +64,9 @@ export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
     edge += gaps[i]! + own + (i === clients ? gap : 0)
     return Math.round(edge - own / 2)
   })
+  const gapStart = (x[clients - 1] ?? LANES_START) + LABEL_MARGIN + 8
+  const labelEnd = (x[clients] ?? width) - LABEL_MARGIN
+  const labelStart = Math.max(LANES_START + 2 * LABEL_MARGIN + 8, Math.min(gapStart, labelEnd - FULL_LABEL_WIDTH))
   return {
     width,
     rowHeight: 30,
@@ -66,8 +75,9 @@ export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
     x,
     pitch,
     timeX: 20,
-    labelStart: (x[clients - 1] ?? LANES_START) + LABEL_MARGIN + 8,
-    labelEnd: (x[clients] ?? width) - LABEL_MARGIN,
+    labelStart,
+    labelEnd,
+    isCrowded: labelStart < gapStart,
   }
 }
 
@@ -84,5 +94,6 @@ function measureNarrow(lanes: readonly Lane[], room: number): Geometry {
     timeX: 8,
     labelStart: start + 4,
     labelEnd: room - end,
+    isCrowded: true,
   }
 }

@@ -43,7 +43,12 @@ export const RowPicture = memo(function RowPicture({ row, lanes, geometry, onUnf
     onUnfold(row)
   }
   return (
-    <svg className="sequence" width={width} height={rowHeight} aria-hidden="true">
+    <svg
+      className={geometry.isCrowded ? 'sequence is-crowded' : 'sequence'}
+      width={width}
+      height={rowHeight}
+      aria-hidden="true"
+    >
       <path className="lane" d={lines('client')} />
       <path className="lane is-broker" d={lines('broker')} />
       <g data-region="request">
@@ -52,7 +57,7 @@ export const RowPicture = memo(function RowPicture({ row, lanes, geometry, onUnf
         ))}
       </g>
       {row.time !== undefined && (
-        <text className="step-time" x={timeX} y={row.kind === 'fold' ? rowHeight / 2 + 4 : y - 1}>
+        <text className="step-time" x={timeX} y={row.kind === 'fold' ? rowHeight / 2 + 4 : y - 2}>
           {stepTime(row.time)}
         </text>
       )}
@@ -97,6 +102,9 @@ function HeldBar({
 function Fold({ row, geometry }: { readonly row: FoldRow; readonly geometry: Geometry }) {
   const { x, rowHeight, labelStart, labelEnd, isNarrow } = geometry
   const y = isNarrow ? rowHeight - 12 : rowHeight / 2
+  // The title begins after the counts of clients.
+  const lastCount = x.findLast((at, lane) => row.counts[lane]! > 0 && at < labelEnd) ?? 0
+  const start = isNarrow ? labelStart : Math.max(labelStart, lastCount + 24)
   return (
     <>
       {row.counts.map((count, lane) => {
@@ -113,7 +121,7 @@ function Fold({ row, geometry }: { readonly row: FoldRow; readonly geometry: Geo
           )
         )
       })}
-      <foreignObject x={labelStart} y={isNarrow ? 6 : y - 9} width={labelEnd - labelStart} height={18}>
+      <foreignObject x={start} y={isNarrow ? 6 : y - 9} width={Math.max(0, labelEnd - start)} height={18}>
         <p className="step-label">
           <span className={row.isOpen ? 'fold-title is-open' : 'fold-title'} title={row.title}>
             {row.isOpen ? `Fold ${row.title}`.trim() : row.title}

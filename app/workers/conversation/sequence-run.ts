@@ -262,7 +262,9 @@ export class SequenceRun {
   }
 
   async #allSent(): Promise<void> {
-    for (let sending; sending !== this.#sending; await sending) sending = this.#sending
+    const sending = this.#sending
+    await sending
+    if (sending !== this.#sending) await this.#allSent()
   }
 
   async #sendNow(): Promise<void> {

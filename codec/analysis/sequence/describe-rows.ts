@@ -65,7 +65,7 @@ function describeFold(sequence: Sequence, range: FrameRange, isOpen: boolean): O
   /** By API key, times 2, plus 1 for an empty poll. */
   const byApi = new Map<number, number>()
   sequence.forEachIn(range, 'folded', (frame) => {
-    counts[lanes.clientOf(list.connection(frame))]!++
+    counts[lanes.clientOf(lanes.linkOf(frame))]!++
     const apiKey = list.apiKey(frame)
     const response = list.partner(frame)
     const isEmpty = foldKindOf(apiKey) === 'polls' && (response < 0 || analysis.changes.has(response, QUIET))
@@ -111,7 +111,7 @@ function describeArrow(sequence: Sequence, row: number, kind: ArrowRow['kind'], 
   const first = isFirst(list, frame) ? frame : list.partner(frame)
   const exchange = analysis.exchangeAt(first)
   const { request, response } = exchange
-  const connection = list.connection(frame)
+  const connection = lanes.linkOf(frame)
   const [client, broker] = [lanes.clientOf(connection), lanes.brokerOf(connection)]
   const latency = request < 0 || response < 0 ? 0 : list.time(response) - list.time(request)
   const asked = kind === 'response' ? undefined : labelOf(sequence, request, bytesOf(request))

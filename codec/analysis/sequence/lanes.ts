@@ -1,10 +1,9 @@
 /** Puts connections on lanes: clients on the left, brokers on the right. A broker that acts as a client stays on its own lane. */
 import { visibleText } from '../../bytes/visible-text.ts'
 import { API } from '../../catalog/api-keys.ts'
+import type { ConversationAnalysis } from '../analysis.ts'
 import type { Broker } from '../model/brokers.ts'
-import type { ClusterModel } from '../model/model.ts'
 import type { Client, Listener, Session } from '../model/parties.ts'
-import type { FrameChanges } from './changes.ts'
 import type { Lane } from './diagram.ts'
 import type { Instance } from './memberships.ts'
 
@@ -36,12 +35,14 @@ interface Party {
 }
 
 const PRODUCERS = 'producers'
+const CLIENTS = 'clients'
 const OTHERS = 'other clients'
 export const PROXIES = 'proxies'
 const BROKERS = 'brokers'
 
 const rankOf = (section: string): number => ({ [PRODUCERS]: 0, [OTHERS]: 2, [PROXIES]: 3, [BROKERS]: 4 })[section] ?? 1
-const compareNames = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true })
+const collator = /* @__PURE__ */ new Intl.Collator('en', { numeric: true })
+const compareNames = (a: string, b: string): number => (a === b ? 0 : collator.compare(a, b))
 
 export class Lanes {
   /** With the hidden ones. */
@@ -51,16 +52,20 @@ export class Lanes {
   /** By connection. */
   readonly #clients: (Party | undefined)[] = []
   readonly #brokers: (Party | undefined)[] = []
+  readonly #links = new Map<string, number>()
   readonly #brokerAt = new Map<Listener, Broker>()
   readonly #instances = new Map<Client, Instance[][]>()
   readonly #onlyClientAt = new Map<string, Client | undefined>()
 
+  /** `unnamed` are the first frames of exchanges whose connection has no client id, as in a paste. */
   constructor(
-    model: ClusterModel,
-    private readonly changes: FrameChanges,
+    private readonly analysis: ConversationAnalysis,
     connections: Iterable<number>,
+    unnamed: Iterable<number>,
     options: LaneOptions = {},
   ) {
+    const { changes } = analysis
+    const { model } = analysis.notes
     const sessions = [...connections].map((index) => model.parties.sessionOf(index))
     for (const listener of model.parties.listeners.values())
       this.#brokerAt.set(listener, model.brokers.brokerAt(listener))
@@ -73,7 +78,36 @@ export class Lanes {
         this.#proxy(listener) ?? this.#broker(this.#brokerAt.get(listener)!, listener.address)
       this.#clients[connection.index] = this.#proxy(changes.proxies.behind(session)) ?? this.#clientOn(session)
     }
+    const kept = new Set<number>()
+    const split = new Set<number>()
+    for (const first of unnamed) {
+      const connection = analysis.list.connection(first)
+      const [key, name] = [this.#keyOf(first), analysis.factsOf(first)?.clientId]
+      if (name === undefined) kept.add(connection)
+      if (name === undefined || this.#links.has(key)) continue
+      const link = analysis.list.connections.length + this.#links.size
+      this.#links.set(key, link)
+      this.#brokers[link] = this.#brokers[connection]
+      this.#clients[link] = this.#party(
+        { id: `client ${name}`, name, kind: 'client', section: CLIENTS, host: '', order: 0 },
+        '',
+      )
+      split.add(connection)
+    }
+    for (const connection of split) if (!kept.has(connection)) this.#parties.delete(this.#clients[connection]!.id)
     this.#arrange(options)
+  }
+
+  /** What the other methods take: the connection of a frame, or a number in its place if several clients can share that. */
+  linkOf(frame: number): number {
+    const { list } = this.analysis
+    if (this.#links.size === 0) return list.connection(frame)
+    const request = list.isResponse(frame) && list.partner(frame) >= 0 ? list.partner(frame) : frame
+    return this.#links.get(this.#keyOf(request)) ?? list.connection(frame)
+  }
+
+  #keyOf(request: number): string {
+    return `${this.analysis.list.connection(request)} ${this.analysis.factsOf(request)?.clientId ?? ''}`
   }
 
   /** The index in `shown`; -1 if the lane is hidden. */
@@ -105,7 +139,7 @@ export class Lanes {
 
   /** Two brokers can get equal requests too. */
   #proxy(listener: Listener | undefined): Party | undefined {
-    const target = listener && this.changes.proxies.targets.get(listener)
+    const target = listener && this.analysis.changes.proxies.targets.get(listener)
     if (!target) return undefined
     const [own, other] = [this.#brokerAt.get(listener)!, this.#brokerAt.get(target)!]
     if (own.id !== null && other.id !== null && own.key !== other.key) return undefined
@@ -133,9 +167,9 @@ export class Lanes {
       const brokers = [this.#brokerAt.get(session.listener)!, ...this.#brokerAt.values()]
       return this.#broker(brokers.find(({ id }) => id === node) ?? { id: node, key: String(node) }, '')
     }
-    const lanes = this.#instances.get(client) ?? this.changes.memberships.lanesOf(client)
+    const lanes = this.#instances.get(client) ?? this.analysis.changes.memberships.lanesOf(client)
     this.#instances.set(client, lanes)
-    const instance = lanes.length > 1 ? this.changes.memberships.instanceOn(session) : undefined
+    const instance = lanes.length > 1 ? this.analysis.changes.memberships.instanceOn(session) : undefined
     const suffix = instance ? ` #${lanes.findIndex((lane) => lane.includes(instance)) + 1}` : ''
     const own = instance?.group ?? group
     const section = own === undefined ? (isProducer ? PRODUCERS : OTHERS) : `group ${visibleText(own)}`
@@ -147,10 +181,11 @@ export class Lanes {
   }
 
   #party(fields: Omit<Party, 'details' | 'lane' | 'isShared'>, detail: string): Party {
-    let party = this.#parties.get(fields.id)
+    const id = visibleText(fields.id)
+    let party = this.#parties.get(id)
     if (!party) {
-      party = { ...fields, name: visibleText(fields.name), details: new Set(), lane: -1, isShared: false }
-      this.#parties.set(fields.id, party)
+      party = { ...fields, id, name: visibleText(fields.name), details: new Set(), lane: -1, isShared: false }
+      this.#parties.set(id, party)
     }
     if (detail !== '') party.details.add(visibleText(detail))
     return party

@@ -5,7 +5,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { MASK } from '../../layout/secrets.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { formatAssignment } from '../model/members.ts'
-import type { LabelPart } from './diagram.ts'
+import { type LabelPart, labelText } from './diagram.ts'
 
 /** A struct of a frame, and what the conversation knows. */
 export interface Place {
@@ -157,7 +157,10 @@ export const valueOf = (place: Place, names: string): unknown => {
 /** Words that a field is the reason for. */
 export const says =
   (names: string, sentence: string): Pick =>
-  (place) => [text(sentence, place.layout.path(find(place, names)))]
+  (place) => {
+    const row = find(place, names)
+    return row < 0 ? [] : [text(sentence, place.layout.path(row))]
+  }
 
 function list(items: readonly LabelPart[][], total: number, separator = '; '): LabelPart[] {
   const shown = items.filter(({ length }) => length > 0).slice(0, MAX_ITEMS)
@@ -189,14 +192,16 @@ function topicIn(place: Place, struct: number): string {
 export interface NamedPartition {
   readonly row: number
   readonly topic: string
+  readonly index: number
   readonly name: string
 }
 
 export function partitionsIn(place: Place): NamedPartition[] {
   const { layout } = place
-  const isPartition = (row: number): boolean =>
-    layout.shape(row).role === 'element' &&
-    layout.shape(row).struct?.fields.some(({ name }) => PARTITION.test(name)) === true
+  const isPartition = (row: number): boolean => {
+    const index = layout.shape(row).role === 'element' ? childNamed(place, row, PARTITION) : -1
+    return index >= 0 && typeof layout.value(index) === 'number'
+  }
   let [topic, topicEnd] = ['', -1]
   return findAll(place, isPartition).map((row) => {
     if (row >= topicEnd) {
@@ -204,25 +209,39 @@ export function partitionsIn(place: Place): NamedPartition[] {
       topic = topicIn(place, struct)
       topicEnd = layout.subtreeEnd(struct)
     }
-    return { row, topic, name: `${topic}-${Number(layout.value(childNamed(place, row, PARTITION)))}` }
+    const index = Number(layout.value(childNamed(place, row, PARTITION)))
+    return { row, topic, index, name: `${topic}-${index}` }
   })
 }
 
-/** `orders-2, 1 record`: the picks for the partitions that matter most. */
+/** `orders-2, 1 record` or `orders [0, 1] at 5`: the picks for the partitions that matter most. */
 export const partitions =
   (...picks: readonly Pick[]): Pick =>
   (place) => {
     const all = partitionsIn(place).map((one) => ({ ...one, rank: place.rank(one.name) }))
     const best = all.reduce((max, { rank }) => Math.max(max, rank), 0)
     const chosen = all.filter(({ rank }) => rank === best)
-    const items = chosen.slice(0, MAX_ITEMS).map(({ row, name: partition }) => {
-      const path = place.layout.path(childNamed(place, row, PARTITION))
-      const label = partition === place.known && chosen.length === 1 ? [] : [text(shorten(partition), path)]
-      const picked = pickAll(picks, { ...place, row })
-      return join([label, picked], picked[0]?.text === 'at ' ? ' ' : ', ')
-    })
+    const picked = chosen.slice(0, MAX_NUMBERS).map(({ row }) => pickAll(picks, { ...place, row }))
+    const pathOf = ({ row }: NamedPartition): string => place.layout.path(childNamed(place, row, PARTITION))
+    const say = (label: LabelPart[], parts: LabelPart[]): LabelPart[] =>
+      join([label, parts], parts[0]?.text === 'at ' ? ' ' : ', ')
+    const [first] = chosen
+    const areAlike = picked.every(
+      (parts, i) => chosen[i]!.topic === first!.topic && textOf(parts) === textOf(picked[0]!),
+    )
+    if (first && chosen.length > 1 && chosen.length <= MAX_NUMBERS && areAlike) {
+      const numbers = chosen.map(({ index }) => index).sort((a, b) => a - b)
+      return say([text(`${shorten(first.topic)} [${numbers.join(', ')}]`, pathOf(first))], picked[0]!)
+    }
+    const items = chosen
+      .slice(0, MAX_ITEMS)
+      .map((one, i) =>
+        say(one.name === place.known && chosen.length === 1 ? [] : [text(shorten(one.name), pathOf(one))], picked[i]!),
+      )
     return list(items, chosen.length)
   }
+
+const textOf = (parts: LabelPart[]): string => labelText({ frame: -1, parts })
 
 /** `orders [0, 1]`, from an array of topics that each have an array of partitions. An empty one is `[]`. */
 export const assignment =

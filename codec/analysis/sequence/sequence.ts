@@ -91,6 +91,7 @@ export class Sequence {
   *build(exchanges: Iterable<number> = this.#allExchanges()): Generator<void> {
     const { list, scope, analysis } = this
     const chosen: number[] = []
+    const unnamed: number[] = []
     /** By connection: its latest exchange. */
     const used = new Map<number, number>()
     let count = 0
@@ -99,14 +100,15 @@ export class Sequence {
       const kind = first >= list.first && first < this.#end ? list.kind(first) : undefined
       if ((kind !== 'message' && kind !== 'sasl-token') || scope?.includes(first) === false) continue
       chosen.push(first)
+      if (list.connections[list.connection(first)]!.clientId === undefined) unnamed.push(first)
       used.set(list.connection(first), first)
     }
     const ends = list.connections.filter((connection) => this.#includesEnd(connection, used.get(connection.index)))
     for (const { index } of ends) used.set(index, -1)
-    this.lanes = new Lanes(analysis.notes.model, analysis.changes, used.keys(), this.options)
+    this.lanes = new Lanes(analysis, used.keys(), unnamed, this.options)
     for (const first of chosen) {
       if (++count % FRAMES_PER_SLICE === 0) yield
-      if (first >= list.first && this.#isShown(list.connection(first)))
+      if (first >= list.first && this.#isShown(this.lanes.linkOf(first)))
         this.#mark(first, chosen.length <= MAX_SHORT_EXCHANGES)
     }
     const shown = ends.filter(({ index }) => this.#isShown(index))
@@ -174,8 +176,9 @@ export class Sequence {
     return scope?.includesEnd?.(connection, time, isUsed) ?? (isUsed || (!scope && options.isFiltered !== true))
   }
 
-  #isUnfolded(frame: number): boolean {
-    return this.options.unfolded?.some(([first, last]) => frame >= first && frame <= last) === true
+  #mayFold(frame: number): boolean {
+    if (this.scope?.pinned?.has(frame) === true) return false
+    return this.options.unfolded?.some(([first, last]) => frame >= first && frame <= last) !== true
   }
 
   #isQuiet(frame: number, isPoll: boolean): boolean {
@@ -192,12 +195,12 @@ export class Sequence {
     const response = partner < this.#end ? partner : -1
     const kind = foldKindOf(list.apiKey(first))
     const isPoll = kind === 'polls'
-    const isFree = this.scope?.pinned?.has(first) !== true && !this.#isUnfolded(first)
+    const isFree = this.#mayFold(first)
     const mayFold = kind !== undefined && isFree && this.#folds.has(kind) && !(isShort && kind === 'handshakes')
     const isQuietRequest = mayFold && this.#isQuiet(first, isPoll)
     const isQuietResponse =
       mayFold && (response < 0 ? !lacksResponse(this.analysis.exchangeAt(first)) : this.#isQuiet(response, isPoll))
-    const isInternal = isFree && this.#folds.has('brokers') && this.lanes.isFromBroker(list.connection(first))
+    const isInternal = isFree && this.#folds.has('brokers') && this.lanes.isFromBroker(this.lanes.linkOf(first))
     this.exchanges++
     if ((isQuietRequest && isQuietResponse) || isInternal) marks[first - this.#first] = FOLDED
     else if (response < 0 || (options.splitsAll !== true && !this.#isHeld(first, response)))
@@ -216,10 +219,10 @@ export class Sequence {
     const isFetch = list.apiKey(request) === API.Fetch
     if (!isFetch && list.apiKey(request) !== API.Produce) return false
     for (let frame = request + 1; frame < Math.min(response, request + MAX_LOOKAHEAD); frame++) {
-      const connection = list.connection(frame)
+      const connection = this.lanes.linkOf(frame)
       const isFollower = list.apiKey(frame) === API.Fetch && lanes.isFromBroker(connection)
       const isCause = isFetch ? list.apiKey(frame) === API.Produce : isFollower
-      const isSameBroker = lanes.brokerOf(connection) === lanes.brokerOf(list.connection(request))
+      const isSameBroker = lanes.brokerOf(connection) === lanes.brokerOf(this.lanes.linkOf(request))
       if (isCause && isSameBroker && !list.isResponse(frame) && this.#sharePartition(response, frame)) return true
     }
     return false
@@ -284,7 +287,7 @@ export class Sequence {
       this.#add('response', frame, frame, this.#slots.get(partner))
       this.#slots.delete(partner)
     } else if (this.#markOf(partner) === ALONE && this.#isHeld(frame, partner)) {
-      const slot = rows.freeSlot(this.lanes.brokerOf(list.connection(frame)))
+      const slot = rows.freeSlot(this.lanes.brokerOf(this.lanes.linkOf(frame)))
       this.#slots.set(frame, slot)
       this.#add('request', frame, frame, slot)
     } else this.#add('request', frame, frame)
@@ -332,10 +335,10 @@ export class Sequence {
 
   #isAlike(a: number, b: number): boolean {
     const { list, lanes, analysis } = this
-    const [one, other] = [list.connection(a), list.connection(b)]
+    const [one, other] = [this.lanes.linkOf(a), this.lanes.linkOf(b)]
     if (lanes.partyOf(one) !== lanes.partyOf(other) || lanes.brokerOf(one) !== lanes.brokerOf(other)) return false
     const apiKey = list.apiKey(b)
-    if (apiKey !== list.apiKey(a) || this.#isUnfolded(a) || this.#isUnfolded(b)) return false
+    if (apiKey !== list.apiKey(a) || !this.#mayFold(a) || !this.#mayFold(b)) return false
     const [first, second] = [list.partner(a), list.partner(b)]
     const facts = analysis.factsOf(second)
     if (analysis.factsOf(first) !== facts || (!facts && analysis.factsOf(b)?.isOneWay !== true)) return false

@@ -26,6 +26,7 @@ const FOLDS: readonly {
 
 const KINDS = { group: 'Group', transaction: 'Transaction', partition: 'Partition', finding: 'Finding' } as const
 const MAX_TITLE = 70
+const ELECTIONS = 'Vote BeginQuorumEpoch EndQuorumEpoch'
 
 export function SequenceMenus() {
   const followed = parseFollowed(useConversationState((open) => open.follow))
@@ -75,7 +76,17 @@ function FollowMenu(words: MenuWords) {
       })
     return { label, disabled: items.length === 0, groups: [{ items }] }
   })
-  return <MenuContent {...words} groups={[{ items: [item('Everything', '')] }, { items: submenus }]} />
+  const elections = {
+    label: 'KRaft elections',
+    hint: 'sets the filter',
+    onSelect: () => {
+      conversation.follow('')
+      conversation.filter(ELECTIONS)
+    },
+  }
+  const hasQuorum = all.some(({ kind, name }) => kind === 'partition' && name === '__cluster_metadata-0')
+  const groups = [{ items: [item('Everything', '')] }, { items: submenus }, { items: hasQuorum ? [elections] : [] }]
+  return <MenuContent {...words} groups={groups} />
 }
 
 function LanesMenu(words: MenuWords) {

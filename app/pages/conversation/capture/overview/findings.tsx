@@ -4,6 +4,7 @@ import {
   formatNumber,
   type Finding,
   formatCount,
+  formatFollowed,
   nestFindings,
   visibleText,
 } from '../../../../../codec/index.ts'
@@ -70,9 +71,19 @@ export function Findings({
               {finding.count > 1 && <b>{formatNumber(finding.count)}× </b>}
               {finding.code}
             </small>
-            <Button look="line" aria-describedby={`finding-${String(i)}`} onClick={() => show(finding)}>
-              Show
-            </Button>
+            <span className="finding-ways">
+              <Button look="line" aria-describedby={`finding-${String(i)}`} onClick={() => show(finding)}>
+                Show
+              </Button>
+              {state.brokers > 0 && (
+                <Button
+                  aria-describedby={`finding-${String(i)}`}
+                  onClick={() => conversation.follow(formatFollowed({ kind: 'finding', name: finding.id }))}
+                >
+                  Follow
+                </Button>
+              )}
+            </span>
           </li>
         ))}
       </ul>

@@ -1,0 +1,105 @@
+import { File as NodeFile } from 'node:buffer'
+import { readFileSync } from 'node:fs'
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { captureConversation } from '../../../shell/conversation/conversation-store.ts'
+import { openFiles } from '../../../shell/conversation/open-files.ts'
+import { choose, clickAndLoad, find, findAll, renderApp, textOf } from '../../../testing/render-app.tsx'
+import { SequenceMenus, SequenceTab } from './lazy-sequence.ts'
+
+const steps = (): string[] => findAll('.sequence-rows li > span').map(textOf)
+const current = (): string => textOf(find('.sequence-rows [aria-current] > span'))
+const stepWith = (text: string): HTMLElement => findAll('.sequence-rows li').find((row) => textOf(row).includes(text))!
+const menu = (name: string): HTMLElement => screen.getByRole('button', { name: new RegExp(`^${name}:`) })
+const search = (): URLSearchParams => new URLSearchParams(location.search)
+
+const isOpenCall = (message: unknown): boolean =>
+  (message as { data?: { path?: string[] } }).data?.path?.at(-1) === 'open'
+
+async function openRebalance(query = '') {
+  await Promise.all([SequenceTab.preload(), SequenceMenus.preload()])
+  const user = await renderApp(`?capture=test.pcap&tab=sequence${query}`)
+  onTestFinished(() => captureConversation.close())
+  // The files of happy-dom cannot be streamed, and those of Node lose their name on the way to a worker.
+  const clone = structuredClone
+  const cloning = vi
+    .spyOn(globalThis, 'structuredClone')
+    .mockImplementation((value, options) => (isOpenCall(value) ? value : clone(value, options)))
+  const file = new NodeFile([readFileSync('public/captures/samples/rebalance.pcap')], 'test.pcap') as File
+  await act(() => Promise.resolve(openFiles([file])))
+  await waitFor(() => find('.sequence-tab[aria-busy=false] li')).finally(() => cloning.mockRestore())
+  return user
+}
+
+it('steps with J and K, shows the deciding bytes, and opens the whole frame', async () => {
+  const user = await openRebalance()
+  expect(within(screen.getByRole('group', { name: 'Steps' })).getByRole('list').tagName).toBe('OL')
+  await user.keyboard('jjjjjjk')
+  await waitFor(() =>
+    expect(current()).toBe('At 0.413 s, Broker 2 to shipping-1: JoinGroup response GenerationId 1, leader, 1 member'),
+  )
+  const bytes = await screen.findByRole('grid', { name: 'Deciding fields of the JoinGroup response' })
+  expect(findAll('.field-name', bytes).map(textOf)).toEqual(['GenerationId', 'Leader', 'Members'])
+
+  await user.click(screen.getByRole('button', { name: /^Open the whole frame/ }))
+  const list = await screen.findByRole('listbox', { name: 'Exchanges' })
+  await waitFor(() => expect(within(list).getByRole('option', { selected: true }).textContent).toContain('JoinGroup'))
+  await waitFor(() => find('[data-path="body.GenerationId"][aria-selected=true]'))
+})
+
+it('keeps the step in the URL, down to the side of its exchange', async () => {
+  const user = await openRebalance()
+  await user.click(stepWith('JoinGroup response'))
+  await waitFor(() => expect(search().get('exchange')).not.toBeNull())
+  const [step, exchange] = [current(), search().get('exchange')!]
+  await openRebalance(`&exchange=${exchange}`)
+  await waitFor(() => expect(current()).toBe(step))
+})
+
+it('unfolds the exchange that was selected elsewhere, and folds it again', async () => {
+  const user = await openRebalance('&exchange=0')
+  await waitFor(() => expect(current()).toContain('ApiVersions'))
+  await user.click(stepWith('Unfolded'))
+  await waitFor(() => expect(steps().join()).not.toContain('ApiVersions'))
+  await user.click(stepWith('Metadata'))
+  await user.click(await screen.findByRole('button', { name: 'Unfold 1 exchange before this step' }))
+  await waitFor(() => expect(steps()[1]).toContain('ApiVersions'))
+})
+
+it('follows a subject, within the filter', async () => {
+  const user = await openRebalance()
+  await user.click(menu('Follow'))
+  await waitFor(() => expect(screen.getByRole('menuitem', { name: 'Partition' }).dataset['disabled']).toBeUndefined())
+  await user.keyboard('{Escape}')
+  await choose(user, menu('Follow'), 'Partition', 'orders-1')
+  await waitFor(() => expect(steps().filter((step) => /orders-[02]|JoinGroup/.test(step))).toEqual([]))
+  expect(search().get('follow')).toBe('partition:orders-1')
+  fireEvent.change(screen.getByRole('searchbox', { name: 'Filter exchanges' }), { target: { value: 'JoinGroup' } })
+  await screen.findByText('No exchange in the list concerns what you follow.')
+  await user.click(screen.getByRole('button', { name: 'Show all' }))
+  await waitFor(() => expect(steps()[0]).toContain('MEMBER_ID_REQUIRED'))
+})
+
+it('hides lanes, and unfolds a kind of exchange', async () => {
+  const user = await openRebalance()
+  await choose(user, menu('Lanes'), 'shipping-1')
+  await user.keyboard('{Escape}')
+  await screen.findByRole('button', { name: 'Lanes: 5 of 6' })
+  expect(steps().join()).not.toMatch(/shipping-1|ApiVersions apache/)
+  await choose(user, menu('Folded'), 'Handshakes')
+  await waitFor(() => expect(steps()[0]).toContain('ApiVersions'))
+})
+
+it('draws a paste, and leads back to its frames', async () => {
+  await Promise.all([SequenceTab.preload(), SequenceMenus.preload()])
+  const user = await renderApp('?paste')
+  const text = [7, 8].map(
+    (id) => `00000012 0012 0000 0000000${id} 0008 64656d6f2d617070\n00000010 0000000${id} 0000 00000001 0012 0000 0004`,
+  )
+  fireEvent.change(screen.getByRole('textbox', { name: 'Bytes in any form' }), { target: { value: text.join('\n') } })
+  await clickAndLoad(await screen.findByRole('tab', { name: 'Sequence' }))
+  await waitFor(() => expect(steps()).toEqual(Array(2).fill('demo-app to Broker: ApiVersions; response 1 API')))
+  await user.click(findAll('.sequence-rows li')[1]!)
+  await user.click(await screen.findByRole('button', { name: 'Open the whole frame: ApiVersions response' }))
+  await waitFor(() => find('[data-path="body.ApiKeys"][aria-selected=true]'))
+})
