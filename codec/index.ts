@@ -104,7 +104,12 @@ export { capitalise, formatCount, formatDuration, formatNames, formatSize } from
 export { endpointsOf, hostOf, portOf } from './net/byte-stream.ts'
 export type { LabelledRow, LabelledTable } from './output/summary-text.ts'
 export { FIGURE_COLUMNS, formatFigure, formatSummary, labelTables } from './output/summary-text.ts'
-export { CONVERSATION_FORMATS, ConversationWriter, NotTrafficError } from './output/conversation-writer.ts'
+export {
+  CONVERSATION_FORMATS,
+  ConversationWriter,
+  NotTrafficError,
+  type WriterOptions,
+} from './output/conversation-writer.ts'
 export { filterForRow, quoteFilterValue } from './analysis/filter/filter-fields.ts'
 export type { Completion, FilterNames, TimeRange } from './analysis/filter/filter-text.ts'
 export { completeFilter, narrowFilter, timeRangeOf, withTimeRange } from './analysis/filter/filter-text.ts'
@@ -179,3 +184,6 @@ export { describePrinted, printedToJson } from './output/printed-record.ts'
 export { hasHeader } from './inside/frame-spec.ts'
 export { shortenList } from './send/row-reader.ts'
 export { hasOwnFormats } from './values/self-describing.ts'
+export { type Diagram, MAX_EXPORTED_ROWS, withUsedLanes } from './analysis/sequence/diagram.ts'
+export { formatMermaid } from './output/mermaid.ts'
+export { sequencePicture } from './picture/sequence-picture.ts'

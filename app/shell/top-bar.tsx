@@ -14,6 +14,7 @@ interface TopBarProps {
 /** The bar. On a phone, the sections and the theme are in the drawer. */
 export function TopBar({ current }: TopBarProps) {
   const openDialog = useView((view) => view.openDialog)
+  const canShare = useView((view) => view.canShare)
   return (
     <header className="topbar">
       <a className="wordmark" href={FRONT_HREF} aria-label="Wirescope, front page">
@@ -24,7 +25,7 @@ export function TopBar({ current }: TopBarProps) {
       </a>
       <SiteLinks />
       <SearchBox id="search" />
-      {current !== '' && (
+      {(current !== '' || canShare) && (
         <Button
           icon="link"
           className="topbar-share"

@@ -16,6 +16,8 @@ export interface ViewState {
   readonly foldedGroups: readonly string[]
   /** The dialog that is open, or null. */
   readonly dialog: DialogName | null
+  /** Whether a page other than an API's has something for Share in the top bar. */
+  readonly canShare: boolean
   /** Whether passwords and tokens are shown. */
   readonly secretsShown: boolean
   /** Whether the descriptions in trees wrap, instead of ending in an ellipsis. */
@@ -45,6 +47,7 @@ function createViewStore() {
     railOpen: undefined,
     foldedGroups: FOLDED_AT_FIRST,
     dialog: null,
+    canShare: false,
     secretsShown: false,
     wrapsDescriptions: true,
     showsTables: true,

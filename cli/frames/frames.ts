@@ -1,12 +1,15 @@
 /** `wirescope frames`: every frame of captures, logs and other files, as exchanges or as JSON Lines. */
 import {
   type Connection,
+  CONVERSATION_FORMATS,
   FrameList,
   hasUnreadableInput,
   loadCodecs,
+  MAX_EXPORTED_ROWS,
   NotTrafficError,
   topicIndexOf,
 } from '../../codec/index.ts'
+import { choiceOption, textOption } from '../arguments.ts'
 import { whileOutputIsOpen } from '../closed-output.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
@@ -19,6 +22,7 @@ import { openSchemas } from '../schemas/schema-options.ts'
 import { UsageError } from '../usage-error.ts'
 import { findLastFrames, lookAhead } from './look-ahead.ts'
 import { afterEach, canReadTwice } from './open-input.ts'
+import { MermaidDiagram } from './mermaid.ts'
 import { Printer } from './printer.ts'
 import { inputOptions, KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from './tls-keys.ts'
 import { TOPIC_NAME_ADVICE } from './topic-names.ts'
@@ -31,7 +35,7 @@ It reads pcap and pcapng, also compressed with gzip or zstd, log segments and in
 "wirescope decode" reads.
 
 Options:
-${columns([...WRITER_HELP, KEYLOG_HELP])}
+${columns([...WRITER_HELP, ['--format mermaid', `a sequence diagram of up to ${MAX_EXPORTED_ROWS} steps, with secrets masked`], KEYLOG_HELP])}
 
 ${FILTER_HELP}
 
@@ -39,6 +43,7 @@ Examples:
   wirescope frames trace.pcap --filter 'Fetch error >100ms topic:orders'
   sudo tcpdump -U -w - port 9092 | wirescope frames -
   wirescope frames trace.pcap --filter error --format pcapng > errors.pcapng
+  wirescope frames trace.pcap --filter group=shop --format mermaid
 `
 
 export const FRAMES: Command = {
@@ -53,7 +58,13 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   const list = new FrameList()
   const supply = await openSchemas(args, io)
   const isFile = await canReadTwice(args.positionals, io)
-  const writer = openWriter(list, args, io, supply, { unansweredLast: true, waitsForNames: isFile })
+  const format = choiceOption(args, 'format', [...CONVERSATION_FORMATS, 'mermaid'])
+  const diagram = format === 'mermaid' ? new MermaidDiagram(list) : undefined
+  const writer = openWriter(list, args, io, supply, {
+    unansweredLast: true,
+    waitsForNames: isFile,
+    onMatch: diagram?.add,
+  })
   const inputs = await resolveInputs(inputOptions(args), io)
   const progress = new Progress(io)
   const printer = new Printer(writer, io, () => progress.clear())
@@ -77,6 +88,7 @@ async function frames(args: Arguments, io: Io): Promise<number> {
       sink: (index, bytes, gaps) => {
         if (io.isOutputClosed?.() === true) return
         try {
+          diagram?.take(index, bytes, gaps)
           writer.take(index, bytes, gaps)
         } catch (error) {
           throw error instanceof NotTrafficError
@@ -91,6 +103,8 @@ async function frames(args: Arguments, io: Io): Promise<number> {
       follow: (chunks) => printer.follow(findNames(chunks), !lastFrames),
     })
     await printer.end()
+    progress.clear()
+    await diagram?.print(textOption(args, 'filter') ?? '', io)
   })
   progress.clear()
   noteCoverage(io, list, writer.caveats, supply.caveats)

@@ -1,6 +1,6 @@
 /** The options that say which exchanges are written, and how, for all commands that write some. */
 import { CONVERSATION_FORMATS, ConversationWriter, parseFilter } from '../../codec/index.ts'
-import type { Filter, FrameList } from '../../codec/index.ts'
+import type { Filter, FrameList, WriterOptions } from '../../codec/index.ts'
 import { choiceOption, flagOption, textOption } from '../arguments.ts'
 import { COLOUR_CHOICES, painter } from '../colours.ts'
 import type { Arguments } from '../command.ts'
@@ -59,9 +59,13 @@ export function openWriter(
   args: Arguments,
   io: Io,
   supply: SchemaSupply,
-  { unansweredLast = false, waitsForNames = false } = {},
+  {
+    unansweredLast = false,
+    waitsForNames = false,
+    onMatch,
+  }: Pick<WriterOptions, 'unansweredLast' | 'waitsForNames' | 'onMatch'> = {},
 ): ConversationWriter {
-  const format = choiceOption(args, 'format', CONVERSATION_FORMATS) ?? 'text'
+  const format = onMatch ? 'text' : (choiceOption(args, 'format', CONVERSATION_FORMATS) ?? 'text')
   if ((format === 'pcapng' || format === 'raw') && io.outIsTerminal)
     throw new UsageError(`--format ${format} is binary: redirect the output with > FILE`)
   const filter = filterOption(args, io)
@@ -73,6 +77,7 @@ export function openWriter(
     schemas: supply.isGiven ? () => supply.schemas : undefined,
     unansweredLast,
     waitsForNames,
+    onMatch,
     showSecrets: flagOption(args, 'show-secrets'),
   })
 }

@@ -33,6 +33,8 @@ export interface WriterOptions {
   readonly factsOf?: (frame: number) => FrameFacts | undefined
   /** Holds the output from the first topic id without a name until `resume`, so that the caller can look for the name. */
   readonly waitsForNames?: boolean
+  /** Gets each exchange that matches, with its bytes and without masking, in place of the text. */
+  readonly onMatch?: ((exchange: Exchange) => void) | undefined
   /** Colours parts of the text. */
   readonly paint?: LinePaint
 }
@@ -83,7 +85,8 @@ export class ConversationWriter {
       this.#tracker = new ExchangeTracker(list, (exchange) => this.#takeExchange(exchange))
     this.#topics = topicIndexOf(list)
     if (options.waitsForNames === true && (format === 'text' || options.filter?.usesTopics === true)) this.#held = []
-    if (format !== 'text' || options.schemas || terms.some(({ needs }) => needs === 'bytes')) this.#buffered = new Map()
+    if (format !== 'text' || options.schemas || options.onMatch || terms.some(({ needs }) => needs === 'bytes'))
+      this.#buffered = new Map()
     if (this.#tracker && (this.#buffered ?? options.filter?.usesTopics))
       this.#records = new WriterRecords(list, options.showSecrets)
     if (format === 'jsonl') this.#lines = new JsonLines(list)
@@ -216,6 +219,7 @@ export class ConversationWriter {
       : exchange
     if (filter && !matchesFilter(filter, withBytes)) return
     this.#hasMatches = true
+    if (this.#options.onMatch) return this.#options.onMatch(withBytes)
     if (this.format === 'text') this.#text += `${this.#exchangeLines.format(exchange)}\n`
     else for (const [side, frame] of frames!.entries()) this.#writeFrame(frame, exchange.facts()[side])
     if (this.format === 'text' && schemas)

@@ -30,6 +30,8 @@ export interface Box {
   readonly width: number
   readonly height: number
   readonly fill: string
+  /** SVG path data within the box. With it, only this is filled. */
+  readonly path?: string
 }
 
 export interface Text {

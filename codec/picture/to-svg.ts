@@ -22,6 +22,8 @@ function darkStyle(shapes: readonly Shape[], darkFills: ReadonlyMap<string, stri
 
 function shapeText(shape: Shape): string {
   const [x, y] = [number(shape.x), number(shape.y)]
+  if (!('text' in shape) && shape.path !== undefined)
+    return `<path d="${shape.path}" fill="${shape.fill}" shape-rendering="auto"/>`
   if (!('text' in shape))
     return `<rect x="${x}" y="${y}" width="${number(shape.width)}" height="${number(shape.height)}" fill="${shape.fill}"/>`
   const { text, font, size, fill, isBold, isCentred, textLength, more } = shape

@@ -16,9 +16,10 @@ interface CopyFieldProps {
   /** The frames whose bytes are in the address, if it has any. */
   readonly frames: readonly Pick<Shared, 'state'>[]
   readonly showSecrets: boolean
+  readonly rows?: number
 }
 
-export function CopyField({ label, text, frames, showSecrets }: CopyFieldProps) {
+export function CopyField({ label, text, frames, showSecrets, rows = 4 }: CopyFieldProps) {
   const [outcome, setOutcome] = useState('')
   const field = useRef<HTMLTextAreaElement>(null)
   const copy = async (): Promise<void> => {
@@ -33,7 +34,7 @@ export function CopyField({ label, text, frames, showSecrets }: CopyFieldProps) 
         className="share-text"
         aria-label={label}
         readOnly
-        rows={4}
+        rows={rows}
         value={text}
         onFocus={(event) => event.target.select()}
       />

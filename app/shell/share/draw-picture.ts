@@ -27,7 +27,8 @@ export async function pictureToPng(picture: Picture): Promise<Blob> {
   for (const shape of shapes) {
     context.fillStyle = shape.fill
     if (!('text' in shape)) {
-      context.fillRect(shape.x, shape.y, shape.width, shape.height)
+      if (shape.path === undefined) context.fillRect(shape.x, shape.y, shape.width, shape.height)
+      else context.fill(new Path2D(shape.path))
       continue
     }
     const { text, x, y, font, size, isBold, isCentred, more } = shape

@@ -1,35 +1,16 @@
 /** A picture of a frame or a part of it, as SVG or PNG. */
 import { useMemo, useState } from 'react'
-import {
-  FONTS,
-  frameParts,
-  framePicture,
-  LEAST_WIDTH,
-  MAX_PICTURE_WIDTH,
-  pictureToSvg,
-  utf8Encode,
-  type Picture,
-  type PictureLook,
-  type Theme,
-} from '../../../codec/index.ts'
+import { frameParts, framePicture, LEAST_WIDTH, MAX_PICTURE_WIDTH, type PictureLook } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
-import { Button } from '../../ui/button.tsx'
-import { say, warn } from '../../ui/messages.ts'
-import { save } from '../../ui/save-bytes.ts'
 import { Segmented } from '../../ui/segmented.tsx'
-import { useView, viewStore } from '../../ui/view-store.ts'
+import { useView } from '../../ui/view-store.ts'
 import { fileNameOf } from '../../viewer/copy/copy-forms.ts'
-import { measurePng, pictureToPng } from './draw-picture.ts'
+import { PICTURE_THEMES, PictureActions, Preview, shownTheme } from './picture-parts.tsx'
 import type { Shared } from './shared-frame.ts'
 
 const LOOKS = [
   { value: 'fields', label: 'Fields' },
   { value: 'diagram', label: '32 bits per row' },
-] as const
-const THEMES = [
-  { value: 'light', label: 'Light' },
-  { value: 'dark', label: 'Dark' },
-  { value: 'both', label: 'Both' },
 ] as const
 const SIZES = [
   { value: 'fit', label: 'Fit content' },
@@ -40,23 +21,6 @@ const SWITCHES = [
   ['brackets', 'Brackets'],
   ['transparent', 'Transparent'],
 ] as const
-
-async function copyImage(picture: Picture): Promise<void> {
-  try {
-    // Safari accepts the write only during the click, so it gets the promise.
-    await navigator.clipboard.write([new ClipboardItem({ 'image/png': pictureToPng(picture) })])
-    say('The image is copied')
-  } catch {
-    warn('The browser denied clipboard access. Save the PNG instead.')
-  }
-}
-
-const shownTheme = (): Theme => {
-  const { theme } = viewStore.getState()
-  return theme === 'dark' || (theme === 'system' && matchMedia('(prefers-color-scheme: dark)').matches)
-    ? 'dark'
-    : 'light'
-}
 
 export function PicturePanel({ subject }: { readonly subject: Shared }) {
   const { layout, part, state } = subject
@@ -96,20 +60,12 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
     [state, layout, part, look, theme, caption, showSecrets, flags, highlight, width],
   )
   const nameAs = (ending: string): string => fileNameOf(state.spec, part?.name ?? '').replace(/bin$/, ending)
-  const savePng = async (): Promise<void> => {
-    try {
-      const png = await pictureToPng(picture)
-      save(new Uint8Array(await png.arrayBuffer()), nameAs('png'))
-    } catch (error) {
-      warn((error as Error).message)
-    }
-  }
   return (
     <>
       <div className="share-choices">
         <Segmented label="Size" options={SIZES} value={flags.slide ? 'slide' : 'fit'} onChange={chooseSize} />
         <Segmented label="Look" options={LOOKS} value={look} onChange={setLook} />
-        <Segmented label="Picture theme" options={THEMES} value={theme} onChange={setTheme} />
+        <Segmented label="Picture theme" options={PICTURE_THEMES} value={theme} onChange={setTheme} />
       </div>
       <div className="share-choices share-options">
         {SWITCHES.map(([flag, label]) => (
@@ -155,51 +111,7 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
       <label className="share-caption">
         Caption <input value={caption} onChange={(event) => setCaption(event.target.value)} />
       </label>
-      <div className="share-acts">
-        <p>
-          SVG {picture.width} × {picture.height}, PNG {measurePng(picture).join(' × ')}
-        </p>
-        <Button look="line" onClick={() => void copyImage(picture)}>
-          Copy image
-        </Button>
-        <Button look="line" onClick={() => void savePng()}>
-          Save PNG
-        </Button>
-        <Button look="solid" onClick={() => save(utf8Encode(pictureToSvg(picture)), nameAs('svg'))}>
-          Save SVG
-        </Button>
-      </div>
+      <PictureActions picture={picture} nameAs={nameAs} />
     </>
-  )
-}
-
-function Preview({ width, height, shapes }: Picture) {
-  return (
-    <svg width={width} viewBox={`0 0 ${String(width)} ${String(height)}`} xmlSpace="preserve">
-      {shapes.map((shape, i) =>
-        'text' in shape ? (
-          <text
-            key={i}
-            x={shape.x}
-            y={shape.y}
-            fontFamily={FONTS[shape.font]}
-            fontSize={shape.size}
-            fontWeight={shape.isBold === true ? 600 : 400}
-            textAnchor={shape.isCentred === true ? 'middle' : 'start'}
-            textLength={shape.textLength}
-            fill={shape.fill}
-          >
-            {shape.text}
-            {shape.more && (
-              <tspan fontWeight={400} fill={shape.more.fill}>
-                {` ${shape.more.text}`}
-              </tspan>
-            )}
-          </text>
-        ) : (
-          <rect key={i} {...shape} />
-        ),
-      )}
-    </svg>
   )
 }

@@ -1,6 +1,7 @@
 /** Lays out the sequence of the exchanges that match the filter, again when they change, and words the rows in view. */
 import {
   describeRows,
+  type Diagram,
   type FoldKind,
   type Followed,
   type FrameRange,
@@ -85,9 +86,12 @@ export class SequenceRun {
 
   constructor(private readonly parts: SequenceParts) {}
 
-  /** The latest layout, for exports. */
-  get current(): Sequence | undefined {
-    return this.#sequence
+  /** These rows of the latest layout, to be shared. */
+  async diagram(from: number, to: number): Promise<Diagram> {
+    const sequence = this.#sequence
+    const described = new Map<number, SequenceRow>()
+    if (sequence) await this.#describe(sequence, described, from, Math.min(to, sequence.rows.length))
+    return { lanes: sequence?.lanes.shown ?? [], rows: [...described.values()] }
   }
 
   /** Nothing is computed unless the page shows it. */

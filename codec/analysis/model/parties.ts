@@ -98,6 +98,8 @@ export class Session {
   freeAt = -Infinity
   /** Its latest SASL login, with its lifetime (KIP-368): 0 without a limit, and undefined in SaslAuthenticate v0. */
   login: { readonly frame: number; readonly time: number; readonly lifetime: number | undefined } | undefined
+  /** For pasted frames without a connection: their client id, or empty if they have several. */
+  pastedId: string | undefined
   #client: Client | undefined
 
   constructor(
@@ -112,7 +114,7 @@ export class Session {
 
   /** A connection learns its client id from its first request. */
   get party(): Client {
-    const { clientId = '' } = this.connection
+    const { clientId = this.pastedId ?? '' } = this.connection
     if (this.#client?.id !== clientId)
       this.#client = this.parties.clientAt(hostOf(endpointsOf(this.connection).client), clientId)
     return this.#client
@@ -179,6 +181,8 @@ export class Parties {
 
   takeRequest(frame: SeenFrame): void {
     const { session, index, apiKey, facts } = frame
+    if (session.connection.clientId === undefined)
+      session.pastedId = (session.pastedId ?? facts.clientId) === facts.clientId ? facts.clientId : ''
     if (facts.isOneWay) session.unconfirmed = index
     else {
       session.lastRequest = index

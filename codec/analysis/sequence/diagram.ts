@@ -133,3 +133,32 @@ export function parseFollowed(text: string): Followed | undefined {
 export type FoldKind = 'heartbeats' | 'polls' | 'handshakes' | 'repeats' | 'brokers'
 
 export const DEFAULT_FOLDS: readonly FoldKind[] = ['heartbeats', 'polls', 'handshakes', 'repeats']
+
+/** All that a picture or a text shows. */
+export interface Diagram {
+  readonly lanes: readonly Lane[]
+  readonly rows: readonly SequenceRow[]
+}
+
+/** Nobody reads a longer picture, and Mermaid refuses texts of more than 50,000 characters. */
+export const MAX_EXPORTED_ROWS = 200
+
+/** Without the lanes that none of its rows uses. */
+export function withUsedLanes({ lanes, rows }: Diagram): Diagram {
+  const used = new Set(
+    rows.flatMap((row) =>
+      row.kind === 'fold' ? row.counts.flatMap((count, lane) => (count > 0 ? lane : [])) : [row.from, row.to],
+    ),
+  )
+  const kept = [...lanes.keys()].filter((lane) => used.has(lane))
+  const indexOf = (lane: number): number => kept.indexOf(lane)
+  return {
+    lanes: kept.map((lane) => lanes[lane]!),
+    rows: rows.map((row) => {
+      const bars = row.bars.flatMap((bar) => (used.has(bar.lane) ? { ...bar, lane: indexOf(bar.lane) } : []))
+      return row.kind === 'fold'
+        ? { ...row, bars, counts: kept.map((lane) => row.counts[lane]!) }
+        : { ...row, bars, from: indexOf(row.from), to: indexOf(row.to) }
+    }),
+  }
+}

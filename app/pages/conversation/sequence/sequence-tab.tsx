@@ -3,11 +3,13 @@ import { useEffect } from 'react'
 import { parseFollowed } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
+import { useView, viewStore } from '../../../ui/view-store.ts'
 import { SequenceLegend } from '../../../viewer/sequence/row-picture.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { Nothing } from '../capture/conversation-list.tsx'
 import { SequenceRows } from './sequence-rows.tsx'
 import { useSequenceChoice, useSequenceControl } from './sequence-store.ts'
+import { ShareSequence } from './share-sequence.tsx'
 import { StepPanel } from './step-panel.tsx'
 import './sequence-tab.css'
 
@@ -21,7 +23,13 @@ export interface SequenceTabProps {
 
 export function SequenceTab({ state, onOpenFrame }: SequenceTabProps) {
   const sequence = useConversationState((open) => open.sequence)
+  const isSharing = useView(({ dialog }) => dialog === 'share')
+  const hasSteps = (sequence?.count ?? 0) > 0
   useSequence()
+  useEffect(() => {
+    viewStore.setState({ canShare: hasSteps })
+    return () => viewStore.setState({ canShare: false })
+  }, [hasSteps])
   return (
     <div className="sequence-tab" aria-busy={sequence?.isFinal !== true && !state.tap}>
       <section className="sequence-diagram" aria-label="Sequence diagram">
@@ -39,6 +47,9 @@ export function SequenceTab({ state, onOpenFrame }: SequenceTabProps) {
         </p>
       </section>
       <StepPanel step={sequence?.step} onOpenFrame={onOpenFrame} />
+      {isSharing && sequence && (
+        <ShareSequence sequence={sequence} onClose={() => viewStore.getState().openDialog(null)} />
+      )}
     </div>
   )
 }

@@ -1,0 +1,99 @@
+/** Shares the diagram of the Sequence tab, or a range of its steps: as a picture, or as Mermaid text. */
+import { useEffect, useMemo, useState } from 'react'
+import {
+  type Diagram,
+  formatMermaid,
+  formatNumber,
+  MAX_EXPORTED_ROWS,
+  sequencePicture,
+  withUsedLanes,
+} from '../../../../codec/index.ts'
+import { CopyField } from '../../../shell/share/copy-field.tsx'
+import { PICTURE_THEMES, PictureActions, Preview, shownTheme } from '../../../shell/share/picture-parts.tsx'
+import { Dialog } from '../../../ui/dialog.tsx'
+import { Segmented } from '../../../ui/segmented.tsx'
+import type { SequenceState } from '../../../workers/conversation/sequence-run.ts'
+import { useSequenceControl } from './sequence-store.ts'
+import '../../../shell/share/share-dialog.css'
+
+const WAYS = [
+  { value: 'picture', label: 'Picture' },
+  { value: 'mermaid', label: 'Mermaid' },
+] as const
+/** A long diagram is shared from the selected step on, with this many. */
+const FIRST_STEPS = 30
+
+interface ShareSequenceProps {
+  readonly sequence: SequenceState
+  readonly onClose: () => void
+}
+
+/** Open as long as it is mounted. */
+export function ShareSequence({ sequence: { count, step }, onClose }: ShareSequenceProps) {
+  const control = useSequenceControl()
+  const [way, setWay] = useState<(typeof WAYS)[number]['value']>('picture')
+  const [theme, setTheme] = useState(shownTheme)
+  const [caption, setCaption] = useState('')
+  const start = count > MAX_EXPORTED_ROWS ? (step?.index ?? 0) : 0
+  const [from, setFrom] = useState(String(start + 1))
+  const [to, setTo] = useState(String(count > MAX_EXPORTED_ROWS ? Math.min(count, start + FIRST_STEPS) : count))
+  const [first, last] = [Math.max(1, Math.floor(Number(from))), Math.min(count, Math.floor(Number(to)))]
+  const problem = !(last >= first)
+    ? 'There is no step in this range.'
+    : last - first >= MAX_EXPORTED_ROWS
+      ? `At most ${MAX_EXPORTED_ROWS} steps can be shared. Choose fewer, or narrow the diagram with the filter or Follow.`
+      : undefined
+  const [diagram, setDiagram] = useState<Diagram>()
+  useEffect(() => {
+    let isCurrent = true
+    if (problem === undefined)
+      control.send(async (run) => {
+        const next = await run.diagram(first - 1, last)
+        if (isCurrent) setDiagram(withUsedLanes(next))
+      })
+    return () => void (isCurrent = false)
+  }, [control, first, last, problem])
+  const picture = useMemo(() => diagram && sequencePicture(diagram, { theme, caption }), [diagram, theme, caption])
+  return (
+    <Dialog title="Share the sequence" onClose={onClose}>
+      <div className="share-choices">
+        <Segmented label="How to share" options={WAYS} value={way} onChange={setWay} />
+        {way === 'picture' && (
+          <Segmented label="Picture theme" options={PICTURE_THEMES} value={theme} onChange={setTheme} />
+        )}
+      </div>
+      <div className="share-choices share-options">
+        <label>
+          From step{' '}
+          <input type="number" min={1} max={count} value={from} onChange={({ target }) => setFrom(target.value)} />
+        </label>
+        <label>
+          to step <input type="number" min={1} max={count} value={to} onChange={({ target }) => setTo(target.value)} />
+        </label>
+        <span>
+          of {formatNumber(count)}
+          {step && `; step ${formatNumber(step.index + 1)} is selected`}
+        </span>
+      </div>
+      {problem !== undefined && (
+        <p className="share-warning" role="alert">
+          {problem}
+        </p>
+      )}
+      {problem === undefined && diagram && way === 'mermaid' && (
+        <CopyField label="Text" text={formatMermaid(diagram)} rows={14} frames={[]} showSecrets={false} />
+      )}
+      {problem === undefined && picture && way === 'picture' && (
+        <>
+          <div className="share-preview" data-picture-theme={theme} tabIndex={0} role="region" aria-label="Preview">
+            <Preview {...picture} />
+          </div>
+          <label className="share-caption">
+            Caption <input value={caption} onChange={({ target }) => setCaption(target.value)} />
+          </label>
+          <PictureActions picture={picture} nameAs={(ending) => `sequence.${ending}`} />
+        </>
+      )}
+    </Dialog>
+  )
+}

@@ -1,0 +1,96 @@
+/** The parts of Share that every picture has: its theme, its preview, and the ways to take it along. */
+import { FONTS, type Picture, pictureToSvg, type Theme, utf8Encode } from '../../../codec/index.ts'
+import { Button } from '../../ui/button.tsx'
+import { say, warn } from '../../ui/messages.ts'
+import { save } from '../../ui/save-bytes.ts'
+import { viewStore } from '../../ui/view-store.ts'
+import { measurePng, pictureToPng } from './draw-picture.ts'
+
+export const PICTURE_THEMES = [
+  { value: 'light', label: 'Light' },
+  { value: 'dark', label: 'Dark' },
+  { value: 'both', label: 'Both' },
+] as const
+
+async function copyImage(picture: Picture): Promise<void> {
+  try {
+    // Safari accepts the write only during the click, so it gets the promise.
+    await navigator.clipboard.write([new ClipboardItem({ 'image/png': pictureToPng(picture) })])
+    say('The image is copied')
+  } catch {
+    warn('The browser denied clipboard access. Save the PNG instead.')
+  }
+}
+
+export const shownTheme = (): Theme => {
+  const { theme } = viewStore.getState()
+  return theme === 'dark' || (theme === 'system' && matchMedia('(prefers-color-scheme: dark)').matches)
+    ? 'dark'
+    : 'light'
+}
+
+interface PictureActionsProps {
+  readonly picture: Picture
+  /** The name of a file with this ending. */
+  readonly nameAs: (ending: string) => string
+}
+
+export function PictureActions({ picture, nameAs }: PictureActionsProps) {
+  const savePng = async (): Promise<void> => {
+    try {
+      const png = await pictureToPng(picture)
+      save(new Uint8Array(await png.arrayBuffer()), nameAs('png'))
+    } catch (error) {
+      warn((error as Error).message)
+    }
+  }
+  return (
+    <div className="share-acts">
+      <p>
+        SVG {picture.width} × {picture.height}, PNG {measurePng(picture).join(' × ')}
+      </p>
+      <Button look="line" onClick={() => void copyImage(picture)}>
+        Copy image
+      </Button>
+      <Button look="line" onClick={() => void savePng()}>
+        Save PNG
+      </Button>
+      <Button look="solid" onClick={() => save(utf8Encode(pictureToSvg(picture)), nameAs('svg'))}>
+        Save SVG
+      </Button>
+    </div>
+  )
+}
+
+export function Preview({ width, height, shapes }: Picture) {
+  return (
+    <svg width={width} viewBox={`0 0 ${String(width)} ${String(height)}`} xmlSpace="preserve">
+      {shapes.map((shape, i) =>
+        'text' in shape ? (
+          <text
+            key={i}
+            x={shape.x}
+            y={shape.y}
+            fontFamily={FONTS[shape.font]}
+            fontSize={shape.size}
+            fontWeight={shape.isBold === true ? 600 : 400}
+            textAnchor={shape.isCentred === true ? 'middle' : 'start'}
+            textLength={shape.textLength}
+            fill={shape.fill}
+          >
+            {shape.text}
+            {shape.more && (
+              <tspan fontWeight={400} fill={shape.more.fill}>
+                {` ${shape.more.text}`}
+              </tspan>
+            )}
+          </text>
+        ) : shape.path !== undefined ? (
+          <path key={i} d={shape.path} fill={shape.fill} />
+        ) : (
+          <rect key={i} {...shape} />
+        ),
+      )}
+    </svg>
+  )
+}

@@ -1,0 +1,90 @@
+import { readFileSync } from 'node:fs'
+import mermaid from 'mermaid'
+import { expect, it } from 'vitest'
+import { encodeFrame, hexEncode } from '../../codec/index.ts'
+import { runWith } from '../fake-io.ts'
+
+const ENTITIES: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', '#39': "'" }
+const decode = (text: string): string => text.replace(/&([#\w]+);/g, (_, name: string) => ENTITIES[name]!)
+
+/** What Mermaid itself reads and draws. */
+async function parse(text: string) {
+  expect(await mermaid.parse(text)).toMatchObject({ diagramType: 'sequence', warnings: [] })
+  const { svg } = await mermaid.render('diagram', text)
+  const texts = (kind: string) => [
+    ...svg.matchAll(new RegExp(`<text class="${kind}[^>]*data-id="([^"]+)"[^>]*>([^<]*)<`, 'g')),
+  ]
+  const names = new Map(texts('actor').map(([, id, name]) => [id!, decode(name!)]))
+  const arrows = texts('messageText').map(([, id, words]) => {
+    const [from, to] = id!.match(/p\d+/g)!
+    return `${names.get(from)!} > ${names.get(to!)!}: ${decode(words!)}`
+  })
+  return { names: [...names.values()], arrows }
+}
+
+const draw = (input: Uint8Array | string, ...options: string[]) =>
+  runWith(['frames', '-f', 'mermaid', ...options], input)
+const incident = (name: string): Buffer => readFileSync(`codec/testdata/incidents/${name}`)
+
+it('draws a rebalance, with its held requests and folds', async () => {
+  const { out, status } = await draw(readFileSync('public/captures/samples/rebalance.pcap'), '--filter=group=shipping')
+  const { names, arrows } = await parse(out)
+  expect([status, names.slice(0, 2)]).toEqual([0, ['shipping-1', 'shipping-2']])
+  expect(arrows).toContain('Broker 2 > shipping-1: REBALANCE_IN_PROGRESS')
+  expect(arrows).toContainEqual(expect.stringMatching(/^shipping-2 > Broker 2: JoinGroup .*held for/))
+  expect(out).toMatch(/^ {2}activate p\d$[^]*^ {2}deactivate p\d$/m)
+})
+
+it.each(['time<20s', 'time>30s time<36s', 'time>165s time<172s'])(
+  'is valid for the brokers, proxy and closes of %s',
+  async (range) => {
+    const { out } = await draw(incident('six-stories.pcap.gz'), `--filter=${range} -Fetch -BrokerHeartbeat`)
+    expect((await parse(out)).arrows.length).toBeGreaterThan(5)
+  },
+)
+
+it('asks for a filter beyond its limit', async () => {
+  const { out, notes, status } = await draw(incident('six-stories.pcap.gz'))
+  expect([status, out]).toEqual([2, ''])
+  expect(notes).toMatch(/limit is 200: narrow it with --filter/)
+})
+
+it.each([
+  'a;b',
+  '#35; x',
+  '%% c',
+  '%%{init: {}}%%',
+  '<br>x<img src=y>',
+  'wrap: x',
+  'end',
+  'a->>b: c',
+  '$$x$$',
+  'x@{ "a": 1 }',
+  'style a:#f;',
+  'äß漢',
+])('keeps the name %s as text', async (name) => {
+  const bytes = encodeFrame({
+    side: 'request',
+    apiKey: 11,
+    version: 5,
+    header: { clientId: name },
+    body: { groupId: name },
+  })
+  const other = encodeFrame({
+    side: 'request',
+    apiKey: 10,
+    version: 1,
+    header: { clientId: name },
+    body: { key: name },
+  })
+  const { names, arrows } = await parse((await draw(`${hexEncode(bytes)}\n${hexEncode(other)}\n`)).out)
+  expect(names[0]).toBe(name)
+  expect(arrows).toHaveLength(2)
+  expect(arrows[1]!.split(': FindCoordinator')[1]).toContain(name)
+})
+
+it('has no password, also where a broker repeats it', async () => {
+  const { out } = await draw(readFileSync('codec/testdata/faults/echoed-password.pcap'), '--show-secrets')
+  expect((await parse(out)).arrows.length).toBeGreaterThan(1)
+  expect(out).not.toContain('Pw7test')
+})

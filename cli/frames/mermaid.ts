@@ -1,0 +1,63 @@
+/** `wirescope frames --format mermaid`: the exchanges that match, as the Sequence tab draws them. */
+import {
+  buildSequence,
+  ConversationAnalysis,
+  describeRows,
+  type Exchange,
+  formatMermaid,
+  formatNumber,
+  type FrameList,
+  type FrameSink,
+  MAX_EXPORTED_ROWS,
+  timeRangeOf,
+  withTimeRange,
+  withUsedLanes,
+} from '../../codec/index.ts'
+import type { Io } from '../io.ts'
+import { UsageError } from '../usage-error.ts'
+
+/** Labels need the bytes of their frames, but which frames get an arrow is known only at the end. */
+const MAX_KEPT_BYTES = 256 << 20
+
+export class MermaidDiagram {
+  readonly #analysis: ConversationAnalysis
+  readonly #exchanges: number[] = []
+  readonly #bytes = new Map<number, Uint8Array>()
+  #size = 0
+
+  constructor(list: FrameList) {
+    this.#analysis = new ConversationAnalysis(list)
+  }
+
+  /** Takes every frame. */
+  readonly take: FrameSink = (index, bytes, gaps) => this.#analysis.search(index, bytes, gaps)
+
+  /** Takes the exchanges that match. */
+  readonly add = ({ request, response, bytes }: Exchange): void => {
+    const frames = [request, response].filter((frame) => frame >= 0)
+    this.#exchanges.push(frames[0]!)
+    for (const [i, own] of bytes().entries())
+      if ((this.#size += own.length) <= MAX_KEPT_BYTES) this.#bytes.set(frames[i]!, own)
+  }
+
+  /** Rejects with UsageError if it is too long. */
+  async print(filterText: string, io: Io): Promise<void> {
+    const analysis = this.#analysis
+    analysis.takeCompleted()
+    const options = { isFiltered: withTimeRange(filterText, undefined) !== '', timeRange: timeRangeOf(filterText) }
+    const sequence = buildSequence(
+      analysis,
+      options,
+      this.#exchanges.sort((a, b) => a - b),
+    )
+    const { length } = sequence.rows
+    if (length > MAX_EXPORTED_ROWS)
+      throw new UsageError(
+        `the diagram would have ${formatNumber(length)} steps, and the limit is ${MAX_EXPORTED_ROWS}: narrow it with --filter, such as 'group=shop' or 'time>2s time<5s'`,
+      )
+    if (length === 0) io.note('There are no requests or responses to draw.')
+    if (this.#size > MAX_KEPT_BYTES) io.note('The frames are too large to keep, so later arrows lack their values.')
+    const rows = describeRows(sequence, 0, length, (frame) => this.#bytes.get(frame))
+    await io.write(formatMermaid(withUsedLanes({ lanes: sequence.lanes.shown, rows })))
+  }
+}
