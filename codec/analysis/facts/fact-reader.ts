@@ -82,6 +82,11 @@ export class FactReader {
   /** The name of a topic in the details. */
   readonly topicOf = (id: number): string => (id < 0 ? '' : this.#texts.textOf(id))
 
+  /** The opposite. */
+  idOfTopic(text: string): number {
+    return this.#idOfText(text)
+  }
+
   /** Reads a frame up to the first missing byte. */
   read(index: number, bytes: Uint8Array, gaps: readonly Gap[] = []): FrameFacts {
     const list = this.#list

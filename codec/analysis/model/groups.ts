@@ -79,7 +79,7 @@ export class Groups {
       if (!isSameAssignment(member.owned.value, owned)) member.owned.set(owned, frame, 'TopicPartitions')
       // It joined before the capture began.
       if (!member.assignment.value) this.#assign(frame, group, member, owned, 'TopicPartitions')
-      reconcile(frame, group, 'TopicPartitions')
+      reconcile(frame, group, this.#owners.get(group), 'TopicPartitions')
     }
   }
 
@@ -163,7 +163,7 @@ export class Groups {
     if (memberEpoch > (group.generation.value ?? -1)) group.generation.infer(memberEpoch, frame, 'MemberEpoch')
     if (assignment && 'topicPartitions' in assignment)
       this.#assign(frame, group, member, assignedByIds(assignment.topicPartitions), 'Assignment')
-    if (isChanged || assignment) reconcile(frame, group, 'MemberEpoch')
+    if (isChanged || assignment) reconcile(frame, group, this.#owners.get(group), 'MemberEpoch')
   }
 
   /** Without a field, it follows from the success of the leader's request. */
@@ -247,13 +247,28 @@ function takeJoined(frame: SeenFrame, group: Group, member: Member, body: Fields
 }
 
 /** A group is stable when all members have the latest epoch, and own what they were assigned. */
-function reconcile(frame: SeenFrame, group: Group, field: string): void {
+function reconcile(
+  frame: SeenFrame,
+  group: Group,
+  owners: ReadonlyMap<string, Member> | undefined,
+  field: string,
+): void {
   const isSettled = ({ epoch, assignment, owned }: Member): boolean =>
     epoch.value === group.generation.value &&
     (group.protocol !== 'consumer' || !assignment.value || isSameAssignment(owned.value ?? [], assignment.value))
   let isStable = true
   for (const member of group.current.values()) if (!(isStable = isSettled(member))) break
-  group.state.infer(isStable ? 'Stable' : 'Reconciling', frame, field)
+  group.state.infer(isStable && !isHandingOver(group, owners) ? 'Stable' : 'Reconciling', frame, field)
+}
+
+/** KIP-848: a member has released a partition, and one without any has yet to get it. */
+function isHandingOver(group: Group, owners: ReadonlyMap<string, Member> | undefined): boolean {
+  const assignments = [...group.current.values()].map(({ assignment }) => assignment.value)
+  if (!owners || !assignments.some((topics) => topics?.length === 0)) return false
+  const assigned = assignments.flatMap((topics) => topics ?? [])
+  const names = new Set(assigned.map(({ topic }) => topic))
+  const known = [...owners.keys()].filter((key) => names.has(key.slice(key.indexOf(' ') + 1)))
+  return known.length > assigned.reduce((sum, { partitions }) => sum + partitions.length, 0)
 }
 
 function endPeriod(member: Member, time: number): void {

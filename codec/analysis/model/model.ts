@@ -6,6 +6,7 @@
  *                                            +--> writes, reads        batches, positions and commits
  *                                            +--> groups, transactions
  *                                            +--> failures, waits      what went wrong, and for how long
+ *                                            +--> states               with history: logs, producers, quorum, shares
  *
  * Its memory follows the number of subjects. With `keepHistory`, each `Observed` value can also be asked for at an earlier frame.
  */
@@ -27,18 +28,10 @@ import { Partitions } from './partitions.ts'
 import { Reads } from './reads.ts'
 import { Retries, type RetryCause } from './retries.ts'
 import type { Asked, SeenFrame } from './seen-frame.ts'
-import { Transactions } from './transactions.ts'
+import { StateHistory } from './state-history.ts'
+import { TRANSACTION_APIS, Transactions } from './transactions.ts'
 import { Waits } from './waits.ts'
 import { Writes } from './writes.ts'
-
-const TRANSACTION_APIS: ReadonlySet<number> = new Set([
-  API.InitProducerId,
-  API.AddPartitionsToTxn,
-  API.AddOffsetsToTxn,
-  API.EndTxn,
-  API.WriteTxnMarkers,
-  API.TxnOffsetCommit,
-])
 
 export class ClusterModel {
   readonly reader: FactReader
@@ -55,6 +48,8 @@ export class ClusterModel {
   readonly fetchSessions: FetchSessions
   /** If the request that was taken last is a retry: what the attempt before it got. */
   retryCause: RetryCause | undefined
+  /** Only where history is kept. */
+  states: StateHistory | undefined
   readonly #retries = new Retries()
   readonly #asked = new ShortLived<Asked>()
   #followsAll = false
@@ -82,6 +77,7 @@ export class ClusterModel {
   keepHistory(): void {
     this.followAll()
     this.partitions.history = this.#history = new History()
+    this.states = new StateHistory(this.partitions, this.transactions, this.brokers)
   }
 
   /** Takes the next frame of the list. */
@@ -113,13 +109,18 @@ export class ClusterModel {
     if (details.isMalformed) details.rows = []
     if (!isMessage(frame)) {
       if (this.#followsAll && list.kind(index) === 'record-batch') this.reads.takeBatches(frame)
-    } else if (isResponse) this.#takeResponse(frame)
+      if (list.kind(index) === 'record-batch') this.states?.takeSegment(frame)
+      return frame
+    }
+    if (isResponse) this.#takeResponse(frame)
     else this.#takeRequest(frame)
+    this.states?.takeMessage(frame)
     return frame
   }
 
   dropBefore(frame: number): void {
     this.#history?.dropBefore(frame)
+    this.states?.dropBefore(frame)
     this.groups.dropBefore(frame)
   }
 
@@ -158,6 +159,7 @@ export class ClusterModel {
     else if (apiKey === API.ShareFetch) this.reads.takeBatches(frame)
     else if (apiKey === API.OffsetCommit || apiKey === API.TxnOffsetCommit) this.reads.takeCommit(frame)
     else if (apiKey === API.OffsetFetch) this.reads.takeOffsetFetch(frame)
+    else if (apiKey === API.EndTxn || apiKey === API.InitProducerId) this.reads.takeTransactionEnd(frame)
     else if (apiKey in GROUP_PROTOCOLS) this.groups.takeResponse(frame)
   }
 }

@@ -4,6 +4,7 @@ import { append } from '../../conversation/remember.ts'
 import type { FactReader } from '../facts/fact-reader.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
 import { METADATA_TOPIC } from '../facts/topic-index.ts'
+import type { BatchIndex } from './batch-index.ts'
 import type { Brokers } from './brokers.ts'
 import { type FieldRef, type History, Observed } from './observed.ts'
 import type { Client } from './parties.ts'
@@ -63,6 +64,12 @@ export class Partition {
   fileTimestamp = -1
   /** Records that captured Produce requests have stored. */
   stored = 0
+  /** Only where history is kept: its batches, its leader epochs, and the high watermark that each follower was told. */
+  batches: BatchIndex | undefined
+  leaderEpochs: Observed<number> | undefined
+  followerWatermarks: Map<number, Observed<number>> | undefined
+  /** Set if it has turned out to be the same as another. */
+  mergedInto: Partition | undefined
 
   constructor(
     public topic: Topic,
@@ -71,7 +78,7 @@ export class Partition {
 
   /** `orders-2`. */
   get name(): string {
-    return `${this.topic.name}-${this.index}`
+    return this.index < 0 ? this.topic.name : `${this.topic.name}-${this.index}`
   }
 }
 
@@ -118,6 +125,12 @@ export class Partitions {
 
   find(topic: number, index: number): Partition | undefined {
     return this.#topics.get(topic)?.partitions.get(index)
+  }
+
+  /** By the name or the id of its topic. */
+  named(topic: string, index: number): Partition | undefined {
+    const { reader } = this
+    return this.find(reader.idOfTopic(reader.topics.nameOf(topic)), index) ?? this.find(reader.idOfTopic(topic), index)
   }
 
   of({ topic: id, partition: index }: Pick<PartitionRow, 'topic' | 'partition'>): Partition {
@@ -216,6 +229,9 @@ export class Partitions {
   /** In a capture that begins mid-stream, fetches name a partition by its topic id, and commits by its name. */
   #merge(partition: Partition, named: Partition): void {
     for (const key of ['leader', ...OFFSETS] as const) partition[key].absorb(named[key], this.history)
+    named.mergedInto = partition
+    if (named.batches) partition.batches?.absorb(named.batches)
+    partition.batches ??= named.batches
     partition.produced += named.produced
     partition.fetched += named.fetched
     partition.stored += named.stored

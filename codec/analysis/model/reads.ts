@@ -1,5 +1,6 @@
 /** Follows fetches and commits: where each consumer and follower is, and what it read again, skipped or waited for. */
 import { API, ERROR } from '../../catalog/api-keys.ts'
+import { remember } from '../../conversation/remember.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { groupIndexOf, type PartitionRow } from '../facts/partition-rows.ts'
 import { type FieldRef, Observed } from './observed.ts'
@@ -38,6 +39,8 @@ const fieldOf = ({ index }: SeenFrame, { place }: PartitionRow, field: string): 
 
 export class Reads {
   readonly #fetchers = new WeakMap<Session, Fetcher>()
+  /** By transactional id: offsets that hold only once the transaction commits. */
+  readonly #pendingCommits = new Map<string, Map<Progress, number>>()
   readonly #batches = new BatchCursor()
 
   constructor(
@@ -105,7 +108,8 @@ export class Reads {
       // A transactional producer commits for a consumer with another client id.
       const reader = frame.apiKey === API.OffsetCommit ? this.readerIn(group, session.party, partition) : undefined
       const progress = reader?.progress ?? progressOf(partition, group)
-      progress.committed.infer(row.offset, frame, 'ErrorCode', result)
+      if (reader) progress.committed.infer(row.offset, frame, 'ErrorCode', result)
+      else this.#pendingOf(asked.facts.groups[0]!).set(progress, row.offset)
       progress.lastCommit = time
       progress.committer = reader
       const end = reader && readableEnd(reader)
@@ -114,6 +118,18 @@ export class Reads {
       const source = { frame: frame.request, field: 'CommittedOffset', place: row.place }
       ;(progress.commitLag ??= new LagTrend()).record({ time, lag, remaining: lag, end, source })
     }
+  }
+
+  /** The response to EndTxn, or to InitProducerId, which aborts. */
+  takeTransactionEnd(frame: SeenFrame): void {
+    const { asked, facts } = frame
+    const id = asked?.facts.groups[0]
+    if (id === undefined || facts.errors.length > 0) return
+    const sent: { readonly committed?: boolean } = asked!.body ?? {}
+    if (sent.committed === true)
+      for (const [{ committed }, offset] of this.#pendingCommits.get(id) ?? [])
+        committed.infer(offset, frame, 'ErrorCode')
+    this.#pendingCommits.delete(id)
   }
 
   takeOffsetFetch(frame: SeenFrame): void {
@@ -146,6 +162,11 @@ export class Reads {
     }
     readers.push(reader)
     return reader
+  }
+
+  #pendingOf(id: string): Map<Progress, number> {
+    if (!this.#pendingCommits.has(id)) remember(this.#pendingCommits, id, new Map())
+    return this.#pendingCommits.get(id)!
   }
 
   #fetcherOf(session: Session): Fetcher {

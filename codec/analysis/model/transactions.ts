@@ -7,6 +7,15 @@ import type { Session } from './parties.ts'
 import type { Partition } from './partitions.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
+export const TRANSACTION_APIS: ReadonlySet<number> = new Set([
+  API.InitProducerId,
+  API.AddPartitionsToTxn,
+  API.AddOffsetsToTxn,
+  API.EndTxn,
+  API.WriteTxnMarkers,
+  API.TxnOffsetCommit,
+])
+
 /** The coordinator's names. */
 export type TransactionState = 'Empty' | 'Ongoing' | `${'Prepare' | 'Complete'}${'Commit' | 'Abort'}`
 
@@ -32,17 +41,27 @@ export class Transaction {
   timeoutMs: number | undefined
   /** When the current or latest transaction began. */
   began = 0
+  /** The names of the partitions that have got its marker. */
+  readonly marked = new Set<string>()
 
   constructor(readonly id: string) {}
 }
 
-interface ProducerFields {
+/** Of a WriteTxnMarkers request. */
+export interface Markers {
+  readonly markers: readonly {
+    readonly producerId: bigint
+    readonly transactionResult: boolean
+    readonly topics: readonly { readonly name: string; readonly partitionIndexes: readonly number[] }[]
+  }[]
+}
+
+interface ProducerFields extends Markers {
   readonly transactionalId: string | null
   readonly transactionTimeoutMs: number
   readonly producerId: bigint
   readonly producerEpoch: number
   readonly committed: boolean
-  readonly markers: readonly { readonly producerId: bigint; readonly transactionResult: boolean }[]
 }
 
 const MAX_CLAIMS = 8
@@ -128,11 +147,17 @@ export class Transactions {
 
   #takeMarkers(frame: SeenFrame): void {
     const { markers = [] }: Partial<ProducerFields> = frame.asked?.body ?? {}
-    for (const { producerId, transactionResult } of markers) {
+    for (const { producerId, transactionResult, topics } of markers) {
       const transaction = this.byProducerId.get(Number(producerId))
       // The producer may have begun its next transaction by now.
-      if (transaction && transaction.state.frame < frame.index && transaction.began <= frame.list.time(frame.request))
-        transaction.state.infer(transactionResult ? 'CompleteCommit' : 'CompleteAbort', frame, 'Markers')
+      if (!transaction || transaction.began > frame.list.time(frame.request)) continue
+      const { marked, partitions } = transaction
+      for (const { name, partitionIndexes } of topics)
+        for (const index of partitionIndexes) marked.add(`${name}-${index}`)
+      // Each leader gets a request of its own.
+      if (partitions.value?.some(({ name }) => !marked.has(name)) === true)
+        transaction.state.infer(transactionResult ? 'PrepareCommit' : 'PrepareAbort', frame, 'Markers')
+      else transaction.state.infer(transactionResult ? 'CompleteCommit' : 'CompleteAbort', frame, 'Markers')
     }
   }
 }
@@ -143,6 +168,7 @@ const isCurrent = ({ epoch }: Transaction, body: Partial<ProducerFields>): boole
 
 function begin(frame: SeenFrame, transaction: Transaction, field: string): void {
   if (!transaction.state.infer('Ongoing', frame, field)) return
+  transaction.marked.clear()
   transaction.began = frame.list.time(frame.request)
   transaction.partitions.infer([], frame, field)
 }

@@ -17,6 +17,8 @@ export interface Write {
   readonly request: number
   readonly time: number
   readonly place: number
+  /** Of its first batch in the request. */
+  readonly start: number
   readonly records: number
   /** -1 without idempotence. */
   readonly producerId: number
@@ -161,6 +163,7 @@ export class Writes {
       time,
       place: row.place,
       records: row.declaredRecords,
+      start: row.start,
       producerId,
       epoch: batch.producerEpoch,
       sequence: baseSequence,

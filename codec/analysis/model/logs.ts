@@ -1,0 +1,139 @@
+/** Fills each partition's index of batches from Produce exchanges, fetches and log segments. Only where history is kept. */
+import { API } from '../../catalog/api-keys.ts'
+import { specOf } from '../../conversation/frame-spec-of.ts'
+import { remember } from '../../conversation/remember.ts'
+import { BatchCursor } from '../../records/batch-header.ts'
+import { listBatches, listRecords, type PlainRecord } from '../../records/walk-records.ts'
+import { PartitionRow } from '../facts/partition-rows.ts'
+import { FrameScanner } from '../records/scan-frame.ts'
+import { controlTypeOf } from '../records/transactions.ts'
+import { BatchIndex, type BatchKind } from './batch-index.ts'
+import type { Session } from './parties.ts'
+import { Partition, type Partitions } from './partitions.ts'
+import type { SeenFrame } from './seen-frame.ts'
+import type { Write } from './writes.ts'
+
+/** In a longer batch, only the number of removed offsets is kept. */
+const MAX_MASKED_SPAN = 30
+const MAX_UNDECIDED = 100_000
+const SEGMENT_NAME = /(?:^|\/)(\d{20})\.log[^/]*$/
+
+export function recordsOf({ bytes, start, size }: BatchCursor): PlainRecord[] {
+  const [batch] = listBatches(bytes.subarray(start, start + size))
+  return batch ? [...listRecords(batch)] : []
+}
+
+export class Logs {
+  /** The partitions that have log segments. A segment without its folder is one of its own, with index -1. */
+  readonly inFiles = new Set<Partition>()
+  readonly #files = new WeakMap<Session, { partition: Partition; end: number; frame: number }>()
+  /** By producer id: what its open transaction has stored. */
+  readonly #undecided = new Map<number, { readonly index: BatchIndex; readonly offset: number }[]>()
+  readonly #batches = new BatchCursor()
+  readonly #scanner = new FrameScanner()
+
+  constructor(private readonly partitions: Partitions) {}
+
+  /** A produced batch has base offset 0; the response has the real one. */
+  takeStored(frame: SeenFrame, { partition, records, producerId, start }: Write, offset: number): void {
+    if (offset < 0 || records === 0) return
+    const index = indexOf(frame, partition)
+    const kind = frame.asked!.facts.groups.length > 0 ? 'transactional' : 'data'
+    index.add({ offset, span: records, records, mask: -1, kind, producerId, frame: frame.index, start })
+    if (kind === 'data') return
+    const undecided = this.#undecided.get(producerId) ?? []
+    if (undecided.length === 0) remember(this.#undecided, producerId, undecided)
+    if (undecided.length < MAX_UNDECIDED) undecided.push({ index, offset })
+  }
+
+  endTransaction(frame: number, producerId: number, isAborted: boolean): void {
+    for (const { index, offset } of this.#undecided.get(producerId) ?? []) index.end(offset, frame, isAborted)
+    this.#undecided.delete(producerId)
+  }
+
+  /** A Fetch or ShareFetch response. */
+  takeFetched(frame: SeenFrame): void {
+    const { list, index, bytes, details, asked } = frame
+    let scanned
+    for (const [i, row] of details.rows.entries()) {
+      if (row.start === row.end) continue
+      const partition = this.partitions.of(row)
+      this.#takeBatches(frame, partition, row, Infinity)
+      if (asked?.facts.isReadCommitted !== true || !this.#hasTransactions(bytes, row)) continue
+      scanned ??= this.#scanner.scan(bytes, specOf(list, index, bytes))
+      // As a consumer does: a producer's records are aborted from the listed offset up to its next marker.
+      let aborted = scanned?.partitions[i]?.aborted ?? []
+      for (const batch = this.#batches.open(bytes, row.start, row.end); batch.next() && !batch.isTruncated;) {
+        if (!batch.isTransactional) continue
+        const { producerId, lastOffset } = batch
+        const others = aborted.filter((one) => one.producerId !== producerId || one.firstOffset > lastOffset)
+        if (batch.isControl) aborted = others
+        else partition.batches?.end(batch.baseOffset, index, others.length < aborted.length)
+      }
+    }
+  }
+
+  /** Returns the partition of a frame of a log segment. */
+  takeSegment(frame: SeenFrame): Partition | undefined {
+    const { session, index, bytes, details } = frame
+    const [name] = session.connection.names
+    // The offsets in a snapshot are not those of the log.
+    if (/\.checkpoint[^/]*$/.test(name)) return undefined
+    let [row] = details.rows
+    const file = this.#files.get(session) ?? {
+      partition: row ? this.partitions.of(row) : new Partition({ id: -1, name, partitions: new Map() }, -1),
+      end: Number(SEGMENT_NAME.exec(name)?.[1] ?? Infinity),
+      frame: session.first - 1,
+    }
+    this.#files.set(session, file)
+    row ??= Object.assign(new PartitionRow(-1, -1, 0), { end: bytes.length })
+    // After bytes that could not be read, a gap proves nothing.
+    file.end = this.#takeBatches(frame, file.partition, row, file.frame === index - 1 ? file.end : Infinity)
+    file.frame = index
+    if (file.partition.batches && name.includes('.log')) this.inFiles.add(file.partition)
+    return file.partition
+  }
+
+  #hasTransactions(bytes: Uint8Array, { start, end }: PartitionRow): boolean {
+    for (const batch = this.#batches.open(bytes, start, end); batch.next();) if (batch.isTransactional) return true
+    return false
+  }
+
+  /** `end` is the offset after the batch that came directly before, or Infinity. Returns the same for the next. */
+  #takeBatches(seen: SeenFrame, partition: Partition, row: PartitionRow, end: number): number {
+    const { index: frame, apiKey } = seen
+    let isEmpty = true
+    for (const batch = this.#batches.open(seen.bytes, row.start, row.end); batch.next();) {
+      if (batch.isTruncated) return Infinity
+      const { start, producerId, lastOffset } = batch
+      const isWrapper = batch.isLegacy && batch.isCompressed
+      const isThinned = batch.count <= lastOffset - batch.baseOffset && lastOffset - batch.baseOffset < MAX_MASKED_SPAN
+      const listed = isWrapper || isThinned || batch.isControl ? recordsOf(batch) : []
+      const offset = isWrapper ? Number(listed[0]?.offset ?? lastOffset) : batch.baseOffset
+      const span = lastOffset + 1 - offset
+      if (offset < 0 || span < 1 || !Number.isSafeInteger(lastOffset + 1)) return Infinity
+      const records = Math.min(span, isWrapper ? Math.max(1, listed.length) : batch.count)
+      const hasMask = isThinned && listed.length === records
+      const mask = hasMask ? listed.reduce((bits, one) => bits | (1 << (Number(one.offset) - offset)), 0) : -1
+      const index = indexOf(seen, partition)
+      // A broker leaves out batches that a share consumer must not get.
+      if (offset > end && apiKey !== API.ShareFetch && !(isWrapper && listed.length === 0))
+        index.add({ offset: end, span: offset - end, records: 0, mask, kind: 'removed', producerId: -1, frame, start })
+      index.add({ offset, span, records, mask, kind: kindOf(batch, listed), producerId, frame, start })
+      end = lastOffset + 1
+      isEmpty = false
+    }
+    return isEmpty ? Infinity : end
+  }
+}
+
+function indexOf({ history }: SeenFrame, partition: Partition): BatchIndex {
+  if (!partition.batches) history?.add((partition.batches = new BatchIndex()))
+  return partition.batches!
+}
+
+function kindOf(batch: BatchCursor, [first]: readonly PlainRecord[]): BatchKind {
+  if (!batch.isControl) return batch.isTransactional ? 'transactional' : 'data'
+  const type = controlTypeOf(first?.key ?? null)
+  return type === 'commit' || type === 'abort' ? type : 'control'
+}

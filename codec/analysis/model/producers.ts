@@ -1,0 +1,85 @@
+/** Idempotent producers: their epochs, and for each partition the sequences sent and acknowledged (KIP-98). */
+import { bodyOf } from '../../conversation/message-body.ts'
+import { remember } from '../../conversation/remember.ts'
+import type { PartitionRow } from '../facts/partition-rows.ts'
+import { Observed } from './observed.ts'
+import type { Partition } from './partitions.ts'
+import type { SeenFrame } from './seen-frame.ts'
+import type { Write } from './writes.ts'
+
+/** One producer on one partition. Sequences are those of a batch's first record. */
+export class Sequences {
+  /** Of the latest request. A fenced producer still sends its old epoch. */
+  readonly epoch = new Observed<number>()
+  readonly sent = new Observed<number>()
+  readonly attempts = new Observed<number>()
+  /** The error code of the latest response, unless a request came after it. */
+  readonly outcome = new Observed<number | 'awaited'>()
+  /** Of the latest successful response. */
+  readonly acknowledged = new Observed<number>()
+  readonly offset = new Observed<number>()
+}
+
+export class Producer {
+  readonly id = new Observed<number>()
+  /** The highest so far. */
+  readonly epoch = new Observed<number>()
+  readonly client = new Observed<string>()
+  transactionalId: string | undefined
+  readonly partitions = new Map<Partition, Sequences>()
+}
+
+export class Producers {
+  readonly all = new Map<number, Producer>()
+
+  /** The response to InitProducerId or EndTxn. */
+  takeEpoch(frame: SeenFrame): Producer | undefined {
+    const { producerId = -1n, producerEpoch = -1 } = bodyOf<{ producerId: bigint; producerEpoch: number }>(frame)
+    if (producerId < 0n || frame.facts.errors.length > 0) return undefined
+    return this.#take(frame, Number(producerId), producerEpoch, 'ProducerId', 'ProducerEpoch')
+  }
+
+  takeSent(frame: SeenFrame, write: Write): Producer {
+    const { producerId, epoch, sequence, partition } = write
+    const producer = this.#take(
+      frame,
+      producerId,
+      epoch,
+      'Records.batch[0].producerId',
+      'Records.batch[0].producerEpoch',
+      write,
+    )
+    let sequences = producer.partitions.get(partition)
+    if (!sequences) producer.partitions.set(partition, (sequences = new Sequences()))
+    // Behind a proxy each frame appears twice.
+    if (frame.session.listener.proxy && sequences.sent.frame >= 0) return producer
+    const isRepeated = sequences.epoch.value === epoch && sequences.sent.value === sequence
+    const attempts = isRepeated ? sequences.attempts.value! + 1 : (write.resend?.attempts.length ?? 1)
+    sequences.epoch.set(epoch, frame, 'Records.batch[0].producerEpoch', write)
+    sequences.sent.set(sequence, frame, 'Records.batch[0].baseSequence', write)
+    sequences.attempts.infer(attempts, frame, 'Records.batch[0].baseSequence', write)
+    sequences.outcome.infer('awaited', frame, 'Records.batch[0].baseSequence', write)
+    return producer
+  }
+
+  takeResult(frame: SeenFrame, { producerId, partition, sequence }: Write, row: PartitionRow): Producer | undefined {
+    const producer = this.all.get(producerId)
+    const sequences = producer?.partitions.get(partition)
+    sequences?.outcome.set(row.error, frame, 'ErrorCode', row)
+    if (row.error !== 0) return producer
+    sequences?.acknowledged.infer(sequence, frame, 'ErrorCode', row)
+    if (row.offset >= 0) sequences?.offset.set(row.offset, frame, 'BaseOffset', row)
+    return producer
+  }
+
+  #take(frame: SeenFrame, id: number, epoch: number, idField: string, epochField: string, row?: Write): Producer {
+    let producer = this.all.get(id)
+    if (!producer) remember(this.all, id, (producer = new Producer()))
+    producer.id.set(id, frame, idField, row)
+    producer.transactionalId ??= frame.asked?.facts.groups[0]
+    if (epoch <= (producer.epoch.value ?? -1)) return producer
+    producer.epoch.set(epoch, frame, epochField, row)
+    producer.client.infer(frame.session.client, frame, epochField, row)
+    return producer
+  }
+}

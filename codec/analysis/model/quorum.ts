@@ -1,0 +1,136 @@
+/** The KRaft quorum: its epoch and leader, and each voter's role and votes (KIP-595, KIP-996). */
+import { API } from '../../catalog/api-keys.ts'
+import { bodyOf } from '../../conversation/message-body.ts'
+import type { PartitionRow } from '../facts/partition-rows.ts'
+import { Observed } from './observed.ts'
+import { NO_LEADER } from './partitions.ts'
+import type { SeenFrame } from './seen-frame.ts'
+
+/** Kafka's names. */
+export type VoterRole = 'Unattached' | 'Prospective' | 'Candidate' | 'Leader' | 'Follower' | 'Resigned'
+
+export class Voter {
+  readonly role = new Observed<VoterRole>()
+  readonly epoch = new Observed<number>()
+  /** Who has granted its latest vote or pre-vote, itself included. */
+  readonly votes = new Observed<readonly number[]>()
+}
+
+interface QuorumFields {
+  readonly voterId: number
+  readonly topics: readonly {
+    readonly partitions: readonly {
+      readonly errorCode?: number
+      readonly replicaId?: number
+      readonly replicaEpoch?: number
+      readonly preVote?: boolean
+      readonly voteGranted?: boolean
+      readonly leaderId?: number
+      readonly leaderEpoch?: number
+    }[]
+  }[]
+}
+
+export const QUORUM_APIS: ReadonlySet<number> = new Set([
+  API.Vote,
+  API.BeginQuorumEpoch,
+  API.EndQuorumEpoch,
+  API.DescribeQuorum,
+])
+
+/** These messages have one partition. */
+const ROW = { place: 0 }
+const rowOf = (body: Partial<QuorumFields> | undefined) => body?.topics?.[0]?.partitions[0] ?? {}
+
+export class Quorum {
+  /** The highest so far, and its leader. */
+  readonly epoch = new Observed<number>()
+  readonly leader = new Observed<number>()
+  readonly voters = new Map<number, Voter>()
+
+  takeRequest(frame: SeenFrame): void {
+    const {
+      replicaId,
+      replicaEpoch = 0,
+      preVote,
+      leaderId,
+      leaderEpoch = 0,
+    } = rowOf((frame.asked!.body = bodyOf(frame)))
+    if (replicaId !== undefined) {
+      const role = preVote === true ? 'Prospective' : 'Candidate'
+      const { role: known, epoch } = this.#voterOf(replicaId)
+      this.#takeLeader(frame, replicaEpoch, NO_LEADER, 'ReplicaEpoch')
+      // Requests to slow voters are still on their way when the election is over.
+      if (epoch.value === replicaEpoch && (known.value === role || preVote !== true)) return
+      const voter = this.#takeRole(frame, replicaId, role, replicaEpoch, 'ReplicaEpoch')
+      voter?.votes.infer([replicaId], frame, 'ReplicaId', ROW)
+    } else if (leaderId !== undefined) {
+      this.#takeLeader(frame, leaderEpoch, leaderId, 'LeaderEpoch')
+      if (frame.apiKey !== API.EndQuorumEpoch) return
+      this.#takeRole(frame, leaderId, 'Resigned', leaderEpoch, 'LeaderEpoch')
+      if (leaderEpoch === this.epoch.value) this.leader.infer(NO_LEADER, frame, 'LeaderId', ROW)
+    }
+  }
+
+  /** `node` is the one that responds, if known. */
+  takeResponse(frame: SeenFrame, node: number | undefined): void {
+    const sent: Partial<QuorumFields> | undefined = frame.asked?.body
+    const { errorCode, voteGranted, leaderId = NO_LEADER, leaderEpoch = -1 } = rowOf(bodyOf(frame))
+    const { replicaId = -1, replicaEpoch, preVote } = rowOf(sent)
+    if (leaderEpoch < 0 || (frame.apiKey === API.DescribeQuorum && errorCode !== 0)) return
+    this.#takeLeader(frame, leaderEpoch, leaderId, 'LeaderEpoch')
+    const id = (sent?.voterId ?? -1) >= 0 ? sent!.voterId : node
+    if (id === undefined || frame.apiKey === API.DescribeQuorum) return
+    // Without a leader, a voter can be in any of several roles.
+    const isNewEpoch = leaderEpoch > (this.#voterOf(id).epoch.value ?? -1)
+    if (leaderId === NO_LEADER && isNewEpoch && voteGranted === true && preVote !== true)
+      this.#takeRole(frame, id, 'Unattached', leaderEpoch, 'LeaderEpoch')
+    else if (leaderId !== NO_LEADER && leaderId !== id && (isNewEpoch || frame.apiKey === API.BeginQuorumEpoch))
+      this.#takeRole(frame, id, 'Follower', leaderEpoch, 'LeaderEpoch')
+    const candidate = this.voters.get(replicaId)
+    if (voteGranted !== true || !candidate || candidate.epoch.value !== replicaEpoch) return
+    const votes = candidate.votes.value ?? []
+    const isSameRound = (candidate.role.value === 'Prospective') === (preVote === true)
+    if (isSameRound && votes.length > 0 && !votes.includes(id))
+      candidate.votes.infer([...votes, id], frame, 'VoteGranted', ROW)
+  }
+
+  /** A Fetch response for the metadata log. Returns whether anything has changed. */
+  takeFetched(frame: SeenFrame, row: PartitionRow): boolean {
+    const { leader = NO_LEADER, leaderEpoch, error } = row
+    const id = frame.asked?.replicaId ?? -1
+    if (leaderEpoch < 0) return false
+    this.#takeLeader(frame, leaderEpoch, leader, 'CurrentLeader.LeaderEpoch', row)
+    // Brokers fetch too, as observers. A response can be older than the voter's candidacy.
+    const voter = this.voters.get(id)
+    if (voter && error === 0 && voter.role.frame < frame.request)
+      this.#takeRole(frame, id, 'Follower', leaderEpoch, 'CurrentLeader.LeaderEpoch', row)
+    return [this.epoch, this.leader, voter?.role].some((value) => value?.frame === frame.index)
+  }
+
+  #voterOf(id: number): Voter {
+    if (!this.voters.has(id)) this.voters.set(id, new Voter())
+    return this.voters.get(id)!
+  }
+
+  #takeLeader(frame: SeenFrame, epoch: number, leader: number, field: string, row = ROW): void {
+    if (epoch < (this.epoch.value ?? -1)) return
+    if (this.epoch.set(epoch, frame, field, row) && leader === NO_LEADER) this.leader.infer(leader, frame, field, row)
+    if (leader === NO_LEADER) return
+    const { role, epoch: known } = this.#voterOf(leader)
+    if (role.value === 'Resigned' && known.value === epoch) return
+    this.leader.set(leader, frame, field.replace(/Epoch$/, 'Id'), row)
+    this.#takeRole(frame, leader, 'Leader', epoch, field, row)
+  }
+
+  /** Returns the voter, unless it has a later epoch. */
+  #takeRole(frame: SeenFrame, id: number, role: VoterRole, epoch: number, field: string, row = ROW): Voter | undefined {
+    const voter = this.#voterOf(id)
+    if (epoch < (voter.epoch.value ?? -1)) return undefined
+    const isNewEpoch = voter.epoch.set(epoch, frame, field, row)
+    voter.role.infer(role, frame, field, row)
+    const hasLost = role === 'Follower' || role === 'Resigned'
+    if ((isNewEpoch || hasLost) && voter.votes.value?.length) voter.votes.infer([], frame, field, row)
+    return voter
+  }
+}

@@ -1,0 +1,191 @@
+/**
+ * The parts of the model that only the state after a step needs, and the subjects of each frame. They run where history is
+ * kept, after the others have taken the frame.
+ */
+import { API } from '../../catalog/api-keys.ts'
+import { bodyOf } from '../../conversation/message-body.ts'
+import type { PartitionRow } from '../facts/partition-rows.ts'
+import { METADATA_TOPIC } from '../facts/topic-index.ts'
+import type { Brokers } from './brokers.ts'
+import { GROUP_PROTOCOLS } from './groups.ts'
+import { Logs } from './logs.ts'
+import { Observed } from './observed.ts'
+import type { Partition, Partitions } from './partitions.ts'
+import { type Producer, Producers } from './producers.ts'
+import { Quorum, QUORUM_APIS } from './quorum.ts'
+import { type LoggedTransaction, Replicated } from './replicated.ts'
+import type { SeenFrame } from './seen-frame.ts'
+import { SHARE_APIS, type SharePartition, Shares } from './shares.ts'
+import { type Markers, type Transaction, TRANSACTION_APIS, type Transactions } from './transactions.ts'
+
+/** A string is the name of a group. */
+export type Subject = string | Partition | Producer | Transaction | LoggedTransaction | Quorum | SharePartition
+
+/** Of one frame. Those that it has changed come first. */
+const MAX_PARTITIONS = 8
+const MAX_SUBJECTS = 24
+const OFFSET_APIS: ReadonlySet<number> = new Set([API.OffsetCommit, API.OffsetFetch, API.TxnOffsetCommit])
+
+export class StateHistory {
+  readonly logs: Logs
+  readonly replicated: Replicated
+  readonly producers = new Producers()
+  readonly quorum = new Quorum()
+  readonly #shares: Shares
+  /** Pairs, in the order of the frames. */
+  readonly #frames: number[] = []
+  readonly #subjects: Subject[] = []
+  #frame = -1
+  #frameStart = 0
+
+  constructor(
+    private readonly partitions: Partitions,
+    private readonly transactions: Transactions,
+    private readonly brokers: Brokers,
+  ) {
+    this.logs = new Logs(partitions)
+    this.replicated = new Replicated(partitions)
+    this.#shares = new Shares(partitions)
+  }
+
+  subjectsOf(frame: number): Subject[] {
+    return this.#subjects.slice(this.#countUpTo(frame - 1), this.#countUpTo(frame))
+  }
+
+  /** The distinct ones among the last `count` up to a frame, newest first. */
+  recentSubjects(frame: number, count: number): Subject[] {
+    const end = this.#countUpTo(frame)
+    return [...new Set(this.#subjects.slice(Math.max(0, end - count), end).reverse())]
+  }
+
+  dropBefore(frame: number): void {
+    const count = this.#countUpTo(frame - 1)
+    this.#frames.splice(0, count)
+    this.#subjects.splice(0, count)
+  }
+
+  takeSegment(frame: SeenFrame): void {
+    this.#begin(frame)
+    this.#note(this.logs.takeSegment(frame))
+  }
+
+  takeMessage(frame: SeenFrame): void {
+    const { apiKey, index, request, asked, session } = frame
+    const isResponse = index !== request
+    const names = asked?.facts.groups ?? []
+    this.#begin(frame)
+    if (apiKey in GROUP_PROTOCOLS) this.#note(names[0])
+    else if (OFFSET_APIS.has(apiKey)) this.#note(names.at(-1))
+    if (apiKey === API.Produce) this.#takeProduce(frame)
+    else if (TRANSACTION_APIS.has(apiKey)) this.#takeTransaction(frame)
+    else if (QUORUM_APIS.has(apiKey)) {
+      if (isResponse) this.quorum.takeResponse(frame, this.brokers.nodeAt(session.listener))
+      else this.quorum.takeRequest(frame)
+      this.#note(this.quorum)
+    } else if (SHARE_APIS.has(apiKey))
+      for (const share of isResponse ? this.#shares.takeResponse(frame) : this.#shares.takeRequest(frame))
+        this.#note(share)
+    const isFetch = apiKey === API.Fetch || apiKey === API.ShareFetch
+    if (isFetch && isResponse) this.logs.takeFetched(frame)
+    this.#takeRows(frame)
+    if (isFetch && !isResponse) this.#note(session.party.group)
+  }
+
+  #takeRows(frame: SeenFrame): void {
+    const { apiKey, index, request, details } = frame
+    const isResponse = index !== request
+    let unchanged: Partition[] | undefined
+    let count = 0
+    for (const row of details.rows) {
+      const partition = this.partitions.find(row.topic, row.partition)
+      if (!partition) continue
+      if (isResponse && row.leaderEpoch >= 0 && row.leaderEpoch === partition.leaderEpoch) {
+        const field = apiKey === API.Produce || apiKey === API.Fetch ? 'CurrentLeader.LeaderEpoch' : 'LeaderEpoch'
+        ;(partition.leaderEpochs ??= new Observed()).set(row.leaderEpoch, frame, field, row)
+      }
+      if (isResponse && apiKey === API.Fetch) this.#takeFetched(frame, partition, row)
+      const { leader, isr, highWatermark, lastStableOffset } = partition
+      const latest = Math.max(leader.frame, isr.frame, highWatermark.frame, lastStableOffset.frame)
+      if (latest === index || row.records > 0 || row.error !== 0) {
+        if (count++ < MAX_PARTITIONS) this.#note(partition)
+      } else if ((unchanged ??= []).length < MAX_PARTITIONS) unchanged.push(partition)
+    }
+    for (const partition of unchanged ?? []) if (count++ < MAX_PARTITIONS) this.#note(partition)
+  }
+
+  #takeFetched(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
+    const node = frame.asked?.replicaId ?? -1
+    if (node >= 0 && row.error === 0 && row.highWatermark >= 0) {
+      const all = (partition.followerWatermarks ??= new Map<number, Observed<number>>())
+      if (!all.has(node)) all.set(node, new Observed())
+      all.get(node)!.set(row.highWatermark, frame, 'HighWatermark', row)
+    }
+    if (partition.topic.name === METADATA_TOPIC && this.quorum.takeFetched(frame, row)) this.#note(this.quorum)
+    if (row.records > 0) for (const subject of this.replicated.take(frame, partition, row)) this.#note(subject)
+  }
+
+  #takeProduce(frame: SeenFrame): void {
+    const { asked, index, request, details } = frame
+    const writes = asked?.writes ?? []
+    const results = writes.length > 1 ? new Map(details.rows.map((row) => [this.partitions.of(row), row])) : undefined
+    for (const write of writes) {
+      const row = results ? results.get(write.partition) : details.rows[0]
+      if (index === request) this.#note(write.producerId < 0 ? undefined : this.producers.takeSent(frame, write))
+      else if (row) {
+        this.#note(this.producers.takeResult(frame, write, row))
+        if (write.outcome === 'stored') this.logs.takeStored(frame, write, row.offset)
+      }
+    }
+  }
+
+  #takeTransaction(frame: SeenFrame): void {
+    const { apiKey, asked, index, request, facts } = frame
+    const isDone = index !== request && facts.errors.length === 0
+    const { markers = [], producerId = -1n, committed } = (asked?.body ?? {}) as Partial<Markers & Ending>
+    const names = asked?.facts.groups ?? []
+    for (const name of apiKey === API.AddPartitionsToTxn ? names : names.slice(0, 1))
+      this.#note(this.transactions.all.get(name))
+    for (const marker of markers) {
+      const transaction = this.transactions.byProducerId.get(Number(marker.producerId))
+      this.#note(transaction)
+      // The producer may have begun its next transaction by now.
+      if (isDone && transaction?.state.value !== 'Ongoing')
+        this.logs.endTransaction(index, Number(marker.producerId), !marker.transactionResult)
+      for (const { name, partitionIndexes } of marker.topics)
+        for (const partition of partitionIndexes) this.#note(this.partitions.named(name, partition))
+    }
+    if (!isDone || (apiKey !== API.EndTxn && apiKey !== API.InitProducerId)) return
+    // A new epoch aborts the open transaction.
+    const ended = apiKey === API.EndTxn ? producerId : (bodyOf<Ending>(frame).producerId ?? -1n)
+    this.logs.endTransaction(index, Number(ended), committed !== true)
+    this.#note(this.producers.takeEpoch(frame))
+  }
+
+  #begin({ index }: SeenFrame): void {
+    this.#frame = index
+    this.#frameStart = this.#subjects.length
+  }
+
+  #note(subject: Subject | undefined): void {
+    const subjects = this.#subjects
+    if (subject === undefined || subjects.length - this.#frameStart >= MAX_SUBJECTS) return
+    if (subjects.includes(subject, this.#frameStart)) return
+    subjects.push(subject)
+    this.#frames.push(this.#frame)
+  }
+
+  #countUpTo(frame: number): number {
+    let low = 0
+    for (let high = this.#frames.length; low < high;) {
+      const middle = (low + high) >> 1
+      if (this.#frames[middle]! <= frame) low = middle + 1
+      else high = middle
+    }
+    return low
+  }
+}
+
+interface Ending {
+  readonly producerId: bigint
+  readonly committed: boolean
+}

@@ -1,0 +1,161 @@
+/**
+ * The state after a step, as plain data: the subjects of the step, then, unless one is followed, what was active shortly before. It needs a model that
+ * keeps history. Its cost follows what it shows, apart from one walk over the batches of the strip's partition.
+ */
+import type { ClusterModel } from '../model/model.ts'
+import { Partition } from '../model/partitions.ts'
+import { Quorum, type VoterRole } from '../model/quorum.ts'
+import { SharePartition } from '../model/shares.ts'
+import type { Subject } from '../model/state-history.ts'
+import type { Followed } from '../sequence/diagram.ts'
+import { describeGroup, type GroupView } from './group-state.ts'
+import {
+  describePartition,
+  describeStrip,
+  findPartition,
+  type OffsetStrip,
+  type PartitionRef,
+  type PartitionView,
+  type StripOptions,
+} from './offset-strip.ts'
+import { describeProducer, type ProducerView } from './producer-state.ts'
+import { describeShare, type ShareView } from './share-state.ts'
+import { type Known, Step } from './step.ts'
+
+export interface QuorumView {
+  readonly epoch: Known<number>
+  /** -1 during an election. */
+  readonly leader: Known<number>
+  readonly voters: readonly {
+    readonly node: number
+    readonly role: Known<VoterRole>
+    readonly epoch: Known<number>
+    readonly votes: Known<readonly number[]>
+  }[]
+}
+
+export type StateSection =
+  | ({ readonly kind: 'group'; /** Whether the step is about it. */ readonly isSubject: boolean } & GroupView)
+  | ({ readonly kind: 'producer' } & ProducerView)
+  | ({ readonly kind: 'share' } & ShareView)
+  | ({ readonly kind: 'quorum' } & QuorumView)
+  | ({ readonly kind: 'strip' } & OffsetStrip)
+
+export interface ModelState {
+  /** Of the step's last frame, in microseconds; undefined without times. */
+  readonly time: number | undefined
+  readonly sections: readonly StateSection[]
+  /** Those of the step, then recent ones. */
+  readonly partitions: readonly PartitionView[]
+}
+
+export interface StateOptions extends StripOptions {
+  /** The one to draw; by default the step's. */
+  readonly partition?: PartitionRef | undefined
+  /** Shown at every step. */
+  readonly followed?: Followed | undefined
+  /** The state is that after this frame; by default the step's last. */
+  readonly after?: number
+}
+
+const RECENT_SUBJECTS = 2000
+const MAX_SECTIONS = 4
+const MAX_OTHER_GROUPS = 1
+const MAX_PARTITIONS = 12
+
+export function stateAfter(model: ClusterModel, frames: readonly number[], options: StateOptions = {}): ModelState {
+  const { list } = model
+  const states = model.states!
+  const step = new Step(list, frames, options.after)
+  const own = frames.toSorted((a, b) => b - a).flatMap((frame) => states.subjectsOf(frame))
+  // A response that names nothing is about what its request has named.
+  if (own.length === 0 && frames.length > 0 && list.isResponse(step.last))
+    own.push(...states.subjectsOf(list.partner(step.last)))
+  const recent =
+    options.followed && options.followed.kind !== 'finding' ? [] : states.recentSubjects(step.last, RECENT_SUBJECTS)
+  const partitions = partitionsOf(own)
+  const sections = new Map<unknown, StateSection>()
+  const followed = options.followed && findSubject(model, options.followed)
+  const chosen = options.partition && findPartition(model, options.partition)
+  const asked = chosen ?? (followed instanceof Partition ? followed : undefined)
+  for (const subject of new Set([...own.slice(0, 1), followed, ...own])) {
+    if (subject === undefined || sections.size === MAX_SECTIONS) continue
+    const [key, section] = describe(model, step, subject, partitions)
+    if (section && !sections.has(key)) sections.set(key, section)
+  }
+  const all = [...sections.values()]
+  const isOfPartition = own[0] instanceof Partition
+  // In a group's step, the table is enough.
+  const [first] = followed ? partitions.filter(isOfUsers) : [...partitions.filter(isOfUsers), ...partitions]
+  const drawn = asked ?? (all[0]?.kind !== 'group' || isOfPartition ? first : undefined)
+  if (drawn) {
+    const at = isOfPartition && !chosen && (isOfUsers(drawn) || all.length === 0) ? 0 : all.length
+    all.splice(at, 0, { kind: 'strip', ...describeStrip(model, step, drawn, options) })
+  }
+  const others = recent.filter(
+    (name): name is string =>
+      typeof name === 'string' &&
+      !sections.has(name) &&
+      isActive(model.groups.all.get(name)?.state.at(step.last)?.value),
+  )
+  const hasRoom = all.every(({ kind }) => kind === 'group')
+  for (const name of others.slice(0, hasRoom ? MAX_OTHER_GROUPS : 0)) {
+    const group = describeGroup(model, step, name, [])
+    if (group) all.push({ kind: 'group', isSubject: false, ...group })
+  }
+  return {
+    time: list.hasTimes && step.last >= list.first && step.last < list.length ? list.time(step.last) : undefined,
+    sections: all,
+    partitions: [...new Set([...partitions, ...partitionsOf(recent).filter(isOfUsers)])]
+      .slice(0, MAX_PARTITIONS)
+      .map((partition) => describePartition(model, step, partition)),
+  }
+}
+
+function findSubject(model: ClusterModel, { kind, name }: Followed): Subject | undefined {
+  if (kind === 'group') return name
+  if (kind === 'transaction') return model.transactions.all.get(name)
+  const [, topic, index] = (kind === 'partition' && /^(.*)-(\d+)$/s.exec(name)) || []
+  return topic === undefined ? undefined : model.partitions.named(topic, Number(index))
+}
+
+const isActive = (state: string | undefined): boolean => state !== undefined && state !== 'Empty'
+const isOfUsers = ({ topic }: Partition): boolean => !topic.name.startsWith('__')
+
+const partitionsOf = (subjects: readonly Subject[]): Partition[] => [
+  ...new Set(subjects.flatMap((one) => (one instanceof Partition ? (one.mergedInto ?? one) : []))),
+]
+
+/** With a key that is equal for subjects that have one section. */
+function describe(
+  model: ClusterModel,
+  step: Step,
+  subject: Subject,
+  partitions: Partition[],
+): [unknown, StateSection?] {
+  if (subject instanceof Partition) return [subject]
+  if (subject instanceof Quorum) return [subject, { kind: 'quorum', ...describeQuorum(step, subject) }]
+  if (typeof subject === 'string') {
+    const group = describeGroup(model, step, subject, partitions)
+    return group ? [subject, { kind: 'group', isSubject: true, ...group }] : [subject]
+  }
+  if (subject instanceof SharePartition) {
+    const share = describeShare(step, subject)
+    return share ? [subject, { kind: 'share', ...share }] : [subject]
+  }
+  const producer = describeProducer(model, step, subject, partitions)
+  return producer ? [producer.producerId?.value ?? subject, { kind: 'producer', ...producer }] : [subject]
+}
+
+const describeQuorum = (step: Step, { epoch, leader, voters }: Quorum): QuorumView => ({
+  epoch: step.read(epoch),
+  leader: step.read(leader),
+  voters: [...voters]
+    .map(([node, one]) => ({
+      node,
+      role: step.read(one.role),
+      epoch: step.read(one.epoch),
+      votes: step.read(one.votes),
+    }))
+    .sort((a, b) => a.node - b.node),
+})
