@@ -12,6 +12,8 @@ import {
 import { pasteStore, usePaste } from '../../shell/paste/paste-store.ts'
 import { RecordFilter, RecordsView } from '../../shell/records/records-view.tsx'
 import { foreignWords } from '../../text/spec-words.ts'
+import type { ShowSource } from '../../shell/state/state-value.tsx'
+import { revealRecord } from '../../viewer/values/reveal-record.ts'
 import type { RecordRow } from '../../workers/conversation/record-list.ts'
 import type { ConversationState, ExchangeRow } from '../../workers/conversation/types.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
@@ -71,10 +73,11 @@ function PastedSequence({
   onClose,
 }: NonNullable<PastedProps['sequence']> & Pick<PastedProps, 'frames'>) {
   const state = useConversationState((open) => open.state)
-  const openFrame = (frame: number, path: string | undefined): void => {
+  const openFrame: ShowSource = (frame, path, record) => {
     pasteStore.getState().select(frame)
     onClose()
-    if (path !== undefined && frames[frame])
+    if (record && frames[frame]) void revealRecord(documentOf(frames[frame]), { ...record, isResponse: false })
+    else if (path !== undefined && frames[frame])
       selectionStore.getState().select(documentOf(frames[frame]).id, path, 'link')
   }
   return createPortal(

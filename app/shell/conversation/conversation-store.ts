@@ -3,7 +3,7 @@ import type { Remote } from 'comlink'
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
-import type { FilterNames } from '../../../codec/index.ts'
+import type { BatchPlace, FilterNames, OffsetStrip } from '../../../codec/index.ts'
 import { schemaStore } from '../../document/schema-store.ts'
 import { warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
@@ -169,11 +169,16 @@ export class Conversation {
   }
 
   /** Selects the exchange of a request or response, and opens it at a field of that frame. */
-  showField(frame: number, path?: string): void {
+  showField(frame: number, path?: string, place?: BatchPlace): void {
     this.#send(async (reader) => {
       const exchange = await reader.read(frame)
       if (!exchange) return
-      await this.select(exchange.frame, undefined, { isResponse: exchange.frame !== frame || !exchange.request, path })
+      const isResponse = exchange.frame !== frame || !exchange.request
+      await this.select(exchange.frame, undefined, {
+        isResponse,
+        path,
+        ...(place && { record: { ...place, isResponse } }),
+      })
       this.showSelected(true)
     })
   }
@@ -284,6 +289,10 @@ export class Conversation {
   /** The exchanges of the list as a file, or only one. */
   export(...options: Parameters<ConversationReader['export']>): Promise<Blob> {
     return this.#call((reader) => reader.export(...options))
+  }
+
+  offsetStrip(...query: Parameters<ConversationReader['offsetStrip']>): Promise<OffsetStrip | undefined> {
+    return this.#call((reader) => reader.offsetStrip(...query))
   }
 
   callRecords<T>(call: (records: Remote<RecordList>) => Promise<T>): Promise<T> {

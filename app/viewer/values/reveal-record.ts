@@ -13,6 +13,10 @@ export async function revealRecord(document: ByteDocument, place: RecordPlace): 
   const line = layout.lineage(Math.max(0, layout.at(place.batchStart)))
   const batch = line.find((row) => ['batch', 'message'].includes(layout.shape(row).role))
   if (batch === undefined) return
+  if (place.index < 0) {
+    selectionStore.getState().select(document.id, layout.path(batch), 'link')
+    return
+  }
   const holder = isCompressed(layout, batch) ? layout.path(layout.subtreeEnd(batch) - 1) : undefined
   if (holder !== undefined && !opened.some((row) => row.path === holder && row.layout)) await document.open(holder)
   const inner = layout.shape(batch).role === 'batch' ? 'records' : holder && 'message'

@@ -5,13 +5,17 @@
 import {
   describeLostTopicNames,
   FactReader,
+  finalStrip,
   framesOf,
   loadSchemas,
   measureCoverage,
   StoredConversation,
   TopicIndex,
   type FilterNames,
+  type OffsetStrip,
+  type PartitionRef,
   type SchemaSources,
+  type StripOptions,
 } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
 import { Contents, MOST_SEEN } from './contents.ts'
@@ -169,6 +173,11 @@ export class ConversationReader {
   nameTopics(names: ReadonlyMap<string, string>): void {
     for (const [id, name] of names) this.#contents.notes.model.reader.nameTopic(id, name)
     if (this.#reading) this.filter(this.#shown.filter.text)
+  }
+
+  /** Of a partition, at the end of the conversation. */
+  offsetStrip(partition: PartitionRef, options: StripOptions): OffsetStrip | undefined {
+    return finalStrip(this.#contents.notes.model, partition, options)
   }
 
   names(): FilterNames {

@@ -54,7 +54,7 @@ export interface RecordCell {
 /** Where the bytes of a record are. */
 export interface RecordPlace {
   readonly isResponse: boolean
-  /** The offset of its batch in the frame, and its position in the batch. */
+  /** The offset of its batch in the frame, and its position in the batch; -1 for the whole batch. */
   readonly batchStart: number
   readonly index: number
 }

@@ -14,7 +14,7 @@ import {
   withTimeRange,
 } from '../../../codec/index.ts'
 import type { Contents } from './contents.ts'
-import { type Followable, followablesOf, stateAt, type StepState } from './sequence-state.ts'
+import { type Followable, followablesOf, stateAt, type StepQuery, type StepState } from './sequence-state.ts'
 import type { ShownList, View } from './shown-list.ts'
 import { pause, TURN } from './turns.ts'
 
@@ -186,9 +186,9 @@ export class SequenceRun {
     return followablesOf(this.parts.contents)
   }
 
-  /** The state after a frame, for the step of this exchange. */
-  stateAt(frame: number, exchange: number): StepState {
-    return stateAt(this.parts.contents, { frame, exchange, followed: this.#view?.follow })
+  /** The state after a step. */
+  stateAt(query: StepQuery): StepState {
+    return stateAt(this.parts.contents, query)
   }
 
   async #settled(): Promise<void> {

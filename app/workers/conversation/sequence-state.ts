@@ -1,20 +1,29 @@
 /** What the Sequence tab shows beside its diagram: the state after a step, and the subjects that can be followed. */
-import { type ConversationAnalysis, type Followed, framesOf } from '../../../codec/index.ts'
+import {
+  type ConversationAnalysis,
+  type Followed,
+  framesOf,
+  type ModelState,
+  stateAfter,
+  type StateOptions,
+} from '../../../codec/index.ts'
 
 export interface Followable extends Followed {
   /** Of a finding: what happened. */
   readonly title?: string
 }
 
-export interface StepQuery {
+export interface StepQuery extends Pick<StateOptions, 'partition' | 'range' | 'maxCells'> {
   /** The state is that after this frame. */
   readonly frame: number
   /** The first frame of the step's exchange; -1 for a fold or a close. */
   readonly exchange: number
+  /** Whether the step is both request and response. */
+  readonly isWhole: boolean
   readonly followed: Followed | undefined
 }
 
-export interface StepState {
+export interface StepState extends ModelState {
   /** The frame that it is for. */
   readonly frame: number
   /** What the step is about. */
@@ -25,8 +34,15 @@ const MAX_STEP_SUBJECTS = 6
 /** Of each kind. The filter finds the others, and a step then offers them. */
 const MAX_FOLLOWABLES = 100
 
-export function stateAt(analysis: ConversationAnalysis, { frame, exchange }: StepQuery): StepState {
-  return { frame, subjects: exchange < 0 ? [] : subjectsOf(analysis, exchange) }
+export function stateAt(analysis: ConversationAnalysis, query: StepQuery): StepState {
+  const { frame, exchange, isWhole, followed, ...options } = query
+  const { list, notes } = analysis
+  const frames = exchange < 0 ? [] : isWhole ? [frame, list.partner(frame)].filter((one) => one >= list.first) : [frame]
+  return {
+    ...stateAfter(notes.model, frames, { ...options, after: frame, followed }),
+    frame,
+    subjects: exchange < 0 ? [] : subjectsOf(analysis, exchange),
+  }
 }
 
 function subjectsOf(analysis: ConversationAnalysis, exchange: number): Followed[] {

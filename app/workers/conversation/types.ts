@@ -3,6 +3,7 @@ import type {
   BrokerLane,
   ClientProfile,
   PartitionFigures,
+  PartitionRef,
   COUNTED,
   Coverage,
   Finding,
@@ -116,6 +117,8 @@ export interface Overview {
   readonly profiles: readonly ClientProfile[]
   /** Their last values, whatever the filter; only of topics that it matches. */
   readonly partitions: readonly PartitionFigures[]
+  /** The partitions that have log segments. */
+  readonly logs: readonly (PartitionRef & { readonly name: string })[]
   readonly groups: readonly GroupHistory[]
 
   /** Undefined without times. */

@@ -62,7 +62,7 @@ type Fields = TransactionFields & ChangeFields & { readonly transactionalId: str
 function decode(bytes: Uint8Array | null, format: NestedFormat | undefined): Fields | undefined {
   if (!bytes || !format?.fits(bytes)) return undefined
   const layout = decodeNested(bytes, format)
-  return layout.problems.some(({ severity }) => isBroken(severity)) ? undefined : (valueOf(layout) as Fields)
+  return layout.problems.some(({ severity }) => isBroken(severity)) ? undefined : (valueOf(layout) as unknown as Fields)
 }
 
 export class Replicated {

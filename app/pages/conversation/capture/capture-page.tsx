@@ -11,6 +11,7 @@ import {
 import { keepFiles } from '../../../shell/conversation/kept-files.ts'
 import { defaultTab } from '../../../shell/conversation/open-files.ts'
 import { replaceAddress, type Visit } from '../../../shell/router.ts'
+import type { ShowSource } from '../../../shell/state/state-value.tsx'
 import { isOverlayOpen } from '../../../ui/overlay.ts'
 import { Splitter } from '../../../ui/splitter.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
@@ -173,9 +174,9 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
 }
 
 function CaptureSequence({ state, onOpen }: TabProps) {
-  const openFrame = (frame: number, path: string | undefined): void => {
+  const openFrame: ShowSource = (frame, path, record) => {
     captureConversation.showTab('exchanges')
-    captureConversation.showField(frame, path)
+    captureConversation.showField(frame, path, record)
     onOpen()
   }
   return (

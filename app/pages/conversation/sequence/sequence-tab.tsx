@@ -2,6 +2,7 @@
 import { useEffect } from 'react'
 import { parseFollowed } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import type { ShowSource } from '../../../shell/state/state-value.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { useView, viewStore } from '../../../ui/view-store.ts'
 import { SequenceLegend } from '../../../viewer/sequence/row-picture.tsx'
@@ -18,7 +19,7 @@ export { SequenceMenus } from './sequence-menus.tsx'
 export interface SequenceTabProps {
   readonly state: ConversationState
   /** Leaves the tab for a whole frame. */
-  readonly onOpenFrame: (frame: number, path: string | undefined) => void
+  readonly onOpenFrame: ShowSource
 }
 
 export function SequenceTab({ state, onOpenFrame }: SequenceTabProps) {

@@ -1,33 +1,54 @@
-/** The state after a step of the Sequence tab. */
-import { useEffect, useState } from 'react'
-import { type Followed, formatFollowed, type SequenceRow, visibleText } from '../../../../codec/index.ts'
+/** The state after a step of the Sequence tab, and what can be followed from it. */
+import { useRef, useState } from 'react'
+import {
+  type Followed,
+  formatFollowed,
+  type PartitionRef,
+  type SequenceRow,
+  visibleText,
+} from '../../../../codec/index.ts'
 import { useConversation } from '../../../shell/conversation/conversation-store.ts'
-import { stepTime } from '../../../viewer/sequence/row-picture.tsx'
-import type { StepState } from '../../../workers/conversation/sequence-state.ts'
-import { useSequenceControl } from './sequence-store.ts'
+import type { ShowSource } from '../../../shell/state/state-value.tsx'
+import { StateView } from '../../../shell/state/state-view.tsx'
+import { useMaxCells, useOpenedFold, useStateQuery } from '../../../shell/state/use-state-query.ts'
 
 interface StatePanelProps {
   /** The state is that after its `stateFrame`. */
   readonly step: SequenceRow
   readonly followed: Followed | undefined
   /** Shows the field that a value is from. */
-  readonly onOpenFrame: (frame: number, path: string | undefined) => void
+  readonly onOpenFrame: ShowSource
 }
 
-export function StatePanel({ step, followed }: StatePanelProps) {
+export function StatePanel({ step, followed, onOpenFrame }: StatePanelProps) {
   const conversation = useConversation()
+  const root = useRef<HTMLDivElement>(null)
+  const frame = step.stateFrame
+  const [chosen, choose] = useState<{ readonly frame: number; readonly partition: PartitionRef }>()
+  const partition = chosen?.frame === frame ? chosen.partition : undefined
+  const [range, onRange] = useOpenedFold(JSON.stringify([frame, partition]))
+  const query = {
+    frame,
+    exchange: step.kind === 'fold' ? -1 : step.exchange,
+    isWhole: step.kind === 'exchange',
+    followed,
+    partition,
+    range,
+    maxCells: useMaxCells(root),
+  }
+  const state = useStateQuery(JSON.stringify(query), () => conversation.callSequence((run) => run.stateAt(query)))
+  const onPartition = (next: PartitionRef): void => {
+    choose({ frame, partition: next })
+    // Its row leaves the table.
+    root.current?.closest('aside')?.focus({ preventScroll: true })
+  }
   const current = followed ? formatFollowed(followed) : ''
-  const state = useStepState(step, current)
-  if (!state) return null
   return (
     // The benchmark waits for these two to be equal.
-    <section className="step-part" data-state-frame={state.frame} data-step-frame={step.stateFrame}>
-      <h3>
-        Step {step.index + 1}
-        {step.time !== undefined && <span>at {stepTime(step.time)} s</span>}
-      </h3>
+    <div ref={root} className="step-part step-state" data-state-frame={state?.frame} data-step-frame={frame}>
+      {state && <StateView state={state} onShow={onOpenFrame} onPartition={onPartition} onRange={onRange} />}
       <ul className="step-subjects">
-        {state.subjects.map((subject) => {
+        {state?.subjects.map((subject) => {
           const value = formatFollowed(subject)
           return (
             <li key={value}>
@@ -42,19 +63,6 @@ export function StatePanel({ step, followed }: StatePanelProps) {
           )
         })}
       </ul>
-    </section>
+    </div>
   )
-}
-
-/** While the worker looks it up, that of the step before. */
-function useStepState(step: SequenceRow, follow: string): StepState | undefined {
-  const control = useSequenceControl()
-  const [state, setState] = useState<StepState>()
-  const { stateFrame } = step
-  const exchange = step.kind === 'fold' ? -1 : step.exchange
-  useEffect(
-    () => control.send(async (run) => setState(await run.stateAt(stateFrame, exchange))),
-    [control, stateFrame, exchange, follow],
-  )
-  return state
 }

@@ -1,13 +1,14 @@
 /** Beside the diagram: the state after the selected step, and below it the step's deciding bytes. */
 import { formatCount, parseFollowed, type SequenceRow } from '../../../../codec/index.ts'
 import { useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import type { ShowSource } from '../../../shell/state/state-value.tsx'
 import { useSequenceControl } from './sequence-store.ts'
 import { StatePanel } from './state-panel.tsx'
 import { StepBytes } from './step-bytes.tsx'
 
 interface StepPanelProps {
   readonly step: SequenceRow | undefined
-  readonly onOpenFrame: (frame: number, path: string | undefined) => void
+  readonly onOpenFrame: ShowSource
 }
 
 export function StepPanel({ step, onOpenFrame }: StepPanelProps) {

@@ -1,15 +1,17 @@
 /** The first tab of a capture: its timeline, findings and tables, for the exchanges that match the filter. */
-import { useEffect, useMemo, useState } from 'react'
+import { Suspense, useEffect, useMemo, useState } from 'react'
 import { labelTables } from '../../../../../codec/index.ts'
 import { currentUrl } from '../../../../shell/browser-history.ts'
 import { ClientComparison, UpgradeCheck } from '../../../../shell/compare/clients.tsx'
 import { useConversation, useConversationState } from '../../../../shell/conversation/conversation-store.ts'
 import { sampleCalled } from '../../../../shell/conversation/samples.ts'
 import { COMPARE_HREF } from '../../../../shell/router.ts'
+import type { ShowSource } from '../../../../shell/state/state-value.tsx'
 import type { Overview as OverviewData } from '../../../../workers/conversation/types.ts'
 import { Nothing, type TabProps } from '../conversation-list.tsx'
 import { Tabs } from '../../../../ui/tabs.tsx'
 import { Findings } from './findings.tsx'
+import { LogOverview } from './lazy-logs.ts'
 import { PartitionTable } from './partition-table.tsx'
 import { GroupTable, TrafficTable } from './tables.tsx'
 import { Timeline } from './timeline.tsx'
@@ -26,9 +28,9 @@ export function Overview({ state, onOpen }: TabProps) {
   }, [conversation, files])
   if (!overview) return null
   const sample = sampleCalled(new URLSearchParams(currentUrl().search).get('capture') ?? '')
-  const showField = (frame: number, path?: string): void => {
+  const showField: ShowSource = (frame, path, record) => {
     conversation.showList()
-    conversation.showField(frame, path)
+    conversation.showField(frame, path, record)
     onOpen()
   }
   return (
@@ -38,6 +40,7 @@ export function Overview({ state, onOpen }: TabProps) {
           <b>{sample.title}</b> {sample.why}
         </p>
       )}
+      <Suspense>{overview.logs.length > 0 && <LogOverview logs={overview.logs} onShow={showField} />}</Suspense>
       {overview.timeline && <Timeline {...overview.timeline} findings={overview.findings} />}
       {(state.matches > 0 || overview.findings.length > 0) && (
         <Findings overview={overview} state={state} onShow={showField} />
@@ -52,13 +55,7 @@ const CLIENT_TABS = [
   { id: 'upgrade', title: 'Upgrade' },
 ]
 
-function Breakdown({
-  overview,
-  onShow,
-}: {
-  readonly overview: OverviewData
-  readonly onShow: (frame: number, path?: string) => void
-}) {
+function Breakdown({ overview, onShow }: { readonly overview: OverviewData; readonly onShow: ShowSource }) {
   const [chosen, choose] = useState('')
   const tables = useMemo(() => labelTables(overview.tables), [overview.tables])
   const counted = [
@@ -83,7 +80,7 @@ function Breakdown({
       />
       <div id="overview-table" className="overview-table" role="tabpanel" aria-label={tab.title}>
         {table && <TrafficTable {...table} />}
-        {tab.id === 'Partition' && <PartitionTable partitions={overview.partitions} />}
+        {tab.id === 'Partition' && <PartitionTable partitions={overview.partitions} onShow={onShow} />}
         {tab.id === 'Group' && <GroupTable groups={overview.groups} scale={overview.timeline?.scale} onShow={onShow} />}
         {tab.id === 'compare' && (
           <>

@@ -1,6 +1,10 @@
 /** The last values seen of each partition, with a row for each of its consumers. */
-import { useMemo, useState } from 'react'
+import { Suspense, useMemo, useState } from 'react'
 import { formatNumber, type PartitionFigures, quoteFilterValue, visibleText } from '../../../../../codec/index.ts'
+import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
+import type { ShowSource } from '../../../../shell/state/state-value.tsx'
+import { Twist } from '../../../../ui/icons.tsx'
+import { PartitionLog } from './lazy-logs.ts'
 import { useFirstRows, useNarrowing } from './tables.tsx'
 
 type Order = 'name' | 'records' | 'lag'
@@ -23,7 +27,14 @@ const Figure = ({ value, rowSpan, note }: FigureProps) => (
   </td>
 )
 
-export function PartitionTable({ partitions }: { readonly partitions: readonly PartitionFigures[] }) {
+interface PartitionTableProps {
+  readonly partitions: readonly PartitionFigures[]
+  readonly onShow: ShowSource
+}
+
+export function PartitionTable({ partitions, onShow }: PartitionTableProps) {
+  const [opened, open] = useState('')
+  const conversation = useConversation()
   const narrow = useNarrowing()
   const [order, setOrder] = useState<Order>('name')
   const sorted = useMemo(
@@ -64,6 +75,8 @@ export function PartitionTable({ partitions }: { readonly partitions: readonly P
           </tr>
         </thead>
         {shown.map(({ topic, partition, leader, records, produced, share, highWatermark, consumers }) => {
+          const name = `${topic}-${partition}`
+          const isOpen = name === opened
           const rowSpan = Math.max(1, consumers.length)
           return (
             <tbody key={`${partition} ${topic}`}>
@@ -73,8 +86,8 @@ export function PartitionTable({ partitions }: { readonly partitions: readonly P
                     {i === 0 && (
                       <>
                         <th scope="rowgroup" rowSpan={rowSpan}>
-                          <button type="button" onClick={() => narrow(`topic=${quoteFilterValue(topic)}`)}>
-                            {visibleText(topic)}-{partition}
+                          <button type="button" aria-expanded={isOpen} onClick={() => open(isOpen ? '' : name)}>
+                            <Twist /> {visibleText(name)}
                           </button>
                         </th>
                         <td rowSpan={rowSpan} className="is-text">
@@ -110,6 +123,25 @@ export function PartitionTable({ partitions }: { readonly partitions: readonly P
                     <Figure value={lag} />
                   </tr>
                 ),
+              )}
+              {isOpen && (
+                <tr>
+                  <td colSpan={9} className="is-text partition-strip">
+                    <div>
+                      <Suspense>
+                        <PartitionLog {...{ topic, partition, onShow }} />
+                      </Suspense>
+                      <p>
+                        <button type="button" onClick={() => narrow(`topic=${quoteFilterValue(topic)}`)}>
+                          Filter by this topic
+                        </button>
+                        <button type="button" onClick={() => conversation.follow(`partition:${name}`)}>
+                          Follow this partition
+                        </button>
+                      </p>
+                    </div>
+                  </td>
+                </tr>
               )}
             </tbody>
           )

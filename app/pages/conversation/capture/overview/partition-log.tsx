@@ -1,0 +1,54 @@
+/** The offset strip of one partition, at the end of the conversation. */
+import { useRef, useState } from 'react'
+import { type PartitionRef, visibleText } from '../../../../../codec/index.ts'
+import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
+import { ShowContext, type ShowSource } from '../../../../shell/state/state-value.tsx'
+import { StripView } from '../../../../shell/state/strip-view.tsx'
+import { useMaxCells, useOpenedFold, useStateQuery } from '../../../../shell/state/use-state-query.ts'
+import type { Overview } from '../../../../workers/conversation/types.ts'
+import './partition-log.css'
+
+export function PartitionLog({ topic, partition, onShow }: PartitionRef & { readonly onShow: ShowSource }) {
+  const conversation = useConversation()
+  const root = useRef<HTMLDivElement>(null)
+  const maxCells = useMaxCells(root)
+  const [range, onRange] = useOpenedFold(`${partition} ${topic}`)
+  const strip = useStateQuery(JSON.stringify([topic, partition, maxCells, range]), () =>
+    conversation.offsetStrip({ topic, partition }, { maxCells, range }),
+  )
+  return (
+    <div ref={root} className="partition-log">
+      <ShowContext value={onShow}>{strip && <StripView strip={strip} onRange={onRange} />}</ShowContext>
+    </div>
+  )
+}
+
+interface LogOverviewProps {
+  readonly logs: Overview['logs']
+  readonly onShow: ShowSource
+}
+
+/** Of log segments, one partition at a time. */
+export function LogOverview({ logs, onShow }: LogOverviewProps) {
+  const [chosen, choose] = useState('')
+  const log = logs.find(({ name }) => name === chosen) ?? logs[0]!
+  return (
+    <section className="log-overview" aria-labelledby="log-title">
+      <h2 id="log-title">
+        Offsets of{' '}
+        {logs.length === 1 ? (
+          visibleText(log.name)
+        ) : (
+          <select aria-label="Partition" value={log.name} onChange={({ target }) => choose(target.value)}>
+            {logs.map(({ name }) => (
+              <option key={name} value={name}>
+                {visibleText(name)}
+              </option>
+            ))}
+          </select>
+        )}
+      </h2>
+      <PartitionLog topic={log.topic} partition={log.partition} onShow={onShow} />
+    </section>
+  )
+}

@@ -1,0 +1,119 @@
+/** One value of a state: a link to its field, filled with ink if the step has changed it, in italics if it is inferred. */
+import { createContext, type ReactNode, useContext } from 'react'
+import type { BatchPlace, Known, Source } from '../../../codec/index.ts'
+
+/** Opens a frame at a field, or at a record. */
+export type ShowSource = (frame: number, path?: string, record?: BatchPlace) => void
+
+export const ShowContext = createContext<ShowSource>(() => undefined)
+
+interface LinkProps {
+  readonly source: Source
+  readonly className?: string
+  readonly label?: string
+  readonly children?: ReactNode
+}
+
+export function SourceLink({ source: { frame, path }, className = '', label, children }: LinkProps) {
+  const show = useContext(ShowContext)
+  return (
+    <button
+      type="button"
+      className={`state-link ${className}`}
+      aria-label={label}
+      title={path?.replace(/^body\./, '')}
+      onClick={() => show(frame, path)}
+    >
+      {children}
+    </button>
+  )
+}
+
+interface ValueProps<Value> {
+  readonly of: Known<Value>
+  readonly format?: (value: Value) => string
+  /** What comes before the value, inside the link. */
+  readonly name?: string
+  readonly hidesBefore?: boolean
+}
+
+export function StateValue<Value>({ of, format = String, name, hidesBefore }: ValueProps<Value>) {
+  if (!of) return <span className="state-unknown">unknown</span>
+  const { value, before, isChanged, isInferred } = of
+  const text = format(value)
+  const notes = [isInferred && 'inferred', isChanged && (before === undefined ? 'new' : `was ${format(before)}`)]
+  return (
+    <>
+      {before !== undefined && hidesBefore !== true && <s aria-hidden>{format(before)}</s>}
+      <SourceLink
+        source={of}
+        className={`${isChanged ? 'is-changed' : ''} ${isInferred ? 'is-inferred' : ''}`}
+        label={[name === undefined ? text : `${name} ${text}`, ...notes].filter(Boolean).join(', ')}
+      >
+        {name !== undefined && <span>{name} </span>}
+        {text}
+      </SourceLink>
+    </>
+  )
+}
+
+/** Values side by side, each under its name. */
+export const Figures = ({ figures }: { readonly figures: Readonly<Record<string, ReactNode>> }) => (
+  <dl className="state-figures">
+    {Object.entries(figures).map(
+      ([name, value]) =>
+        Boolean(value) && (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ),
+    )}
+  </dl>
+)
+
+interface PartProps {
+  readonly title: string
+  readonly note?: ReactNode
+  readonly children: ReactNode
+}
+
+export const Part = ({ title, note, children }: PartProps) => (
+  <section className="state-part" aria-label={title}>
+    <h3>
+      {title} <span>{note}</span>
+    </h3>
+    {children}
+  </section>
+)
+
+export const Table = ({ heads, children }: { readonly heads: readonly string[]; readonly children: ReactNode }) => (
+  <table className="state-table">
+    <thead>
+      <tr>
+        {heads.map((head, i) =>
+          head === '' ? (
+            <td key={i} />
+          ) : (
+            <th key={i} scope="col">
+              {head}
+            </th>
+          ),
+        )}
+      </tr>
+    </thead>
+    <tbody>{children}</tbody>
+  </table>
+)
+
+export const formatLeader = (node: number): string => (node < 0 ? 'none' : `Broker ${node}`)
+export const formatList = (all: readonly (number | string)[]): string => all.join(', ') || 'none'
+
+/** `0 to 2, 5`. */
+export const formatRanges = (all: readonly number[]): string =>
+  all
+    .map((n, i) =>
+      all[i - 1] !== n - 1 ? `, ${n}` : all[i + 1] === n + 1 ? '' : all[i - 2] === n - 2 ? ` to ${n}` : `, ${n}`,
+    )
+    .join('')
+    .slice(2) || 'none'

@@ -1,0 +1,238 @@
+/** Draws the state after a step. It only takes data, so that captures and stories share it. */
+import {
+  errorName,
+  type PartitionRef,
+  type ProducerView,
+  type QuorumView,
+  type ShareView,
+  type StateSection,
+  type ModelState,
+  visibleText,
+} from '../../../codec/index.ts'
+import { useState } from 'react'
+import { GroupPart } from './group-part.tsx'
+import {
+  Figures,
+  formatLeader,
+  formatList,
+  Part,
+  ShowContext,
+  type ShowSource,
+  StateValue,
+  Table,
+} from './state-value.tsx'
+import { StripView, type StripViewProps } from './strip-view.tsx'
+import './state.css'
+
+const FIRST_PARTITIONS = 3
+
+interface StateViewProps extends Pick<StripViewProps, 'onRange'> {
+  readonly state: ModelState
+  readonly onShow: ShowSource
+  /** Asks for the strip of another partition. */
+  readonly onPartition: (partition: PartitionRef) => void
+}
+
+export function StateView({ state: { time, sections, partitions }, onShow, onPartition, onRange }: StateViewProps) {
+  const [showsAll, setShowsAll] = useState(false)
+  const when = time === undefined ? 'after this step' : `at ${(time / 1e6).toFixed(3)} s`
+  const drawn = sections.find((section) => section.kind === 'strip')?.name
+  const others = partitions.filter(({ name }) => name !== drawn)
+  const changed = others.findLastIndex(
+    ({ leader, highWatermark }) => leader?.isChanged === true || highWatermark?.isChanged,
+  )
+  const count = Math.max(FIRST_PARTITIONS, changed + 1)
+  const more = others.length > count && (
+    <button type="button" className="state-action" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
+      {showsAll ? 'Fewer' : `${others.length - count} more`}
+    </button>
+  )
+  return (
+    <ShowContext value={onShow}>
+      {sections.map((section, i) => (
+        <Section key={`${section.kind} ${i}`} section={section} note={i === 0 ? when : ''} onRange={onRange} />
+      ))}
+      {others.length > 0 && (
+        <Part title="Partitions" note={<>as last seen {more}</>}>
+          <Table heads={['Partition', 'Leader', 'High watermark']}>
+            {others.slice(0, showsAll ? undefined : count).map(({ topic, partition, name, leader, highWatermark }) => (
+              <tr key={name}>
+                <th scope="row">
+                  <button
+                    type="button"
+                    className="state-link"
+                    title="Show its log"
+                    onClick={() => onPartition({ topic, partition })}
+                  >
+                    {visibleText(name)}
+                  </button>
+                </th>
+                <td>
+                  <StateValue of={leader} format={formatLeader} />
+                </td>
+                <td>
+                  <StateValue of={highWatermark} />
+                </td>
+              </tr>
+            ))}
+          </Table>
+        </Part>
+      )}
+      <p className="state-note state-key">
+        {sections.length + others.length === 0 ? (
+          'No group, partition or producer is known at this step.'
+        ) : (
+          <>
+            Values in <i>italics</i> are inferred. Each value opens its field.
+          </>
+        )}
+      </p>
+    </ShowContext>
+  )
+}
+
+function Section({
+  section,
+  note,
+  onRange,
+}: { readonly section: StateSection; readonly note: string } & Pick<StripViewProps, 'onRange'>) {
+  switch (section.kind) {
+    case 'group':
+      return <GroupPart group={section} note={section.isSubject ? note : undefined} />
+    case 'producer':
+      return <ProducerPart {...section} note={note} />
+    case 'quorum':
+      return <QuorumPart {...section} note={note} />
+    case 'share':
+      return <SharePart {...section} />
+    case 'strip':
+      return (
+        <Part title={`Partition ${visibleText(section.name)}`} note={note}>
+          <StripView strip={section} onRange={onRange} />
+        </Part>
+      )
+  }
+}
+
+function ProducerPart(producer: ProducerView & { readonly note: string }) {
+  const { client, transactionalId, producerId, epoch, state, partitions, sequences, note } = producer
+  const isTransactional = transactionalId !== undefined
+  return (
+    <Part
+      title={visibleText(isTransactional ? `Transaction ${transactionalId}` : `Producer ${client ?? ''}`)}
+      note={[isTransactional && client !== undefined && `of ${visibleText(client)}`, note].filter(Boolean).join(', ')}
+    >
+      <Figures
+        figures={{
+          State: isTransactional && <StateValue of={state} />,
+          'Producer id': <StateValue of={producerId} />,
+          Epoch: <StateValue of={epoch} />,
+          Partitions: Boolean(partitions?.value.length) && (
+            <StateValue of={partitions} format={(names) => visibleText(formatSome(names))} hidesBefore />
+          ),
+        }}
+      />
+      {sequences.length > 0 && (
+        <Table heads={['Partition', 'Sequence', 'Response']}>
+          {sequences.map((row) => (
+            <tr key={row.partition}>
+              <th scope="row">{visibleText(row.partition)}</th>
+              <td>
+                <StateValue of={row.sent} />{' '}
+                <small>
+                  {(row.epoch?.value !== epoch?.value || row.epoch?.before !== undefined) && (
+                    <StateValue of={row.epoch} name="epoch" hidesBefore />
+                  )}{' '}
+                  {(row.attempts?.value ?? 1) > 1 && <StateValue of={row.attempts} name="attempt" hidesBefore />}
+                </small>
+              </td>
+              <td>
+                <Outcome {...row} />
+              </td>
+            </tr>
+          ))}
+        </Table>
+      )}
+    </Part>
+  )
+}
+
+const MAX_NAMES = 6
+const formatSome = (names: readonly string[]): string =>
+  formatList(names.slice(0, MAX_NAMES)) + (names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '')
+
+function Outcome({ outcome, offset, sent, acknowledged }: ProducerView['sequences'][number]) {
+  if (outcome?.value === 'awaited') return <span className="state-unknown">none yet</span>
+  if (outcome?.value !== 0 || !offset)
+    return (
+      <small>
+        <StateValue of={outcome} format={(code) => (code === 'awaited' ? 'none' : errorName(code))} hidesBefore />
+      </small>
+    )
+  // With several requests in flight, the response can be to an earlier batch.
+  const name = acknowledged && acknowledged.value !== sent?.value ? `${acknowledged.value} at offset` : 'offset'
+  return <StateValue of={{ ...offset, isChanged: offset.isChanged || outcome.isChanged }} name={name} hidesBefore />
+}
+
+const QuorumPart = ({ epoch, leader, voters, note }: QuorumView & { readonly note: string }) => (
+  <Part title="KRaft quorum" note={note}>
+    <Figures
+      figures={{
+        Leader: <StateValue of={leader} format={(node) => (node < 0 ? 'none' : `Node ${node}`)} />,
+        Epoch: <StateValue of={epoch} />,
+      }}
+    />
+    <Table heads={['Voter', 'Role', 'Epoch', 'Votes from']}>
+      {voters.map(({ node, role, epoch: own, votes }) => (
+        <tr key={node}>
+          <th scope="row">Node {node}</th>
+          <td>
+            <StateValue of={role} />
+          </td>
+          <td>
+            <StateValue of={own} />
+          </td>
+          <td>{Boolean(votes?.value.length) && <StateValue of={votes} format={formatList} hidesBefore />}</td>
+        </tr>
+      ))}
+    </Table>
+  </Part>
+)
+
+const SharePart = ({ group, partition, startOffset, ranges }: ShareView) => (
+  <Part
+    title={`Share group ${visibleText(group)}`}
+    note={
+      <>
+        on {visibleText(partition)}
+        {startOffset && (
+          <>
+            , <StateValue of={startOffset} name="start offset" hidesBefore />
+          </>
+        )}
+      </>
+    }
+  >
+    <Table heads={['Offset', 'State', 'Deliveries', 'Ack']}>
+      {ranges.map(({ first, last, state, deliveryCount, acknowledgement, client }) => (
+        <tr key={first}>
+          <th scope="row">{first === last ? first : `${first} to ${last}`}</th>
+          <td>
+            <StateValue of={state} />{' '}
+            {state?.value === 'acquired' && client !== undefined && <small>by {visibleText(client)}</small>}
+          </td>
+          <td>
+            <StateValue of={deliveryCount} />
+          </td>
+          <td>
+            {acknowledgement?.value === 'none' ? (
+              <span className="state-unknown">none yet</span>
+            ) : (
+              <StateValue of={acknowledgement} hidesBefore />
+            )}
+          </td>
+        </tr>
+      ))}
+    </Table>
+  </Part>
+)

@@ -1,0 +1,272 @@
+/** The offset strip: a row of cells for each replica. The offsets that are exclusive bounds stand between cells, at three heights. */
+import { type CSSProperties, useContext, useEffect, useRef } from 'react'
+import {
+  formatCount,
+  formatNumber,
+  type Known,
+  type OffsetRange,
+  type OffsetStrip,
+  type RunKind,
+  type StripCell,
+  visibleText,
+} from '../../../codec/index.ts'
+import { Figures, formatLeader, formatList, ShowContext, StateValue } from './state-value.tsx'
+import './state.css'
+import './strip.css'
+
+const MEANINGS: Readonly<Record<RunKind, string>> = {
+  data: 'records',
+  committed: 'committed',
+  aborted: 'aborted',
+  open: 'in an open transaction',
+  undecided: 'transaction end not seen',
+  commit: 'commit marker',
+  abort: 'abort marker',
+  control: 'control batch',
+  removed: 'removed by compaction',
+  unseen: 'not seen',
+}
+const WORDS: Readonly<Partial<Record<StripCell['kind'], string>>> = {
+  committed: 'data',
+  undecided: 'data?',
+  unseen: '?',
+  removed: '–',
+}
+const COUNTED: readonly RunKind[] = ['commit', 'abort', 'control']
+
+const MIN_LABEL_CELLS = 1.5
+const LABEL_WIDTH = 72
+const MIN_CELL_WIDTH = 39
+const MAX_CELLS = 24
+/** How many cells fit a strip that is this wide, in pixels. */
+export const countCells = (width: number): number =>
+  Math.min(MAX_CELLS, Math.floor((width - LABEL_WIDTH) / (width > 700 ? 60 : MIN_CELL_WIDTH)))
+
+const formatOffsets = (first: number, end: number): string =>
+  end - first === 1 ? `Offset ${first}` : `Offsets ${first} to ${end - 1}`
+
+function describeHeld(kind: RunKind, count: number): string {
+  if (kind === 'data') return formatCount(count, 'record')
+  if (kind === 'control') return formatCount(count, 'control record')
+  return COUNTED.includes(kind) ? formatCount(count, MEANINGS[kind]) : `${formatNumber(count)} ${MEANINGS[kind]}`
+}
+
+/** `Offsets 0 to 99: 80 records, 20 removed by compaction`. */
+function describeCell({ first, end, kind, holds, batches, producerId }: StripCell): string {
+  const parts =
+    kind !== 'fold' && kind !== 'data' && end - first === 1
+      ? [MEANINGS[kind]]
+      : Object.entries(holds).map(([held, count]) => describeHeld(held as RunKind, count))
+  if (kind === 'fold') parts.push(formatCount(batches, 'batch', 'batches'))
+  if (producerId !== undefined && kind !== 'removed') parts.push(`producer ${producerId}`)
+  return `${formatOffsets(first, end)}: ${parts.join(', ')}`
+}
+
+const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' })
+const regionOf = (kind: StripCell['kind']): string => (COUNTED.includes(kind as RunKind) ? 'batch' : 'record')
+
+/** In cells from the left; undefined outside the strip. */
+function locate(cells: readonly StripCell[], offset: number): number | undefined {
+  const at = cells.findIndex(({ first, end }) => first <= offset && offset <= end)
+  if (at < 0) return undefined
+  const { first, end } = cells[at]!
+  const share = (offset - first) / (end - first)
+  // Inside a cell, it must not look like its edge.
+  return at + (share === 0 || share === 1 ? share : 0.15 + 0.7 * share)
+}
+
+export interface StripViewProps {
+  readonly strip: OffsetStrip
+  /** Opens a fold; without a range, goes back to what was shown before. */
+  readonly onRange: (range?: OffsetRange) => void
+}
+
+export function StripView({ strip, onRange }: StripViewProps) {
+  const { cells, leader, followers, consumers, isInFiles, range } = strip
+  const root = useRef<HTMLDivElement>(null)
+  const hasMoved = useRef(false)
+  const move = (to?: OffsetRange): void => {
+    hasMoved.current = true
+    onRange(to)
+  }
+  // The button that was pressed is gone.
+  const shown = range?.join()
+  useEffect(() => {
+    if (hasMoved.current) root.current?.querySelector<HTMLElement>('.strip-cells')?.focus()
+    hasMoved.current = false
+  }, [shown])
+  const bounds = [
+    [isInFiles ? 'end of these files' : 'log end offset', strip.logEndOffset ?? undefined],
+    ['high watermark', strip.highWatermark],
+    ['last stable offset', strip.lastStableOffset],
+  ] as const
+  const pins = bounds.flatMap(([name, known]) => (known ? { name, known, at: locate(cells, known.value) } : []))
+  // Near the left edge a label goes to the right of its line, and must pass above the others.
+  const drawn = [
+    ...pins.filter(({ at = Infinity }) => at < MIN_LABEL_CELLS).reverse(),
+    ...pins.filter(({ at = -1 }) => at >= MIN_LABEL_CELLS),
+  ]
+  const unknown = isInFiles ? [] : bounds.filter(([, known]) => !known).map(([name]) => name)
+  const kinds = new Set(cells.flatMap(({ kind }) => (kind === 'fold' ? [] : kind)))
+  const folds = range
+    ? []
+    : cells.filter(
+        ({ kind, batches, holds }) => kind === 'fold' || (batches > 0 && kind !== 'removed' && holds.removed),
+      )
+  const meaningOf = (kind: RunKind): string =>
+    kind === 'open' && isInFiles ? 'open at the end of these files' : MEANINGS[kind]
+  return (
+    <div ref={root} className="strip" style={{ '--cells': Math.max(1, cells.length) } as CSSProperties}>
+      {(!isInFiles || leader) && (
+        <Figures
+          figures={{
+            Leader: <StateValue of={leader} format={formatLeader} />,
+            Epoch: strip.leaderEpoch && <StateValue of={strip.leaderEpoch} />,
+            ISR: strip.isr && <StateValue of={strip.isr} format={formatList} />,
+            'Log start': (strip.logStartOffset?.value ?? 0) > 0 && <StateValue of={strip.logStartOffset} />,
+            ...Object.fromEntries(
+              pins.map(({ name, known, at }) => [name, at === undefined && <StateValue of={known} />]),
+            ),
+          }}
+        />
+      )}
+      {range && (
+        <p className="state-note">
+          {formatOffsets(...range)}.{' '}
+          <button type="button" className="state-action" onClick={() => move()}>
+            Fold again
+          </button>
+        </p>
+      )}
+      {cells.length === 0 && <p className="state-note">No records were seen.</p>}
+      {drawn.map(({ name, known, at }, i) => (
+        <div
+          key={name}
+          className="strip-row strip-pin"
+          style={{ '--at': at, '--below': drawn.length - i } as CSSProperties}
+        >
+          <div>
+            <span className={at! < MIN_LABEL_CELLS ? 'is-right' : undefined}>
+              <StateValue of={known} name={name} />
+            </span>
+          </div>
+        </div>
+      ))}
+      {cells.length > 0 && (
+        <div className="strip-row strip-log">
+          <b>
+            {leader && leader.value >= 0 ? formatLeader(leader.value) : 'Log'}{' '}
+            {leader && leader.value >= 0 && <small>leader</small>}
+          </b>
+          <ol className="strip-cells" aria-label={`Offsets of ${visibleText(strip.name)}`} tabIndex={-1}>
+            {cells.map((cell) => (
+              <Cell key={cell.first} cell={cell} onRange={move} />
+            ))}
+          </ol>
+        </div>
+      )}
+      {followers.map(({ node, logEndOffset, highWatermark }) => (
+        <div key={node} className="strip-row strip-follower">
+          <b>Broker {node}</b>
+          <div>
+            <div className="strip-cells" aria-hidden>
+              {cells.map(({ first, end, kind }) => (
+                <i
+                  key={first}
+                  data-region={regionOf(kind)}
+                  className={`strip-cell is-${end <= logEndOffset.value ? kind : first < logEndOffset.value ? 'fold' : 'missing'}`}
+                />
+              ))}
+            </div>
+            <p>
+              <StateValue of={logEndOffset} name="log end" hidesBefore />
+              {logEndOffset.before !== undefined && <span aria-hidden>was {logEndOffset.before} </span>}
+              {highWatermark && <StateValue of={highWatermark} name="high watermark" hidesBefore />}
+            </p>
+          </div>
+        </div>
+      ))}
+      {consumers.map(({ client, group, isReadCommitted, position, committed }, i) => (
+        <div key={i} className="strip-row strip-consumer">
+          <b
+            title={visibleText(
+              [client, group && `group ${group}`, isReadCommitted && 'read_committed'].filter(Boolean).join(', '),
+            )}
+          >
+            {visibleText(client ?? group ?? '')} {client === undefined && <small>group</small>}
+          </b>
+          <div>
+            {position && <Position name="position" known={position} cells={cells} />}
+            {committed && <Position name="committed" known={committed} cells={cells} />}
+          </div>
+        </div>
+      ))}
+      {strip.omittedConsumers > 0 && (
+        <p className="state-note">{strip.omittedConsumers} more consumers are not shown.</p>
+      )}
+      <ul className="strip-legend" aria-hidden>
+        {[...kinds].map((kind) => (
+          <li key={kind}>
+            <i data-region={regionOf(kind)} className={`strip-cell is-${kind}`} /> {meaningOf(kind)}
+          </li>
+        ))}
+      </ul>
+      {folds.map((cell) => (
+        <p key={cell.first} className="state-note" aria-hidden>
+          {describeCell(cell)}.
+        </p>
+      ))}
+      {unknown.length > 0 && <p className="state-note">Unknown: {unknown.join(', ')}.</p>}
+    </div>
+  )
+}
+
+function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<StripViewProps, 'onRange'>) {
+  const show = useContext(ShowContext)
+  const { first, end, kind, place, holds, isChanged } = cell
+  const text = describeCell(cell)
+  const open = kind === 'fold' ? () => onRange([first, end]) : place && (() => show(place.frame, undefined, place))
+  const count = kind === 'fold' ? end - first : (holds[kind] ?? 0)
+  const props = {
+    className: `strip-cell is-${kind}`,
+    'data-region': regionOf(kind),
+    title: text,
+    'aria-label': `${text}${isChanged ? ', changed' : ''}${kind === 'fold' ? '. Unfold' : ''}`,
+    children: (
+      <>
+        {kind === 'fold' ? '…' : (WORDS[kind] ?? kind)}
+        {end - first > 1 && <small>×{COMPACT.format(count)}</small>}
+      </>
+    ),
+  }
+  return (
+    <li>
+      <span className={isChanged ? 'is-changed' : undefined} aria-hidden>
+        {first > 999_999 ? `…${String(first).slice(-4)}` : first}
+      </span>
+      {open ? <button type="button" onClick={open} {...props} /> : <span role="img" {...props} />}
+    </li>
+  )
+}
+
+interface PositionProps {
+  readonly name: string
+  readonly known: NonNullable<Known<number>>
+  readonly cells: readonly StripCell[]
+}
+
+function Position({ name, known, cells }: PositionProps) {
+  const at = locate(cells, known.value)
+  const isLeft = at !== undefined && at > cells.length / 2
+  return (
+    <div
+      className={`strip-position ${at === undefined ? 'is-outside' : ''}`}
+      style={{ '--at': at ?? 0 } as CSSProperties}
+    >
+      <span className={isLeft ? 'is-left' : undefined}>
+        <StateValue of={known} name={name} hidesBefore />
+        {known.before !== undefined && <small aria-hidden> was {known.before}</small>}
+      </span>
+    </div>
+  )
+}

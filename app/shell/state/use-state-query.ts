@@ -1,0 +1,46 @@
+/** What the state panel and the strips share: asking the worker again as it reads on, the cells that fit, and opened folds. */
+import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
+import type { OffsetRange } from '../../../codec/index.ts'
+import { useConversationState } from '../conversation/conversation-store.ts'
+import { countCells } from './strip-view.tsx'
+
+/** The latest result stays until the next one is there. `key` changes whenever `ask` would ask for something else. */
+export function useStateQuery<Result>(key: string, ask: () => Promise<Result>): Result | undefined {
+  const progress = useConversationState(({ state }) => state && `${state.phase} ${state.searched} ${state.exchanges}`)
+  const files = useConversationState((open) => open.files)
+  const [result, setResult] = useState<Result>()
+  const calls = useRef({ asked: 0, answered: 0 })
+  const run = useEffectEvent(() => {
+    const call = ++calls.current.asked
+    ask().then(
+      (next) => {
+        if (call < calls.current.answered) return
+        calls.current.answered = call
+        setResult(next)
+      },
+      // The conversation was closed, or the page reports the worker's failure.
+      () => undefined,
+    )
+  })
+  useEffect(() => run(), [key, progress, files])
+  return result
+}
+
+const DEFAULT_WIDTH = 350
+
+export function useMaxCells(element: RefObject<HTMLElement | null>): number {
+  const [cells, setCells] = useState(countCells(DEFAULT_WIDTH))
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(([entry]) => setCells(countCells(entry?.contentRect.width || DEFAULT_WIDTH)))
+    if (element.current) observer.observe(element.current)
+    return () => observer.disconnect()
+  }, [element])
+  return cells
+}
+
+/** The innermost opened fold, and a function that opens another or closes this one. They are closed when `key` changes. */
+export function useOpenedFold(key: string): [OffsetRange | undefined, (range?: OffsetRange) => void] {
+  const [opened, setOpened] = useState({ key, ranges: [] as OffsetRange[] })
+  const ranges = opened.key === key ? opened.ranges : []
+  return [ranges.at(-1), (range) => setOpened({ key, ranges: range ? [...ranges, range] : ranges.slice(0, -1) })]
+}
