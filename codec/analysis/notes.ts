@@ -1,7 +1,7 @@
 /** What deserves attention in a conversation and needs more than one frame to be seen: retries, changes, rebalances. */
 import { API } from '../catalog/api-keys.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
-import { learnSecrets } from '../conversation/frame-secrets.ts'
+
 import type { Gap } from '../conversation/kafka-stream.ts'
 import { remember } from '../conversation/remember.ts'
 import { formatCount } from '../conversation/wording.ts'
@@ -84,7 +84,6 @@ export class ConversationNotes {
 
   /** Takes the next frame of the list, and returns what it is about. */
   take(index: number, bytes: Uint8Array, gaps?: readonly Gap[]): FrameFacts {
-    learnSecrets(this.#list, index, bytes)
     const { model } = this
     const frame = (this.frame = model.take(index, bytes, gaps))
     const { apiKey, request, facts } = frame

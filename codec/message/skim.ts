@@ -107,7 +107,11 @@ export class Skimmer<What> {
 
   #struct({ steps, flexible, tagged }: Steps<What>, start: number): number {
     let at = start
-    for (const step of steps) if ((at = this.#step(step, at)) < 0) return at
+    for (const step of steps) {
+      // Most fields are fixed, and a call for each takes a twentieth of the time of a list.
+      at = step.kind === 'fixed' ? this.#pass(step.what, at, step.size) : this.#step(step, at)
+      if (at < 0) return at
+    }
     return flexible ? this.#tags(tagged, at) : at
   }
 

@@ -7,7 +7,7 @@ import type { FrameFacts } from '../analysis/facts/frame-facts.ts'
 import { type TopicIndex, topicIndexOf } from '../analysis/facts/topic-index.ts'
 import type { Connection, FrameList } from '../conversation/frame-list.ts'
 import type { CaveatCounts } from '../conversation/coverage.ts'
-import { findFrameSecrets } from '../conversation/frame-secrets.ts'
+import { findFrameSecrets, learnSecrets } from '../conversation/frame-secrets.ts'
 import type { FrameSink, Gap } from '../conversation/kafka-stream.ts'
 import { ConversationNotes } from '../analysis/notes.ts'
 import { maskBytes } from '../layout/secrets.ts'
@@ -104,6 +104,8 @@ export class ConversationWriter {
       throw new NotTrafficError("this is a file from a broker's log directory, not traffic")
     const position = this.#lines?.locate(index, bytes)
     if (this.#tracker) {
+      // An error message can repeat the secret of a request that the filter leaves out. Text has no such messages.
+      if (this.format !== 'text') learnSecrets(this.#list, index, bytes)
       this.#buffered?.set(index, { index, bytes: new Uint8Array(bytes), gaps, position })
       this.#tracker.take(index, bytes, gaps)
     } else this.#writeFrame({ index, bytes, gaps, position })

@@ -30,8 +30,8 @@ export class FetchSessions {
   event: { readonly sessionId: number; readonly isEnd: boolean } | undefined
   readonly #list: FrameList
   readonly #reader: FactReader
-  /** The address of the broker, by connection. */
-  readonly #brokers: string[] = []
+  /** By connection: its latest session, and the name of that. */
+  readonly #latest: { readonly sessionId: number; readonly name: string }[] = []
   /** By broker and session. */
   readonly #sessions = new Map<string, Session>()
   /** What was asked for when no session had a number yet, by request. */
@@ -89,7 +89,9 @@ export class FetchSessions {
 
   #nameOf(index: number, sessionId: number): string {
     const connection = this.#list.connection(index)
-    return `${(this.#brokers[connection] ??= this.#brokerOf(connection))} ${String(sessionId)}`
+    if (this.#latest[connection]?.sessionId !== sessionId)
+      this.#latest[connection] = { sessionId, name: `${this.#brokerOf(connection)} ${sessionId}` }
+    return this.#latest[connection].name
   }
 
   #brokerOf(connection: number): string {

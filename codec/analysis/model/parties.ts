@@ -1,12 +1,13 @@
 /** Who takes part in a conversation: clients, their connections, and the listeners that they connect to. */
-import { utf8Encode } from '../../bytes/utf8.ts'
+
 import { API, ERROR } from '../../catalog/api-keys.ts'
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
-import { hashOf } from '../../conversation/names.ts'
+
 import { remember } from '../../conversation/remember.ts'
 import { endpointsOf, hostOf } from '../../net/byte-stream.ts'
 import { normaliseAddress } from './brokers.ts'
+import { mix } from './retries.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
 /** An address that clients connect to. */
@@ -52,14 +53,14 @@ export class Client {
   produced = 0
   /** By API key: the time of the latest response without an error. */
   readonly lastSuccess: number[] = []
-  readonly hash: number
+  readonly hash: number = 0
 
   constructor(
     readonly id: string,
     readonly host: string,
   ) {
-    const name = utf8Encode(id + host)
-    this.hash = hashOf(name, 0, name.length)
+    for (const text of [id, host])
+      for (let at = 0; at < text.length; at++) this.hash = mix(this.hash, text.charCodeAt(at))
     const node = BROKER_CLIENT_ID.exec(id)?.slice(1).find(Boolean)
     if (node !== undefined) this.node = Number(node)
   }
@@ -101,6 +102,7 @@ export class Session {
   /** For pasted frames without a connection: their client id, or empty if they have several. */
   pastedId: string | undefined
   #client: Client | undefined
+  #clientId: string | undefined
 
   constructor(
     readonly connection: Connection,
@@ -115,9 +117,12 @@ export class Session {
   /** A connection learns its client id from its first request. */
   get party(): Client {
     const { clientId = this.pastedId ?? '' } = this.connection
-    if (this.#client?.id !== clientId)
+    // The connection's own string, which is quicker to compare than the client's equal one.
+    if (this.#clientId !== clientId) {
       this.#client = this.parties.clientAt(hostOf(endpointsOf(this.connection).client), clientId)
-    return this.#client
+      this.#clientId = clientId
+    }
+    return this.#client!
   }
 
   get client(): string {

@@ -5,6 +5,7 @@ import type { RuleContext, RuleHooks, SeenFrame } from '../findings/rule.ts'
 import { RULES } from '../findings/rules.ts'
 import { type FrameFacts, NO_FACTS } from '../facts/frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
+import { learnSecrets } from '../../conversation/frame-secrets.ts'
 import type { FrameSink } from '../../conversation/kafka-stream.ts'
 import { ConversationNotes } from '../notes.ts'
 import { type Exchange, waitOf } from '../outcome.ts'
@@ -77,6 +78,7 @@ export class Inspection {
     const block = (this.#facts[index >> BLOCK_BITS] ??= new Array<FrameFacts>(BLOCK_SIZE))
     block[index % BLOCK_SIZE] = facts
     this.#length = index + 1
+    learnSecrets(this.list, index, frame.bytes)
     if (facts.records > 0) this.#takeRecords(frame)
     if (!isMessage(frame)) return
     if (index !== frame.request) this.#takeResponse(frame)
