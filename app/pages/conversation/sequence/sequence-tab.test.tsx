@@ -26,7 +26,7 @@ async function openRebalance(query = '') {
     .spyOn(globalThis, 'structuredClone')
     .mockImplementation((value, options) => (isOpenCall(value) ? value : clone(value, options)))
   const file = new NodeFile([readFileSync('public/captures/samples/rebalance.pcap')], 'test.pcap') as File
-  await act(() => Promise.resolve(openFiles([file])))
+  await act(() => Promise.resolve([file]).then(openFiles))
   await waitFor(() => find('.sequence-tab[aria-busy=false] li')).finally(() => cloning.mockRestore())
   return user
 }

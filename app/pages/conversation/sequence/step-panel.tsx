@@ -31,6 +31,7 @@ export function StepPanel({ step, onOpenFrame }: StepPanelProps) {
         : `Unfold ${formatCount(step.folded, 'exchange')} before this step`
   return (
     <aside className="step-panel" aria-label="Selected step" tabIndex={0}>
+      <h2 className="visually-hidden">Selected step</h2>
       <StatePanel step={step} followed={parseFollowed(follow)} onOpenFrame={onOpenFrame} />
       {step.kind !== 'fold' && step.exchange >= 0 && <StepBytes step={step} onOpenFrame={onOpenFrame} />}
       {step.range && (
