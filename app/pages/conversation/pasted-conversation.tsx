@@ -7,6 +7,7 @@ import { selectionStore } from '../../document/selection.ts'
 import {
   Conversation,
   ConversationProvider,
+  useConversation,
   useConversationState,
 } from '../../shell/conversation/conversation-store.ts'
 import { pasteStore, usePaste } from '../../shell/paste/paste-store.ts'
@@ -18,7 +19,7 @@ import type { RecordRow } from '../../workers/conversation/record-list.ts'
 import type { ConversationState, ExchangeRow } from '../../workers/conversation/types.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { Chips, Nothing } from './capture/conversation-list.tsx'
-import { ConversationRows } from './capture/conversation-rows.tsx'
+import { ConversationRows, isPageKey } from './capture/conversation-rows.tsx'
 import { ExchangeNotes } from './capture/exchange-view.tsx'
 import { FilterField } from './capture/filter-field.tsx'
 import { SaveMenu } from './capture/head-parts.tsx'
@@ -73,6 +74,14 @@ function PastedSequence({
   onClose,
 }: NonNullable<PastedProps['sequence']> & Pick<PastedProps, 'frames'>) {
   const state = useConversationState((open) => open.state)
+  const conversation = useConversation()
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (isPageKey(event) && (event.key === 'j' || event.key === 'k')) conversation.step(event.key === 'j' ? 1 : -1)
+    }
+    document.addEventListener('keydown', onKey)
+    return () => document.removeEventListener('keydown', onKey)
+  }, [conversation])
   const openFrame: ShowSource = (frame, path, record) => {
     pasteStore.getState().select(frame)
     onClose()

@@ -17,6 +17,8 @@ export interface Geometry {
   /** By lane: its line, and the room for its name. */
   readonly x: readonly number[]
   readonly pitch: readonly number[]
+  /** Bars that overlap are this far apart. */
+  readonly barPitch: number
   readonly timeX: number
   readonly labelStart: number
   readonly labelEnd: number
@@ -74,6 +76,7 @@ export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
     isNarrow: false,
     x,
     pitch,
+    barPitch: 10,
     timeX: 20,
     labelStart,
     labelEnd,
@@ -91,6 +94,7 @@ function measureNarrow(lanes: readonly Lane[], room: number): Geometry {
     isNarrow: true,
     x: lanes.map((_, i) => Math.round(start + own * (i + 0.5))),
     pitch: lanes.map(() => own),
+    barPitch: 6,
     timeX: 8,
     labelStart: start + 4,
     labelEnd: room - end,

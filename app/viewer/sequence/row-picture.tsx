@@ -24,8 +24,7 @@ interface RowPictureProps {
 
 /** The height of an arrow above the bottom of its row. */
 const ARROW_BOTTOM = 8
-const BAR_WIDTH = 8
-const BAR_PITCH = 10
+const BAR_GAP = 2
 const TIP = 8
 const LOOP = 22
 
@@ -53,7 +52,7 @@ export const RowPicture = memo(function RowPicture({ row, lanes, geometry, onUnf
       <path className="lane is-broker" d={lines('broker')} />
       <g data-region="request">
         {row.bars.map((bar) => (
-          <HeldBar key={`${bar.lane} ${bar.slot} ${bar.part}`} bar={bar} x={x[bar.lane]!} y={y} height={rowHeight} />
+          <HeldBar key={`${bar.lane} ${bar.slot} ${bar.part}`} bar={bar} geometry={geometry} />
         ))}
       </g>
       {row.time !== undefined && (
@@ -74,25 +73,17 @@ export const RowPicture = memo(function RowPicture({ row, lanes, geometry, onUnf
 const shortCount = (count: number): string =>
   count < 1e4 ? String(count) : count < 1e6 ? `${Math.round(count / 1e3)}k` : `${Math.round(count / 1e6)}M`
 
-function HeldBar({
-  bar,
-  x,
-  y,
-  height,
-}: {
-  readonly bar: Bar
-  readonly x: number
-  readonly y: number
-  readonly height: number
-}) {
+function HeldBar({ bar, geometry: { x, rowHeight, barPitch } }: { readonly bar: Bar; readonly geometry: Geometry }) {
+  const y = rowHeight - ARROW_BOTTOM
+  const width = barPitch - BAR_GAP
   // The ends that go on lie outside the row, which clips them.
-  const [top, bottom] = [bar.part === 'start' ? y : -4, bar.part === 'end' ? y : height + 4]
+  const [top, bottom] = [bar.part === 'start' ? y : -4, bar.part === 'end' ? y : rowHeight + 4]
   return (
     <rect
       className="held"
-      x={x - BAR_WIDTH / 2 + bar.slot * BAR_PITCH}
+      x={x[bar.lane]! - width / 2 + bar.slot * barPitch}
       y={top}
-      width={BAR_WIDTH}
+      width={width}
       height={bottom - top}
       rx={1.5}
     />
@@ -140,7 +131,7 @@ interface ArrowProps {
 }
 
 function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
-  const { x, rowHeight, labelStart, labelEnd, isNarrow } = geometry
+  const { x, rowHeight, labelStart, labelEnd, isNarrow, barPitch } = geometry
   const { kind, from, to, request, response, client } = row
   const y = rowHeight - ARROW_BOTTOM
   const isResponse = kind === 'response'
@@ -149,7 +140,7 @@ function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
   const toRight = x[to]! > x[from]!
   /** An arrow touches the near side of its bar. */
   const at = (lane: number, side: 1 | -1): number =>
-    x[lane]! + (bar?.lane === lane ? bar.slot * BAR_PITCH + (side * BAR_WIDTH) / 2 : 0)
+    x[lane]! + (bar?.lane === lane ? bar.slot * barPitch + (side * (barPitch - BAR_GAP)) / 2 : 0)
   const way = toRight || isLoop ? 1 : -1
   const [start, end] = isLoop ? [at(from, -1), at(to, -1)] : [at(from, way), at(to, way === 1 ? -1 : 1)]
   const stop = end - way * (kind === 'close' ? TIP + 2 : TIP - 2)
@@ -226,7 +217,7 @@ export function SequenceLegend() {
       </span>
       <span data-region="request">
         <svg className="sequence" width={10} height={14} aria-hidden="true">
-          <rect className="held" x={1} y={1} width={BAR_WIDTH} height={12} rx={1.5} />
+          <rect className="held" x={1} y={1} width={8} height={12} rx={1.5} />
         </svg>
         held by the broker
       </span>

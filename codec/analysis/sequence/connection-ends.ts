@@ -8,25 +8,25 @@ import type { Lanes } from './lanes.ts'
 /** Ports below are those of other services, which a capture can have too. */
 const MIN_PORT = 1024
 
+/** Why it never carried a request, if it failed. */
+export function failureOf({ failure, tls }: Connection): string | undefined {
+  if (failure !== undefined) return failure === 'refused' ? 'Connection refused' : 'Connection attempt unanswered'
+  if (tls?.problem === 'handshake-failed') return 'TLS handshake failed'
+  return tls?.problem === 'handshake-unanswered' ? 'TLS handshake unanswered' : undefined
+}
+
 /** When it failed or closed; undefined if it did neither, or is not Kafka's. */
-export function endTimeOf({
-  failure,
-  closed,
-  time = 0,
-  names,
-  protocol,
-  clientId,
-  isSilent,
-}: Connection): number | undefined {
-  if (failure !== undefined) return portOf(names[1]) < MIN_PORT ? undefined : time
+export function endTimeOf(connection: Connection): number | undefined {
+  const { failure, closed, time = 0, names, protocol, clientId, isSilent } = connection
+  if (failureOf(connection) !== undefined)
+    return portOf(names[1 - (connection.client ?? 0)]!) < MIN_PORT ? undefined : failure ? time : (closed?.time ?? time)
   const isKafka = protocol === undefined ? clientId !== undefined : isSilent === true && closed?.by === 'broker'
   return isKafka ? closed?.time : undefined
 }
 
-export const endTitle = ({ failure, closed }: Connection): string =>
-  failure === undefined
-    ? `${closed?.reset === true ? 'Reset' : 'Closed'} by the ${closed?.by === 'broker' ? 'broker' : 'client'}`
-    : `Connection ${failure === 'refused' ? 'refused' : 'attempt unanswered'}`
+export const endTitle = (connection: Connection): string =>
+  failureOf(connection) ??
+  `${connection.closed?.reset === true ? 'Reset' : 'Closed'} by the ${connection.closed?.by === 'broker' ? 'broker' : 'client'}`
 
 /** Whether the client closed it while it waited for a response to something other than a poll. */
 export function isAbandoned({ notes, list }: ConversationAnalysis, { index }: Connection): boolean {
@@ -52,7 +52,7 @@ export function withoutRoutineCloses(
   return ends.filter(
     (connection) =>
       connection.closed?.by !== 'client' ||
-      connection.failure !== undefined ||
+      failureOf(connection) !== undefined ||
       isAbandoned(analysis, connection) ||
       (!lanes.isFromBroker(connection.index) && connection.closed.time === lastEnd.get(clientOf(connection))),
   )

@@ -15,7 +15,7 @@ import { hasFailed, lacksResponse, OUTCOME_LABELS, outcomeOf } from '../outcome.
 import { isRoutineError } from '../usual-errors.ts'
 import { picksOf } from './api-fields.ts'
 import { CHANGED, foldKindOf, QUIET } from './changes.ts'
-import { endTimeOf, endTitle, isAbandoned } from './connection-ends.ts'
+import { endTimeOf, endTitle, failureOf, isAbandoned } from './connection-ends.ts'
 import type { ArrowRow, FoldRow, FrameRange, Label, LabelPart, SequenceRow } from './diagram.ts'
 import { PROXIES } from './lanes.ts'
 import { join, partitionsIn, type Place, text } from './picks.ts'
@@ -84,7 +84,8 @@ function describeFold(sequence: Sequence, range: FrameRange, isOpen: boolean): O
 
 function describeClose({ rows, list, lanes, analysis }: Sequence, row: number): Own<ArrowRow> {
   const connection = list.connections[rows.lasts.at(row)]!
-  const { index, closed, failure } = connection
+  const { index, closed } = connection
+  const failure = failureOf(connection)
   const [client, broker] = [lanes.clientOf(index), lanes.brokerOf(index)]
   const isByBroker = failure === undefined && closed?.by === 'broker'
   const { parties } = analysis.notes.model
@@ -194,13 +195,17 @@ function labelOf(
 ): FrameLabel {
   const apiKey = list.apiKey(frame)
   const isResponse = list.isResponse(frame)
+  if (apiKey < 0 && isResponse && list.kind(frame) === 'message')
+    return { parts: [text('its request was not captured')], errors: [] }
   const isReadable = bytes !== undefined && apiKey >= 0 && list.kind(frame) === 'message'
   const layout = isReadable ? decode(analysis, frame, bytes) : undefined
   const row = layout?.row('body') ?? -1
   const facts = analysis.factsOf(frame)
   const isMalformed = list.isComplete(frame) && layout?.tape.problems.some(({ severity }) => severity === 'error')
   // The fields of a malformed frame are other bytes.
-  if (isMalformed) return { parts: [{ kind: 'error', text: 'malformed' }], errors: [] }
+  // An old broker rejects a newer ApiVersions request in a layout of its own.
+  if (isMalformed && !(apiKey === API.ApiVersions && facts?.errors.length))
+    return { parts: [{ kind: 'error', text: 'malformed' }], errors: [] }
   const errors = join(
     (facts?.errors ?? []).map(({ code, name }): LabelPart[] => {
       const at = layout ? findField(layout, /errorcode$/i, (value) => value === code) : -1
@@ -214,7 +219,7 @@ function labelOf(
     }),
   )
   const truncated = list.isComplete(frame) ? [] : [text('truncated')]
-  if (!layout || row < 0) {
+  if (!layout || row < 0 || isMalformed) {
     const topics = facts?.topics.map((topic) => [text(visibleText(analysis.notes.topicName(topic)))]) ?? []
     return { parts: join([errors, ...topics.slice(0, 2), truncated]), errors }
   }

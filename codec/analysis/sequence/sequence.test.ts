@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { exampleFrame } from '../../api/samples.ts'
 import { API, describeRows, encodeFrame, listApis } from '../../index.ts'
-import { analyseCapture } from '../../testdata/sequences.ts'
+import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
 import { pcapFile } from '../../testdata/traffic/files.ts'
 import { scripted, type Step, toPackets } from '../../testdata/traffic/scripted.ts'
 
@@ -159,6 +159,18 @@ describe('arrows', () => {
       'Reset by the broker, OffsetCommit gets no response',
     ])
     expect(rows).toMatchObject([{ isFailed: true }, { kind: 'close', from: 1, to: 0, isFailed: true }])
+  })
+
+  it('marks a TLS handshake that fails', async () => {
+    const { lines } = (await analyseCapture(incidentBytes('certificate-expired'))).draw()
+    expect(lines[0]).toContain('TLS handshake failed')
+  })
+
+  it('claims nothing about a response without its request', async () => {
+    const steps = stepsOf('app', [commit(1), commit(2), commit(3)])
+    const segments = scripted(steps.slice(1), { hasHandshake: false })
+    const { lines } = (await analyseCapture(pcapFile(toPackets(segments)))).draw()
+    expect(withoutLanes(lines)[0]).toBe('Unknown response its request was not captured')
   })
 
   it('has the same bars in any window', async () => {

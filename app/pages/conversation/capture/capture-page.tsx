@@ -12,11 +12,10 @@ import { keepFiles } from '../../../shell/conversation/kept-files.ts'
 import { defaultTab } from '../../../shell/conversation/open-files.ts'
 import { replaceAddress, type Visit } from '../../../shell/router.ts'
 import type { ShowSource } from '../../../shell/state/state-value.tsx'
-import { isOverlayOpen } from '../../../ui/overlay.ts'
 import { Splitter } from '../../../ui/splitter.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { Chips, ConversationList, type TabProps } from './conversation-list.tsx'
-import { focusList } from './conversation-rows.tsx'
+import { focusList, isPageKey } from './conversation-rows.tsx'
 import { ExchangeView } from './exchange-view.tsx'
 import { openAddressed } from './open-addressed.ts'
 import { MissingFile } from './missing-file.tsx'
@@ -218,14 +217,11 @@ function followAddress(visit: Visit): () => void {
   )
 }
 
-/** J, K, F and P, wherever the focus is except in a field or a tree, whose keys are their own. */
+/** J, K, F and P. */
 function listenForKeys(): () => void {
   const onKey = (event: KeyboardEvent): void => {
-    const { target, key } = event
-    if (event.defaultPrevented || event.ctrlKey || event.metaKey || isOverlayOpen() || !(target instanceof HTMLElement))
-      return
-    if (target.matches('input, textarea, select, [contenteditable]')) return
-    if (!event.altKey && target.closest('[role=tree], [role=grid]')) return
+    const { key } = event
+    if (!isPageKey(event)) return
     const tap = captureConversation.store.getState().state?.tap
     if (key === 'j' || key === 'k') captureConversation.showList()
     if (key === 'j') captureConversation.step(1)

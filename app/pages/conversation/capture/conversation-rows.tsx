@@ -2,6 +2,7 @@
 import { memo, useEffect, useRef } from 'react'
 import { formatDuration, formatSize, OUTCOME_LABELS, visibleText } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { isOverlayOpen } from '../../../ui/overlay.ts'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import type { ConversationRow, ExchangeRow, TapState } from '../../../workers/conversation/types.ts'
 import { NewRows } from '../live/new-rows.tsx'
@@ -77,6 +78,13 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, 
 /** Gives the keyboard to the list. */
 export const focusList = (): void =>
   document.querySelector<HTMLElement>('.exchange-rows, .record-table, .sequence-rows')?.focus()
+
+/** Keys such as J work wherever the focus is, except in a field or a tree, whose keys are their own. */
+export function isPageKey({ target, defaultPrevented, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  if (defaultPrevented || ctrlKey || metaKey || isOverlayOpen() || !(target instanceof HTMLElement)) return false
+  if (target.matches('input, textarea, select, [contenteditable]')) return false
+  return altKey || !target.closest('[role=tree], [role=grid]')
+}
 
 const idOf = (frame: number): string => `exchange-${String(frame)}`
 

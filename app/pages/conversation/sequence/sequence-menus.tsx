@@ -25,7 +25,7 @@ const FOLDS: readonly {
 ]
 
 const KINDS = { group: 'Group', transaction: 'Transaction', partition: 'Partition', finding: 'Finding' } as const
-const MAX_TITLE = 70
+const MAX_TITLE = 110
 const ELECTIONS = 'Vote BeginQuorumEpoch EndQuorumEpoch'
 
 export function SequenceMenus() {

@@ -1,6 +1,7 @@
 /** The diagram of the Sequence tab: only the rows in view are drawn. For screen readers they are an ordered list. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { formatCount, type Lane, rowText, type SequenceRow } from '../../../../codec/index.ts'
+import { useResized } from '../../../ui/use-resized.ts'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import { measureLanes } from '../../../viewer/sequence/geometry.ts'
 import { LaneHeads } from '../../../viewer/sequence/lane-heads.tsx'
@@ -37,6 +38,8 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
     observer.observe(list)
     return () => observer.disconnect()
   }, [])
+  // On a phone, the panel takes its room from the diagram.
+  useResized(box, () => step && control.store.setState({ wanted: { row: step.index } }))
   const geometry = useMemo(() => measureLanes(lanes, room), [lanes, room])
   const looked = useRef({ from: 0, to: 0, isEnd: false, scope })
   const onView = (first: number, visible: number, isEnd: boolean): void => {
