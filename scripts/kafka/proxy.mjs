@@ -6,6 +6,7 @@ import { connect, createServer } from 'node:net'
 /**
  * @typedef {object} ProxiedFrame
  * @property {number} connection counted from 1
+ * @property {number} port of the proxy
  * @property {'request' | 'response'} side
  * @property {Buffer} bytes with the size
  * @property {number} time in milliseconds since 1970
@@ -25,9 +26,9 @@ export function createProxies() {
   async function open(port, own = 0) {
     const server = createServer((client) => {
       const broker = connect(port, '127.0.0.1')
-      const connection = ++connections
-      relay(client, broker, (bytes) => frames.push({ connection, side: 'request', bytes, time: Date.now() }))
-      relay(broker, client, (bytes) => frames.push({ connection, side: 'response', bytes, time: Date.now() }))
+      const source = { connection: ++connections, port: client.localPort ?? own }
+      relay(client, broker, (bytes) => frames.push({ ...source, side: 'request', bytes, time: Date.now() }))
+      relay(broker, client, (bytes) => frames.push({ ...source, side: 'response', bytes, time: Date.now() }))
     })
     servers.push(server)
     await once(server.listen(own, '127.0.0.1'), 'listening')
