@@ -1,11 +1,33 @@
 /** The overview of a capture, and the ways from it to the bytes. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
+import { encodeBatch } from '../codec/records/encode.ts'
 import { pcapFile } from '../codec/testdata/traffic/files.ts'
 import { exchanges as heartbeats, scripted, toPackets } from '../codec/testdata/traffic/scripted.ts'
 import { findings as violations } from './support/axe.ts'
 import { captureBytes, exchanges, frame, selected, startDrop } from './support/conversation.ts'
 import { freshTest, test } from './support/shared-tab.ts'
+
+test('a log segment begins with its offset strip, whose folds and cells open by keyboard', async ({ page }) => {
+  const batches = Array.from({ length: 500 }, (_, i) =>
+    encodeBatch({ baseOffset: BigInt(i < 100 ? i : i + 50), records: [{ key: null, value: Uint8Array.of(1) }] }),
+  )
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.goto('')
+  await startDrop(page, '00000000000000000000.log', Buffer.concat(batches))
+  const cells = page.getByRole('list', { name: /^Offsets of/ })
+  await expect(
+    cells.getByRole('button', { name: /^Offsets 1 to \d+: \d+ records, 50 removed by compaction/ }),
+  ).toBeVisible()
+  expect(await violations(page)).toEqual([])
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+  await cells.getByRole('button', { name: /Unfold$/ }).press('Enter')
+  await expect(page.getByRole('button', { name: 'Fold again' })).toBeVisible()
+  await expect(cells).toBeFocused()
+  await page.getByRole('button', { name: 'Fold again' }).press('Enter')
+  await cells.getByRole('button', { name: /^Offset 549:/ }).press('Enter')
+  await expect(page.locator('[data-path$="batch[0]"][aria-selected=true]')).toContainText('549')
+})
 
 test('a dead broker is one finding with its effects, beside the lanes and partitions that show it', async ({
   page,
@@ -18,6 +40,8 @@ test('a dead broker is one finding with its effects, beside the lanes and partit
   await expect(page.locator('.timeline-mark')).toHaveCount(1)
   await page.getByRole('tab', { name: /^Partitions/ }).click()
   await expect(page.getByRole('row', { name: /orders-2/ })).toContainText('Broker 1')
+  await page.getByRole('button', { name: 'orders-2', exact: true }).click()
+  await expect(page.getByRole('list', { name: 'Offsets of orders-2' })).toBeVisible()
   await page.getByText(/^\d effects$/).click()
   expect(await violations(page)).toEqual([])
   await page

@@ -161,7 +161,7 @@ const MAX_NAMES = 6
 const formatSome = (names: readonly string[]): string =>
   formatList(names.slice(0, MAX_NAMES)) + (names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '')
 
-function Outcome({ outcome, offset, sent, acknowledged }: ProducerView['sequences'][number]) {
+function Outcome({ outcome, offset, acknowledged }: ProducerView['sequences'][number]) {
   if (outcome?.value === 'awaited') return <span className="state-unknown">none yet</span>
   if (outcome?.value !== 0 || !offset)
     return (
@@ -170,7 +170,7 @@ function Outcome({ outcome, offset, sent, acknowledged }: ProducerView['sequence
       </small>
     )
   // With several requests in flight, the response can be to an earlier batch.
-  const name = acknowledged && acknowledged.value !== sent?.value ? `${acknowledged.value} at offset` : 'offset'
+  const name = acknowledged && acknowledged.value >= 0 ? `sequence ${acknowledged.value} at offset` : 'offset'
   return <StateValue of={{ ...offset, isChanged: offset.isChanged || outcome.isChanged }} name={name} hidesBefore />
 }
 

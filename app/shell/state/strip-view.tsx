@@ -34,7 +34,6 @@ const WORDS: Readonly<Partial<Record<StripCell['kind'], string>>> = {
 }
 const COUNTED: readonly RunKind[] = ['commit', 'abort', 'control']
 
-const MIN_LABEL_CELLS = 1.5
 const LABEL_WIDTH = 72
 const MIN_CELL_WIDTH = 39
 const MAX_CELLS = 24
@@ -96,15 +95,16 @@ export function StripView({ strip, onRange }: StripViewProps) {
     hasMoved.current = false
   }, [shown])
   const bounds = [
-    [isInFiles ? 'end of these files' : 'log end offset', strip.logEndOffset ?? undefined],
-    ['high watermark', strip.highWatermark],
+    [isInFiles ? 'end of these files' : 'log end offset', strip.logEndOffset],
+    [isInFiles ? 'checkpointed high watermark' : 'high watermark', strip.highWatermark],
     ['last stable offset', strip.lastStableOffset],
   ] as const
   const pins = bounds.flatMap(([name, known]) => (known ? { name, known, at: locate(cells, known.value) } : []))
   // Near the left edge a label goes to the right of its line, and must pass above the others.
+  const minLabelCells = isInFiles ? 2.5 : 1.5
   const drawn = [
-    ...pins.filter(({ at = Infinity }) => at < MIN_LABEL_CELLS).reverse(),
-    ...pins.filter(({ at = -1 }) => at >= MIN_LABEL_CELLS),
+    ...pins.filter(({ at = Infinity }) => at < minLabelCells).reverse(),
+    ...pins.filter(({ at = -1 }) => at >= minLabelCells),
   ]
   const unknown = isInFiles ? [] : bounds.filter(([, known]) => !known).map(([name]) => name)
   const kinds = new Set(cells.flatMap(({ kind }) => (kind === 'fold' ? [] : kind)))
@@ -117,10 +117,10 @@ export function StripView({ strip, onRange }: StripViewProps) {
     kind === 'open' && isInFiles ? 'open at the end of these files' : MEANINGS[kind]
   return (
     <div ref={root} className="strip" style={{ '--cells': Math.max(1, cells.length) } as CSSProperties}>
-      {(!isInFiles || leader) && (
+      {(!isInFiles || leader || drawn.length < pins.length) && (
         <Figures
           figures={{
-            Leader: <StateValue of={leader} format={formatLeader} />,
+            Leader: (!isInFiles || leader) && <StateValue of={leader} format={formatLeader} />,
             Epoch: strip.leaderEpoch && <StateValue of={strip.leaderEpoch} />,
             ISR: strip.isr && <StateValue of={strip.isr} format={formatList} />,
             'Log start': (strip.logStartOffset?.value ?? 0) > 0 && <StateValue of={strip.logStartOffset} />,
@@ -146,7 +146,7 @@ export function StripView({ strip, onRange }: StripViewProps) {
           style={{ '--at': at, '--below': drawn.length - i } as CSSProperties}
         >
           <div>
-            <span className={at! < MIN_LABEL_CELLS ? 'is-right' : undefined}>
+            <span className={at! < minLabelCells ? 'is-right' : undefined}>
               <StateValue of={known} name={name} />
             </span>
           </div>

@@ -1,4 +1,5 @@
 /** Fills each partition's index of batches from Produce exchanges, fetches and log segments. Only where history is kept. */
+import { utf8Decode } from '../../bytes/utf8.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { specOf } from '../../conversation/frame-spec-of.ts'
 import { remember } from '../../conversation/remember.ts'
@@ -8,6 +9,7 @@ import { PartitionRow } from '../facts/partition-rows.ts'
 import { FrameScanner } from '../records/scan-frame.ts'
 import { controlTypeOf } from '../records/transactions.ts'
 import { BatchIndex, type BatchKind } from './batch-index.ts'
+import { Observed } from './observed.ts'
 import type { Session } from './parties.ts'
 import { Partition, type Partitions } from './partitions.ts'
 import type { SeenFrame } from './seen-frame.ts'
@@ -26,6 +28,8 @@ export function recordsOf({ bytes, start, size }: BatchCursor): PlainRecord[] {
 export class Logs {
   /** The partitions that have log segments. A segment without its folder is one of its own, with index -1. */
   readonly inFiles = new Set<Partition>()
+  /** By the name of a partition: its high watermark in a checkpoint file; null if those of two brokers differ. */
+  readonly #checkpoints = new Map<string, Observed<number> | null>()
   readonly #files = new WeakMap<Session, { partition: Partition; end: number; frame: number }>()
   /** By producer id: what its open transaction has stored. */
   readonly #undecided = new Map<number, { readonly index: BatchIndex; readonly offset: number }[]>()
@@ -73,12 +77,11 @@ export class Logs {
     }
   }
 
-  /** Returns the partition of a frame of a log segment. */
-  takeSegment(frame: SeenFrame): Partition | undefined {
+  takeSegment(frame: SeenFrame): void {
     const { session, index, bytes, details } = frame
     const [name] = session.connection.names
     // The offsets in a snapshot are not those of the log.
-    if (/\.checkpoint[^/]*$/.test(name)) return undefined
+    if (/\.checkpoint[^/]*$/.test(name)) return
     let [row] = details.rows
     const file = this.#files.get(session) ?? {
       partition: row ? this.partitions.of(row) : new Partition({ id: -1, name, partitions: new Map() }, -1),
@@ -91,7 +94,22 @@ export class Logs {
     file.end = this.#takeBatches(frame, file.partition, row, file.frame === index - 1 ? file.end : Infinity)
     file.frame = index
     if (file.partition.batches && name.includes('.log')) this.inFiles.add(file.partition)
-    return file.partition
+  }
+
+  /** A broker writes its high watermarks every few seconds: a version, a count, then topic, partition and offset on each line. */
+  takeTextFile(frame: SeenFrame): void {
+    if (!frame.session.connection.names[0].endsWith('replication-offset-checkpoint')) return
+    for (const [, topic, index, offset] of utf8Decode(frame.bytes).matchAll(/^(\S+) (\d+) (\d{1,15})\r?\n/gm)) {
+      const watermark = new Observed<number>()
+      watermark.set(Number(offset), frame, '')
+      const name = `${topic!}-${index!}`
+      const other = this.#checkpoints.get(name)
+      this.#checkpoints.set(name, other === undefined || other?.value === watermark.value ? watermark : null)
+    }
+  }
+
+  checkpointOf(partition: Partition): Observed<number> | undefined {
+    return this.inFiles.has(partition) ? (this.#checkpoints.get(partition.name) ?? undefined) : undefined
   }
 
   #hasTransactions(bytes: Uint8Array, { start, end }: PartitionRow): boolean {

@@ -109,7 +109,7 @@ export class ClusterModel {
     if (details.isMalformed) details.rows = []
     if (!isMessage(frame)) {
       if (this.#followsAll && list.kind(index) === 'record-batch') this.reads.takeBatches(frame)
-      if (list.kind(index) === 'record-batch') this.states?.takeSegment(frame)
+      this.states?.takeStored(frame)
       return frame
     }
     if (isResponse) this.#takeResponse(frame)

@@ -13,9 +13,9 @@ export class Sequences {
   readonly epoch = new Observed<number>()
   readonly sent = new Observed<number>()
   readonly attempts = new Observed<number>()
-  /** The error code of the latest response, unless a request came after it. */
+  /** The error code of the latest response, or that a retry awaits one. To save memory, it stays 0 while all goes well. */
   readonly outcome = new Observed<number | 'awaited'>()
-  /** Of the latest successful response. */
+  /** Of the latest successful response. Its sequence is -1 if it is that of the latest request. */
   readonly acknowledged = new Observed<number>()
   readonly offset = new Observed<number>()
 }
@@ -58,7 +58,8 @@ export class Producers {
     sequences.epoch.set(epoch, frame, 'Records.batch[0].producerEpoch', write)
     sequences.sent.set(sequence, frame, 'Records.batch[0].baseSequence', write)
     sequences.attempts.infer(attempts, frame, 'Records.batch[0].baseSequence', write)
-    sequences.outcome.infer('awaited', frame, 'Records.batch[0].baseSequence', write)
+    if (isRepeated || sequences.outcome.value !== 0)
+      sequences.outcome.infer('awaited', frame, 'Records.batch[0].baseSequence', write)
     return producer
   }
 
@@ -67,7 +68,7 @@ export class Producers {
     const sequences = producer?.partitions.get(partition)
     sequences?.outcome.set(row.error, frame, 'ErrorCode', row)
     if (row.error !== 0) return producer
-    sequences?.acknowledged.infer(sequence, frame, 'ErrorCode', row)
+    sequences?.acknowledged.infer(sequence === sequences.sent.value ? -1 : sequence, frame, 'ErrorCode', row)
     if (row.offset >= 0) sequences?.offset.set(row.offset, frame, 'BaseOffset', row)
     return producer
   }

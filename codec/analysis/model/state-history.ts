@@ -64,16 +64,19 @@ export class StateHistory {
     this.#subjects.splice(0, count)
   }
 
-  takeSegment(frame: SeenFrame): void {
-    this.#begin(frame)
-    this.#note(this.logs.takeSegment(frame))
+  /** Any frame that is not a message. */
+  takeStored(frame: SeenFrame): void {
+    const kind = frame.list.kind(frame.index)
+    if (kind === 'record-batch') this.logs.takeSegment(frame)
+    else if (kind === 'text-file') this.logs.takeTextFile(frame)
   }
 
   takeMessage(frame: SeenFrame): void {
     const { apiKey, index, request, asked, session } = frame
     const isResponse = index !== request
     const names = asked?.facts.groups ?? []
-    this.#begin(frame)
+    this.#frame = index
+    this.#frameStart = this.#subjects.length
     if (apiKey in GROUP_PROTOCOLS) this.#note(names[0])
     else if (OFFSET_APIS.has(apiKey)) this.#note(names.at(-1))
     if (apiKey === API.Produce) this.#takeProduce(frame)
@@ -159,11 +162,6 @@ export class StateHistory {
     const ended = apiKey === API.EndTxn ? producerId : (bodyOf<Ending>(frame).producerId ?? -1n)
     this.logs.endTransaction(index, Number(ended), committed !== true)
     this.#note(this.producers.takeEpoch(frame))
-  }
-
-  #begin({ index }: SeenFrame): void {
-    this.#frame = index
-    this.#frameStart = this.#subjects.length
   }
 
   #note(subject: Subject | undefined): void {

@@ -27,12 +27,21 @@ export interface LogBounds {
   readonly lastStableOffset: number | undefined
 }
 
+const RUN_BYTES = 17
+/** Allocating megabytes at each step would start a garbage collection each time. */
+let scratch = new ArrayBuffer(0)
+
+/** Valid until the next one is made. */
 export class LogRuns {
   /** Runs are at the positions from `from` to `to`; `firsts[to]` is the end of the last. */
   from: number
   readonly to: number
   readonly firsts: Float64Array
   readonly kinds: Uint8Array
+  /** How many of its offsets have a record; 0 without a batch. */
+  readonly records: Int32Array
+  /** The run of the batch that was seen last, or -1. */
+  readonly newest: number
   /** The block and row of its batch, or -1. */
   readonly #rows: Int32Array
   readonly #blocks: readonly (readonly number[])[]
@@ -40,13 +49,18 @@ export class LogRuns {
   constructor(list: FrameList, index: BatchIndex | undefined, last: number, bounds: LogBounds) {
     const blocks = (this.#blocks = index?.blocks ?? [])
     this.from = this.to = 2 * (index?.size ?? 0) + 1
-    const firsts = (this.firsts = new Float64Array(this.to + 1))
-    this.kinds = new Uint8Array(this.to)
-    this.#rows = new Int32Array(this.to)
+    const length = this.to + 1
+    if (scratch.byteLength < RUN_BYTES * length) scratch = new ArrayBuffer(Math.ceil(1.25 * RUN_BYTES * length))
+    const firsts = (this.firsts = new Float64Array(scratch, 0, length))
+    this.records = new Int32Array(scratch, 8 * length, this.to)
+    this.#rows = new Int32Array(scratch, 12 * length, this.to)
+    this.kinds = new Uint8Array(scratch, 16 * length, this.to)
     firsts[this.to] = bounds.end ?? -1
     /** By producer id: its next marker, and how many gaps there were by then. */
     const markers = new Map<number, { readonly code: number; readonly gaps: number }>()
     let gaps = 0
+    let newest = -1
+    let newestFrame = -1
     for (let b = blocks.length - 1; b >= 0; b--) {
       const block = blocks[b]!
       for (let at = block.length - COLUMNS; at >= 0; at -= COLUMNS) {
@@ -77,8 +91,13 @@ export class LogRuns {
             code = CODES.undecided
         }
         this.#prepend(first, code, b * MAX_BLOCK_ROWS + at / COLUMNS)
+        this.records[this.from] = block[at + COLUMN.records]!
+        if (frame <= newestFrame) continue
+        newest = this.from
+        newestFrame = frame
       }
     }
+    this.newest = newest
     if (bounds.first !== undefined && bounds.first < firsts[this.from]!) this.#prepend(bounds.first, CODES.unseen, -1)
   }
 
@@ -105,5 +124,6 @@ export class LogRuns {
     this.firsts[at] = first
     this.kinds[at] = code
     this.#rows[at] = row
+    this.records[at] = 0
   }
 }

@@ -6,13 +6,14 @@ import {
   ConversationAnalysis,
   finalStrip,
   listLogs,
+  type OffsetStrip,
   stateAfter,
   StoredConversation,
   type StripOptions,
 } from '../../index.ts'
 import { encodeBatch } from '../../records/encode.ts'
 import { type Body, Scene } from '../../testdata/scene.ts'
-import { cellsText } from '../../testdata/state-text.ts'
+import { cellsText, stripText } from '../../testdata/state-text.ts'
 import { chunksOf } from '../../testdata/traffic/found-frames.ts'
 
 const ORDERS = { topic: 'orders', partition: 0 }
@@ -186,7 +187,10 @@ it('forgets the batches of dropped frames', () => {
   expect(cells()).toBe('0 unseen, 1 data')
 })
 
-async function readFiles(files: Record<string, Uint8Array>): Promise<Record<string, string>> {
+async function readFiles(
+  files: Record<string, Uint8Array>,
+  format = ({ cells }: OffsetStrip) => cellsText(cells),
+): Promise<Record<string, string>> {
   const stored = new StoredConversation()
   await stored.addAll(
     Object.entries(files).map(([name, bytes]) => ({
@@ -199,9 +203,7 @@ async function readFiles(files: Record<string, Uint8Array>): Promise<Record<stri
   const analysis = new ConversationAnalysis(stored.list)
   await stored.readAll((index, bytes, gaps) => analysis.search(index, bytes, gaps))
   const { model } = analysis.notes
-  return Object.fromEntries(
-    listLogs(model).map((log) => [log.name, cellsText(finalStrip(model, log, { maxCells: 12 })!.cells)]),
-  )
+  return Object.fromEntries(listLogs(model).map((log) => [log.name, format(finalStrip(model, log, { maxCells: 12 })!)]))
 }
 
 const segment = (offset: number): string => `${String(offset).padStart(20, '0')}.log`
@@ -217,6 +219,19 @@ it('draws each partition of a log directory; a gap inside a segment is removed, 
   ).toEqual({
     'orders-0': '0-1 removed, 2 data, 3-4 removed, 5 committed, 6 commit, 7-19 unseen, 20 data',
     'orders-1': '9 data',
+  })
+})
+
+it('takes the high watermark from the checkpoint, unless those of two brokers differ', async () => {
+  const files = {
+    [`a/orders-0/${segment(0)}`]: join([batch(0), batch(1)]),
+    [`b/orders-1/${segment(0)}`]: batch(0),
+    'b/replication-offset-checkpoint': new TextEncoder().encode('0\n1\norders 1 0\n'),
+    'a/replication-offset-checkpoint': new TextEncoder().encode('0\n2\norders 0 1\norders 1 1\n'),
+  }
+  expect(await readFiles(files, stripText)).toEqual({
+    'orders-0': 'leader ? end 2 hw 1 lso ?; 0 data, 1 data',
+    'orders-1': 'leader ? end 1 hw ? lso ?; 0 data',
   })
 })
 

@@ -79,7 +79,7 @@ export const describePartition = ({ states }: ClusterModel, step: Step, partitio
   partition: partition.index,
   name: partition.name,
   leader: step.read(newerOf(partition.leader, states?.replicated.partitions.get(partition)?.leader)),
-  highWatermark: step.read(partition.highWatermark),
+  highWatermark: step.read(partition.highWatermark) ?? step.read(states?.logs.checkpointOf(partition)),
 })
 
 export function describeStrip(

@@ -1,10 +1,10 @@
 /** A producer after a step: its id and epoch, its transaction, and its sequences. */
 import type { ClusterModel } from '../model/model.ts'
 import type { Partition } from '../model/partitions.ts'
-import { Producer } from '../model/producers.ts'
+import { Producer, type Sequences } from '../model/producers.ts'
 import type { LoggedTransaction } from '../model/replicated.ts'
 import type { Transaction } from '../model/transactions.ts'
-import { type Known, mapTimeline, newerOf, type Step } from './step.ts'
+import { type Known, mapTimeline, newerOf, type Step, type Timeline } from './step.ts'
 
 /** Sequences are those of a batch's first record. */
 export interface SequenceView {
@@ -15,7 +15,7 @@ export interface SequenceView {
   readonly attempts: Known<number>
   /** The error code of the latest response, unless a request came after it. */
   readonly outcome: Known<number | 'awaited'>
-  /** Of the latest successful response. */
+  /** Of the latest successful response. Its sequence is -1 if it is that of the latest request. */
   readonly acknowledged: Known<number>
   readonly offset: Known<number>
 }
@@ -63,7 +63,7 @@ export function describeProducer(
         epoch: step.read(own.epoch),
         sent: step.read(own.sent),
         attempts: step.read(own.attempts),
-        outcome: step.read(own.outcome),
+        outcome: step.read(outcomesOf(own)),
         acknowledged: step.read(own.acknowledged),
         offset: step.read(own.offset),
       })
@@ -78,4 +78,9 @@ export function describeProducer(
     partitions: step.read<readonly string[]>(logged?.partitions.at(step.last) ? logged.partitions : written),
     sequences: sequences.sort((a, b) => a.partition.localeCompare(b.partition, 'en', { numeric: true })),
   }
+}
+
+function outcomesOf({ sent, offset, outcome }: Sequences): Timeline<number | 'awaited'> {
+  const [awaited, stored] = [mapTimeline(sent, () => 'awaited' as const), mapTimeline(offset, () => 0)]
+  return newerOf(newerOf<number | 'awaited'>(awaited, stored), outcome)
 }

@@ -58,8 +58,7 @@ export function layOutCells(runs: LogRuns, step: Step, { range, marks, ...option
       const added = [run, run + 1].filter((at) => !bounds.has(at))
       if (run >= from && bounds.size + added.length <= maxCells + 1) for (const at of added) bounds.add(at)
     }
-    let changed = to - 1
-    while (step.last < Infinity && changed >= from && !step.has(runs.column(changed, 'frame'))) changed--
+    const changed = runs.newest >= 0 && step.has(runs.column(runs.newest, 'frame')) ? runs.newest : -1
     const marked = marks.map((offset) => runs.find(offset))
     for (const run of [to - 1, changed, runs.kinds.indexOf(OPEN, from), ...marked, from]) unfold(run)
     for (let i = 1; i < maxCells; i++) unfold(to - 1 - i)
@@ -69,15 +68,15 @@ export function layOutCells(runs: LogRuns, step: Step, { range, marks, ...option
 }
 
 function toCell(runs: LogRuns, step: Step, from: number, to: number): StripCell {
-  const { firsts, kinds } = runs
-  const offsets = RUN_KINDS.map(() => 0)
+  const { firsts, kinds, records } = runs
+  const offsets = new Float64Array(RUN_KINDS.length)
   const [removed, unseen] = [RUN_KINDS.indexOf('removed'), RUN_KINDS.indexOf('unseen')]
   let batches = 0
   for (let run = from; run < to; run++) {
     const code = kinds[run]!
     const span = firsts[run + 1]! - firsts[run]!
     const isBatch = code !== removed && code !== unseen
-    const kept = isBatch ? Math.min(span, runs.column(run, 'records')) : span
+    const kept = isBatch ? Math.min(span, records[run]!) : span
     offsets[code]! += kept
     offsets[removed]! += span - kept
     if (isBatch) batches++

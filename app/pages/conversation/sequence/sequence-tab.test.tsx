@@ -47,6 +47,24 @@ it('steps with J and K, shows the deciding bytes, and opens the whole frame', as
   await waitFor(() => find('[data-path="body.GenerationId"][aria-selected=true]'))
 })
 
+it('shows the state after a step, and opens the field that proves a value', async () => {
+  const user = await openRebalance()
+  await user.click(stepWith('JoinGroup response'))
+  const group = within(await screen.findByRole('region', { name: 'Group shipping' }))
+  await group.findByRole('button', { name: 'CompletingRebalance, inferred, was PreparingRebalance' })
+  expect(group.getByRole('row', { name: /shipping-1 leader/ }).textContent).toContain('unknown')
+  await user.click(group.getByRole('button', { name: '1, new' }))
+  await waitFor(() => find('[data-path="body.GenerationId"][aria-selected=true]'))
+})
+
+it('draws the log of a followed partition, whose cells open their batches', async () => {
+  const user = await openRebalance('&follow=partition:orders-1')
+  await user.click(stepWith('1 record'))
+  const cells = await screen.findByRole('list', { name: 'Offsets of orders-1' })
+  await user.click(within(cells).getByRole('button', { name: /^Offset 0: 1 record.*changed/ }))
+  await waitFor(() => find('[data-path$=".Records.batch[0]"][aria-selected=true]'))
+})
+
 it('keeps the step in the URL, down to the side of its exchange', async () => {
   const user = await openRebalance()
   await user.click(stepWith('JoinGroup response'))
