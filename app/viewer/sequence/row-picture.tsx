@@ -1,5 +1,5 @@
 /** Draws one row of a sequence diagram. It has no `style` attribute, so it can be prerendered. */
-import { memo, type MouseEvent } from 'react'
+import type { MouseEvent } from 'react'
 import {
   type ArrowRow,
   arrowTitle,
@@ -31,7 +31,7 @@ const LOOP = 22
 /** Seconds, to the millisecond while that fits. */
 export const stepTime = (micros: number): string => (micros / 1e6).toFixed(micros < 1e9 ? 3 : micros < 1e11 ? 1 : 0)
 
-export const RowPicture = memo(function RowPicture({ row, lanes, geometry, onUnfold }: RowPictureProps) {
+export function RowPicture({ row, lanes, geometry, onUnfold }: RowPictureProps) {
   const { width, rowHeight, x, timeX, isNarrow } = geometry
   const y = rowHeight - ARROW_BOTTOM
   const lines = (kind: Lane['kind']): string =>
@@ -68,7 +68,7 @@ export const RowPicture = memo(function RowPicture({ row, lanes, geometry, onUnf
       {row.kind === 'fold' ? <Fold row={row} geometry={geometry} /> : <Arrow {...{ row, lanes, geometry, unfold }} />}
     </svg>
   )
-})
+}
 
 const shortCount = (count: number): string =>
   count < 1e4 ? String(count) : count < 1e6 ? `${Math.round(count / 1e3)}k` : `${Math.round(count / 1e6)}M`

@@ -32,6 +32,8 @@ export interface SequenceState {
   readonly scope: string
   /** Whether the rows will not change any more. */
   readonly isFinal: boolean
+  /** Another number for each layout. Within one, a row stays the same. */
+  readonly revision: number
   readonly count: number
   readonly exchanges: number
   readonly lanes: readonly Lane[]
@@ -75,6 +77,7 @@ export class SequenceRun {
   #unfolded: readonly FrameRange[] = []
   #anchor: Anchor | undefined
   #moved = 0
+  #revision = 0
   #described = new Map<number, SequenceRow>()
   /** Another number abandons the layout that is being made. */
   #run = 0
@@ -108,6 +111,7 @@ export class SequenceRun {
     this.#view = previous.#view
     this.#window = previous.#window
     this.#moved = previous.#moved
+    this.#revision = previous.#revision
     previous.watch(undefined)
   }
 
@@ -231,6 +235,7 @@ export class SequenceRun {
     const isKept = scope === this.#scope && from > 0 && isEnd !== true && row < (this.#sequence?.rows.length ?? 0)
     const top = isKept ? this.#anchorOf(row) : undefined
     this.#sequence = sequence
+    this.#revision++
     this.#described = new Map()
     if (top) {
       const by = Math.max(-from, this.#rowOf(top) - row)
@@ -286,6 +291,7 @@ export class SequenceRun {
     this.parts.emit({
       scope: this.#scope,
       isFinal: this.#isFinal,
+      revision: this.#revision,
       count: length,
       exchanges: sequence.exchanges,
       lanes: sequence.lanes.shown,

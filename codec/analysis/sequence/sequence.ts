@@ -105,6 +105,7 @@ export class Sequence {
     }
     const ends = list.connections.filter((connection) => this.#includesEnd(connection, used.get(connection.index)))
     for (const { index } of ends) used.set(index, -1)
+    yield
     this.lanes = new Lanes(analysis, used.keys(), unnamed, this.options)
     for (const first of chosen) {
       if (++count % FRAMES_PER_SLICE === 0) yield

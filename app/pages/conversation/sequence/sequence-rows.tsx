@@ -1,5 +1,5 @@
 /** The diagram of the Sequence tab: only the rows in view are drawn. For screen readers they are an ordered list. */
-import { useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { type ComponentProps, memo, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { formatCount, type Lane, rowText, type SequenceRow } from '../../../../codec/index.ts'
 import { useResized } from '../../../ui/use-resized.ts'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
@@ -25,7 +25,7 @@ interface SequenceRowsProps {
 export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProps) {
   const control = useSequenceControl()
   const wanted = useSequenceChoice((choices) => choices.wanted)
-  const { count, rows, moved, step, scope, stepFrame } = sequence
+  const { count, rows, moved, step, scope, stepFrame, revision } = sequence
   const lanes = useSame(sequence.lanes)
   const box = useRef<HTMLDivElement>(null)
   const heads = useRef<HTMLDivElement>(null)
@@ -91,8 +91,7 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
                 }}
                 onDoubleClick={row.kind === 'fold' ? undefined : onOpen}
               >
-                <span className="visually-hidden">{describeStep(row, lanes)}</span>
-                <RowPicture row={row} lanes={lanes} geometry={geometry} onUnfold={control.toggle} />
+                <Step {...{ row, lanes, geometry, revision }} onUnfold={control.toggle} />
               </li>
             ))}
           </ol>
@@ -104,6 +103,19 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
     </div>
   )
 }
+
+/** The worker sends new copies of all rows in view, but only new rows have to be drawn. */
+const Step = memo(
+  function Step(props: ComponentProps<typeof RowPicture> & { readonly revision: number }) {
+    return (
+      <>
+        <span className="visually-hidden">{describeStep(props.row, props.lanes)}</span>
+        <RowPicture {...props} />
+      </>
+    )
+  },
+  (a, b) => a.revision === b.revision && a.row.index === b.row.index && a.geometry === b.geometry,
+)
 
 const describeStep = (row: SequenceRow, lanes: readonly Lane[]): string =>
   (row.time === undefined ? '' : `At ${stepTime(row.time)} s, `) +
