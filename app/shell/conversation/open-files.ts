@@ -32,8 +32,11 @@ export function addressedView(search = new URLSearchParams(currentUrl().search))
 }
 
 /** Shows files on the page of conversations. */
-export function openFiles(files: readonly File[], tab?: CaptureTab): void {
+export function openFiles(files: readonly File[], chosen?: CaptureTab): void {
   const { name } = files[0]!
+  // Log segments begin with their offset strip. Old URLs without a tab still show the list.
+  const hasSegments = storedKind(name) !== undefined && files.some((file) => /\d{20}\.log/.test(file.name))
+  const tab = chosen ?? (hasSegments ? 'overview' : undefined)
   // The address can wait for this very file, with a filter and a selected exchange.
   const isAwaited = new URLSearchParams(currentUrl().search).get('capture') === name
   // The worker reads while the page is being drawn.

@@ -242,7 +242,8 @@ function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<StripViewPr
   return (
     <li>
       <span className={isChanged ? 'is-changed' : undefined} aria-hidden>
-        {first > 999_999 ? `…${String(first).slice(-4)}` : first}
+        {first >= 1e6 && <span className={first < 1e9 ? 'strip-short' : undefined}>…{String(first).slice(-5)}</span>}
+        {first < 1e9 && <span className={first >= 1e6 ? 'strip-long' : undefined}>{first}</span>}
       </span>
       {open ? <button type="button" onClick={open} {...props} /> : <span role="img" {...props} />}
     </li>
