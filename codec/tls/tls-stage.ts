@@ -118,10 +118,7 @@ class Session {
       this.#firstAlert ??= { peer, time, reset: false }
       if (!this.#directions.some((one) => one.hasPlaintext)) this.#failure.takeAlert(this.#sideOf(peer), alert)
     }
-    // A handshake of TLS 1.2 fails before it is encrypted.
-    const onEncrypted = (peer: Peer, length: number): void => {
-      if (handshake.version === '1.3') this.#failure.takeEncrypted(this.#sideOf(peer), length)
-    }
+    const onEncrypted = (peer: Peer, length: number): void => this.#failure.takeEncrypted(this.#sideOf(peer), length)
     if (crypto) indexes?.set(connection, [new RecordIndex(), new RecordIndex()])
     this.#directions = PEERS.map((peer) => {
       const role = peer === client ? 'CLIENT' : 'SERVER'

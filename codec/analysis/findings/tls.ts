@@ -1,6 +1,6 @@
 /** TLS handshakes that fail. Up to TLS 1.2 the alert is readable; in TLS 1.3 it mostly is not. */
 import { remember } from '../../conversation/remember.ts'
-import { formatCount } from '../../conversation/wording.ts'
+import { capitalise, formatCount, formatNames } from '../../conversation/wording.ts'
 import type { TlsFailure } from '../../net/byte-stream.ts'
 import type { Session } from '../model/parties.ts'
 import type { Rule } from './rule.ts'
@@ -54,38 +54,37 @@ const ALERTS: Readonly<Record<number, Alert>> = {
 
 function describe(
   { host }: Session,
-  listener: string,
+  listeners: readonly string[],
   { by, alert: code, hasAlert }: TlsFailure,
   count: number,
 ): [what: string, advice: string] {
+  const listener = formatNames(listeners)
+  const s = by === 'broker' && listeners.length > 1 ? '' : 's'
   const client = `a client at ${host}`
   const alert = code === undefined ? undefined : (ALERTS[code] ?? { name: `number ${code}` })
-  const [sender, receiver] =
-    by === 'client'
-      ? [`A client at ${host}`, listener]
-      : [`The listener of ${listener}`.replace(/^The listener of (?!broker)/, ''), client]
+  const [sender, receiver] = by === 'client' ? [`A client at ${host}`, listener] : [capitalise(listener), client]
   const see = `The log of the ${by} has the reason.`
   if (alert?.certificate !== undefined)
     return [
-      `${sender} rejects the certificate of ${receiver}: ${alert.certificate} (TLS alert ${alert.name}).`,
+      `${sender} reject${s} the certificate of ${receiver}: ${alert.certificate} (TLS alert ${alert.name}).`,
       alert.advice ?? see,
     ]
   if (alert)
-    return [`${sender} ends the TLS handshake with ${receiver} by the alert ${alert.name}.`, alert.advice ?? see]
+    return [`${sender} end${s} the TLS handshake with ${receiver} by the alert ${alert.name}.`, alert.advice ?? see]
   return by === 'client'
     ? [
         `${sender} ends the TLS handshake with ${listener} after it has got the certificate, which it likely does not trust. ${hasAlert ? 'The alert is encrypted' : 'It sends no request'}.`,
         "Check the certificate's CA, dates and names. The client's log has the reason.",
       ]
     : [
-        `${sender} ends ${formatCount(count, 'TLS connection')} of ${client} right after the handshake. It likely requires a client certificate, or does not trust the one that it got.`,
+        `${sender} end${s} ${count === 1 ? 'a TLS connection' : formatCount(count, 'TLS connection')} of ${client} right after the handshake. ${s ? 'It' : 'Each'} likely requires a client certificate, or does not trust the one that it got.`,
         "Check the client's certificate against the broker's ssl.client.auth and trust store.",
       ]
 }
 
 const MIN_REPEATS = 3
 
-export const tlsFailed: Rule = ({ list, listenerOf, report }) => {
+export const tlsFailed: Rule = ({ list, model, listenerOf, report }) => {
   /** Hosts and listeners with a connection that got beyond the handshake. */
   const served = new Map<string, true>()
   return {
@@ -96,14 +95,16 @@ export const tlsFailed: Rule = ({ list, listenerOf, report }) => {
       if (tls && !failure && isSilent !== true) remember(served, pair, true)
       if (!failure) return
       session.isExplained = true
-      const key = [session.broker, session.host, failure.by, failure.alert].join()
+      const key = [session.host, failure.by, failure.alert].join()
       const judge = (places: readonly number[]) => {
         // Without a readable alert, it can be a broker that was stopping, or a health check.
         const isDoubtful = failure.hasAlert
           ? failure.by === 'broker' && served.has(pair) && places.length < MIN_REPEATS
           : served.has(pair) || places.length < MIN_REPEATS
         if (failure.alert === undefined && isDoubtful) return undefined
-        const [what, advice] = describe(session, listenerOf(session), failure, places.length)
+        const sessions = places.map((place) => model.parties.sessionOf(~place))
+        const listeners = [...new Map(sessions.map((one) => [one.listener, one])).values()].map(listenerOf)
+        const [what, advice] = describe(session, listeners, failure, places.length)
         const subject = { kind: 'broker', name: session.broker } as const
         const end = list.connections[~places.at(-1)!]?.closed?.time ?? closed?.time
         return {
