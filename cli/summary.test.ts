@@ -46,7 +46,7 @@ const EXPECTED: Readonly<Record<string, readonly string[]>> = {
   'findings/healthy': [],
   'findings/retries': ['error-response', 'retries'],
 
-  'consumer/rebalance-loop': ['poll-interval-exceeded', 'rebalance-loop'],
+  'consumer/rebalance-loop': ['poll-interval-exceeded', 'rebalance-loop', 'read-again'],
   'consumer/unreachable-address': ['advertised-listener-unreachable'],
   'consumer/unreachable-host': ['advertised-listener-unreachable'],
 }

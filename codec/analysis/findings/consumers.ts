@@ -6,7 +6,7 @@ import { fieldPath } from '../model/observed.ts'
 import type { Partition } from '../model/partitions.ts'
 import type { LagSample, LagTrend, Reader, Rewind } from '../model/readers.ts'
 import type { Finding, Found } from './finding-log.ts'
-import { formatTimes, groupBy, LONG_DELAY, maxBy, type Rule, sumOf } from './rule.ts'
+import { formatTimes, groupBy, LONG_DELAY, LONG_RECOVERY, maxBy, type Rule, sumOf } from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 
 /** One finding covers the partitions of a topic. */
@@ -24,6 +24,9 @@ const MIN_LAG_SHARE = 0.1
 const MIN_LAG_TIME = 1.5e6
 const MIN_LAG_RECORDS = 30
 
+/** Responses of several brokers to one burst come closer together. */
+const MIN_LAG_STEP = 0.5e6
+
 /** Bursts make the lag jump, so its floor has to rise from each third of the samples to the next. */
 function isGrowing(samples: readonly LagSample[]): boolean {
   const [first, last] = [samples[0]!, samples.at(-1)!]
@@ -35,51 +38,46 @@ function isGrowing(samples: readonly LagSample[]): boolean {
     ),
   ) as [LagSample, LagSample, LagSample]
   const rises = (from: LagSample, to: LagSample): boolean =>
-    to.lag - from.lag > MIN_LAG_SHARE * Math.max(0, to.end - from.end)
-  const rate = (last.end - first.end) / (last.time - first.time)
-  return rises(a, b) && rises(b, c) && last.lag - first.lag >= rate * MIN_LAG_TIME
+    to.time - from.time >= MIN_LAG_STEP && to.lag - from.lag > MIN_LAG_SHARE * Math.max(0, to.arrived - from.arrived)
+  const rate = (last.arrived - first.arrived) / (last.time - first.time)
+  return rises(a, b) && rises(b, c) && last.lag - first.lag >= Math.max(MIN_LAG_RECORDS, rate * MIN_LAG_TIME)
 }
 
 /** It can have begun late. */
-function findGrowth(trend: LagTrend | undefined): readonly LagSample[] | undefined {
-  const samples = trend?.list() ?? []
+function findGrowth(trend: LagTrend): readonly LagSample[] | undefined {
+  const samples = trend.list()
   return [1, 2, 4].map((part) => samples.slice(-Math.ceil(samples.length / part))).find(isGrowing)
 }
 
-export const consumerLag: Rule = ({ list, model }) => ({
+export const consumerLag: Rule = ({ list, model: { reads } }) => ({
   review() {
-    const growing = [...model.reads].flatMap((reader) => {
-      // A client can fetch far ahead of its application. Then only its commits show the lag.
-      const fetched = findGrowth(reader.lag)
-      const isOwner = reader.progress.committer === reader
-      const samples = fetched ?? (isOwner ? findGrowth(reader.progress.commitLag) : undefined)
-      return samples
-        ? { reader, samples, first: samples[0]!, last: samples.at(-1)!, isFetched: samples === fetched }
-        : []
-    })
-    return byClientAndTopic(growing).flatMap((all): Found | [] => {
-      const { reader, samples, first, last, isFetched } = maxBy(all, (one) => one.last.lag)
+    // A client can fetch far ahead of its application. Then only its commits show the lag.
+    const growing = [reads.fetchLags, reads.commitLags].flatMap((lags) =>
+      [...lags].flatMap((trend) => {
+        const samples = findGrowth(trend)
+        return samples ? { reader: trend.reader, trend, samples, isFetched: lags === reads.fetchLags } : []
+      }),
+    )
+    return byClientAndTopic(growing).map(([one]): Found => {
+      const { reader, trend, samples, isFetched } = one!
+      const [first, last] = [samples[0]!, samples.at(-1)!]
       // A consumer that fetches all there is, but ever more rarely, has no lag right after a response.
-      const key = last.remaining > first.lag ? 'remaining' : 'lag'
-      const [from, to] = [sumOf(all, (one) => one.first.lag), sumOf(all, (one) => one.last[key])]
-      if (to - from < MIN_LAG_RECORDS) return []
+      const remaining = last.lag - last.delivered
+      const [from, to] = [first.lag, remaining > first.lag ? remaining : last.lag].map((lag) => lag + trend.base)
       const { client, partition } = reader
-      const rateOf = (measure: (sample: LagSample) => number): number =>
-        Math.round(
-          sumOf(all, (one) => (1e6 * (measure(one.last) - measure(one.first))) / (one.last.time - one.first.time)),
-        )
+      const length = last.time - first.time
+      const arrived = last.arrived - first.arrived
+      const rateOf = (records: number): number => Math.max(0, Math.round((1e6 * records) / length))
+      const rates = `It ${isFetched ? 'reads' : 'commits'} ${formatCount(rateOf(arrived - last.lag + first.lag), 'record')} a second while ${formatNumber(rateOf(arrived))} arrive.`
       return {
         severity: 'warning',
         outcome: 'delayed',
         client: client.name,
         start: first.time,
         end: last.time,
-        what: `${client.name} falls behind on ${partition.topic.name}: its lag grew from ${formatNumber(from)} to ${formatNumber(to)} in ${formatDuration(last.time - first.time)}. It ${isFetched ? 'reads' : 'commits'} ${formatCount(
-          rateOf(({ end, lag }) => end - lag),
-          'record',
-        )} a second while ${formatNumber(rateOf(({ end }) => end))} arrive.`,
+        what: `${client.name} falls behind on ${partition.topic.name}: its lag grew from ${formatNumber(from!)} to ${formatNumber(to!)} in ${formatDuration(length)}. ${rates}`,
         advice:
-          all.length > 1
+          trend.partitions > 1
             ? 'Process records faster, or add consumers to share the partitions.'
             : 'Process records faster, or spread them over more partitions and consumers.',
         frames: samples.map(({ source }) => source.frame),
@@ -99,6 +97,9 @@ function judgeRewind(reader: Reader, rewind: Rewind): 'reset' | 'uncommitted' | 
   if (rewind.isReset) return 'reset'
   if (rewind.restarts > 0 && committed.value === -1 && lastCommit === -Infinity) return 'uncommitted'
   const hasPassed = (committed.value ?? -1) > rewind.offset
+  // Clients that back off between attempts need longer for as many. No rebalance explains these.
+  const isOwnChoice = committed.value === rewind.offset && reader.lastLookup < rewind.source.frame
+  if (isOwnChoice && rewind.frames.count >= MIN_RESTARTS && rewind.end - rewind.start >= LONG_RECOVERY) return 'stuck'
   if (rewind.frames.count < MIN_REWINDS && (hasPassed || rewind.restarts < MIN_RESTARTS)) return undefined
   return hasPassed ? 'passed' : 'stuck'
 }
@@ -130,7 +131,7 @@ export const readAgain: Rule = ({ list, model }) => ({
             : 'Commit after processing.',
         ],
         stuck: [
-          `${client.name} is stuck at ${place}, which it fetched ${repeats}${restarts > 0 ? ', also after restarts' : ''}. It likely fails on that record.`,
+          `${client.name} is stuck at ${place}, which it fetched ${repeats}${restarts > 0 ? ', also after restarts' : ''}. It likely fails on that record${restarts === 0 && reader.lastLookup > rewind.source.frame ? ', or needs too long for it' : ''}.`,
           skipIt,
         ],
         passed: [`${client.name} fetched ${place} ${repeats} before it got past it.`, skipIt],
@@ -149,7 +150,9 @@ export const readAgain: Rule = ({ list, model }) => ({
         count: frames.count,
         path: fieldPath(list, rewind.source),
         explains: (other) =>
-          other.client === client.name && (other.code === 'consumer-lag' || (kind === 'reset' && isOutOfRange(other))),
+          other.client === client.name &&
+          (other.code === 'consumer-lag' ||
+            (kind === 'reset' ? isOutOfRange(other) : kind !== 'passed' && other.code === 'rebalance-loop')),
       }
     })
   },
@@ -159,20 +162,29 @@ const isOutOfRange = ({ error }: Finding): boolean => error === ERROR.OFFSET_OUT
 
 export const offsetsSkipped: Rule = ({ list, model }) => ({
   review() {
-    const skips = [...model.reads].flatMap((reader) => reader.skips?.map((skip) => ({ reader, ...skip })) ?? [])
+    const skips = [...model.reads].flatMap((reader) =>
+      (reader.skips ?? []).map((skip) => {
+        // sarama compares its offset with ListOffsets, and so never gets OFFSET_OUT_OF_RANGE.
+        const isSeek = skip.reason === 'start' && skip.from >= (reader.partition.logStartOffset.value ?? 0)
+        return { ...skip, reader, reason: isSeek ? 'seek' : skip.reason }
+      }),
+    )
     return byClientAndTopic(skips)
       .flatMap((all) => groupBy(all, ({ reason }) => reason))
       .map((all): Found => {
         const { reader, from, to, reason, source } = all[0]!
         const { client, partition } = reader
         const total = sumOf(all, (one) => one.to - one.from)
+        const deleted =
+          "Records were deleted before it read them. Raise the topic's retention.ms, and check {offsetReset}."
         const [why, advice] = {
           'out-of-range': [
             'after OFFSET_OUT_OF_RANGE',
             from < (partition.logStartOffset.value ?? Infinity)
-              ? "Records were deleted before it read them. Raise the topic's retention.ms, and check {offsetReset}."
+              ? deleted
               : "Check {offsetReset} and the topic's retention.ms.",
           ],
+          start: ['because its committed offset is before the start of the log', deleted],
           'no-commit': [
             'because it started again without a committed offset',
             'Commit after processing, and check {offsetReset}.',
@@ -221,7 +233,7 @@ export const openTransaction: Rule = ({ list, model }) => {
         : ''
       const where =
         all.length > 1
-          ? formatNames(all.map((one) => one.reader.partition.name))
+          ? formatNames(all.map((one) => `${one.reader.partition.name} (${formatNumber(one.heldBack.offsets)})`))
           : `${partition.name} at offset ${stableOffset}`
       return {
         severity: length >= LONG_TRANSACTION || isOrphan ? 'warning' : 'info',

@@ -176,7 +176,9 @@ export const rebalanceLoop: Rule = ({ list, model, notes }) => {
       start,
       end,
       what: `${names} ${crashes >= MIN_CRASHES ? 'vanished' : 'left'} and rejoined ${formatTimes(chain.length)} in ${formatDuration(end - start)}, which makes group ${group.name} rebalance.${crashes >= MIN_CRASHES ? ' It did not leave the group, so it likely crashes or is killed.' : ''}`,
-      advice: `Find out why it restarts.${isStaticPossible ? adviseFor(party, ' With its own {instanceId}, a quick restart causes no rebalance.') : ''}`,
+      advice: isOneProcess
+        ? 'Find out why it leaves.'
+        : `Find out why it restarts.${isStaticPossible ? adviseFor(party, ' With its own {instanceId}, a quick restart causes no rebalance.') : ''}`,
       frames: chain.flatMap(
         ({ member }) => member.joined?.frame ?? member.session?.last ?? member.departure?.frame ?? [],
       ),

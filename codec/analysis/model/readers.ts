@@ -27,8 +27,8 @@ export interface Rewind extends Span {
 export interface Skip extends Span {
   readonly from: number
   readonly to: number
-  /** After OFFSET_OUT_OF_RANGE; after a start without a committed offset; or for no visible reason. */
-  readonly reason: 'out-of-range' | 'no-commit' | 'seek'
+  /** After OFFSET_OUT_OF_RANGE; at a start without a committed offset, or beyond it; or for no visible reason. */
+  readonly reason: 'out-of-range' | 'no-commit' | 'start' | 'seek'
 }
 
 /** A read_committed consumer that has reached the last stable offset, while the high watermark is beyond it. */
@@ -39,21 +39,61 @@ export interface HeldBack extends Span {
   isOver: boolean
 }
 
+/** Sums over the partitions of a topic. `lag` and `arrived` are relative to the first value of each partition. */
 export interface LagSample {
   readonly time: number
   readonly lag: number
-  /** What remains of it after the response. */
-  readonly remaining: number
-  /** The offset up to which the consumer could read. */
-  readonly end: number
+  /** The part of the lag that the latest responses have delivered. */
+  readonly delivered: number
+  readonly arrived: number
   readonly source: FieldRef
 }
 
-/** The lag since it was lowest. */
+/** The part of one partition in a `LagTrend`. */
+export class LagShare {
+  lag = -1
+  delivered = 0
+  /** The offset up to which the consumer could read. */
+  end = 0
+
+  constructor(readonly trend: LagTrend) {}
+}
+
+/**
+ * A client's lag on a topic, since it was lowest. One partition says little: its lag grows while the consumer works off another.
+ * A partition that joins late brings its lag along, which is no growth.
+ */
 export class LagTrend extends Samples<LagSample> {
-  record(sample: LagSample): void {
-    if (sample.lag <= (this.first?.lag ?? 0)) this.clear()
-    this.add(sample)
+  /** Add it to the lag of a sample. */
+  base = 0
+  partitions = 0
+  #lag = 0
+  #delivered = 0
+  #arrived = 0
+
+  /** `reader` is the first of them. */
+  constructor(readonly reader: Reader) {
+    super()
+  }
+
+  update(share: LagShare, lag: number, end: number, delivered = 0): void {
+    if (share.lag < 0) {
+      this.base += lag
+      this.partitions++
+    } else {
+      this.#lag += lag - share.lag
+      this.#arrived += end - share.end
+    }
+    this.#delivered += delivered - share.delivered
+    share.lag = lag
+    share.end = end
+    share.delivered = delivered
+  }
+
+  /** Call it once for each response. */
+  record(time: number, source: FieldRef): void {
+    if (this.#lag <= (this.first?.lag ?? 0)) this.clear()
+    this.add({ time, lag: this.#lag, delivered: this.#delivered, arrived: this.#arrived, source })
   }
 }
 
@@ -66,7 +106,6 @@ export class Progress {
   /** The offset after the last whole batch that was received; -1 if unknown. */
   delivered = -1
   rewind: Rewind | undefined
-  commitLag: LagTrend | undefined
   /** The reader that has committed last. */
   committer: Reader | undefined
 
@@ -77,7 +116,9 @@ export class Reader {
   /** The next offset that it needs: that of its latest Fetch request, or the one after the batches that this has got. */
   readonly position = new Observed<number>()
   isReadCommitted = false
-  lag: LagTrend | undefined
+  /** As its fetches show it, and as its commits do. */
+  fetchLag: LagShare | undefined
+  commitLag: LagShare | undefined
   /** Its most repeated rewind, its longest wait, and its first skips. */
   rewind: Rewind | undefined
   heldBack: HeldBack | undefined

@@ -3,10 +3,11 @@ import { API, ERROR } from '../../catalog/api-keys.ts'
 import { remember } from '../../conversation/remember.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { groupIndexOf, type PartitionRow } from '../facts/partition-rows.ts'
+import { Lags } from './lags.ts'
 import { type FieldRef, Observed } from './observed.ts'
 import type { Client, Session } from './parties.ts'
 import type { Partition, Partitions } from './partitions.ts'
-import { type HeldBack, LagTrend, Progress, Reader, type Skip } from './readers.ts'
+import { type HeldBack, Progress, Reader, type Skip } from './readers.ts'
 import { Samples } from './samples.ts'
 import type { SeenFrame } from './seen-frame.ts'
 import type { Writes } from './writes.ts'
@@ -26,6 +27,8 @@ interface Fetcher {
   readonly cursors: Map<Partition, Cursor>
   /** Within a fetch session, a response leaves out partitions in which nothing has changed. */
   readonly heldBack: Set<Cursor>
+  /** Those that have asked for the last known end. If a response leaves one out, it has no lag. */
+  readonly caughtUp: Set<Cursor>
   lastResponse: number
 }
 
@@ -38,6 +41,8 @@ const fieldOf = ({ index }: SeenFrame, { place }: PartitionRow, field: string): 
 })
 
 export class Reads {
+  readonly fetchLags = new Lags('fetchLag')
+  readonly commitLags = new Lags('commitLag')
   readonly #fetchers = new WeakMap<Session, Fetcher>()
   /** By transactional id: offsets that hold only once the transaction commits. */
   readonly #pendingCommits = new Map<string, Map<Progress, number>>()
@@ -76,6 +81,12 @@ export class Reads {
       if (cursor) this.#takeResult(frame, fetcher!, cursor, row, delivered)
     }
     if (!fetcher) return
+    for (const { reader } of isWhole ? fetcher.caughtUp : []) {
+      const share = reader.fetchLag!
+      share.trend.update(share, 0, share.end)
+    }
+    fetcher.caughtUp.clear()
+    this.fetchLags.flush(frame.time)
     // What a truncated response has delivered is unknown.
     if (isWhole) fetcher.lastResponse = frame.request
     if (frame.details.sessionId === 0) return
@@ -114,10 +125,10 @@ export class Reads {
       progress.committer = reader
       const end = reader && readableEnd(reader)
       if (end === undefined) continue
-      const lag = Math.max(0, end - row.offset)
       const source = { frame: frame.request, field: 'CommittedOffset', place: row.place }
-      ;(progress.commitLag ??= new LagTrend()).record({ time, lag, remaining: lag, end, source })
+      this.commitLags.update(reader!, source, row.offset, end)
     }
+    this.commitLags.flush(time)
   }
 
   /** The response to EndTxn, or to InitProducerId, which aborts. */
@@ -171,7 +182,11 @@ export class Reads {
 
   #fetcherOf(session: Session): Fetcher {
     let fetcher = this.#fetchers.get(session)
-    if (!fetcher) this.#fetchers.set(session, (fetcher = { cursors: new Map(), heldBack: new Set(), lastResponse: -1 }))
+    if (!fetcher)
+      this.#fetchers.set(
+        session,
+        (fetcher = { cursors: new Map(), heldBack: new Set(), caughtUp: new Set(), lastResponse: -1 }),
+      )
     return fetcher
   }
 
@@ -206,7 +221,11 @@ export class Reads {
     else if (delivered >= 0 && row.offset > Math.max(delivered, cursor.delivered, progress.committed.value ?? -1)) {
       const lacksCommit = progress.committed.value === -1 && progress.committed.frame > cursor.awaited
       if (known || lacksCommit) addSkip(frame, row, reader, delivered, lacksCommit ? 'no-commit' : 'seek')
+    } else if (delivered < 0 && reader.lastLookup > reader.lastFetch) {
+      const committed = progress.committed.value ?? -1
+      if (committed >= 0 && row.offset > committed) addSkip(frame, row, reader, committed, 'start')
     }
+    if (reader.fetchLag && reader.fetchLag.lag > 0 && row.offset >= reader.fetchLag.end) fetcher.caughtUp.add(cursor)
     cursor.offset = cursor.delivered = progress.delivered = row.offset
     cursor.awaited = frame.index
     reader.lastFetch = frame.index
@@ -222,20 +241,15 @@ export class Reads {
       return
     }
     const { progress, isReadCommitted } = reader
+    // Within a fetch session, a request that leaves a partition out asks for the same offset again.
+    if (delivered > offset && cursor.delivered > offset && cursor.awaited < frame.request)
+      addRewind(frame, row, reader, cursor.delivered, false, offset)
     if (delivered > cursor.delivered) cursor.delivered = delivered
     if (delivered > progress.delivered) progress.delivered = delivered
     if (delivered > offset) reader.position.infer(delivered, frame, 'Records', row)
     const end = isReadCommitted && row.stableOffset >= 0 ? row.stableOffset : row.highWatermark
-    if (end > offset) {
-      const source = fieldOf(frame, row, 'HighWatermark')
-      ;(reader.lag ??= new LagTrend()).record({
-        time: frame.time,
-        lag: end - offset,
-        remaining: Math.max(0, end - cursor.delivered),
-        end,
-        source,
-      })
-    } else reader.lag?.clear()
+    this.fetchLags.update(reader, fieldOf(frame, row, 'HighWatermark'), offset, end, cursor.delivered - offset)
+    fetcher.caughtUp.delete(cursor)
     const isHeldBack = offset >= end && end < row.highWatermark
     if (cursor.heldBack && (!isHeldBack || cursor.heldBack.stableOffset !== end)) {
       cursor.heldBack.isOver = true
@@ -322,18 +336,25 @@ function addSkip(frame: SeenFrame, row: PartitionRow, reader: Reader, from: numb
   if (skips.length < MAX_SKIPS) skips.push({ start: frame.time, end: frame.time, source, from, to: row.offset, reason })
 }
 
-function addRewind(frame: SeenFrame, row: PartitionRow, reader: Reader, delivered: number, isRestart: boolean): void {
+function addRewind(
+  frame: SeenFrame,
+  row: PartitionRow,
+  reader: Reader,
+  delivered: number,
+  isRestart: boolean,
+  offset = row.offset,
+): void {
   const { progress } = reader
   const { time } = frame
   const isReset = reader.outOfRange !== undefined
   const rewind =
-    progress.rewind?.offset === row.offset && !isReset
+    progress.rewind?.offset === offset && !isReset
       ? progress.rewind
       : {
           start: time,
           end: time,
-          source: fieldOf(frame, row, 'FetchOffset'),
-          offset: row.offset,
+          source: fieldOf(frame, row, frame.list.isResponse(frame.index) ? 'Records' : 'FetchOffset'),
+          offset,
           delivered,
           frames: new Samples<number>(),
           restarts: 0,
