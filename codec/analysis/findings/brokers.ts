@@ -9,7 +9,18 @@ import { type LeaderChange, NO_LEADER } from '../model/partitions.ts'
 import { isRetriable } from '../model/retries.ts'
 import { MIN_WAIT, type Wait } from '../model/waits.ts'
 import type { Finding, Found } from './finding-log.ts'
-import { formatTimes, groupBy, isWithin, LONG_DELAY, LONG_RECOVERY, maxBy, NEAR, type Rule, sumOf } from './rule.ts'
+import {
+  formatTimes,
+  groupBy,
+  isWithin,
+  LONG_DELAY,
+  LONG_RECOVERY,
+  maxBy,
+  NEAR,
+  type Rule,
+  type RuleContext,
+  sumOf,
+} from './rule.ts'
 
 /** What clients go through when a broker fails them. */
 const SYMPTOMS: readonly string[] = [
@@ -18,6 +29,8 @@ const SYMPTOMS: readonly string[] = [
   'partition-offline',
   'acks0-connection-closed',
   'stale-leader',
+  'session-timed-out',
+  'open-transaction',
   'consumer-lag',
   'request-storm',
   'retries',
@@ -31,10 +44,13 @@ const isSymptom = ({ code, error }: Finding): boolean =>
 const lengthOf = ({ start, end }: Pick<Wait, 'start' | 'end'>): number => end - start
 const atTime = (time: number): string => `${(time / 1e6).toFixed(1)} s`
 
+const isNodeOrSilent = ({ party, last }: Session): boolean => party.node !== undefined || last < 0
+
 export const brokerDown: Rule = ({ list, model }) => ({
   review() {
     const outages = findOutages(model)
     const waits = outages.length > 0 ? model.waits.all() : []
+    const isCutOff = (session: Session): boolean => model.parties.oldestPending(session) >= 0
     return outages.flatMap((outage): Found | [] => {
       const { listener, start, end, closed, refused, moved, stuck, delay } = outage
       const name = model.brokers.nameOf(listener)
@@ -43,21 +59,27 @@ export const brokerDown: Rule = ({ list, model }) => ({
       const isOffline = stuck.length > 0 || outage.offline.length > 0
       // It is noticed after broker.session.timeout.ms, and leaves the ISR at the same time.
       const settled = isOffline ? (end ?? list.endTime) : moved.reduce((max, { time }) => Math.max(max, time), start)
-      const stalls = waits.filter((wait) => wait.isReplicated && Math.abs(wait.start - start) < NEAR)
+      const stalls = waits.filter(
+        (wait) =>
+          wait.isReplicated &&
+          (Math.abs(wait.start - start) < NEAR || (!outage.hasWorked && wait.start < start && start < wait.end)),
+      )
       const stall = stalls.length > 0 ? maxBy(stalls, lengthOf) : undefined
       const isLong = Math.max(delay, stall ? lengthOf(stall) : 0) >= LONG_DELAY
+      // The other brokers then wait for it as a follower.
+      const isMissed = stalls.some((one) => !isOwn(one.session) && one.end - Math.max(one.start, start) >= LONG_DELAY)
+      if (outage.isDoubtful && !(isMissed && end === undefined && closed.some(isCutOff))) return []
       // Nodes that stop while nobody needs them.
-      if (
-        !isLong &&
-        [...closed, ...refused].every(({ party, last }) => party.node !== undefined || last < 0) &&
-        !outage.hasWorked
-      )
-        return []
+      if (!isLong && !outage.hasWorked && model.parties.sessions.every(isNodeOrSilent)) return []
       const until = Math.max(settled, stall?.end ?? start, end ?? start)
       const frames = [
         ...closed.map((one) => Math.max(model.parties.oldestPending(one), one.last)),
         ...refused.map((one) => ~one.connection.index),
       ]
+      const advice =
+        outage.offline.length > 0 && end === undefined
+          ? 'Start it again. With more replicas, another broker could take over.'
+          : 'Check its log and its host. A controlled shutdown hands partitions over first; after a crash, that takes broker.session.timeout.ms.'
       return {
         severity: isLong ? 'warning' : 'info',
         outcome: !isLong ? 'recovered' : isOffline && end === undefined ? 'open' : 'delayed',
@@ -65,9 +87,8 @@ export const brokerDown: Rule = ({ list, model }) => ({
         start,
         end: end ?? list.endTime,
         what: describeOutage(name, outage, stall, isLong),
-        advice: isLong
-          ? 'Check its log and its host. A controlled shutdown hands partitions over first; after a crash, that takes broker.session.timeout.ms.'
-          : '',
+        advice: isLong ? advice : '',
+        seriousAdvice: advice,
         frames,
         count: 1,
         path: frames[0]! < 0 ? undefined : 'header',
@@ -76,7 +97,7 @@ export const brokerDown: Rule = ({ list, model }) => ({
             ? isOwn(session) && isWithin(other, start - NEAR, end ?? Infinity)
             : other.code === 'advertised-listener-unreachable'
               ? other.subject.name === name
-              : isSymptom(other) &&
+              : (isSymptom(other) || other.code === 'duplicate-records') &&
                 isWithin(other, outage.hasHandedOver || isOffline ? start - NEAR : start, until + NEAR),
       }
     })
@@ -107,7 +128,7 @@ function describeOutage(name: string, outage: Outage, stall: Wait | undefined, i
         ? `${title} went down at ${atTime(start)}: it ${how}`
         : `${title} is down: it ${how} from ${atTime(start)} on`,
     stall &&
-      `${stall.apiKey === API.Produce ? 'Writes with acks=all' : 'Commits'} stalled for ${formatDuration(lengthOf(stall))}`,
+      `${stall.apiKey === API.Produce ? 'Writes with acks=all' : stall.apiKey === API.Heartbeat ? 'Heartbeats' : 'Commits'} stalled for ${formatDuration(lengthOf(stall))}`,
     first && `${first.partition.name} moved to broker ${first.to} after ${formatDuration(first.time - start)}${more}`,
     offline.length > 0 && `No leader was left for ${formatNames(offline)}`,
     isLong && stuck.length > 0 && `No other broker took over ${formatNames(stuck.map((one) => one.name))}`,
@@ -152,7 +173,8 @@ function judgeWaits(model: ClusterModel, waits: readonly Wait[]) {
       end,
       frames: waits.map(({ request }) => request),
       explains: (other: Finding, session: Session): boolean =>
-        isLong &&
+        // Waits that end together have one cause.
+        (isLong || (other.code === 'slow-replication' && Math.abs(other.end - end) < MIN_WAIT / 2)) &&
         isWithin(other, start, end + NEAR) &&
         (isSymptom(other) ||
           (other.code === 'closed-by-broker' &&
@@ -161,10 +183,30 @@ function judgeWaits(model: ClusterModel, waits: readonly Wait[]) {
   }
 }
 
-export const slowBroker: Rule = ({ model }) => ({
+const topicsOf = ({ model, factsOf }: RuleContext, { request }: Wait): string[] =>
+  factsOf(request).topics.map(model.topics.nameOf)
+
+/** A write to a topic with one replica waits for no follower. */
+function selectWaits(context: RuleContext, isReplicated: boolean): Wait[] {
+  const waits = context.model.waits.all()
+  if (waits.length === 0) return []
+  const single = new Set(
+    context.model.partitions.topics.flatMap(({ name, partitions }) =>
+      [...partitions.values()].every(({ replicas }) => replicas?.length === 1) ? name : [],
+    ),
+  )
+  const isAlone = (wait: Wait): boolean =>
+    single.size > 0 && wait.apiKey === API.Produce && topicsOf(context, wait).every((name) => single.has(name))
+  return waits.filter(
+    (wait) => wait.request >= context.list.first && (wait.isReplicated && !isAlone(wait)) === isReplicated,
+  )
+}
+
+export const slowBroker: Rule = (context) => ({
   review() {
+    const { model } = context
     const names = new Map([...model.parties.listeners.values()].map((one) => [one, model.brokers.nameOf(one)]))
-    const all = model.waits.all().filter(({ isReplicated }) => !isReplicated)
+    const all = selectWaits(context, false)
     return groupBy(all, ({ session }) => names.get(session.listener)).flatMap((waits): Found | [] => {
       const { longest, duration, times, found } = judgeWaits(model, waits)
       if (found.severity === 'info' && waits.every(({ session }) => session.party.node !== undefined)) return []
@@ -183,30 +225,41 @@ export const slowBroker: Rule = ({ model }) => ({
   },
 })
 
-export const slowReplication: Rule = ({ model, factsOf }) => ({
-  review: () =>
-    groupBy(
-      model.waits.all().filter(({ isReplicated }) => isReplicated),
-      ({ apiKey }) => apiKey,
-    )
-      .sort(([a], [b]) => a!.apiKey - b!.apiKey)
-      .map((waits): Found => {
-        const { longest, duration, times, found } = judgeWaits(model, waits)
-        const { apiKey, request } = longest
-        const clients = [...new Set(waits.map(({ session }) => session.client))]
-        const brokers = [...new Set(waits.map(({ session }) => session.listener))].map((one) =>
-          model.brokers.nameOf(one),
-        )
-        const topics = factsOf(request).topics.map(model.topics.nameOf)
-        const isProduce = apiKey === API.Produce
-        return {
-          ...found,
-          what: `${apiName(apiKey)} of ${formatNames(clients)}${topics[0] ? ` for ${formatNames(topics)}` : ''} took ${duration} at ${formatNames([...new Set(brokers)].sort())}${times}.`,
-          advice: `${isProduce ? 'With acks=all, a write' : 'A commit'} waits for every follower in the ISR, so a slow follower is likely. Check them for pauses and slow disks. One that stays behind leaves the ISR after replica.lag.time.max.ms.`,
-          path: isProduce ? 'body.Acks' : 'header',
-        }
-      }),
+export const slowReplication: Rule = (context) => ({
+  review() {
+    const { model } = context
+    const all = selectWaits(context, true)
+    const writes = all.filter(({ apiKey }) => apiKey === API.Produce)
+    // Commits and heartbeats that wait at the same time as writes belong to them.
+    const stalls = stallsOf(writes)
+    const isWithWrites = (wait: Wait): boolean =>
+      stalls.some(({ start, end }) => wait.start <= end && wait.end >= start)
+    return groupBy(all, isWithWrites).map((waits): Found => {
+      const { longest, duration, times, found } = judgeWaits(model, waits)
+      const write = waits.find(({ apiKey }) => apiKey === API.Produce)
+      const apis = [...new Set([write ?? longest, ...waits].map(({ apiKey }) => apiName(apiKey)))]
+      const clients = [...new Set(waits.map(({ session }) => session.client))]
+      const brokers = [...new Set(waits.map(({ session }) => session.listener))].map((one) => model.brokers.nameOf(one))
+      const topics = topicsOf(context, write ?? longest)
+      return {
+        ...found,
+        what: `${apis.join(' and ')} of ${formatNames(clients)}${topics[0] ? ` for ${formatNames(topics)}` : ''} took ${duration} at ${formatNames([...new Set(brokers)].sort())}${times}.${describeDropout(model, topics, found.start)}`,
+        advice: `${write ? 'With acks=all, a write' : 'A group coordinator'} waits for every follower in the ISR, so a slow follower is likely. Check the followers and the leader for pauses and slow disks. A follower that stays behind leaves the ISR after replica.lag.time.max.ms.`,
+        path: waits[0]!.apiKey === API.Produce ? 'body.Acks' : 'header',
+      }
+    })
+  },
 })
+
+/** The follower that the others have waited for, if later metadata shows it. */
+function describeDropout({ partitions }: ClusterModel, topics: readonly string[], start: number): string {
+  for (const topic of partitions.topics.filter(({ name }) => topics.includes(name)))
+    for (const { name, replicas, isr } of topic.partitions.values()) {
+      const node = isr.time > start ? replicas?.find((one) => !isr.value!.includes(one)) : undefined
+      if (node !== undefined) return ` Afterwards, broker ${node} was not in the ISR of ${name}.`
+    }
+  return ''
+}
 
 interface Offline {
   readonly loss: LeaderChange
@@ -240,14 +293,17 @@ export const partitionOffline: Rule = ({ list, model }) => ({
         subject: { kind: 'partition', name: partition.name },
         start,
         end,
-        what: `${formatNames(names)} ${isOpen ? (names.length > 1 ? 'have' : 'has') : 'had'} no leader ${isOpen ? `since ${atTime(time)}` : `for ${formatDuration(lengthOf(longest))}`}, so no client can write or read there.${replicas[0] ? ` Its replicas are on ${formatNames(replicas)}.` : ''}`,
+        what: `${formatNames(names)} ${isOpen ? (names.length > 1 ? 'have had' : 'has had') : 'had'} no leader ${isOpen ? `since ${atTime(time)}` : `for ${formatDuration(lengthOf(longest))}`}, so no client can write or read there.${replicas[0] ? ` Its replicas are on ${formatNames(replicas)}.` : ''}`,
         advice:
           isLong || isOpen
             ? 'Start a broker that has an in-sync replica. More replicas let another broker take over.'
             : '',
         frames: [source.frame],
         path: fieldPath(list, source),
-        explains: (other) => other.code !== 'consumer-lag' && isSymptom(other) && isWithin(other, start - NEAR, end),
+        explains: (other) =>
+          !['consumer-lag', 'open-transaction'].includes(other.code) &&
+          isSymptom(other) &&
+          isWithin(other, start - NEAR, end),
       }
     })
   },

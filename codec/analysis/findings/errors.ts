@@ -22,6 +22,7 @@ const STALE_METADATA: readonly number[] = [
   ERROR.UNKNOWN_LEADER_EPOCH,
   ERROR.UNKNOWN_TOPIC_ID,
 ]
+const REDIRECTS: readonly number[] = [ERROR.NOT_LEADER_OR_FOLLOWER, ERROR.NOT_COORDINATOR]
 /** A producer resends after these too, with another sequence or epoch if it has to. */
 const RESENT: readonly number[] = [ERROR.OUT_OF_ORDER_SEQUENCE_NUMBER, ERROR.UNKNOWN_PRODUCER_ID]
 /** An error that clients retry is persistent after this many attempts without success. */
@@ -53,7 +54,13 @@ interface Collected {
   readonly rejected: Write[]
 }
 
-export const errorResponse: Rule = ({ model, report }) => {
+export const errorResponse: Rule = ({ list, model, report }) => {
+  /** A capture of one broker cannot show the retry at another. A client that is still lost comes back sooner. */
+  const hasGoneElsewhere = ({ start, end }: Failure): boolean => {
+    const served = [...model.parties.listeners.values()].filter(({ lastResponse }) => lastResponse > -Infinity)
+    const isAlone = new Set(served.map((one) => model.brokers.nodeAt(one) ?? one)).size === 1
+    return isAlone && end - start < LONG_DELAY && list.endTime - end >= LONG_DELAY
+  }
   const collected = new WeakMap<Client, Map<string, Collected>>()
   const collect = (client: Client, key: string): Collected => {
     const own = collected.get(client) ?? new Map<string, Collected>()
@@ -100,13 +107,16 @@ export const errorResponse: Rule = ({ model, report }) => {
               frames.length,
               open.reduce((max, one) => Math.max(max, one.attempts), 0),
             )
-            const severity = !isRepaired
-              ? severityOf(apiKey, error, attempts)
-              : isLong
-                ? 'warning'
-                : isStarting
-                  ? undefined
-                  : 'info'
+            const isRedirected = open.length > 0 && REDIRECTS.includes(code) && open.every(hasGoneElsewhere)
+            const severity = isRedirected
+              ? 'info'
+              : !isRepaired
+                ? severityOf(apiKey, error, attempts)
+                : isLong
+                  ? 'warning'
+                  : isStarting
+                    ? undefined
+                    : 'info'
             // Nodes learn of each other's changes through errors.
             if (!severity || (party.node !== undefined && (isRetriable(code) || isRepaired))) return undefined
             const names = (open.length > 0 ? open : failures).map(({ subject }) =>

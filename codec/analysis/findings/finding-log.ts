@@ -21,6 +21,8 @@ export interface Verdict {
   readonly what: string
   /** What to change; empty if nothing. */
   readonly advice: string
+  /** Instead of none, if an effect makes it a warning or an error. */
+  readonly seriousAdvice?: string
   readonly subject?: FindingSubject
   readonly start?: number
   readonly end?: number
@@ -36,7 +38,7 @@ export interface Occurrence {
   readonly frame: number
 }
 
-export interface Finding extends Required<Omit<Verdict, 'explains' | 'error'>> {
+export interface Finding extends Required<Omit<Verdict, 'explains' | 'error' | 'seriousAdvice'>> {
   readonly error: number | undefined
   /** The code and a number. */
   readonly id: string
@@ -76,6 +78,7 @@ interface Entry extends Draft {
 
 type Candidate = { -readonly [Key in keyof Finding]: Finding[Key] } & {
   readonly explains: Verdict['explains']
+  readonly seriousAdvice: string | undefined
   readonly session: Session
   readonly isWanted: boolean
 }
@@ -145,7 +148,7 @@ export class FindingLog {
       severity === 'info' && outcome !== 'recovered' ? codes.indexOf(code) : 0
     return all
       .filter((one) => one.isWanted || causes.has(one.id))
-      .map(({ explains: _, session: __, isWanted: ___, ...finding }) => finding)
+      .map(({ explains: _, session: __, isWanted: ___, seriousAdvice: ____, ...finding }) => finding)
       .sort(
         (a, b) =>
           rankOf(a) - rankOf(b) ||
@@ -190,6 +193,7 @@ export class FindingLog {
       occurrences: shown.slice(0, MAX_LISTED).map(locate),
       path: found.path,
       explains,
+      seriousAdvice: found.seriousAdvice,
       session,
       isWanted: wanted.length > 0,
     }
@@ -206,12 +210,22 @@ function linkEffects(byCode: readonly (readonly Candidate[])[]): void {
       const root = roots.get(cause) ?? cause
       for (const effect of later) {
         if (effect.cause !== null || !cause.explains!(effect, effect.session, cause)) continue
-        if (rankOf(effect) < rankOf(root)) Object.assign(root, { severity: effect.severity, outcome: effect.outcome })
+        if (rankOf(effect) < rankOf(root)) escalate(root, effect)
         Object.assign(effect, { cause: root.id, severity: 'info' })
         roots.set(effect, root)
       }
     }
   }
+}
+
+/** The cause says why it is so severe: damage to records must not hide among its effects. */
+function escalate(cause: Candidate, { severity, outcome, what, advice }: Finding): void {
+  const isDamage = outcome === 'lost' || outcome === 'duplicated'
+  if (isDamage && outcome !== cause.outcome) {
+    cause.what += ` ${what}`
+    cause.advice = `${cause.advice} ${advice}`.trim()
+  }
+  Object.assign(cause, { severity, outcome, advice: cause.advice || (cause.seriousAdvice ?? '') })
 }
 
 /** The findings without a cause, each with its effects. */

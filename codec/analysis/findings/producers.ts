@@ -7,7 +7,7 @@ import type { Failure } from '../model/failures.ts'
 import { fieldPath } from '../model/observed.ts'
 import type { Client } from '../model/parties.ts'
 import { NO_LEADER, type Partition, type Topic } from '../model/partitions.ts'
-import { isDeduplicated, type Resend, type Write } from '../model/writes.ts'
+import { isDeduplicated, isOutcomeUnknown, type Resend, type Write } from '../model/writes.ts'
 import { locateError } from './error-text.ts'
 import type { Found } from './finding-log.ts'
 import { groupBy, isWithin, LONG_RECOVERY, maxBy, type Rule, type SeenFrame, sumOf } from './rule.ts'
@@ -119,7 +119,7 @@ export const duplicateRecords: Rule = ({ list, model }) => {
             (other.code.startsWith('slow-') ||
               (other.client === party.name &&
                 (['retries', 'closed-by-broker'].includes(other.code) ||
-                  (error !== undefined && other.error === error.code)))),
+                  (other.error !== undefined && (other.error === error?.code || isOutcomeUnknown(other.error)))))),
         }
       }),
   }

@@ -1,67 +1,19 @@
 /** Where each finding begins, and its healthy twin, on made-up traffic. cli/incidents.test.ts has the recordings. */
 import { describe, expect, it } from 'vitest'
 import { encodeRecords } from '../../index.ts'
-import { type Body, Scene } from '../../testdata/scene.ts'
-
-type Link = ReturnType<Scene['connect']>
-
-const batchOf = (count: number, more: Body = {}) =>
-  encodeRecords([{ ...more, records: Array.from({ length: count }, () => ({ key: null, value: Uint8Array.of(1) })) }])
-const ten = await batchOf(10)
-/** The CRC does not cover the base offset. */
-function tenAt(offset: number): Uint8Array {
-  const bytes = ten.slice()
-  new DataView(bytes.buffer).setBigInt64(0, BigInt(offset))
-  return bytes
-}
-
-const produce = (records: Uint8Array, acks = -1): Body => ({
-  acks,
-  topicData: [{ name: 'a', partitionData: [{ records }] }],
-})
-const produced = (baseOffset: number, errorCode = 0): Body => ({
-  responses: [{ name: 'a', partitionResponses: [{ errorCode, baseOffset: BigInt(baseOffset) }] }],
-})
-const metadata = (leaderId: number): Body => ({
-  brokers: [1, 2].map((nodeId) => ({ nodeId, host: `10.0.0.${nodeId}`, port: 9092 })),
-  topics: [{ name: 'a', partitions: [{ leaderId }] }],
-})
-
-function fetch(link: Link, ms: number, offset: number, end: number, response: Body = {}, request: Body = {}) {
-  const partition = {
-    highWatermark: BigInt(end),
-    lastStableOffset: BigInt(end),
-    records: offset < end ? tenAt(offset) : null,
-  }
-  link.call(
-    ms,
-    'Fetch v11',
-    {
-      maxWaitMs: 500,
-      minBytes: 1,
-      topics: [{ topic: 'a', partitions: [{ fetchOffset: BigInt(offset) }] }],
-      ...request,
-    },
-    { responses: [{ topic: 'a', partitions: [{ ...partition, ...response }] }] },
-  )
-}
-const commit = (link: Link, ms: number, offset: number) =>
-  link.call(
-    ms,
-    'OffsetCommit v8',
-    { groupId: 'g', topics: [{ name: 'a', partitions: [{ committedOffset: BigInt(offset) }] }] },
-    { topics: [{ name: 'a', partitions: [{}] }] },
-  )
-const askCommitted = (link: Link, ms: number, offset: number) =>
-  link.call(
-    ms,
-    'OffsetFetch v7',
-    { groupId: 'g' },
-    { topics: [{ name: 'a', partitions: [{ committedOffset: BigInt(offset) }] }] },
-  )
-const join = (link: Link, ms: number, memberId: string) =>
-  link.call(ms, 'JoinGroup v5', { groupId: 'g', memberId, sessionTimeoutMs: 6000 }, { memberId })
-const times = (count: number): number[] => Array.from({ length: count }, (_, i) => i)
+import { Scene } from '../../testdata/scene.ts'
+import {
+  askCommitted,
+  batchOf,
+  commit,
+  fetch,
+  join,
+  metadata,
+  produce,
+  produced,
+  ten,
+  times,
+} from '../../testdata/scene-steps.ts'
 
 describe('lag', () => {
   it.each([

@@ -186,14 +186,23 @@ export const saslRequired: Rule = ({ list, model: { parties }, listenerOf, repor
   const found = (session: Session, index: number, evidence: string, path: string | undefined): true => {
     const likely = session.listener.security === 'sasl' ? '' : 'likely '
     session.isExplained = true
-    return report({ session, index }, session.broker, () =>
-      failure(
-        () =>
-          `${session.client} does not authenticate, but ${listenerOf(session)} ${likely}requires SASL: ${evidence}.`,
-        `${useProtocol(session, session.connection.tls ? 'SASL_SSL' : 'SASL_PLAINTEXT', 'Turn on SASL')}, with a mechanism and credentials.`,
-        path,
-      ),
+    const draft = failure(
+      () => `${session.client} does not authenticate, but ${listenerOf(session)} ${likely}requires SASL: ${evidence}.`,
+      `${useProtocol(session, session.connection.tls ? 'SASL_SSL' : 'SASL_PLAINTEXT', 'Turn on SASL')}, with a mechanism and credentials.`,
+      path,
     )
+    // A broker that is stopping closes new connections too. Later traffic tells them apart.
+    const isRefuted = (): boolean =>
+      likely !== '' &&
+      path === 'header.apiKey' &&
+      (session.listener.security === 'plaintext' ||
+        parties.sessions.some(
+          ({ listener, connection }) => listener === session.listener && connection.failure === 'refused',
+        ))
+    return report({ session, index }, session.broker, () => ({
+      path,
+      judge: (frames) => (isRefuted() ? undefined : draft.judge(frames)),
+    }))
   }
   return {
     error: (frame, { code, name }) =>
@@ -206,8 +215,10 @@ export const saslRequired: Rule = ({ list, model: { parties }, listenerOf, repor
       const apiKey = list.apiKey(request)
       const { security } = session.listener
       // In a capture that begins later, the login is missing for another reason.
+      const isFromStart = session.connection.time !== list.time(session.first)
       const isStart =
-        apiKey === API.Metadata || (list.apiKey(session.first) === API.ApiVersions && apiKey !== API.ApiVersions)
+        (apiKey === API.Metadata && isFromStart) ||
+        (list.apiKey(session.first) === API.ApiVersions && apiKey !== API.ApiVersions)
       const isLikely =
         security === 'sasl' || (security === undefined && (apiKey === API.Metadata || apiKey === API.FindCoordinator))
       return (

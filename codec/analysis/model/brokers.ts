@@ -1,7 +1,7 @@
 /** Which node is behind each listener, and which clients are nodes themselves. Controllers count as brokers. */
 import { API } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
-import { remember } from '../../conversation/remember.ts'
+import { append, remember } from '../../conversation/remember.ts'
 import { hostOf, portOf } from '../../net/byte-stream.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { Listener, Session } from './parties.ts'
@@ -72,18 +72,27 @@ const NODE_APIS: ReadonlySet<number> = new Set([
 export class Brokers {
   /** The time of the latest Metadata response. */
   lastMetadata = -Infinity
+  /** When Metadata has stopped listing a broker, and when it had last listed it. The latest ones. */
+  readonly delistings: { readonly node: number; readonly time: number; readonly listed: number }[] = []
+  /** Those of the latest Metadata response, by cluster id. */
+  readonly #listed = new Map<string | undefined, readonly number[]>()
   /** By normalised address. */
   readonly #advertised = new Map<string, { readonly node: number; readonly by: Listener }>()
   readonly #lastFacts = new Map<Listener, FrameFacts>()
   /** By client id: the latest request that was the first on its connection. */
   readonly #openings = new Map<string, { readonly request: number; readonly session: Session }>()
+  /** The host of each node that fetches. */
+  readonly #followers = new Map<number, string>()
   #firstClusterId: string | undefined
 
   constructor(private readonly listeners: ReadonlyMap<string, Listener>) {}
 
   takeRequest(frame: SeenFrame): void {
     const { apiKey, details, session } = frame
-    if (apiKey === API.Fetch && details.replicaId >= 0) session.party.node = details.replicaId
+    if (apiKey === API.Fetch && details.replicaId >= 0) {
+      session.party.node = details.replicaId
+      if (!this.#followers.has(details.replicaId)) remember(this.#followers, details.replicaId, session.host)
+    }
     if (frame.index === session.first) this.#findProxy(frame)
     if (!NODE_APIS.has(apiKey)) return
     const { party, listener } = session
@@ -100,8 +109,8 @@ export class Brokers {
   takeResponse(frame: SeenFrame): void {
     const { apiKey, facts, session, time } = frame
     const { listener } = session
-    if (apiKey === API.Metadata) this.lastMetadata = time
     if (facts.brokers.length > 0 && this.#lastFacts.get(listener) !== facts) this.#takeBrokers(frame)
+    if (apiKey === API.Metadata) this.lastMetadata = time
     if (apiKey !== API.DescribeQuorum && apiKey !== API.DescribeCluster) return
     const { nodes = [], brokers = [] } = bodyOf<NodeFields>(frame)
     for (const { nodeId, listeners } of nodes) this.#advertise(nodeId, listeners, listener)
@@ -122,7 +131,11 @@ export class Brokers {
       .filter(({ normal }) => hostOf(normal) === host)
       .flatMap((other) => this.#identify(other) ?? [])
     const [first] = neighbours
-    return first && neighbours.every(({ key }) => key === first.key) ? first : { id: null, key: listener.address }
+    const isOnly =
+      first &&
+      neighbours.every(({ key }) => key === first.key) &&
+      [...this.#followers].every(([node, at]) => node === first.id || at !== host)
+    return isOnly ? first : { id: null, key: listener.address }
   }
 
   /** `broker 3`, or the address while the node is unknown. */
@@ -154,13 +167,17 @@ export class Brokers {
       remember(this.#advertised, normaliseAddress(`${host}:${port}`), { node, by })
   }
 
-  #takeBrokers({ session: { listener }, facts, apiKey, details }: SeenFrame): void {
+  #takeBrokers({ session: { listener }, facts, apiKey, details, time }: SeenFrame): void {
     const all = advertisedIn(facts)
     for (const { node, address } of all) remember(this.#advertised, normaliseAddress(address), { node, by: listener })
     if (apiKey !== API.Metadata) return
     this.#lastFacts.set(listener, facts)
     listener.clusterId = details.clusterId ?? listener.clusterId
     this.#firstClusterId ??= listener.clusterId
+    const nodes = new Set(all.map(({ node }) => node))
+    for (const node of this.#listed.get(listener.clusterId) ?? [])
+      if (!nodes.has(node)) append(this.delistings, { node, time, listed: this.lastMetadata })
+    remember(this.#listed, listener.clusterId, [...nodes])
     const candidates = all.length === 1 ? all : all.filter(({ address }) => mayBeAt(address, listener.address))
     if (candidates.length === 1) listener.node ??= candidates[0]!.node
   }

@@ -11,12 +11,16 @@ export type FailureSubject = Partition | string
 /** The failed attempts of one client with one API on one subject, up to the first success. Times are in microseconds. */
 export interface Failure {
   readonly subject: FailureSubject
-  readonly start: number
+  /** Pauses in which the client did not try are left out. */
+  start: number
   /** Of the latest attempt that failed. */
   end: number
   attempts: number
   repairedAt: number | undefined
 }
+
+/** No client backs off for this long. */
+const MAX_BACKOFF = 5e6
 
 export class Failures {
   /** Those of the last response, with their codes. A code is undefined where the response has it outside of a partition. */
@@ -45,12 +49,14 @@ export class Failures {
       const start = frame.request < 0 ? time : frame.list.time(frame.request)
       const failure = open.get(subject) ?? { subject, start, end: time, attempts: 0, repairedAt: undefined }
       if (failure.attempts++ === 0) remember(open, subject, failure)
+      else if (start - failure.end > MAX_BACKOFF) failure.start += start - failure.end
       failure.end = time
       this.latest.push({ failure, code })
     }
     const withRows = new Set<string>()
     for (const row of details.rows) {
       const partition = this.partitions.of(row)
+      if (partition.alias && row.error === 0) succeed(partition.alias)
       withRows.add(partition.topic.name)
       if (row.error === 0) succeed(partition)
       else fail(partition, row.error)

@@ -1,6 +1,6 @@
 /**
  * Finds the periods in which a broker was down. All its connections together show when it was responding. A gap between these
- * periods is an outage if the broker refused connections in it, or closed them all and lost its partitions.
+ * periods is an outage if the broker refused connections in it, or closed them all and the cluster went on without it.
  */
 import { METADATA_TOPIC } from '../facts/topic-index.ts'
 import type { ClusterModel } from './model.ts'
@@ -26,6 +26,8 @@ export interface Outage {
   readonly stuck: readonly Partition[]
   /** Those that were left without a leader, in use or not. */
   readonly offline: readonly Partition[]
+  /** Set if it has only closed its connections, which a proxy or an idle timeout can do too. */
+  readonly isDoubtful: boolean
   /** For how long clients were evidently still sent to it. */
   readonly delay: number
 }
@@ -53,7 +55,7 @@ export function findOutages(model: ClusterModel): Outage[] {
       const { failure, closed, time = 0 } = session.connection
       const hasFailed = failure === 'refused' || (failure === 'unanswered' && list.endTime - time >= SYN_TIMEOUT)
       if (hasFailed) gapAt(gaps, time)?.refused.push(session)
-      else if (closed?.by === 'broker' && session.last >= 0) gapAt(gaps, closed.time)?.closed.push(session)
+      else if (closed?.by === 'broker') gapAt(gaps, closed.time)?.closed.push(session)
     }
     return gaps.flatMap((gap) => describe(model, gap) ?? [])
   })
@@ -91,10 +93,13 @@ function gapAt(gaps: readonly Gap[], time: number): Gap | undefined {
 const openedAt = ({ connection }: Session): number => connection.time ?? 0
 
 function describe(model: ClusterModel, { after, before, closed, refused: failed }: Gap): Outage | undefined {
-  const hasWorked = after > -Infinity
   // Another listener of the same broker can have a wrong address.
-  const refused = failed.filter((one) => !hasWorked || one.listener.firstResponse < openedAt(one))
-  const served = closed.filter((one) => one.hasWorked && !one.isExplained)
+  const refused = failed.filter((one) => after === -Infinity || one.listener.firstResponse < openedAt(one))
+  // A capture can begin so late that it has only the end of a connection.
+  const wasOpen = ({ listener, connection }: Session): boolean =>
+    after === -Infinity && listener === refused[0]?.listener && connection.closed!.time < openedAt(refused[0])
+  const served = closed.filter((one) => (one.hasWorked || wasOpen(one)) && !one.isExplained)
+  const hasWorked = after > -Infinity || served.length > 0
   const { listener } = refused[0] ?? served[0] ?? {}
   if (!listener) return undefined
   const { id: node } = model.brokers.brokerAt(listener)
@@ -102,11 +107,18 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
     served.reduce((min, one) => Math.min(min, one.connection.closed!.time), Infinity),
     refused[0] ? openedAt(refused[0]) : Infinity,
   )
+  const isNear = ({ time }: { time: number }): boolean => time > start - MAX_SHUTDOWN && time < before
+  // A capture that begins mid-stream may not show who has led a partition that goes offline.
   const changes = model.partitions.leaderChanges.filter(
-    ({ from, time }) => from === node && time > start - MAX_SHUTDOWN && time < before,
+    (one) =>
+      isNear(one) &&
+      (one.from === node ||
+        (one.from === NO_LEADER && one.to === NO_LEADER && one.partition.replicas?.includes(node!))),
   )
+  const delisting = model.brokers.delistings.find((one) => one.node === node && isNear(one))
+  const isConfirmed = changes.length > 0 || delisting !== undefined
   // Without a response from before, only the cluster can tell a dead broker from a wrong address or one that is starting.
-  if ((refused.length === 0 || !hasWorked) && changes.length === 0) return undefined
+  if (!hasWorked && !isConfirmed) return undefined
   const isInUse = ({ lastUsed, topic }: Partition): boolean =>
     lastUsed > start - IN_USE && topic.name !== METADATA_TOPIC
   const moved = changes.filter(({ partition, hasResigned, time }) => time > start && !hasResigned && isInUse(partition))
@@ -114,8 +126,13 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
     (one) => one.leader.value === node && one.leader.time < start && one.resigned !== node && isInUse(one),
   )
   const lastRefusal = (until: number): number => refused.map(openedAt).findLast((time) => time <= until) ?? start
+  // Followers stop fetching from a broker that has handed its partitions over. The metadata quorum keeps trying.
+  const isFollowing = (one: Session): boolean =>
+    one.party.node !== undefined && one.party.id.includes('-fetcher-') && model.parties.oldestPending(one) >= 0
   // A broker that shuts down hands its partitions over first, so that no Metadata response names it afterwards.
   const delay = [
+    served.some(isFollowing) ? lastRefusal(Math.min(before, start + MAX_SHUTDOWN)) : start,
+    delisting && delisting.listed > start ? lastRefusal(delisting.time) : start,
     ...moved.map(({ confirmed, time }) => (confirmed > start ? time : lastRefusal(time))),
     // Other clients can keep trying a broker whose partitions nobody has asked about since.
     ...stuck.map(({ leaderConfirmed }) =>
@@ -132,7 +149,8 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
     hasWorked,
     hasHandedOver: changes.some(({ time, to }) => time <= start && to !== NO_LEADER),
     offline: changes.flatMap(({ partition, to }) => (to === NO_LEADER ? partition : [])),
-    closed,
+    isDoubtful: refused.length === 0 && !isConfirmed,
+    closed: closed.filter(({ last }) => last >= 0),
     refused,
     moved,
     stuck,

@@ -70,6 +70,8 @@ export class Partition {
   followerWatermarks: Map<number, Observed<number>> | undefined
   /** Set if it has turned out to be the same as another. */
   mergedInto: Partition | undefined
+  /** The one that was merged into it. */
+  alias: Partition | undefined
 
   constructor(
     public topic: Topic,
@@ -230,6 +232,7 @@ export class Partitions {
   #merge(partition: Partition, named: Partition): void {
     for (const key of ['leader', ...OFFSETS] as const) partition[key].absorb(named[key], this.history)
     named.mergedInto = partition
+    partition.alias = named
     if (named.batches) partition.batches?.absorb(named.batches)
     partition.batches ??= named.batches
     partition.produced += named.produced

@@ -44,8 +44,10 @@ export class Waits {
   ) {}
 
   /** Call it before the session has seen the response. */
-  takeResponse({ session, request, asked, time }: SeenFrame): void {
+  takeResponse({ session, request, asked, time, index }: SeenFrame): void {
     if (!asked || time - this.list.time(request) < MIN_WAIT) return
+    // A response that lacks a packet has the time at which its connection ended.
+    if (!this.list.isComplete(index)) return
     const wait = this.#measure(session, request, asked, time, true)
     if (wait) append(this.#answered, wait)
   }
@@ -68,7 +70,9 @@ export class Waits {
     // Without an earlier response, the broker may be starting, or the capture may have only one direction.
     if (!PROMPT_APIS.has(apiKey) || session.freeAt === -Infinity) return undefined
     const start = Math.max(this.list.time(request), session.freeAt) + asked.facts.maxWait * 1000
-    const isReplicated = apiKey === API.OffsetCommit || (apiKey === API.Produce && asked.acks === ACKS_ALL)
+    // A coordinator responds to a heartbeat only after its earlier writes are replicated.
+    const isReplicated =
+      apiKey === API.Produce ? asked.acks === ACKS_ALL : apiKey === API.OffsetCommit || apiKey === API.Heartbeat
     return end - start < MIN_WAIT ? undefined : { session, request, apiKey, start, end, isReplicated, isAnswered }
   }
 }

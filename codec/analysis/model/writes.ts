@@ -88,7 +88,9 @@ export class Writes {
       if (!this.#batches.open(frame.bytes, row.start, row.end).next()) continue
       partition.firstWrite ??= { frame: frame.index, field: 'Records', place: row.place }
       const write = this.#describe(frame, partition, row)
-      const earlier = this.#unsettled.get(write.id)
+      // Compressed batches of one size share an id, and several can be in flight.
+      const same = write.isCompressed ? this.#byCrc.get(write.crc) : undefined
+      const earlier = same?.id === write.id && same.outcome !== 'stored' ? same : this.#unsettled.get(write.id)
       if (earlier && isResend(frame, earlier, write)) {
         cause = earlier.error ?? cause ?? 'no response'
         this.#link(earlier, write)
@@ -185,7 +187,7 @@ function addOffset(write: Write, offset: number): void {
 }
 
 function isResend({ list, index }: SeenFrame, earlier: Write, write: Write): boolean {
-  if (earlier.partition !== write.partition) return false
+  if ((earlier.partition.mergedInto ?? earlier.partition) !== write.partition) return false
   if (isDeduplicated(earlier, write)) return true
   // The next record of an idempotent producer can have the same content. A resend under a new epoch has too.
   if (write.producerId >= 0 && write.producerId === earlier.producerId && write.epoch === earlier.epoch) return false

@@ -1,0 +1,147 @@
+/** Captures that begin late, have one broker or one client only, or several things going on at once. */
+import { describe, expect, it } from 'vitest'
+import { encodeRecords } from '../../index.ts'
+import { type Body, Scene } from '../../testdata/scene.ts'
+import { commit, fetch, metadata, produce, produced, ten, times } from '../../testdata/scene-steps.ts'
+
+const causesOf = (scene: Scene): string[] => scene.findings().filter((one) => !one.startsWith('effect'))
+const firstMessage = (scene: Scene): string => scene.summary().findings[0]!.message
+const only = (node: number, partition: Body): Body => ({
+  brokers: [{ nodeId: node, host: `10.0.0.${node}`, port: 9092 }],
+  topics: [{ name: 'a', partitions: [partition] }],
+})
+
+it('has no lag on one partition while the consumer works off another', () => {
+  const scene = new Scene()
+  const link = scene.connect()
+  for (const second of times(20)) {
+    const offsets = [200 * second, 0].map(BigInt)
+    const ends = [5000, 10 + 20 * second].map(BigInt)
+    link.call(
+      1000 * second,
+      'Fetch v11',
+      { topics: [{ topic: 'a', partitions: offsets.map((fetchOffset, partition) => ({ partition, fetchOffset })) }] },
+      {
+        responses: [
+          { topic: 'a', partitions: ends.map((highWatermark, partitionIndex) => ({ partitionIndex, highWatermark })) },
+        ],
+      },
+    )
+  }
+  expect(scene.findings()).not.toContain('warning consumer-lag')
+})
+
+describe('a broker that died before the capture', () => {
+  it('has no wrong address if Metadata drops it', () => {
+    const scene = new Scene()
+    const link = scene.connect()
+    link.call(0, 'Metadata v9', {}, metadata(1))
+    scene.connect('', 2, 50).refuse()
+    link.call(2000, 'Metadata v9', {}, only(1, { leaderId: 1 }))
+    expect(causesOf(scene)).toEqual(['error broker-down'])
+    expect(firstMessage(scene)).toMatch(/^Broker 2 .* is down.* Check its log/)
+  })
+
+  it('explains a partition whose leader was never seen', () => {
+    const scene = new Scene()
+    const link = scene.connect()
+    link.call(0, 'Metadata v9', {}, { ...metadata(1), topics: [] })
+    scene.connect('', 2, 50).refuse()
+    link.call(2000, 'Metadata v9', {}, only(1, { leaderId: -1, replicaNodes: [2] }))
+    expect(causesOf(scene)).toEqual(['error broker-down'])
+    expect(firstMessage(scene)).toContain('No leader was left for a-0')
+  })
+})
+
+describe('a capture of one broker', () => {
+  it.each([
+    [10_000, 'info error-response'],
+    [100, 'error error-response'],
+  ])('that goes on for %i ms after NOT_LEADER_OR_FOLLOWER', (ms, expected) => {
+    const scene = new Scene()
+    const link = scene.connect()
+    link.call(0, 'Produce v9', produce(ten), produced(-1, 6))
+    link.call(ms, 'ApiVersions v0')
+    expect(scene.findings()).toEqual([expected])
+  })
+
+  it('does not count the time in which the client was elsewhere as a wait', async () => {
+    const scene = new Scene()
+    const link = scene.connect()
+    link.call(
+      0,
+      'Produce v9',
+      produce(await encodeRecords([{ records: [{ key: null, value: null }] }])),
+      produced(-1, 6),
+    )
+    link.call(30_000, 'Produce v9', produce(ten), produced(-1, 6))
+    link.call(30_100, 'Produce v9', produce(ten), produced(0))
+    expect(causesOf(scene)).toEqual(['info error-response'])
+  })
+})
+
+describe('a stall', () => {
+  it('of writes, commits and heartbeats is one finding, which blames no coordinator', () => {
+    const scene = new Scene()
+    const links = [scene.connect(), scene.connect('reader', 2), scene.connect('other', 2)]
+    for (const link of links) link.call(0, 'Metadata v9', {}, metadata(1))
+    const responses = [
+      links[0]!.send(10, 'Produce v9', produce(ten)),
+      links[1]!.send(20, 'OffsetCommit v8', { groupId: 'g' }),
+      links[2]!.send(30, 'Heartbeat v3', { groupId: 'g' }),
+    ]
+    for (const respond of responses) respond(5000)
+    links[0]!.call(5100, 'Metadata v9', {}, only(1, { leaderId: 1, replicaNodes: [1, 3], isrNodes: [1] }))
+    expect(scene.findings()).toEqual(['warning slow-replication'])
+    expect(firstMessage(scene)).toContain('broker 3 was not in the ISR of a-0')
+  })
+
+  it('blames no follower if the topic has none', () => {
+    const scene = new Scene()
+    const link = scene.connect()
+    link.call(0, 'Metadata v9', {}, only(1, { leaderId: 1, replicaNodes: [1] }))
+    link.send(10, 'Produce v9', produce(ten))(5000)
+    expect(scene.findings()).toEqual(['warning slow-broker'])
+  })
+})
+
+it('tells compressed batches apart that are resent together', async () => {
+  const scene = new Scene()
+  const batches = await Promise.all(
+    times(3).map((i) => encodeRecords([{ attributes: 1, records: [{ key: null, value: Uint8Array.of(i) }] }])),
+  )
+  const [first, second] = [scene.connect(), scene.connect('shop', 1, 600)]
+  first.call(0, 'Produce v9', produce(ten), produced(0))
+  for (const [i, batch] of batches.entries()) first.send(10 + i, 'Produce v9', produce(batch))
+  first.close(500, 'client')
+  for (const [i, batch] of batches.entries()) second.call(600 + 10 * i, 'Produce v9', produce(batch), produced(13 + i))
+  expect(firstMessage(scene)).toMatch(/^shop likely duplicated 3 records/)
+})
+
+it('says what an orderly stop has duplicated', () => {
+  const scene = new Scene()
+  const [first, second] = [scene.connect(), scene.connect('shop', 2)]
+  first.call(0, 'Metadata v9', {}, metadata(2))
+  second.call(10, 'Produce v9', produce(ten), produced(-1, 6))
+  first.call(20, 'Metadata v9', {}, metadata(1))
+  first.call(30, 'Produce v9', produce(ten), produced(10))
+  const reader = scene.connect('reader')
+  fetch(reader, 40, 0, 20)
+  commit(reader, 50, 10)
+  second.close(1000, 'broker')
+  expect(causesOf(scene)).toEqual(['error broker-down'])
+  expect(firstMessage(scene)).toMatch(/^Broker 2 .* stopped .* shop duplicated 10 records.* Turn on idempotence/)
+})
+
+it.each([
+  ['from its start', 0, false, ['error sasl-required']],
+  ['from its middle', 10, false, ['error closed-by-broker']],
+  ['to a broker that is stopping', 0, true, []],
+])('judges a close after Metadata on a connection %s', (_, opened, isStopping, expected) => {
+  const scene = new Scene()
+  const link = scene.connect('shop', 1, opened)
+  link.send(10, 'Metadata v9')
+  link.close(11, 'broker')
+  if (isStopping) scene.connect('', 1, 100).refuse()
+  expect(causesOf(scene)).toEqual(expected)
+})
