@@ -18,16 +18,20 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'broker-killed': ['warning broker-down', /^Broker 3 .* at 9\.3 s.* stalled for 12\.0 s\. orders-2 moved to broker 1/],
   'broker-killed-go': ['warning broker-down', /^Broker 3 .* trips-2 moved to broker 1/],
   'broker-killed-java': ['warning broker-down', /^Broker 2 .* rides-1 moved to broker 3/],
+  'broker-killed-followers': ['warning broker-down', /^The broker at 127\.0\.0\.1:42275 went down/],
+  'broker-killed-transactions': ['warning broker-down', /^Broker 2 .* stalled for 9\.0 s/],
   'busy-polling': ['warning busy-polling', /^ticker .* MaxWaitMs 0\. Raise fetch\.max\.wait\.ms/],
   'certificate-expired': ['error tls-failed', /certificate of 127\.0\.0\.1:22114: it has expired/],
   'certificate-untrusted-java': ['error tls-failed', /127\.0\.0\.1:36173 .* likely does not trust/],
   'certificate-untrusted-java-tls12': ['error tls-failed', /does not trust it.*certificate_unknown/],
   'certificate-untrusted-kcat': ['error tls-failed', /does not trust its CA/],
+  'certificate-untrusted-kafkajs': ['error tls-failed', /with 127\.0\.0\.1:39967, .* likely does not trust/],
   'client-certificate-missing': [
     'error tls-failed',
     /^127\.0\.0\.1:22113 ends 15 .* likely requires a client certificate/,
   ],
   'consumer-lag': ['warning consumer-lag', /^click-sink falls behind on clicks: its lag grew from 350 to 2,180/],
+  'consumer-lag-go': ['warning consumer-lag', /^kgo falls behind .* It reads 10 records a second/],
   'consumer-lag-java': ['warning consumer-lag', /^scan-sink falls behind on scans/],
   duplicates: ['error duplicate-records', /^charger duplicated a record: it is at offsets 1 to 4 of charges-0/],
   'hanging-transaction': ['warning open-transaction', /^refund-reader waited 14\.8 s .* 29 offsets are held back/],
@@ -36,9 +40,13 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'member-crash-loop-kip848': ['warning rebalance-loop', /^resize-2 vanished and rejoined 3 times/],
   'never-commits': ['warning read-again', /^printer read the same records again 3 times.* never commits/],
   'offsets-skipped': ['error offsets-skipped', /^archiver skipped 130 offsets of metrics-0, from 20 to 150/],
-  'partition-offline': ['warning partition-offline', /^coupons-2 has no leader/],
+  'offsets-skipped-sarama': ['error offsets-skipped', /^sarama skipped 55 offsets .* from 20 to 75/],
+  'partition-offline': ['warning partition-offline', /^coupons-2 has had no leader/],
   'poison-record': ['warning read-again', /^invoicer is stuck at offset 7 of invoices-0, which it fetched 29 times/],
   'poison-record-java': ['warning read-again', /^payer is stuck at offset 42 of payouts-0/],
+  'poison-record-crash': ['warning read-again', /^rdkafka is stuck at offset 23 .* also after restarts/],
+  'poison-record-kafkajs': ['warning read-again', /^kafkajs is stuck at offset 23 .* 4 times in 11\.3 s/],
+  'poison-record-python': ['warning read-again', /^kafka-python-3\.0\.13 is stuck at offset 23 .* 8 times/],
   'poll-interval-kip848': ['warning poll-interval-exceeded', /^reports-2 .* 3 times .* Lower max\.poll\.records/],
   'poll-interval-librdkafka': ['warning poll-interval-exceeded', /^exports-2 .* 3 times .* Poll more often/],
   'producer-per-record': ['warning producer-churn', /^login-hook .* 48 connections for 22 records/],
@@ -69,7 +77,7 @@ describe.each(Object.entries(INCIDENTS))('%s', (name, [kind, words]) => {
     const { severity, code, message, filter, frames, path, start, end } = summary.findings[0]!
     expect(`${severity} ${code}`).toBe(kind)
     expect(message).toMatch(words)
-    expect(alarmsOf(summary).filter((one) => one.code !== code)).toEqual([])
+    expect(alarmsOf(summary).slice(1)).toEqual([])
     expect(0 <= start! && start! <= end! && end! <= summary.duration!).toBe(true)
     for (const { cause, severity } of summary.findings.filter(({ cause }) => cause !== null))
       expect([severity, summary.findings.find(({ id }) => id === cause)!.cause]).toEqual(['info', null])
