@@ -6,9 +6,10 @@ import { contentSecurityPolicy } from './scripts/site/content-security-policy.ts
 import { LIBRARY_ALIASES } from './scripts/site/library-aliases.ts'
 import { manualPages } from './scripts/site/manual.ts'
 import { staticPages } from './scripts/site/static-pages.ts'
+import { workerChunks } from './scripts/site/worker-chunks.ts'
 
 /**
- * Lets Chromium compile the first script while it is being downloaded. The comment must be the first line, so it is added
+ * Lets Chromium compile the first scripts while they are being downloaded. The comment must be the first line, so it is added
  * after minifying. Other browsers ignore it.
  */
 const compileEagerly: Plugin = {
@@ -18,39 +19,39 @@ const compileEagerly: Plugin = {
     order: 'post',
     handler(_, bundle) {
       for (const file of Object.values(bundle))
-        if (file.type === 'chunk' && file.isEntry) file.code = `//# allFunctionsCalledOnLoad\n${file.code}`
+        if (file.type === 'chunk' && ['codec', 'index'].includes(file.name))
+          file.code = `//# allFunctionsCalledOnLoad\n${file.code}`
     },
   },
 }
 
+const SHARED_WITH_WORKERS = /[\\/](?:codec|pako|comlink)[\\/]|preload-helper/
+
 export default defineConfig({
   base: './',
-  plugins: [react(), compileEagerly, manualPages(), contentSecurityPolicy(), staticPages(apis)],
+  plugins: [react(), workerChunks(), compileEagerly, manualPages(), contentSecurityPolicy(), staticPages(apis)],
   resolve: { alias: LIBRARY_ALIASES },
-  // Otherwise each worker would contain the schema parsers, and not load them on demand.
-  // No chunk may import a worker's entry, which WebKit would run a second time.
-  worker: {
-    format: 'es',
-    rolldownOptions: {
-      output: { codeSplitting: { groups: [{ name: 'codec', tags: ['$initial'], test: /[\\/]codec[\\/]/ }] } },
-    },
-  },
   build: {
     target: 'es2022',
-    // The editor is one script; scripts/built/budget.test.ts limits its size.
+    // scripts/built/budget.test.ts limits the size of the editor.
     chunkSizeWarningLimit: 1000,
     // Its polyfill would be an inline script; every browser with these features preloads by itself.
     modulePreload: { polyfill: false },
     // A data: font would break the policy's `font-src 'self'`.
     assetsInlineLimit: 0,
-    // What a page cannot start without is one file: it compresses better and costs one request, not a dozen.
+    // What a page cannot start without is two files, of which the workers share one. A dozen would compress worse.
     rolldownOptions: {
       output: {
         // The first script has the names of all later files, which compress better with these.
         hashCharacters: 'hex',
         chunkFileNames: 'assets/[name]-[hash:7].js',
         assetFileNames: 'assets/[name]-[hash:7][extname]',
-        codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] },
+        codeSplitting: {
+          groups: [
+            { name: 'codec', tags: ['$initial'], test: SHARED_WITH_WORKERS, priority: 1 },
+            { name: 'index', tags: ['$initial'] },
+          ],
+        },
       },
     },
   },

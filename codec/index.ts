@@ -73,7 +73,7 @@ export type { Finding, FindingSeverity, Occurrence } from './analysis/findings/f
 export { nestFindings } from './analysis/findings/finding-log.ts'
 export { listPartitions, type PartitionFigures } from './analysis/summary/partition-table.ts'
 export { Ints } from './conversation/ints.ts'
-export { findField } from './conversation/message-body.ts'
+export { findField } from './layout/find-field.ts'
 export type { Outcome } from './analysis/outcome.ts'
 export { hasFailed, lacksResponse, OUTCOME_LABELS, outcomeOf } from './analysis/outcome.ts'
 export type { GroupHistory } from './analysis/model/groups.ts'

@@ -49,6 +49,12 @@ describe('tryToLoad', () => {
     ['the network is gone', undefined, 'away', 1],
     ['another server answers, as that of a hotel', '<p>Please log in</p>', 'away', 1],
     ['only the file is missing', `<script type="module" src="../../assets/${START}">`, 'same', 2],
+    [
+      'only a later script is newer',
+      `<script type="module" src="./${START}"><script type="module" src="./codec-2.js">`,
+      'newer',
+      1,
+    ],
     ['there is a newer release', '<script type="module" src="../../assets/index-2.js">', 'newer', 1],
   ])('says so when %s', async (_, answer, site, times) => {
     html = answer

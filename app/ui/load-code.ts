@@ -105,18 +105,18 @@ export async function reloadPage(): Promise<void> {
   location.reload()
 }
 
-const START = /<script type="module"[^>]* src="[^"]*\/([^"]+)"/
+const SCRIPTS = /<script type="module"[^>]* src="[^"]*\/([^"]+)"/g
 
-/** Compares the first script of this page with the one that the site begins with now. */
+/** Compares the first scripts of this page with those that the site begins with now. */
 async function siteNow(): Promise<Site> {
   try {
     const answer = await fetch(location.origin + location.pathname, {
       cache: 'no-cache',
       signal: AbortSignal.timeout(5000),
     })
-    const start = START.exec(await answer.text())?.[1]
-    if (start === undefined) return 'away'
-    return document.querySelector(`script[src$="${start}"]`) ? 'same' : 'newer'
+    const scripts = [...(await answer.text()).matchAll(SCRIPTS)]
+    if (scripts.length === 0) return 'away'
+    return scripts.every(([, name]) => document.querySelector(`script[src$="${name!}"]`)) ? 'same' : 'newer'
   } catch {
     return 'away'
   }

@@ -1,6 +1,6 @@
 /** Finds the partition, group or transaction for which a request went to the wrong broker. */
 import { apiName, ERROR } from '../catalog/api-keys.ts'
-import { findField } from '../conversation/message-body.ts'
+import { findField } from '../layout/find-field.ts'
 import type { Layout } from '../layout/layout.ts'
 
 export type Misrouting =

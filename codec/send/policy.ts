@@ -1,6 +1,6 @@
 /** Decides from its bytes alone whether a request may go to a real broker. */
 import { API, apiName } from '../catalog/api-keys.ts'
-import { findField } from '../conversation/message-body.ts'
+import { findField } from '../layout/find-field.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
 import { formatForeign, formatRootCause } from '../diagnose/format-diagnosis.ts'
 import { partOf } from '../frame/value-of.ts'

@@ -2,7 +2,7 @@
  * Checks the size of everything that an API page loads before it can be edited. e2e/first-paint.spec.ts proves that
  * the page needs no more.
  */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { initialScripts, pagePaths } from './site-files.ts'
@@ -38,4 +38,12 @@ it('starts every API page with at most 370 kB of scripts, gzipped', () => {
 it('asks Chromium to compile the editor during its download', () => {
   const [largest] = initialScripts('api/Produce/index.html').sort((a, b) => sizeOf(b) - sizeOf(a))
   expect(readFileSync(largest!, 'utf8').split('\n', 1)).toEqual(['//# allFunctionsCalledOnLoad'])
+})
+
+it('has the codec once for the page and all workers', () => {
+  const scripts = readdirSync('dist/assets').filter((file) => file.endsWith('.js'))
+  // The name of an error code, from the catalog.
+  expect(scripts.filter((file) => readFileSync(`dist/assets/${file}`, 'utf8').includes('INVALID_VOTER_KEY'))).toEqual([
+    expect.stringMatching(/^codec-/),
+  ])
 })

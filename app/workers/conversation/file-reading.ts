@@ -1,6 +1,5 @@
 /** Brings files into a conversation: first all frames are listed, then their contents are searched. */
 import { captureForm, type Decryption, KeyLog, loadCodecs, orderInputs, readKeys } from '../../../codec/index.ts'
-import { tryToLoad } from '../../ui/load-code.ts'
 import { NO_CODECS, type Reading, type ReadingParts, type ReadingState } from './reading.ts'
 import { storedFile } from './turns.ts'
 import type { ConversationState } from './types.ts'
@@ -115,7 +114,7 @@ export class FileReading implements Reading {
     }
     if (!mayHaveKeys) return undefined
     try {
-      return { keys, crypto: (await tryToLoad(() => import('./noble-crypto.ts'))).NOBLE_CRYPTO }
+      return { keys, crypto: (await import('./noble-crypto.ts')).NOBLE_CRYPTO }
     } catch {
       this.#lacksCiphers = true
       return undefined

@@ -2,7 +2,8 @@
 import { quotedText } from '../../bytes/visible-text.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
-import { findField, layoutOf, type ListedFrame, pathOf } from '../../conversation/message-body.ts'
+import { layoutOf, type ListedFrame } from '../../conversation/message-body.ts'
+import { findField, pathOf } from '../../layout/find-field.ts'
 import type { Client } from '../model/parties.ts'
 import { adviseFor } from './settings.ts'
 
