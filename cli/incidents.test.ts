@@ -170,6 +170,11 @@ it('takes a resend after a lost response for a retry, and not for a duplicate', 
   expect((await summaryOf('lost-response')).findings.map(({ code }) => code)).toEqual(['closed-by-broker', 'retries'])
 })
 
+it("takes a proxy's copy of a request for no retry", async () => {
+  const { out } = await runWith(['frames', '--filter=retry Produce client=retry-producer'], read('six-stories'))
+  expect(out.trim().split('\n')).toEqual([expect.stringMatching(/:21531 .* Retry after no response/)])
+})
+
 it('finds a transaction that is open at the end of a log segment', async () => {
   const [file] = readdirSync(`${FOLDER}/paid-0`).filter((name) => name.endsWith('.log'))
   const { out } = await runWith(['summary', `paid-0/${file!}`], readFileSync(`${FOLDER}/paid-0/${file!}`))

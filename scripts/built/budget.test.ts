@@ -42,8 +42,8 @@ it('asks Chromium to compile the editor during its download', () => {
 
 it('has the codec once for the page and all workers', () => {
   const scripts = readdirSync('dist/assets').filter((file) => file.endsWith('.js'))
-  // The name of an error code, from the catalog.
-  expect(scripts.filter((file) => readFileSync(`dist/assets/${file}`, 'utf8').includes('INVALID_VOTER_KEY'))).toEqual([
+  // The name of a field, from the catalog.
+  expect(scripts.filter((file) => readFileSync(`dist/assets/${file}`, 'utf8').includes('ZkMigrationReady'))).toEqual([
     expect.stringMatching(/^codec-/),
   ])
 })

@@ -4,7 +4,7 @@ import { bodyOf } from '../../conversation/message-body.ts'
 import { append, remember } from '../../conversation/remember.ts'
 import { hostOf, portOf } from '../../net/byte-stream.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
-import type { Listener, Session } from './parties.ts'
+import type { Listener } from './parties.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
 /** An address in a Metadata or FindCoordinator response. */
@@ -79,8 +79,6 @@ export class Brokers {
   /** By normalised address. */
   readonly #advertised = new Map<string, { readonly node: number; readonly by: Listener }>()
   readonly #lastFacts = new Map<Listener, FrameFacts>()
-  /** By client id: the latest request that was the first on its connection. */
-  readonly #openings = new Map<string, { readonly request: number; readonly session: Session }>()
   /** The host of each node that fetches. */
   readonly #followers = new Map<number, string>()
   #firstClusterId: string | undefined
@@ -93,7 +91,7 @@ export class Brokers {
       session.party.node = details.replicaId
       if (!this.#followers.has(details.replicaId)) remember(this.#followers, details.replicaId, session.host)
     }
-    if (frame.index === session.first) this.#findProxy(frame)
+
     if (!NODE_APIS.has(apiKey)) return
     const { party, listener } = session
     const { brokerId, controllerId, voterId = -1, topics, listeners, leaderEndpoints } = bodyOf<NodeFields>(frame)
@@ -148,17 +146,6 @@ export class Brokers {
     const id = this.nodeAt(listener)
     const { clusterId = this.#firstClusterId } = this.#advertised.get(listener.normal)?.by ?? listener
     return id === undefined ? undefined : { id, key: `${clusterId ?? ''} ${id}` }
-  }
-
-  /** Behind a proxy each frame appears twice. Many clients start each connection with correlation id 0 or 1, which proves nothing. */
-  #findProxy({ list, index, session }: SeenFrame): void {
-    const { id } = session.party
-    const { request = -1, session: front } = this.#openings.get(id) ?? {}
-    const correlationId = list.correlationId(index)
-    remember(this.#openings, id, { request: index, session })
-    if (front?.pending !== request || request < list.first || correlationId < 2) return
-    if (list.correlationId(request) === correlationId && list.size(request) === list.size(index))
-      session.listener.proxy ??= front.listener
   }
 
   #advertise(node: number, endpoints: readonly Endpoint[], by: Listener): void {

@@ -25,6 +25,7 @@ import { GROUP_PROTOCOLS, Groups } from './groups.ts'
 import { History } from './observed.ts'
 import { Parties } from './parties.ts'
 import { Partitions } from './partitions.ts'
+import { Proxies } from './proxies.ts'
 import { Reads } from './reads.ts'
 import { Retries, type RetryCause } from './retries.ts'
 import type { Asked, SeenFrame } from './seen-frame.ts'
@@ -41,6 +42,7 @@ export class ClusterModel {
   readonly partitions: Partitions
   readonly writes: Writes
   readonly reads: Reads
+  readonly proxies = new Proxies()
   readonly groups = new Groups()
   readonly transactions = new Transactions()
   readonly failures: Failures
@@ -133,10 +135,13 @@ export class ClusterModel {
     const { apiKey, index, facts, asked } = frame
     if (!facts.isOneWay) this.#asked.set(index, asked!)
     this.parties.takeRequest(frame)
+    this.proxies.takeRequest(frame)
+    const isCopy = this.proxies.targets.size > 0 && this.proxies.behind(frame.session) !== undefined
     this.brokers.takeRequest(frame)
-    if (apiKey === API.Produce) this.retryCause = this.writes.takeRequest(frame)
+    if (apiKey === API.Produce) this.retryCause = this.writes.takeRequest(frame, isCopy)
     else if (TRANSACTION_APIS.has(apiKey)) this.transactions.takeRequest(frame)
-    if (apiKey >= 0 && !facts.isOneWay && !asked!.writes?.length) this.retryCause = this.#retries.takeRequest(frame)
+    if (apiKey >= 0 && !facts.isOneWay && !isCopy && !asked!.writes?.length)
+      this.retryCause = this.#retries.takeRequest(frame)
     if (!this.#followsAll) return
     if (apiKey === API.Fetch) this.reads.takeFetchRequest(frame)
     else if (apiKey in GROUP_PROTOCOLS) this.groups.takeRequest(frame)

@@ -54,6 +54,10 @@ export class Client {
   /** By API key: the time of the latest response without an error. */
   readonly lastSuccess: number[] = []
   readonly hash: number = 0
+  /** Its latest request, with the hash of its body. */
+  latestSession: Session | undefined
+  latestRequest = -1
+  latestHash = 0
 
   constructor(
     readonly id: string,

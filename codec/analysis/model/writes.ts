@@ -78,8 +78,8 @@ export class Writes {
 
   constructor(private readonly partitions: Partitions) {}
 
-  /** If a batch of the request is a retry, returns what its earlier attempt got. */
-  takeRequest(frame: SeenFrame): RetryCause | undefined {
+  /** If a batch of the request is a retry, returns what its earlier attempt got. A proxy's copy is no attempt of the client. */
+  takeRequest(frame: SeenFrame, isCopy: boolean): RetryCause | undefined {
     const writes: Write[] = []
     let cause: RetryCause | undefined
     for (const row of frame.details.rows) {
@@ -88,6 +88,10 @@ export class Writes {
       if (!this.#batches.open(frame.bytes, row.start, row.end).next()) continue
       partition.firstWrite ??= { frame: frame.index, field: 'Records', place: row.place }
       const write = this.#describe(frame, partition, row)
+      if (isCopy) {
+        writes.push(write)
+        continue
+      }
       // Compressed batches of one size share an id, and several can be in flight.
       const same = write.isCompressed ? this.#byCrc.get(write.crc) : undefined
       const earlier = same?.id === write.id && same.outcome !== 'stored' ? same : this.#unsettled.get(write.id)

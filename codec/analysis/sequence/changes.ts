@@ -12,13 +12,12 @@ import { forEachKey } from '../../records/walk-records.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
 import { GROUP_PROTOCOLS } from '../model/groups.ts'
 import { type ClusterModel, isMessage } from '../model/model.ts'
-import { type Client, HANDSHAKE_APIS } from '../model/parties.ts'
+import { type Client } from '../model/parties.ts'
 import type { Partition } from '../model/partitions.ts'
 import { mix } from '../model/retries.ts'
 import type { SeenFrame } from '../model/seen-frame.ts'
 import type { FoldKind } from './diagram.ts'
 import { Memberships } from './memberships.ts'
-import { Proxies } from './proxies.ts'
 
 const FOLD_KIND_OF: Readonly<Record<number, FoldKind>> = {
   [API.Heartbeat]: 'heartbeats',
@@ -77,7 +76,6 @@ const KEY_HEAD = 4
 
 export class FrameChanges {
   readonly memberships = new Memberships()
-  readonly proxies = new Proxies()
   /** For each frame: its flags, and above them how many mentions it has. */
   readonly #flags = new Ints()
   /** Where its mentions begin, counted from the first that was ever kept; it may wrap around. */
@@ -138,11 +136,6 @@ export class FrameChanges {
     const isRequest = index === frame.request
     const isSame = isRequest ? this.#isRepeated(frame, details.bodyHash) : frame.history?.lastChange !== index
     const same = isSame ? SAME : 0
-    if (isRequest)
-      this.proxies.takeRequest(
-        frame,
-        foldKindOf(apiKey) === 'handshakes' || HANDSHAKE_APIS.includes(apiKey) || apiKey === API.FindCoordinator,
-      )
     if (apiKey === API.Fetch || apiKey === API.ShareFetch)
       return same | (isRequest ? this.#takeFetchRequest(frame) : this.#takeFetchResponse(frame))
     if (apiKey in GROUP_PROTOCOLS) this.memberships.takeGroupFrame(frame)

@@ -119,9 +119,7 @@ function describeArrow(sequence: Sequence, row: number, kind: ArrowRow['kind'], 
   const answered =
     kind === 'request' || response < 0 ? undefined : labelOf(sequence, response, bytesOf(response), asked?.only)
   const remarks = [
-    kind !== 'response' && !lanes.isFromProxy(connection) && exchange.notes().some((note) => note.kind === 'retry')
-      ? [text('retry')]
-      : [],
+    kind !== 'response' && exchange.notes().some((note) => note.kind === 'retry') ? [text('retry')] : [],
     kind === 'request' && rows.hasBar(row) && latency > HELD_AFTER ? [text(`held for ${formatDuration(latency)}`)] : [],
   ]
   const isMissing = lacksResponse(exchange)

@@ -64,7 +64,6 @@ export class Lanes {
     unnamed: Iterable<number>,
     options: LaneOptions = {},
   ) {
-    const { changes } = analysis
     const { model } = analysis.notes
     const sessions = [...connections].map((index) => model.parties.sessionOf(index))
     for (const listener of model.parties.listeners.values())
@@ -76,7 +75,7 @@ export class Lanes {
       const { connection, listener } = session
       this.#brokers[connection.index] =
         this.#proxy(listener) ?? this.#broker(this.#brokerAt.get(listener)!, listener.address)
-      this.#clients[connection.index] = this.#proxy(changes.proxies.behind(session)) ?? this.#clientOn(session)
+      this.#clients[connection.index] = this.#proxy(model.proxies.behind(session)) ?? this.#clientOn(session)
     }
     const kept = new Set<number>()
     const split = new Set<number>()
@@ -133,13 +132,8 @@ export class Lanes {
     return this.#clients[connection]?.section === BROKERS
   }
 
-  isFromProxy(connection: number): boolean {
-    return this.#clients[connection]?.section === PROXIES
-  }
-
-  /** Two brokers can get equal requests too. */
   #proxy(listener: Listener | undefined): Party | undefined {
-    const target = listener && this.analysis.changes.proxies.targets.get(listener)
+    const target = listener && this.analysis.notes.model.proxies.targets.get(listener)
     if (!target) return undefined
     const [own, other] = [this.#brokerAt.get(listener)!, this.#brokerAt.get(target)!]
     if (own.id !== null && other.id !== null && own.key !== other.key) return undefined

@@ -1,0 +1,39 @@
+/** Finds proxies. A capture on their host has each request twice: on its way to the proxy, and from there to the broker. */
+import { API } from '../../catalog/api-keys.ts'
+import { HANDSHAKE_APIS, type Listener, type Session } from './parties.ts'
+import type { SeenFrame } from './seen-frame.ts'
+
+/** Clients send these to several brokers at once, and many start each connection with the correlation id 0 or 1. */
+const COMMON_APIS: readonly number[] = [...HANDSHAKE_APIS, API.Metadata, API.FindCoordinator]
+const FIRST_TELLING_ID = 2
+
+export class Proxies {
+  /** A proxy, and the listener that it forwards to. */
+  readonly targets = new Map<Listener, Listener>()
+
+  /** By connection: where its requests had arrived just before. */
+  readonly #before: (Listener | undefined)[] = []
+
+  takeRequest({ list, index, apiKey, session, details: { bodyHash } }: SeenFrame): void {
+    const { party, listener } = session
+    const { latestSession: front, latestRequest, latestHash } = party
+    party.latestSession = session
+    party.latestRequest = index
+    party.latestHash = bodyHash
+
+    if (!front || front.listener === listener || latestHash !== bodyHash || front.pending < 0) return
+    const correlationId = list.correlationId(index)
+    if (list.apiKey(latestRequest) !== apiKey || list.correlationId(latestRequest) !== correlationId) return
+    this.#before[session.connection.index] = front.listener
+    if (COMMON_APIS.includes(apiKey) && (index !== session.first || correlationId < FIRST_TELLING_ID)) return
+
+    this.targets.set(front.listener, listener)
+    listener.proxy ??= front.listener
+  }
+
+  /** The listener of the proxy that has opened this connection, if one may have. */
+  behind({ connection, listener }: Session): Listener | undefined {
+    const proxy = this.#before[connection.index]
+    return proxy && this.targets.get(proxy) === listener ? proxy : undefined
+  }
+}
