@@ -118,6 +118,14 @@ export const readAgain: Rule = ({ list, model }) => ({
       const { start, end, offset, delivered, frames, restarts } = rewind
       const place = `offset ${offset} of ${partition.name}`
       const repeats = `${formatTimes(frames.count + 1)} in ${formatDuration(end - start)}`
+      const hasCrashed = model.groups.all
+        .get(progress.group ?? '')
+        ?.members.some(
+          ({ session, departure }) =>
+            session?.party === client &&
+            session.connection.closed?.by === 'client' &&
+            (departure?.how ?? 'dropped') === 'dropped',
+        )
       const skipIt = 'Handle the failure, or move the record to a dead-letter topic.'
       const [what, advice] = {
         reset: [
@@ -125,10 +133,12 @@ export const readAgain: Rule = ({ list, model }) => ({
           'The log was likely truncated, or the topic created again. Check {offsetReset}.',
         ],
         uncommitted: [
-          `${client.name} read the same records again ${formatTimes(restarts)} after a restart, from ${place}: group ${progress.group ?? ''} has no committed offset, and it never commits one.`,
-          hasSetting(client, 'autoCommit')
-            ? 'Commit after processing, or turn on {autoCommit}.'
-            : 'Commit after processing.',
+          `${client.name} read the same records again ${restarts > 1 ? `${formatTimes(restarts)} ` : ''}after a restart, from ${place}: group ${progress.group ?? ''} has no committed offset, and it never commits one.`,
+          hasCrashed
+            ? 'It ends without leaving the group, so it likely crashes on one of them before its first commit.'
+            : hasSetting(client, 'autoCommit')
+              ? 'Commit after processing, or turn on {autoCommit}.'
+              : 'Commit after processing.',
         ],
         stuck: [
           `${client.name} is stuck at ${place}, which it fetched ${repeats}${restarts > 0 ? ', also after restarts' : ''}. It likely fails on that record${restarts === 0 && reader.lastLookup > rewind.source.frame ? ', or needs too long for it' : ''}.`,

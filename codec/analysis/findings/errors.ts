@@ -30,13 +30,16 @@ const PERSISTENT = 3
 /** A new coordinator or topic can take this long to be ready. In microseconds. */
 const LONG_START = 15e6
 
+/** To an admin client, "there is none" is an ordinary result: it tries another API, or creates the topic. */
+const isAbsence = (apiKey: number, name: string): boolean =>
+  /NOT_FOUND$|^UNKNOWN_TOPIC/.test(name) && /Describe|Delete|OffsetFetch/.test(apiName(apiKey))
+
 /** For a failure that no later success repairs. */
 function severityOf(apiKey: number, { code, name }: FrameError, attempts: number): FindingSeverity | undefined {
   const isPersistent = attempts >= PERSISTENT
   if (isTransientError(code)) return isPersistent ? 'warning' : undefined
   if (apiKey === API.Metadata && STALE_METADATA.includes(code)) return isPersistent ? 'error' : 'info'
-  // To an admin client, "there is none" is an ordinary result.
-  if (/NOT_FOUND$|^UNKNOWN_TOPIC/.test(name) && /Describe|Delete|OffsetFetch/.test(apiName(apiKey))) return 'info'
+  if (isAbsence(apiKey, name)) return 'info'
   const mayPass = !isPersistent && apiKey !== API.Produce
   if (name === 'ELECTION_NOT_NEEDED' || (mayPass && STALE_METADATA.includes(code))) return 'info'
   return mayPass && isRetriable(code) ? 'warning' : 'error'
@@ -58,8 +61,12 @@ export const errorResponse: Rule = ({ list, model, report }) => {
   /** A capture of one broker cannot show the retry at another. A client that is still lost comes back sooner. */
   const hasGoneElsewhere = ({ start, end }: Failure): boolean => {
     const served = [...model.parties.listeners.values()].filter(({ lastResponse }) => lastResponse > -Infinity)
-    const isAlone = new Set(served.map((one) => model.brokers.nodeAt(one) ?? one)).size === 1
-    return isAlone && end - start < LONG_DELAY && list.endTime - end >= LONG_DELAY
+    if (end - start >= LONG_DELAY || new Set(served.map((one) => model.brokers.nodeAt(one) ?? one)).size > 1)
+      return false
+    return (
+      list.endTime - end >= LONG_DELAY ||
+      list.connections.some(({ closed }) => closed?.by === 'broker' && closed.time > end)
+    )
   }
   const collected = new WeakMap<Client, Map<string, Collected>>()
   const collect = (client: Client, key: string): Collected => {
@@ -131,7 +138,7 @@ export const errorResponse: Rule = ({ list, model, report }) => {
               outcome: isRepaired ? (isLong ? 'delayed' : 'recovered') : lost > 0 ? 'lost' : 'failed',
               error: code,
               what: `${party.name} got ${name} for ${apiName(apiKey)}${subjects && ` (${subjects})`}${later}.${quote}`,
-              advice: isRepaired && !isLong ? '' : adviceFor(error, party),
+              advice: (isRepaired && !isLong) || isAbsence(apiKey, name) ? '' : adviceFor(error, party),
               explains: (other) =>
                 other.client === party.name &&
                 (other.code === 'retries'

@@ -2,7 +2,17 @@
 import { describe, expect, it } from 'vitest'
 import { encodeRecords } from '../../index.ts'
 import { type Body, Scene } from '../../testdata/scene.ts'
-import { commit, fetch, metadata, produce, produced, ten, times } from '../../testdata/scene-steps.ts'
+import {
+  askCommitted,
+  commit,
+  fetch,
+  join,
+  metadata,
+  produce,
+  produced,
+  ten,
+  times,
+} from '../../testdata/scene-steps.ts'
 
 const causesOf = (scene: Scene): string[] => scene.findings().filter((one) => !one.startsWith('effect'))
 const firstMessage = (scene: Scene): string => scene.summary().findings[0]!.message
@@ -29,6 +39,31 @@ it('has no lag on one partition while the consumer works off another', () => {
     )
   }
   expect(scene.findings()).not.toContain('warning consumer-lag')
+})
+
+it.each([
+  [true, 'Commit after processing'],
+  [false, 'likely crashes on one of them'],
+])('tells a consumer that never commits (it leaves: %s) from one that dies first', (leaves, advice) => {
+  const scene = new Scene()
+  for (const ms of [0, 2000]) {
+    const link = scene.connect('shop', 1, ms)
+    join(link, ms, `m${ms}`)
+    askCommitted(link, ms + 5, -1)
+    fetch(link, ms + 10, 0, 10)
+    if (leaves) link.call(ms + 20, 'LeaveGroup v1', { groupId: 'g', memberId: `m${ms}` })
+    link.close(ms + 30, 'client')
+  }
+  expect(firstMessage(scene)).toMatch(/^shop read the same records again after a restart/)
+  expect(firstMessage(scene)).toContain(advice)
+})
+
+it('does not deny a group that the admin client goes on to find with another API', () => {
+  const scene = new Scene()
+  scene
+    .connect()
+    .call(0, 'ConsumerGroupDescribe v0', { groupIds: ['g'] }, { groups: [{ groupId: 'g', errorCode: 69 }] })
+  expect(scene.summary().findings).toMatchObject([{ severity: 'info', advice: '' }])
 })
 
 describe('a broker that died before the capture', () => {
@@ -65,6 +100,14 @@ describe('a capture of one broker', () => {
     expect(scene.findings()).toEqual([expected])
   })
 
+  it('that ends because the broker stops', () => {
+    const scene = new Scene()
+    const link = scene.connect()
+    link.call(0, 'Produce v9', produce(ten), produced(-1, 6))
+    link.close(500, 'broker')
+    expect(scene.findings()).toEqual(['info error-response', 'info closed-by-broker'])
+  })
+
   it('does not count the time in which the client was elsewhere as a wait', async () => {
     const scene = new Scene()
     const link = scene.connect()
@@ -94,6 +137,15 @@ describe('a stall', () => {
     links[0]!.call(5100, 'Metadata v9', {}, only(1, { leaderId: 1, replicaNodes: [1, 3], isrNodes: [1] }))
     expect(scene.findings()).toEqual(['warning slow-replication'])
     expect(firstMessage(scene)).toContain('broker 3 was not in the ISR of a-0')
+  })
+
+  it.each([
+    ['that was open before', 10, ['warning slow-broker']],
+    ['to a broker that may be starting', 0, []],
+  ])('of the first request on a connection %s', (_, opened, expected) => {
+    const scene = new Scene()
+    scene.connect('shop', 1, opened).send(10, 'Metadata v9')(5000)
+    expect(scene.findings()).toEqual(expected)
   })
 
   it('blames no follower if the topic has none', () => {

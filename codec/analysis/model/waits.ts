@@ -68,7 +68,8 @@ export class Waits {
   #measure(session: Session, request: number, asked: Asked, end: number, isAnswered: boolean): Wait | undefined {
     const apiKey = this.list.apiKey(request)
     // Without an earlier response, the broker may be starting, or the capture may have only one direction.
-    if (!PROMPT_APIS.has(apiKey) || session.freeAt === -Infinity) return undefined
+    const isMidStream = isAnswered && session.connection.time === this.list.time(session.first)
+    if (!PROMPT_APIS.has(apiKey) || (session.freeAt === -Infinity && !isMidStream)) return undefined
     const start = Math.max(this.list.time(request), session.freeAt) + asked.facts.maxWait * 1000
     // A coordinator responds to a heartbeat only after its earlier writes are replicated.
     const isReplicated =

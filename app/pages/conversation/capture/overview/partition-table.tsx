@@ -12,6 +12,10 @@ type Order = 'name' | 'records' | 'lag'
 const lagOf = ({ consumers }: PartitionFigures): number =>
   consumers.reduce((max, { lag }) => Math.max(max, lag ?? -1), -1)
 
+/** A client that fetches ahead of its application has no lag, but its commits fall behind. */
+const describeUncommitted = (position: number | null, committed: number | null): string =>
+  position !== null && committed !== null && position > committed ? `${formatNumber(position - committed)} behind` : ''
+
 const NO_CONSUMER = { client: null, group: null, position: null, committed: null, lag: null }
 
 interface FigureProps {
@@ -104,7 +108,7 @@ export function PartitionTable({ partitions, onShow }: PartitionTableProps) {
                         />
                         <td rowSpan={rowSpan} className="partition-share">
                           {share === null ? (
-                            '–'
+                            <span>–</span>
                           ) : (
                             <>
                               <span>{(100 * share).toFixed(0)}%</span>
@@ -119,7 +123,7 @@ export function PartitionTable({ partitions, onShow }: PartitionTableProps) {
                       {visibleText(client ?? '–')} {group !== null && <small>group {visibleText(group)}</small>}
                     </td>
                     <Figure value={position} />
-                    <Figure value={committed} />
+                    <Figure value={committed} note={describeUncommitted(position, committed)} />
                     <Figure value={lag} />
                   </tr>
                 ),
