@@ -68,7 +68,7 @@ export const brokerDown: Rule = ({ list, model }) => ({
       const isLong = Math.max(delay, stall ? lengthOf(stall) : 0) >= LONG_DELAY
       // The other brokers then wait for it as a follower.
       const isMissed = stalls.some((one) => !isOwn(one.session) && one.end - Math.max(one.start, start) >= LONG_DELAY)
-      if (outage.isDoubtful && !(isMissed && end === undefined && closed.some(isCutOff))) return []
+      if (outage.isDoubtful && !(isMissed && closed.some(isCutOff))) return []
       // Nodes that stop while nobody needs them.
       if (!isLong && !outage.hasWorked && model.parties.sessions.every(isNodeOrSilent)) return []
       const until = Math.max(settled, stall?.end ?? start, end ?? start)

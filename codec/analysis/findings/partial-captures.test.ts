@@ -88,6 +88,20 @@ describe('a broker that died before the capture', () => {
   })
 })
 
+it.each([
+  [5000, ['warning broker-down']],
+  [100, ['warning closed-by-broker']],
+])('takes a close for a crash if writes to the others then wait (%i ms)', (ms, expected) => {
+  const scene = new Scene()
+  const [first, second] = [scene.connect(), scene.connect('reader', 2)]
+  first.call(0, 'Metadata v9', {}, metadata(1))
+  second.call(0, 'Metadata v9', {}, metadata(1))
+  second.send(900, 'Fetch v11', { maxWaitMs: 500 })
+  second.close(1000, 'broker')
+  first.send(1100, 'Produce v9', produce(ten))(1100 + ms, produced(0))
+  expect(causesOf(scene)).toEqual(expected)
+})
+
 describe('a capture of one broker', () => {
   it.each([
     [10_000, 'info error-response'],

@@ -119,6 +119,8 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
   const isConfirmed = changes.length > 0 || delisting !== undefined
   // Without a response from before, only the cluster can tell a dead broker from a wrong address or one that is starting.
   if (!hasWorked && !isConfirmed) return undefined
+  const isDoubtful = refused.length === 0 && !isConfirmed
+  if (isDoubtful && before < Infinity) return undefined
   const isInUse = ({ lastUsed, topic }: Partition): boolean =>
     lastUsed > start - IN_USE && topic.name !== METADATA_TOPIC
   const moved = changes.filter(({ partition, hasResigned, time }) => time > start && !hasResigned && isInUse(partition))
@@ -149,7 +151,7 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
     hasWorked,
     hasHandedOver: changes.some(({ time, to }) => time <= start && to !== NO_LEADER),
     offline: changes.flatMap(({ partition, to }) => (to === NO_LEADER ? partition : [])),
-    isDoubtful: refused.length === 0 && !isConfirmed,
+    isDoubtful,
     closed: closed.filter(({ last }) => last >= 0),
     refused,
     moved,

@@ -85,7 +85,7 @@ export class Reads {
       const share = reader.fetchLag!
       share.trend.update(share, 0, share.end)
     }
-    fetcher.caughtUp.clear()
+    if (fetcher.caughtUp.size > 0) fetcher.caughtUp.clear()
     this.fetchLags.flush(frame.time)
     // What a truncated response has delivered is unknown.
     if (isWhole) fetcher.lastResponse = frame.request
