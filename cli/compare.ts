@@ -14,12 +14,14 @@ import {
   specWords,
   visibleJson,
   visibleText,
+  type CaveatCounts,
   type Difference,
   type FrameSpec,
   type Layout,
 } from '../codec/index.ts'
 import { choiceOption, flagOption, integerOption } from './arguments.ts'
 import type { Arguments, Command } from './command.ts'
+import { countFrame, noteCoverage } from './coverage.ts'
 import { READ_HELP } from './decode/decode-help.ts'
 import { frameOptions, READ_OPTIONS, readFrames } from './decode/read-frames.ts'
 import { columns } from './help.ts'
@@ -69,6 +71,7 @@ interface Input {
   readonly spec: FrameSpec
   readonly sure: boolean
   readonly layouts: readonly Layout[]
+  readonly counts: CaveatCounts
 }
 
 async function compare(args: Arguments, io: Io): Promise<number> {
@@ -116,6 +119,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
             .join('\n')
     }\n`,
   )
+  noteCoverage(io, undefined, a.counts, b.counts)
   return isSame ? 0 : 1
 }
 
@@ -124,20 +128,15 @@ async function readInput(file: string, option: string, args: Arguments, io: Io):
   const number = integerOption(args, option, 1, Number.MAX_SAFE_INTEGER)
   try {
     const { found, frames, progress } = await readFrames(await frameOptions(args, io, [file]), io)
-    for await (const {
-      index,
-      bytes,
-      diagnosis,
-      spaces,
-      found: { sure },
-    } of frames) {
+    for await (const frame of frames) {
+      const { index, bytes, diagnosis, spaces } = frame
       if (index + 1 < (number ?? 1)) continue
       progress.clear()
       if (diagnosis.foreign) break
       if (found.isIncomplete) throw new UsageError(`${file} could not be read completely`)
       if (number === undefined && found.count !== 1)
         io.note(`${file} has several frames; this is the first. --${option} chooses another.`)
-      return { bytes, sure, spec: diagnosis.spec, layouts: spaces }
+      return { bytes, sure: frame.found.sure, spec: diagnosis.spec, layouts: spaces, counts: countFrame(frame, found) }
     }
   } catch (error) {
     throw error instanceof InputError ? new UsageError(`${file}: ${error.message}`) : error

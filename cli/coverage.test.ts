@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { encodeFrame, encodeRecords, type Summary, utf8Encode } from '../codec/index.ts'
+import { encodeFrame, encodeRecords, hexEncode, type Summary, utf8Encode } from '../codec/index.ts'
 import { pcapFile } from '../codec/testdata/traffic/files.ts'
-import { heartbeat, scripted, toPackets } from '../codec/testdata/traffic/scripted.ts'
+import { exchanges, heartbeat, scripted, toPackets } from '../codec/testdata/traffic/scripted.ts'
 import { runWith } from './fake-io.ts'
 
 const fixture = (path: string) => readFileSync(new URL(`../codec/testdata/${path}`, import.meta.url))
@@ -27,6 +27,34 @@ describe.each(['summary', 'summary -f json', 'frames', 'records', 'decode', 'ver
     expect((await run(command, ENCRYPTED)).notes).toMatch(/^Skipped: \d+ connections? uses? TLS/m)
   })
 })
+
+describe.each(['summary', 'frames', 'records', 'decode', 'picture', 'versions -'])('%s', (command) => {
+  it('counts a frame with which a dump ends early', async () => {
+    const frame = produce('orders', await encodeRecords([{ records: [{ key: null, value: utf8Encode('a') }] }]))
+    const { notes } = await run(command, utf8Encode(hexEncode(frame.subarray(0, -9))))
+    expect(notes).toMatch(/^Not fully read: 1 frame is truncated/m)
+  })
+
+  it('counts a guessed API', async () => {
+    const body = { responses: [{ name: 'orders', partitionResponses: [{ index: 0 }] }] }
+    const frame = encodeFrame({ side: 'response', apiKey: 0, version: 7, header: { correlationId: 1 }, body })
+    expect((await run(command, frame)).notes).toMatch(/^Guessed: 1 frame has a guessed API or version\.$/m)
+  })
+
+  it('counts requests that are too new to be read', async () => {
+    const steps = exchanges(1, 2)
+    steps[2] = ['client', heartbeat('request', 2).with(7, 99)]
+    const { notes } = await run(command, pcapFile(toPackets(scripted(steps))))
+    expect(notes).toMatch(/^Skipped: 1 request has an unknown API or version\.$/m)
+  })
+})
+
+it.each(['decode', 'decode -f json', 'picture --frame 2', 'compare - b --frame-a 2 --frame-b 1'])(
+  '%s counts a wrong CRC',
+  async (command) => {
+    expect((await run(command, WRONG_CRC)).notes).toMatch(/^Corrupt: 1 batch has a wrong CRC\.$/m)
+  },
+)
 
 it('does not blame the snap length for a file that ends inside a packet', async () => {
   const { notes } = await run('frames', WRONG_CRC.subarray(0, -80))

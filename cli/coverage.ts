@@ -1,8 +1,26 @@
 /** Says on standard error what the result of a command rests on. */
-import { describeCoverage, measureCoverage } from '../codec/index.ts'
+import { type CaveatCounts, describeCoverage, measureCoverage } from '../codec/index.ts'
+import type { DecodedFrame } from './decode/decode-frames.ts'
+import { isRecognised } from './decode/findings.ts'
+import type { InputSummary } from './decode/read-frames.ts'
 import type { Io } from './io.ts'
 
 /** Prints nothing if everything was read and nothing was guessed. */
 export function noteCoverage(io: Pick<Io, 'note'>, ...parts: Parameters<typeof measureCoverage>): void {
   for (const sentence of describeCoverage(measureCoverage(...parts))) io.note(sentence)
+}
+
+/** Adds what limits a decoded frame to `counts`. The truncated frames of a capture were counted when it was read. */
+export function countFrame(frame: DecodedFrame, { form }: InputSummary, counts: CaveatCounts = {}): CaveatCounts {
+  const add = (reason: keyof CaveatCounts): number => (counts[reason] = (counts[reason] ?? 0) + 1)
+  if (frame.diagnosis.foreign || !isRecognised(frame)) return counts
+  if (!frame.found.sure && frame.diagnosis.spec.apiKey !== undefined) add('guessed-api')
+  if (form !== 'capture' && frame.severity === 'incomplete') add('truncated-frame')
+  for (const layout of frame.spaces) {
+    for (const { code, severity } of layout.problems)
+      if (code === 'crc-mismatch' && severity === 'error') add('wrong-crc')
+    for (let row = 0; row < layout.rowCount; row++)
+      if (layout.shape(row).carries?.startsWith('fits ') === true) add('guessed-schema')
+  }
+  return counts
 }

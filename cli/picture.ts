@@ -14,6 +14,7 @@ import { choiceOption, flagOption, integerOption, textOption } from './arguments
 import { painter } from './colours.ts'
 import type { Arguments, Command } from './command.ts'
 import { EXIT } from './command.ts'
+import { countFrame, noteCoverage } from './coverage.ts'
 import { type DecodedFrame, statusOf } from './decode/decode-frames.ts'
 import { READ_HELP } from './decode/decode-help.ts'
 import { findings, heading, isRecognised } from './decode/findings.ts'
@@ -94,7 +95,8 @@ async function picture(args: Arguments, io: Io): Promise<number> {
   const showSecrets = flagOption(args, 'show-secrets')
   const [at, to] = [textOption(args, 'at'), textOption(args, 'to')]
   if (to !== undefined && at === undefined) throw new UsageError('--to needs --at, the first field of the picture')
-  const frame = await frameNumber(await readFrames(await frameOptions(args, io), io), number, io)
+  const read = await readFrames(await frameOptions(args, io), io)
+  const frame = await frameNumber(read, number, io)
   if (!frame) return EXIT.broken
 
   if (frame.severity === 'warning' || statusOf(frame) !== EXIT.decoded || !frame.found.sure) {
@@ -124,6 +126,7 @@ async function picture(args: Arguments, io: Io): Promise<number> {
     secrets: findSecrets(layout, frame.spaces),
   })
   await io.write(pictureToSvg(drawn.title === '' ? { ...drawn, title } : drawn))
+  noteCoverage(io, undefined, countFrame(frame, read.found))
   return statusOf(frame)
 }
 

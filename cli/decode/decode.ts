@@ -1,12 +1,12 @@
 /** `wirescope decode`: bytes in any form to a tree, JSON or annotated bytes. */
-import type { Words } from '../../codec/index.ts'
+import type { CaveatCounts, Words } from '../../codec/index.ts'
 import { fieldLines, findSecrets, guessRelease, loadWords, markdownTable, visibleJson } from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
 import { whileOutputIsOpen } from '../closed-output.ts'
 import { COLOUR_CHOICES, painter, type Paint } from '../colours.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
-import { noteCoverage } from '../coverage.ts'
+import { countFrame, noteCoverage } from '../coverage.ts'
 import type { Io } from '../io.ts'
 import { type DecodedFrame, statusOf } from './decode-frames.ts'
 import { DECODE_HELP } from './decode-help.ts'
@@ -41,10 +41,12 @@ export async function printFrames(args: Arguments, io: Io, read: () => Promise<R
   const { found, frames, progress } = await read()
   let worst: number | undefined
   let hide = false
+  const counts: CaveatCounts = {}
   async function* printed(): AsyncGenerator<DecodedFrame> {
     for await (const frame of frames) {
       progress.clear()
       hide ||= !showSecrets && frame.found.hasSecrets
+      countFrame(frame, found, counts)
       worst = Math.max(worst ?? 0, statusOf(frame))
       if (io.isOutputClosed?.() === true) await io.write('')
       else yield frame
@@ -56,7 +58,7 @@ export async function printFrames(args: Arguments, io: Io, read: () => Promise<R
       for await (const frame of printed())
         if (format === 'jsonl') await writeAll([jsonPieces(frameJson(frame, showSecrets)), ['\n']], io)
         else await writeAll(frameParts(frame, format, paint, showSecrets, words), io, '\n')
-    noteCoverage(io, undefined, { 'text-line': found.skippedLines })
+    noteCoverage(io, undefined, { 'text-line': found.skippedLines }, counts)
     const skipped = format.startsWith('json') ? [] : skippedText(skippedIn(found, hide), paint, found.moreSkipped)
     if (skipped.length > 0) await io.write(['', ...skipped, ''].join('\n'))
   })

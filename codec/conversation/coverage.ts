@@ -15,6 +15,7 @@ const CAVEATS = {
   'guessed-api': ['guessed', 'frame has a guessed API or version', 'frames have a guessed API or version'],
   'guessed-schema': ['guessed', 'key or value has a guessed schema', 'keys or values have a guessed schema'],
   'unpaired-response': ['skipped', 'response lacks its request', 'responses lack their request'],
+  'unknown-version': ['skipped', 'request has an unknown API or version', 'requests have an unknown API or version'],
   'large-batch': ['skipped', 'batch is over 64 MiB when decompressed', 'batches are over 64 MiB when decompressed'],
   'schema-file': ['skipped', 'file is not a readable schema', 'files are not readable schemas'],
 } as const satisfies Record<string, readonly [Kind, string, string]>

@@ -3,6 +3,7 @@
  * traffic. A frame takes 40 bytes, so that millions of them fit; bytes and fields are read when somebody asks for them. Where
  * frames come without an end, old ones can be dropped; the others keep their indices.
  */
+import { getApi } from '../catalog/apis.ts'
 import type { PrintedPart } from '../input/parsed-input.ts'
 import type { Connection } from '../net/byte-stream.ts'
 import type { SkippedCounts, SkippedReason } from '../net/skipped.ts'
@@ -173,8 +174,10 @@ export class FrameList {
     return index
   }
 
-  #count({ kind = 'message', isComplete, isResponse, apiKey }: NewFrame): void {
+  #count({ kind = 'message', isComplete, isResponse, apiKey, version }: NewFrame): void {
     if (!isComplete) this.addCaveat('truncated-frame')
+    if (kind === 'message' && !isResponse && apiKey >= 0 && version > (getApi(apiKey)?.versions.hi ?? -1))
+      this.addCaveat('unknown-version')
     if (kind === 'record-batch') this.read.batches++
     else if (kind === 'printed-record') this.read.records++
     else if (kind !== 'message') return

@@ -1,4 +1,5 @@
 /** Adds the frames that were found in a text to a list, with their connections, times and partners. */
+import { int32At } from '../../bytes/numbers.ts'
 import type { Connection, FrameKind, FrameList } from '../../conversation/frame-list.ts'
 import { kindOfFormat } from '../../conversation/frame-spec-of.ts'
 import { clientIdAt } from '../../conversation/frame-start.ts'
@@ -92,6 +93,9 @@ export class FrameLister {
     })
     this.#indexes.push(index)
     if (kind === 'message' && apiKey >= 0 && !frame.sure) list.addCaveat('guessed-api')
+    // A dump that just ends has no hole.
+    const isShort = spec.format === 'size+header+body' && int32At(bytes, 0) + 4 > bytes.length
+    if (isListed && isShort && frame.holes.length === 0) list.addCaveat('truncated-frame')
     if (printed) list.printed.set(index, printed)
     const request = this.#indexes[partner ?? -1] ?? -1
     if (request >= 0) list.pair(request, index)
