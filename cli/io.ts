@@ -1,5 +1,15 @@
 /** The input and output of the command: files, standard input, its two outputs, and whether they are terminals. */
-import { createReadStream, accessSync, closeSync, constants, fstatSync, openSync, read, statSync } from 'node:fs'
+import {
+  createReadStream,
+  accessSync,
+  closeSync,
+  constants,
+  fstatSync,
+  openSync,
+  read,
+  realpathSync,
+  statSync,
+} from 'node:fs'
 import { open as openFile, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -20,6 +30,8 @@ export interface Io {
   readonly filesIn: (name: string) => Promise<readonly string[] | undefined>
   /** Whether it is a readable regular file, which unlike a pipe can be read twice. */
   readonly isFile?: (name: string) => boolean
+  /** The absolute path without links. */
+  readonly realPath?: (name: string) => string
   /** The current size of such a file. */
   readonly sizeOf?: (name: string) => number | undefined
   /** Writes to standard output; resolves when more can be written. */
@@ -100,6 +112,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
       return (name === '-' ? stdin.isTTY : isFile(name)) ? chunks : markIdle(chunks)
     },
     isFile,
+    realPath: (name) => realpathSync(name),
     sizeOf: (name) => (isFile(name) ? statSync(name).size : undefined),
     filesIn: async (name) => {
       try {

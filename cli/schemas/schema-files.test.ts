@@ -1,5 +1,5 @@
 /** `--schemas` with folders as people have them. */
-import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -7,7 +7,7 @@ import { runWith } from '../fake-io.ts'
 import { processIo } from '../io.ts'
 
 const FOLDER = 'codec/testdata/values/faults'
-const { read, chunks, filesIn, isFile } = processIo()
+const { read, chunks, filesIn, isFile, realPath } = processIo()
 const PRICE = { net: 100, tax: 19 }
 
 async function list(input: string, paths: readonly string[], folder = FOLDER) {
@@ -18,9 +18,16 @@ async function list(input: string, paths: readonly string[], folder = FOLDER) {
     'jsonl',
     ...paths.flatMap((path) => ['--schemas', join(folder, path)]),
   ]
-  const { out, notes, status } = await runWith(args, '', { read, chunks, filesIn, isFile })
+  const { out, notes, status } = await runWith(args, '', { read, chunks, filesIn, isFile, realPath })
   const { value, valueMatch } = JSON.parse(out || '{}') as Record<string, unknown>
   return { value, valueMatch, notes, status }
+}
+
+function copyProject(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'wirescope-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  cpSync(`${FOLDER}/project`, folder, { recursive: true })
+  return folder
 }
 
 it.each([
@@ -66,9 +73,7 @@ it('says what to do with Avro IDL', async () => {
 })
 
 it('skips and counts the other files of a project, but not one that is named', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'wirescope-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  cpSync(`${FOLDER}/project`, folder, { recursive: true })
+  const folder = copyProject()
   const files = {
     'big.json': `[${'1,'.repeat(3 << 20)}1]`,
     'binary.json': Uint8Array.of(0, 1, 2, 255, 0),
@@ -84,4 +89,44 @@ it('skips and counts the other files of a project, but not one that is named', a
   expect(notes).toContain('Skipped 3 files (neither a schema')
   for (const name of [...Object.keys(files), 'link.avsc', 'package.json'])
     expect((await list('price', ['.', name], folder)).status).not.toBe(0)
+})
+
+it('follows links to folders, but not in circles', async () => {
+  const folder = copyProject()
+  const links = { self: '.', 'examples/up': '..', 'examples/parent': '../..', samples: 'examples' }
+  for (const [name, target] of Object.entries(links)) symlinkSync(target, join(folder, name), 'junction')
+  const { notes, ...result } = await list('price', ['.'], folder)
+  expect(result).toEqual({ value: PRICE, valueMatch: 'id', status: 0 })
+  expect(notes).toContain('Skipped 5 files (a link to a folder that contains it)')
+  expect(notes).toContain('samples/event.json')
+})
+
+const [OTHER = '', WANTED = ''] = readFileSync(`${FOLDER}/two-responses.json`, 'utf8').split('\n')
+const stray = (line: number): string =>
+  `saved.json, line ${line}: Skipped text that is not a complete registry response.`
+
+it.each([
+  [
+    "the registry's error",
+    `${WANTED}{"error_code":40403,"message":"Schema 13 not found"}`,
+    'saved.json, line 1: The registry responded with an error, not a schema: "Schema 13 not found".',
+  ],
+  ["curl's error", `${WANTED}\ncurl: (22) The requested URL returned error: 404\n`, stray(2)],
+  ["a proxy's page", `${OTHER}\n<html>\n<a href="/">502 'Bad Gateway</a>\n</html>${WANTED}`, stray(2)],
+  ['HTTP headers', `HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n\r\n${WANTED}`, stray(1)],
+  ['status codes', `${OTHER}200${WANTED}200`, stray(1)],
+  ['a truncated response', `${WANTED}\n\n${OTHER.slice(0, 40)}`, stray(3)],
+  ['an id as a string', `${OTHER}\n${WANTED.replace('12', '"12"')}`, ''],
+  ['an expanded schema', WANTED.replace(/"(\{.*\})"/, (_, text: string) => text.replaceAll('\\', '')), ''],
+])('reads saved responses with %s', async (_, text, notes) => {
+  const folder = copyProject()
+  writeFileSync(join(folder, 'saved.json'), text)
+  expect(await list('price', ['saved.json'], folder)).toEqual({ value: PRICE, valueMatch: 'id', notes, status: 0 })
+})
+
+it.each(['decode', 'picture'])('counts guessed schemas in %s', async (command) => {
+  const noteWith = async (file: string): Promise<string> =>
+    (await runWith([command, `${FOLDER}/price.hex`, '--schemas', join(FOLDER, file)], '', { read, chunks })).notes
+  expect(await noteWith('nbsp.avsc')).toBe('Guessed: 1 key or value has a guessed schema.')
+  expect(await noteWith('project/12.avsc')).toBe('')
 })

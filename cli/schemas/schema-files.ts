@@ -92,13 +92,17 @@ async function listFolder(root: string, io: Io): Promise<FoundFile[] | undefined
   const entries = await io.filesIn(root)
   if (!entries) return undefined
   const files: FoundFile[] = []
-  const folders = [{ entries, depth: 0 }]
-  for (const { entries: paths, depth } of folders)
+  const locate = (path: string): string => join(io.realPath?.(path) ?? resolve(path), sep)
+  const folders = [{ entries, parents: [locate(root)] }]
+  for (const { entries: paths, parents } of folders)
     for (const path of paths.toSorted()) {
       if (/^(?:\.|node_modules$)/.test(basename(path))) continue
       const inner = await io.filesIn(path)
       const skip = (skipReason: string): number => files.push({ path, isInFolder: true, skipReason })
-      if (inner && depth < MAX_FOLDER_DEPTH) folders.push({ entries: inner, depth: depth + 1 })
+      const real = inner ? locate(path) : ''
+      if (inner && parents.some((parent) => parent.startsWith(real))) skip('a link to a folder that contains it')
+      else if (inner && parents.length <= MAX_FOLDER_DEPTH)
+        folders.push({ entries: inner, parents: [...parents, real] })
       else if (inner) skip(`a folder more than ${MAX_FOLDER_DEPTH} levels deep`)
       else if (io.isFile?.(path) === false) skip('unreadable')
       else if (isSchemaFileName(path)) files.push({ path, isInFolder: true })

@@ -212,7 +212,7 @@ describe('as saved', () => {
   })
 
   it.each([
-    [`${line(1, A)}\n{"error_code":40403,"message":"Schema not found"}`, /Line 2 is an error/],
+    [`${line(1, A)}\n{"error_code":40403,"message":"Schema not found"}`, /an error, not a schema: "Schema not found"/],
     ['{\n “type”: “int”}', /unexpected “ \(U\+201C\) at column 2\. Use straight double quotes/],
     ["{'type': 'int'}", /unexpected ' \(U\+0027\) at column 2/],
     ['namespace shop;\nrecord A { int a; }', /Avro IDL/],

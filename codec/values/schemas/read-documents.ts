@@ -1,5 +1,5 @@
 /** Finds out what a file is: a schema, a registry's response with schemas in it, or ids.json. */
-import type { Node } from 'jsonc-parser'
+import { getNodeValue, type Node } from 'jsonc-parser'
 import { isRegistryTarget } from '../choice.ts'
 import type { SchemaBinding, SchemaFile, SchemaKind, SchemaProblem } from '../types.ts'
 import {
@@ -12,7 +12,9 @@ import {
   type SchemaDocument,
   stringOf,
 } from './document.ts'
-import { refuseAvroIdl, splitJsonValues } from './saved-text.ts'
+import { hasResponse, refuseAvroIdl, splitJsonValues } from './saved-text.ts'
+
+const MAX_REASON_LENGTH = 200
 
 export const isIdsFile = (name: string): boolean => baseName(name).toLowerCase() === 'ids.json'
 
@@ -32,17 +34,21 @@ export const toBadDocument = (file: SchemaFile, error: InvalidSchema): SchemaDoc
 export function readDocuments(file: SchemaFile, problems: SchemaProblem[]): SchemaDocument[] {
   const { name } = file
   const targets = targetsOfName(name)
-  if (!/^\s*["[{]/.test(file.text)) {
+  if (!/^\s*["[{]/.test(file.text) && (/\.proto$/i.test(name) || !hasResponse(file.text))) {
     refuseAvroIdl(file)
     // A saved response says what its schema is, but the output of `jq .schema` does not.
     const isProtobuf = !/\.(?:avsc|json)$/i.test(name) || /^syntax\s*=/.test(file.text)
     if (isProtobuf) return [{ ...file, kind: 'protobuf', targets }]
   }
-  const documents = splitJsonValues(file.text).flatMap(({ text, line }, _, { length }) => {
+  const documents = splitJsonValues(file.text).flatMap(({ text, line, isStray }) => {
+    const warn = (message: string): number => problems.push({ file: name, line, severity: 'warning', message })
     try {
-      const found = readJson({ ...file, text })
-      if (found.length === 0 && length > 1 && /"error_code"/.test(text))
-        problems.push({ file: name, line, severity: 'warning', message: `Line ${line} is an error, not a schema.` })
+      const found = isStray === true ? [] : readJson({ ...file, text })
+      if (isStray === true) warn('Skipped text that is not a complete registry response.')
+      else if (found.length === 0 && /^\s*\{\s*"error_code"/.test(text)) {
+        const reason = stringOf(parseJson({ name, text }), 'message')?.slice(0, MAX_REASON_LENGTH) ?? ''
+        warn(`The registry responded with an error, not a schema: "${reason}".`)
+      }
       return found
     } catch (error) {
       if (!(error instanceof InvalidSchema)) throw error
@@ -82,8 +88,13 @@ function targetsOfSubject(subject: string): string[] {
 }
 
 /** Of Confluent's API, or of AWS Glue's GetSchemaVersion. */
-const schemaTextOf = (node: Node): string | undefined =>
-  member(node, 'type') ? undefined : (stringOf(node, 'schema') ?? stringOf(node, 'SchemaDefinition'))
+function schemaTextOf(node: Node): string | undefined {
+  if (member(node, 'type')) return undefined
+  const schema = member(node, 'schema')
+  // As after `jq '.schema |= fromjson'`.
+  if (schema && stringOf(schema, 'type') === 'record') return JSON.stringify(getNodeValue(schema))
+  return stringOf(node, 'schema') ?? stringOf(node, 'SchemaDefinition')
+}
 
 const versionOf = (node: Node): string => `${stringOf(node, 'subject') ?? ''}/${integerOf(node, 'version') ?? ''}`
 
@@ -95,7 +106,8 @@ function readResponse(file: SchemaFile, node: Node): SchemaDocument {
   const type = (stringOf(node, 'schemaType') ?? stringOf(node, 'DataFormat') ?? 'avro').toLowerCase()
   const kind =
     KINDS.find((one) => one === type) ?? failAt(file, node, 'The schema type must be AVRO, PROTOBUF or JSON.')
-  const ids = [integerOf(node, 'id'), stringOf(node, 'guid'), stringOf(node, 'SchemaVersionId')].flatMap((id) =>
+  const number = integerOf(node, 'id') ?? /^\d+$/.exec(stringOf(node, 'id') ?? '')?.[0]
+  const ids = [number, stringOf(node, 'guid'), stringOf(node, 'SchemaVersionId')].flatMap((id) =>
     id === undefined ? [] : [`id:${id}`.toLowerCase()],
   )
   // Only what the CLI has fetched has `targets`, `doubt` and `isReference`.
