@@ -33,6 +33,13 @@ const CAPTURES = {
   "Kafka's wording": readFileSync(new URL('../codec/testdata/faults/echoed-password.pcap', import.meta.url)),
   'other words': capture(alter('ssl.key.password', PASSWORD, `Überprüfung: <${PASSWORD}> is weak`)),
   'a part of a JAAS entry': capture(alter('sasl.jaas.config', `M required password="${PASSWORD}";`, `Bad ${PASSWORD}`)),
+  'a word of an invalid JAAS entry': capture(
+    alter(
+      'sasl.jaas.config',
+      `M required password=a ${PASSWORD};`,
+      `Value not specified for key '${PASSWORD}' in JAAS config`,
+    ),
+  ),
   'a login': capture(login(PASSWORD, `No user alice with ${PASSWORD}`)),
   'a later exchange': capture([
     ...alter('ssl.key.password', PASSWORD, null),
@@ -49,6 +56,8 @@ describe.each(Object.entries(CAPTURES))('a secret in an error message: %s', (_, 
     'frames -f jsonl --filter error',
     'frames -f raw',
     'frames -f pcapng',
+    'frames -f pcapng --filter error',
+    'frames -f mermaid',
     'decode',
     'decode -f json',
     'decode -f hex',

@@ -17,6 +17,8 @@ export const isErrorMessage = ({ name, field }: NodeShape): boolean =>
 const INVALID_VALUE = /Invalid value (.{1,8192}?) for configuration ([\w.-]*\w)/dgs
 /** As in a JAAS entry. */
 const ASSIGNMENT = /(?:password|secret|token)\s{0,8}=\s{0,8}(?:"([^"]+)|'([^']+)|([^\s"',;]+))/dgi
+/** Kafka's JaasConfig quotes the word at which it fails, which can be a password without its quotes or equals sign. */
+const JAAS_WORD = /(?:for key|control flag) '(.{1,8192}?)' in JAAS config/dgs
 const NO_SECRET = /^(?:null|\[hidden\]|\*+)$/
 
 /** One character for each byte, so that indexes are offsets. */
@@ -26,7 +28,7 @@ const toLatin1 = (bytes: Uint8Array): string => Array.from(bytes, (byte) => Stri
 export function findNamedSecrets(bytes: Uint8Array): Range[] {
   const text = toLatin1(bytes)
   const values = [...text.matchAll(INVALID_VALUE)].filter((match) => SECRET_CONFIG.test(match[2]!))
-  return [...values, ...text.matchAll(ASSIGNMENT)]
+  return [...values, ...text.matchAll(ASSIGNMENT), ...text.matchAll(JAAS_WORD)]
     .map(({ indices }) => indices!.slice(1).find(Boolean)!)
     .filter(([start, end]) => !NO_SECRET.test(text.slice(start, end)))
     .map(([start, end]) => ({ start, end }))
