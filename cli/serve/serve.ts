@@ -125,12 +125,17 @@ async function openFile(path: string, io: Io): Promise<ServedFile> {
   const label = path === '-' ? 'standard input' : path
   const stats = path === '-' ? undefined : await stat(path).catch(() => undefined)
   // A pipe can be read only once, but the page asks again on each reload.
-  const buffered = stats?.isFile() ? undefined : await io.read(path)
+  const buffered = stats?.isFile() ? undefined : await readPipe(path, label, io)
   const chunks = (): AsyncIterable<Uint8Array> => (buffered ? Readable.from([buffered]) : io.chunks(path))
   const name = decompressedName(basename(label))
   for await (const chunk of chunks())
     if (chunk.length > 0) return { name, read: () => decompressFile(chunks(), io.note) }
   throw new UsageError(`${label} is empty`)
+}
+
+function readPipe(path: string, label: string, io: Io): Promise<Uint8Array> {
+  io.status?.(`Reading ${label}. The page starts when it ends, or at Ctrl+C.`)
+  return io.read(path).finally(() => io.status?.(''))
 }
 
 /** Files are requested by index, so no part of a URL ever becomes a path. */
