@@ -178,6 +178,28 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
     expect(await page.evaluate(clippedTextWidth)).toBe(0)
   })
 
+  test('step through exchanges after the limit on history writes is spent', async () => {
+    await page.goto('')
+    await page.chooseFile(resolve('public/captures/samples/rebalance.pcap'))
+    await page.click('[role=tab]', 'Exchanges')
+    await page.click('[role=option]:not([aria-disabled])', 'ApiVersions')
+    const readSelection = () => page.text('[role=option][aria-selected=true]')
+    const readUrl = () => page.evaluate(() => location.href)
+    const isRefused = await page.evaluate(() => {
+      try {
+        for (let i = 0; i < 1100; i++) history.replaceState(history.state, '', location.href)
+        return false
+      } catch {
+        return true
+      }
+    })
+    if (name === 'WebKit') expect(isRefused).toBe(true)
+    const [selection, url] = [await readSelection(), await readUrl()]
+    await page.type('jjj')
+    await expect.poll(readSelection).not.toBe(selection)
+    await expect.poll(readUrl).not.toBe(url)
+  })
+
   test('save a picture as PNG', async () => {
     await page.goto('api/ApiVersions/?v=3&values=example')
     await expectText('[role=tree]', 'shop-1')
