@@ -127,7 +127,8 @@ export class FindingLog {
   }
 
   /**
-   * By severity, then by time. Info is in the order of the rules, followed by what has recovered and by effects. Only occurrences
+   * By severity, then by time; costly habits come after incidents. Habits and info are in the order of the rules, followed by what
+   * has recovered and by effects. Only occurrences
    * that `isWanted` are counted, but the verdict considers all.
    */
   report(isWanted?: (occurrence: Occurrence) => boolean): Finding[] {
@@ -142,10 +143,11 @@ export class FindingLog {
     linkEffects(byCode)
     const all = byCode.flat()
     const causes = new Set(all.flatMap((one) => (one.isWanted ? (one.cause ?? []) : [])))
-    const order = (one: Finding): number => (one.cause === null ? Number(one.outcome === 'recovered') : 2)
+    const order = ({ cause, outcome, severity }: Finding): number =>
+      cause === null ? Number(outcome === (severity === 'info' ? 'recovered' : 'inefficient')) : 2
     const codes = [...this.#reviews.keys()]
     const weight = ({ severity, outcome, code }: Finding): number =>
-      severity === 'info' && outcome !== 'recovered' ? codes.indexOf(code) : 0
+      outcome === 'inefficient' || (severity === 'info' && outcome !== 'recovered') ? codes.indexOf(code) : 0
     return all
       .filter((one) => one.isWanted || causes.has(one.id))
       .map(({ explains: _, session: __, isWanted: ___, seriousAdvice: ____, ...finding }) => finding)

@@ -146,11 +146,17 @@ export const hotPartition: Rule = ({ list, model }) => ({
       const hot = maxBy(all, ({ produced }) => produced)
       // Halfway between an even share and everything.
       if (hot.produced / total < (1 + 1 / count) / 2 || !hot.firstWrite) return []
+      const start = list.time(hot.firstWrite.frame)
+      const end = Math.max(hot.lastUsed, start)
+      // Skew matters once the requests are a load, by the measure of `smallBatches`.
+      const writes = sumOf(all, ({ writeCount }) => writeCount)
+      const isCostly =
+        end > start && total <= MAX_RECORDS_PER_BATCH * writes && (1e6 * writes) / (end - start) >= MIN_COSTLY_RATE
       return {
-        severity: 'info',
+        severity: isCostly ? 'warning' : 'info',
         outcome: 'inefficient',
         subject: { kind: 'partition', name: hot.name },
-        end: Math.max(hot.lastUsed, list.time(hot.firstWrite.frame)),
+        end,
         what: `Partition ${hot.index} of ${name} gets ${Math.round((100 * hot.produced) / total)}% of the produced records: ${formatNumber(hot.produced)} of ${formatNumber(total)}, with ${count} partitions.`,
         advice: 'If most records have the same key, one consumer does most of the work. Choose a key with more values.',
         frames: [hot.firstWrite.frame],

@@ -45,6 +45,33 @@ describe('lag', () => {
   })
 })
 
+describe('a producer of many small batches', () => {
+  const sendAll = async (scene: Scene, pause: number, start = 0) => {
+    const link = scene.connect('writer')
+    const one = await batchOf(1)
+    for (const i of times(200)) link.call(start + pause * i, 'Produce v9', produce(one), produced(i))
+  }
+
+  it('comes after an incident that began later', async () => {
+    const scene = new Scene()
+    await sendAll(scene, 5)
+    const link = scene.connect()
+    for (const second of times(10)) fetch(link, 2000 + 1000 * second, 10 * second, 200 + 100 * second)
+    expect(scene.findings()).toEqual(['warning consumer-lag', 'warning small-batches'])
+  })
+
+  it.each([
+    [5, 'warning'],
+    [50, 'info'],
+  ])('comes after the partition that gets them all (every %i ms)', async (pause, severity) => {
+    const scene = new Scene()
+    const partitions = times(3).map((partitionIndex) => ({ partitionIndex, leaderId: 1 }))
+    scene.connect().call(0, 'Metadata v9', {}, { ...metadata(1), topics: [{ name: 'a', partitions }] })
+    await sendAll(scene, pause, 10)
+    expect(scene.findings()).toEqual([`${severity} hot-partition`, `${severity} small-batches`])
+  })
+})
+
 describe('reading again', () => {
   it.each([
     [2, []],

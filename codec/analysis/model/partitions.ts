@@ -48,6 +48,8 @@ export class Partition {
   /** Records in whole batches of Produce requests; and of Fetch responses and log files. */
   produced = 0
   fetched = 0
+  /** Produce requests with a batch for it. */
+  writeCount = 0
   /** The first Produce request. */
   firstWrite: FieldRef | undefined
   /** When a Produce or Fetch has last succeeded, and the node that has since refused to lead it. */
@@ -237,6 +239,7 @@ export class Partitions {
     partition.batches ??= named.batches
     partition.produced += named.produced
     partition.fetched += named.fetched
+    partition.writeCount += named.writeCount
     partition.stored += named.stored
     partition.firstWrite ??= named.firstWrite
     for (const [group, progress] of named.groups ?? [])

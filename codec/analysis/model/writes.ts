@@ -85,6 +85,7 @@ export class Writes {
     for (const row of frame.details.rows) {
       const partition = this.partitions.of(row)
       partition.produced += row.records
+      partition.writeCount++
       if (!this.#batches.open(frame.bytes, row.start, row.end).next()) continue
       partition.firstWrite ??= { frame: frame.index, field: 'Records', place: row.place }
       const write = this.#describe(frame, partition, row)
