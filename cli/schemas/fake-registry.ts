@@ -6,7 +6,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 
-/** A status, or the body of a 200. */
+/** A status, or the body of a 200. Status 0 closes the connection. */
 export type Respond = (path: string, query: URLSearchParams) => number | string | object
 
 export async function listen(respond: Respond): Promise<{ url: string; requests: string[]; close: () => void }> {
@@ -15,7 +15,8 @@ export async function listen(respond: Respond): Promise<{ url: string; requests:
     requests.push(url)
     const { pathname, searchParams } = new URL(url, 'http://localhost')
     const result = respond(pathname, searchParams)
-    if (typeof result === 'number') response.writeHead(result).end()
+    if (result === 0) response.destroy()
+    else if (typeof result === 'number') response.writeHead(result).end()
     else response.end(typeof result === 'string' ? result : JSON.stringify(result))
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
@@ -47,13 +48,14 @@ export const confluent =
       )
       return found && (found.isDeleted !== true || query.get('deleted') === 'true') ? found : 404
     }
-    const withId = versions.filter(({ id }) => path === `/schemas/ids/${id}`)
+    const withId = versions.filter(({ id }) => path.replace(/\/versions$/, '') === `/schemas/ids/${id}`)
     const asked = query.get('subject') ?? ''
     // The subject itself, then the same subject in another context, then the id alone in the default context.
     const found =
       withId.find(({ subject }) => subject === asked) ??
       withId.find(({ subject }) => subject === `:${contextOf(subject)}:${asked}`) ??
       withId.find(({ subject }) => contextOf(subject) === '.')
+    if (found && path.endsWith('/versions')) return [{ subject: found.subject, version: found.version ?? 1 }]
     return found ? { ...found, id: undefined, subject: asked === '' ? undefined : found.subject } : 404
   }
 

@@ -23,6 +23,10 @@ export class RegistryError extends Error {
 
 const isRetriable = (status: number): boolean => status === 408 || status === 429 || status >= 500
 
+/** A server can close an idle connection just as it is used again. */
+const isReset = ({ cause }: Error): boolean =>
+  ['ECONNRESET', 'UND_ERR_SOCKET'].includes((cause as NodeJS.ErrnoException | undefined)?.code ?? '')
+
 export class RegistryHttp {
   /** Without credentials. */
   readonly url: string
@@ -79,7 +83,11 @@ export class RegistryHttp {
       redirect: 'manual',
       signal: AbortSignal.timeout(this.#timeoutMs),
     } as const
-    const { ok, status, headers, body } = await fetch(url, options)
+    const response = await fetch(url, options).catch((error: unknown) => {
+      if (retries > 0 || !isReset(error as Error)) throw error
+    })
+    if (!response) return this.#request(url, path, retries + 1)
+    const { ok, status, headers, body } = response
     if (ok && body) return readBody(body)
     await body?.cancel()
     const delay = isRetriable(status) ? RETRY_DELAYS_MS[retries] : undefined
@@ -88,7 +96,9 @@ export class RegistryHttp {
     return this.#request(url, path, retries + 1)
   }
 
-  #describe({ name, message, cause }: Error): string {
+  #describe(error: Error): string {
+    const { name, message, cause } = error
+    if (isReset(error)) return 'it closed the connection'
     if (name === 'TimeoutError' || name === 'AbortError') return `timed out after ${this.#timeoutMs} ms`
     const reason = cause as NodeJS.ErrnoException | undefined
     const code = reason?.code ?? reason?.message ?? message

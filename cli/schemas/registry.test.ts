@@ -92,6 +92,24 @@ describe('Confluent', () => {
     expect((await list(contexts, [produce('paid', withId(2))])).values).toEqual([[{ state: 'CANCELLED' }, 'id']])
   })
 
+  it("finds the parent's context if the server omits the subject from a schema", async () => {
+    const older: typeof contexts = (path, query) => {
+      const result = contexts(path, query)
+      return /ids\/\d+$/.test(path) ? { ...(result as object), subject: undefined } : result
+    }
+    expect((await list(older, [produce('paid', withId(2))])).values).toEqual([[{ state: 'CANCELLED' }, 'id']])
+  })
+
+  it.each([
+    [1, 'id', /^$/],
+    [2, undefined, /it closed the connection/],
+  ])('asks once more after a closed connection (%i closed)', async (count, match, note) => {
+    let closed = 0
+    const flaky: typeof contexts = (path, query) => (closed++ < count ? 0 : contexts(path, query))
+    const { values, notes } = await list(flaky, [produce('users', withId(1))])
+    expect([values[0]![1], notes]).toEqual([match, expect.stringMatching(note)])
+  })
+
   it('calls an id without a topic a guess if there are several contexts', async () => {
     const { values, notes } = await list(contexts, [produce('', withId(1))])
     expect(values).toEqual([[{ age: 1 }, 'fits']])

@@ -71,12 +71,14 @@ export class Registry {
     const fetchReference = async ({ subject: name, version }: Reference): Promise<Fetched> => {
       const path = `subjects/${encodeURIComponent(name)}/versions/${version}`
       // Old records keep the ids of schemas whose references are soft-deleted.
-      return (await orMissing(this.#getSchema(path, name))) ?? this.#getSchema(`${path}?deleted=true`, name)
+      return (await orMissing(this.#getSchema(path, () => name))) ?? this.#getSchema(`${path}?deleted=true`, () => name)
     }
     if (typeof id === 'string') return { root: await this.#getSchema(`schemas/guids/${id}`), fetchReference }
     const path = `schemas/ids/${id}`
     // A subject can be named after the record instead, and some servers then find nothing.
-    const found = subject && (await orMissing(this.#getSchema(`${path}?subject=${encodeURIComponent(subject)}`)))
+    const query = `?subject=${encodeURIComponent(subject)}`
+    const findSubject = (): Promise<unknown> => this.#findSubject(`${path}/versions${query}`)
+    const found = subject && (await orMissing(this.#getSchema(path + query, findSubject)))
     if (found) return { root: found, fetchReference }
     const root = await this.#getSchema(path)
     const doubt = (await this.#hasContexts())
@@ -91,7 +93,14 @@ export class Registry {
     return Array.isArray(contexts) && contexts.length > 1
   }
 
-  async #getSchema(path: string, asked = ''): Promise<Fetched> {
+  /** Older servers do not say with the schema in which context they found its id. */
+  async #findSubject(versionsPath: string): Promise<unknown> {
+    if (!(await this.#hasContexts())) return undefined
+    const versions = await this.#http.getJson(this.#confluentUrl, versionsPath).catch(() => undefined)
+    return (versions as (Partial<Reference> | null)[] | null | undefined)?.[0]?.subject
+  }
+
+  async #getSchema(path: string, findSubject?: () => unknown): Promise<Fetched> {
     const body = ((await this.#http.getJson(this.#confluentUrl, path)) ?? {}) as Record<string, unknown>
     const { schema, schemaType, subject } = body
     const references = body.references ?? []
@@ -99,7 +108,7 @@ export class Registry {
       throw new RegistryError('the response is not a schema', 'temporary')
     // A reference without a context is in that of its parent.
     const contextOf = (name: unknown): string | undefined => /^:\.[^:]+:/.exec(String(name))?.[0]
-    const context = contextOf(subject) ?? contextOf(asked) ?? ''
+    const context = references.length === 0 ? '' : (contextOf(subject) ?? contextOf(await findSubject?.()) ?? '')
     return {
       schema,
       schemaType: typeof schemaType === 'string' ? schemaType : undefined,

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { pcapFile } from '../../codec/testdata/traffic/files.ts'
 import { exchanges, scripted, toPackets } from '../../codec/testdata/traffic/scripted.ts'
 
@@ -32,6 +32,21 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
     const { status, out } = await interrupt(args, CAPTURE)
     expect(status).toBe(0)
     expect(out).toContain(result)
+  })
+
+  it('ends the input of serve, which serves it until the next Ctrl+C', async () => {
+    const child = spawn(process.execPath, [COMMAND, 'serve', '-'])
+    onTestFinished(() => void child.kill())
+    let notes = ''
+    child.stderr.on('data', (chunk) => (notes += String(chunk)))
+    await new Promise((resolve) => child.stdin.write(CAPTURE, resolve))
+    child.kill('SIGINT')
+    await expect.poll(() => notes, { timeout: 20_000 }).toContain('Press Ctrl+C')
+    const [, origin, secret] = /(http:[^?]+)\?serve#secret=(\S+)/.exec(notes)!
+    const response = await fetch(`${origin!}live/files/0`, { headers: { 'x-wirescope-secret': secret! } })
+    expect((await response.arrayBuffer()).byteLength).toBe(CAPTURE.length)
+    child.kill('SIGINT')
+    expect(await once(child, 'exit')).toEqual([0, null])
   })
 
   it.each([true, false])('excuses a truncated last packet (the writer exits: %s)', async (doesWriterExit) => {
