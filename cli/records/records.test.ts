@@ -296,7 +296,8 @@ describe('--registry', () => {
     expect((await list([capturePath('protobuf'), ...option], undefined, env)).rows).toMatchObject(
       expectedRows('protobuf'),
     )
-    expect(paths).toHaveLength(5)
+    expect(paths.filter((path) => path !== '/api/contexts')).toHaveLength(5)
+    expect(new Set(paths).size).toBe(paths.length)
     expect(paths).toContain('/api/schemas/guids/d332702d-dadd-4688-8a53-9553972dcd40')
     const { out } = await run(
       ['frames', capturePath('protobuf'), ...option, '--filter', 'value:PACKED'],
