@@ -138,7 +138,8 @@ export class TcpFlow {
   /** Stops waiting for the bytes before this sequence number. */
   skipTo(sequence: number, time: number): void {
     if (this.hasReached(sequence)) return
-    const { expectedStart = sequence } = this
+    // Tools that make up packets often write one number into all acknowledgements.
+    const { expectedStart = sequence } = this.acknowledged === this.expectedStart ? {} : this
     if (distance(expectedStart, sequence) > 0 && isNear(expectedStart, sequence)) this.next ??= expectedStart
     if (this.next !== undefined) {
       this.#length += distance(this.next, sequence)
