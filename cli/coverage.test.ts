@@ -56,6 +56,13 @@ it.each(['decode', 'decode -f json', 'picture --frame 2', 'compare - b --frame-a
   },
 )
 
+it('counts more wrong CRCs than decode lists', async () => {
+  const batch = await encodeRecords([{ records: [{ key: null, value: utf8Encode('a') }] }])
+  batch[18]! ^= 1
+  const { notes } = await run('decode', Buffer.concat(Array.from({ length: 120 }, () => batch)))
+  expect(notes).toBe('Corrupt: 120 batches have a wrong CRC.')
+})
+
 it('does not blame the snap length for a file that ends inside a packet', async () => {
   const { notes } = await run('frames', WRONG_CRC.subarray(0, -80))
   expect(notes).toContain('Not fully read: 1 frame is truncated.\n')

@@ -17,8 +17,8 @@ export function countFrame(frame: DecodedFrame, { form }: InputSummary, counts: 
   if (!frame.found.sure && frame.diagnosis.spec.apiKey !== undefined) add('guessed-api')
   if (form !== 'capture' && frame.severity === 'incomplete') add('truncated-frame')
   for (const layout of frame.spaces) {
-    for (const { code, severity } of layout.problems)
-      if (code === 'crc-mismatch' && severity === 'error') add('wrong-crc')
+    // `layout.problems` has only the first of each kind.
+    for (const { code } of layout.tape.lateProblems()) if (code === 'crc-mismatch') add('wrong-crc')
     for (let row = 0; row < layout.rowCount; row++)
       if (layout.shape(row).carries?.startsWith('fits ') === true) add('guessed-schema')
   }
