@@ -71,7 +71,7 @@ function Owners({ group, topic }: { readonly group: GroupView; readonly topic: T
   const commits = slots.map(
     (i) => group.commits.find((one) => one.topic === topic!.name && one.partition === i)?.offset,
   )
-  const changed = commits.filter((one) => one?.before !== undefined).map((one) => formatCommit(one!.before!))
+  const changed = commits.filter((one) => (one?.before ?? -1) >= 0).map((one) => formatCommit(one!.before!))
   return (
     <Table heads={['Member', topic ? visibleText(topic.name) : 'Partitions', ...(hasEpochs ? ['Epoch'] : []), '']}>
       {group.members.map((member) => (

@@ -93,6 +93,8 @@ export class Logs {
     // After bytes that could not be read, a gap proves nothing.
     file.end = this.#takeBatches(frame, file.partition, row, file.frame === index - 1 ? file.end : Infinity)
     file.frame = index
+    // The model knows no partition for a segment without its folder.
+    if (file.partition.index < 0 && file.end < Infinity) file.partition.logEndOffset.infer(file.end, frame, '')
     if (file.partition.batches && name.includes('.log')) this.inFiles.add(file.partition)
   }
 

@@ -56,6 +56,12 @@ export class Observed<Value> {
     return value !== this.value && this.#change(value, at, field, packPlace(row, true))
   }
 
+  /** The field has the value that was only inferred so far. Its `time` stays. */
+  confirm({ index, history }: Moment, field: string, row?: Place): void {
+    if (this.#place % 2 === 0) return
+    this.#change(this.value!, { index, time: this.time, history }, field, packPlace(row, false))
+  }
+
   /** As it was after a frame; by default the latest. Undefined if it was unknown then, or no history is kept. */
   at(frame = Infinity): Sighting<Value> | undefined {
     if (this.frame >= 0 && this.frame <= frame) return toSighting(this.#entry(), 0)

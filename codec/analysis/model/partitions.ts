@@ -198,6 +198,7 @@ export class Partitions {
     const from = leader.value
     const isInferred = field === 'ErrorCode'
     if (!isInferred) partition.leaderEpoch = row.leaderEpoch
+    if (!isInferred && from === to) leader.confirm(frame, field, row)
     if (!(isInferred ? leader.infer(to, frame, field, row) : leader.set(to, frame, field, row))) return
     partition.leaderConfirmed = -Infinity
     if (from === undefined && to !== NO_LEADER) return

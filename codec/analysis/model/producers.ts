@@ -53,12 +53,14 @@ export class Producers {
     if (!sequences) producer.partitions.set(partition, (sequences = new Sequences()))
     // Behind a proxy each frame appears twice.
     if (frame.session.listener.proxy && sequences.sent.frame >= 0) return producer
-    const isRepeated = sequences.epoch.value === epoch && sequences.sent.value === sequence
+    // A new epoch begins at sequence 0 again.
+    const hasSameSequence = sequences.sent.value === sequence
+    const isRepeated = hasSameSequence && sequences.epoch.value === epoch
     const attempts = isRepeated ? sequences.attempts.value! + 1 : (write.resend?.attempts.length ?? 1)
     sequences.epoch.set(epoch, frame, 'Records.batch[0].producerEpoch', write)
     sequences.sent.set(sequence, frame, 'Records.batch[0].baseSequence', write)
     sequences.attempts.infer(attempts, frame, 'Records.batch[0].baseSequence', write)
-    if (isRepeated || sequences.outcome.value !== 0)
+    if (hasSameSequence || sequences.outcome.value !== 0)
       sequences.outcome.infer('awaited', frame, 'Records.batch[0].baseSequence', write)
     return producer
   }

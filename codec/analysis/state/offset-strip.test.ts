@@ -241,3 +241,9 @@ it('draws a real segment without its folder, which ends inside a transaction', a
     [segment(0)]: '0 committed, 1 commit, 2 aborted, 3 abort, 4 open',
   })
 })
+
+it('gives a segment without its folder a log end offset', async () => {
+  expect(await readFiles({ [segment(9)]: batch(9) }, stripText)).toEqual({
+    [segment(9)]: 'leader ? end 10 hw ? lso ?; 9 data',
+  })
+})

@@ -49,6 +49,23 @@ it('moves the high watermark once both followers have fetched the next offset, a
   `)
 })
 
+it('no longer calls a leader inferred once Metadata has named it', () => {
+  const { list, notes } = analysis
+  const leaderAt = (seconds: number) => {
+    const frame = frames.findIndex((_, i) => list.time(i) > seconds * 1e6)
+    const { sections } = stateAfter(notes.model, [frame], { followed: parseFollowed('partition:letters-0') })
+    return sections.find((one) => one.kind === 'strip')!.leader!
+  }
+  expect(leaderAt(26.5)).toMatchObject({ value: 1, isInferred: true })
+  const named = leaderAt(30)
+  expect(named).toMatchObject({ value: 1, isInferred: false, isChanged: false })
+  expect(named.path).toMatch(/\.LeaderId$/)
+})
+
+it('awaits a new response when a new epoch repeats a sequence', () => {
+  expect(changes('producer', 'transaction:till', 75.41, 75.42).join()).toMatch(/paid-0 \*1\/0 try \*?1 got \*awaited/)
+})
+
 it('shows a resend after a lost response as a second attempt with the first offset', () => {
   expect(changes('producer', '', 32.8, 33.6)).toMatchInlineSnapshot(`
     [
