@@ -83,6 +83,12 @@ it.each([
   expect(arrows[1]!.split(': FindCoordinator')[1]).toContain(name)
 })
 
+it('shortens a client id that would exceed the size limit of Mermaid', async () => {
+  const header = { clientId: `${';'.repeat(30_000)}-7` }
+  const { out } = await draw(hexEncode(encodeFrame({ side: 'request', apiKey: 12, version: 1, header, body: {} })))
+  expect((await parse(out)).names[0]).toMatch(/^;{40}….{1,39}$/)
+})
+
 it('has no password, also where a broker repeats it', async () => {
   const { out } = await draw(readFileSync('codec/testdata/faults/echoed-password.pcap'), '--show-secrets')
   expect((await parse(out)).arrows.length).toBeGreaterThan(1)

@@ -1,5 +1,8 @@
 /** A sequence diagram as Mermaid text, for tickets and wikis. */
-import { arrowTitle, type Diagram, labelText, type SequenceRow } from '../analysis/sequence/diagram.ts'
+import { arrowTitle, type Diagram, labelText, type SequenceRow, shortName } from '../analysis/sequence/diagram.ts'
+
+/** A client id can have 32 kB, and Mermaid limits the whole text. */
+const MAX_NAME_LETTERS = 80
 
 /**
  * Mermaid reads `;`, `#`, `%%`, `<br>`, `$$` and more as syntax, so only plain characters stay, and the others become entity codes.
@@ -23,7 +26,7 @@ export function formatMermaid({ lanes, rows }: Diagram): string {
       return `${part === 'start' ? 'activate' : 'deactivate'} p${lane}`
     })
   const lines = [
-    ...lanes.map(({ name }, i) => `participant p${i} as ${escape(name) || '?'}`),
+    ...lanes.map(({ name }, i) => `participant p${i} as ${escape(shortName(name, MAX_NAME_LETTERS)) || '?'}`),
     ...rows.flatMap((row) => [...arrowsOf(row, lanes.length), ...bars(row)]),
   ]
   return `${['sequenceDiagram', ...lines].join('\n  ')}\n`
@@ -34,7 +37,7 @@ function arrowsOf(row: SequenceRow, laneCount: number): string[] {
   const { kind, from, to, client } = row
   const [request, response] = [labelText(row.request), labelText(row.response)]
   const say = (...parts: readonly (string | undefined)[]): string => escape(parts.filter(Boolean).join(' '))
-  const title = client === undefined ? arrowTitle(row) : `(${client}) ${arrowTitle(row)}`
+  const title = client === undefined ? arrowTitle(row) : `(${shortName(client, MAX_NAME_LETTERS)}) ${arrowTitle(row)}`
   if (kind === 'close') return [`p${from}-xp${to}: ${say(title, request && `(${request})`)}`]
   if (kind === 'response') return [`p${from}-->>p${to}: ${say(title, response, request)}`]
   // Without a response, its label says why.

@@ -135,7 +135,7 @@ function drawFold({ colours, x, labelStart, labelWidth }: Sheet, { title, counts
   ]
 }
 
-function drawArrow({ colours, x, labelStart, labelWidth }: Sheet, row: ArrowRow, y: number): Shape[] {
+function drawArrow({ colours, x, lanes, labelStart, labelWidth }: Sheet, row: ArrowRow, y: number): Shape[] {
   const { kind, from, to, isFailed } = row
   const isResponse = kind === 'response'
   const region = isFailed
@@ -154,7 +154,11 @@ function drawArrow({ colours, x, labelStart, labelWidth }: Sheet, row: ArrowRow,
   const cross = `M${stop - 5} ${y - 4}l1 -1l9 10l-1 1zM${stop + 4} ${y - 5}l1 1l-9 10l-1 -1z`
   const title = fittingText(titleOf(row), labelWidth, NAME)
   const words = fittingText(wordsOf(row), labelWidth - textWidth(title, NAME), LABEL)
+  // An arrow between brokers is far from its label.
+  const isAmongBrokers = lanes[from]!.kind === 'broker' && lanes[to]!.kind === 'broker'
+  const leader = { x: labelStart, y, width: min - TIP - labelStart, height: 1, fill: colours.regions.frame.prefix }
   return [
+    ...(isAmongBrokers ? [leader] : []),
     { x: min, y, width: length, height: 1, fill, ...(isResponse && { path: dashes }) },
     ...(isLoop
       ? [{ x: start, y: y - 9, width: LOOP, height: 9, fill, path: `M${start} ${y}v-9h${LOOP}v1h${1 - LOOP}v8z` }]

@@ -89,7 +89,11 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
 
   FindCoordinator: [[name('Key|CoordinatorKeys')], [known('NodeId')]],
   JoinGroup: [
-    [when('MemberId', (id) => id === '', field('MemberId')), assignment('OwnedPartitions', 'owns', false)],
+    [
+      when('MemberId', (id) => id === '', field('MemberId')),
+      // An eager member has given up all its partitions by now, and a cooperative one has not.
+      when('MemberId', (id) => id !== '', assignment('OwnedPartitions', 'owns')),
+    ],
     [
       known('GenerationId'),
       ifAccepted(when('Leader', (id, place) => id === valueOf(place, 'MemberId'), says('Leader', 'leader'))),

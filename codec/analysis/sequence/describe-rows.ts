@@ -1,6 +1,7 @@
 /** Words the rows of a sequence. Only here are bytes read, so the page does it for the rows in view. */
 import { visibleText } from '../../bytes/visible-text.ts'
-import { API, apiName } from '../../catalog/api-keys.ts'
+import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
 import { maskFrame } from '../../conversation/frame-secrets.ts'
 import { specOf } from '../../conversation/frame-spec-of.ts'
 import { findField } from '../../layout/find-field.ts'
@@ -11,6 +12,8 @@ import type { Layout } from '../../layout/layout.ts'
 import { KNOWN_TOPICS } from '../../payloads/carriers.ts'
 import type { ConversationAnalysis } from '../analysis.ts'
 import { isFirst } from '../exchanges.ts'
+import { METADATA_TOPIC } from '../facts/topic-index.ts'
+import { QUORUM_APIS } from '../model/quorum.ts'
 import { hasFailed, lacksResponse, OUTCOME_LABELS, outcomeOf } from '../outcome.ts'
 import { isRoutineError } from '../usual-errors.ts'
 import { picksOf } from './api-fields.ts'
@@ -82,6 +85,28 @@ function describeFold(sequence: Sequence, range: FrameRange, isOpen: boolean): O
   return { kind: 'fold', isOpen, title, counts, stateFrame: isOpen ? range[0] - 1 : range[1] }
 }
 
+/** The row of a close stands at the next frame that is drawn, which can be much later. */
+function lastFrameBy(list: FrameList, time: number, end: number): number {
+  let low = Math.min(list.first, end)
+  for (let high = end; low < high;) {
+    const middle = (low + high) >> 1
+    if (list.time(middle) <= time) low = middle + 1
+    else high = middle
+  }
+  return low - 1
+}
+
+/** Nodes find the leader of the KRaft quorum by trial, and learn of a new epoch by being refused (KIP-595). */
+function isRoutine(analysis: ConversationAnalysis, response: number, code: number): boolean {
+  const { list, notes } = analysis
+  if (isRoutineError(list.apiKey(response), code)) return true
+  if (code !== ERROR.NOT_LEADER_OR_FOLLOWER && code !== ERROR.FENCED_LEADER_EPOCH) return false
+  const topics = analysis.factsOf(list.partner(response))?.topics ?? []
+  return (
+    QUORUM_APIS.has(list.apiKey(response)) || (topics.length === 1 && notes.topicName(topics[0]!) === METADATA_TOPIC)
+  )
+}
+
 function describeClose({ rows, list, lanes, analysis }: Sequence, row: number): Own<ArrowRow> {
   const connection = list.connections[rows.lasts.at(row)]!
   const { index, closed } = connection
@@ -94,7 +119,7 @@ function describeClose({ rows, list, lanes, analysis }: Sequence, row: number): 
   return {
     kind: 'close',
     exchange: -1,
-    stateFrame: rows.frames.at(row) - 1,
+    stateFrame: lastFrameBy(list, endTimeOf(connection)!, rows.frames.at(row)),
     from: isByBroker ? broker : client,
     to: isByBroker ? client : broker,
     title: endTitle(connection).replace('broker', lanes.shown[broker]!.section === PROXIES ? 'proxy' : 'broker'),
@@ -124,7 +149,9 @@ function describeArrow(sequence: Sequence, row: number, kind: ArrowRow['kind'], 
   ]
   const isMissing = lacksResponse(exchange)
   const outcome = OUTCOME_LABELS[outcomeOf(exchange)]
-  const isFailed = kind !== 'request' && (isMissing || hasFailed(exchange))
+  const errors = analysis.factsOf(response)?.errors ?? []
+  const isExcused = errors.length > 0 && errors.every(({ code }) => isRoutine(analysis, response, code))
+  const isFailed = kind !== 'request' && (isMissing || (hasFailed(exchange) && !isExcused))
   const missing: Label = { frame: -1, parts: [{ kind: isFailed ? 'error' : 'text', text: outcome }] }
   const total = count > 1 ? totalOf(sequence, [frame, last]) : undefined
   const isToken = list.kind(frame) === 'sasl-token'
@@ -209,7 +236,7 @@ function labelOf(
       const at = layout ? findField(layout, /errorcode$/i, (value) => value === code) : -1
       return [
         {
-          kind: isRoutineError(apiKey, code) ? 'routine' : 'error',
+          kind: isRoutine(analysis, frame, code) ? 'routine' : 'error',
           text: name,
           ...(at >= 0 && { path: layout!.path(at) }),
         },

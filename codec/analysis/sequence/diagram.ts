@@ -92,6 +92,13 @@ export type SequenceRow = ArrowRow | FoldRow
 
 export const labelText = (label: Label | undefined): string => label?.parts.map(({ text }) => text).join('') ?? ''
 
+/** Long names differ at their ends, where a partition has its number too. */
+export function shortName(name: string, maxLetters: number): string {
+  if (name.length <= maxLetters) return name
+  const [head, tail] = [name.slice(0, maxLetters / 2), name.slice(1 - maxLetters / 2)]
+  return `${head.replace(/[\ud800-\udbff]$/, '')}…${tail.replace(/^[\udc00-\udfff]/, '')}`
+}
+
 /** `Produce ×12`. */
 export const arrowTitle = ({ title, count }: ArrowRow): string => (count > 1 ? `${title} ×${count}` : title)
 
@@ -143,7 +150,7 @@ export interface Diagram {
 /** Nobody reads a longer picture, and Mermaid refuses texts of more than 50,000 characters. */
 export const MAX_EXPORTED_ROWS = 200
 
-/** Without the lanes that none of its rows uses. */
+/** Without the lanes that none of its rows uses. Exports have no headings of sections, so a shared lane is named after its own. */
 export function withUsedLanes({ lanes, rows }: Diagram): Diagram {
   const used = new Set(
     rows.flatMap((row) =>
@@ -153,7 +160,9 @@ export function withUsedLanes({ lanes, rows }: Diagram): Diagram {
   const kept = [...lanes.keys()].filter((lane) => used.has(lane))
   const indexOf = (lane: number): number => kept.indexOf(lane)
   return {
-    lanes: kept.map((lane) => lanes[lane]!),
+    lanes: kept
+      .map((lane) => lanes[lane]!)
+      .map((lane) => (lane.parties > 1 && lane.section !== 'more' ? { ...lane, name: lane.section } : lane)),
     rows: rows.map((row) => {
       const bars = row.bars.flatMap((bar) => (used.has(bar.lane) ? { ...bar, lane: indexOf(bar.lane) } : []))
       return row.kind === 'fold'

@@ -62,7 +62,7 @@ function mentions({ changes }: ConversationAnalysis, frame: number, name: string
   return isFound
 }
 
-/** With `isWhole`, also what names only the topic, and the shutdown of a broker, which moves leaders. */
+/** With `isWhole`, also what names only the topic, the shutdown of a broker, and the metadata records that then move its leader. */
 function partitionScope(
   analysis: ConversationAnalysis,
   test: (partition: Partition) => boolean,
@@ -74,10 +74,15 @@ function partitionScope(
     new Set(partitions.map(({ name }) => name)),
     new Set(partitions.map(({ topic }) => topic.name)),
   ]
+  const logs = partitions.flatMap((partition) => notes.model.states?.replicated.partitions.get(partition) ?? [])
   // By name, because a partition that was first seen by its topic id can be two objects.
   const known = new Map<Subject, boolean>()
   const isOwn = (subject: Subject): boolean =>
     known.get(subject) ?? known.set(subject, typeof subject !== 'string' && names.has(subject.name)).get(subject)!
+  const isLogged = (frame: number): boolean =>
+    isWhole &&
+    frame >= 0 &&
+    logs.some(({ leader, isr }) => leader.at(frame)?.frame === frame || isr.at(frame)?.frame === frame)
   /** Connections whose fetch session has it. */
   const sessions = new Set<number>()
   /** A bit for each way in which the frames name it. */
@@ -97,7 +102,7 @@ function partitionScope(
       if (changes.has(first, FULL_FETCH)) sessions.delete(connection)
       if (found & (1 << FORGOTTEN)) sessions.delete(connection)
       else if (found !== 0) sessions.add(connection)
-      return found !== 0 || sessions.has(connection)
+      return found !== 0 || sessions.has(connection) || isLogged(list.partner(first))
     }
     if (found !== 0 || !isWhole) return found !== 0
     if (changes.has(first, SHUTDOWN)) return true
@@ -109,7 +114,7 @@ function partitionScope(
   const isChangedBy = (frame: number): boolean => {
     found = 0
     changes.forEachMention(frame, visit)
-    return (found & ~(1 << NAMED)) !== 0
+    return (found & ~(1 << NAMED)) !== 0 || isLogged(frame)
   }
   return { includes, isChangedBy, prefers: (name) => names.has(name) }
 }

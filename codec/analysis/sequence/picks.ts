@@ -5,7 +5,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { MASK } from '../../layout/secrets.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { formatAssignment } from '../model/members.ts'
-import { type LabelPart, labelText } from './diagram.ts'
+import { type LabelPart, labelText, shortName } from './diagram.ts'
 
 /** A struct of a frame, and what the conversation knows. */
 export interface Place {
@@ -27,8 +27,7 @@ const MAX_NUMBERS = 8
 
 export const text = (words: string, path?: string): LabelPart => ({ kind: 'text', text: words, ...(path && { path }) })
 
-const shorten = (words: string): string =>
-  visibleText(words.length > MAX_LETTERS ? `${words.slice(0, MAX_LETTERS - 1)}…` : words)
+const shorten = (words: string): string => visibleText(shortName(words, MAX_LETTERS))
 
 const valueAt = ({ layout }: Place, row: number, words: string): LabelPart => ({
   kind: 'value',
@@ -173,10 +172,8 @@ export const each =
   (place) => {
     const row = find(place, names)
     const rows = row < 0 ? [] : isArray(place, row) ? childrenOf(place, row, 'element') : [row]
-    return list(
-      rows.slice(0, MAX_ITEMS).map((one) => pickAll(picks, { ...place, row: one })),
-      rows.length,
-    )
+    const items = rows.slice(0, MAX_ITEMS).map((one) => pickAll(picks, { ...place, row: one }))
+    return list(items, rows.length, items.every(({ length }) => length <= 2) ? ', ' : '; ')
   }
 
 const TOPIC = /^(Topic|TopicName|Name|TopicId)$/

@@ -212,6 +212,20 @@ describe('arrows', () => {
     ])
   })
 
+  it('keeps the end of a long name, and lists plain names with commas', async () => {
+    const name = 'com.example.fulfilment.warehouse.order-created.v2'
+    const { draw } = await capture(
+      stepsOf('app', [
+        [API.OffsetCommit, 7, { topics: [{ name, partitions: [{ partitionIndex: 12, committedOffset: 5n }] }] }, {}],
+        [API.Metadata, 4, { topics: [{ name: 'a' }, { name: 'b' }] }, {}],
+      ]),
+    )
+    expect(withoutLanes(draw().lines)).toEqual([
+      'OffsetCommit com.example.fulfilme…order-created.v2-12 at 5',
+      'Metadata a, b',
+    ])
+  })
+
   it('labels the oldest and newest version of every API, whole or truncated', async () => {
     const apis = listApis().filter(({ apiKey }) => apiKey !== API.SaslHandshake)
     const connections = apis.flatMap((api) =>

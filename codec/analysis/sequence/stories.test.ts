@@ -1,6 +1,6 @@
 /** Each mechanism in a recording of three real nodes can be read from the rows alone. */
 import { describe, expect, it } from 'vitest'
-import { decodeAs, type Followed, specOf } from '../../index.ts'
+import { decodeAs, type Followed, specOf, withUsedLanes } from '../../index.ts'
 import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
 
 const { analysis, draw, frames } = await analyseCapture(incidentBytes('six-stories'))
@@ -46,10 +46,28 @@ describe('the stories', () => {
       'Proxy to retry-producer: Produce response once-0, BaseOffset 1',
     ]))
 
+  it('a close has the state of its own time, not that of the next row', () => {
+    const { list } = analysis
+    const closes = follow('transaction', 'till').rows.filter(({ kind }) => kind === 'close')
+    expect(closes).not.toEqual([])
+    for (const { stateFrame, time } of closes) {
+      expect(list.time(stateFrame)).toBeLessThanOrEqual(time!)
+      expect(list.time(stateFrame + 1)).toBeGreaterThan(time!)
+    }
+  })
+
+  it('an eager member gives up everything before it joins again', () =>
+    expectStory(follow('group', 'eager').lines, [
+      'Broker 2 to eager-a: SyncGroup response pairs [0, 1]',
+      'Broker 2 to eager-a: Heartbeat response REBALANCE_IN_PROGRESS',
+      'eager-a to Broker 2: JoinGroup owns []',
+      'Broker 2 to eager-b: SyncGroup response pairs [1]',
+    ]))
+
   it('a cooperative rebalance takes two generations', () =>
     expectStory(follow('group', 'coop').lines, [
       'Broker 2 to coop-b: JoinGroup response MEMBER_ID_REQUIRED',
-      'coop-b to Broker 2: JoinGroup held for',
+      'coop-b to Broker 2: JoinGroup owns [], held for',
       'coop-a to Broker 2: Heartbeat GenerationId 1; response REBALANCE_IN_PROGRESS',
       'coop-a to Broker 2: JoinGroup owns pairs [0, 1]; response GenerationId 2, leader, 2 members',
       'Broker 2 to coop-a: SyncGroup response pairs [0]',
@@ -88,6 +106,7 @@ describe('the stories', () => {
   it('a leader moves when its node stops', () =>
     expectStory(follow('partition', 'moving-0').lines, [
       'Broker 1 to Broker 1: BrokerHeartbeat WantShutDown',
+      'Broker 1 to Broker 2: Fetch response __cluster_metadata-0, BrokerRegistrationChangeRecord, PartitionChangeRecord',
       'Broker 1 to steady: Produce response NOT_LEADER_OR_FOLLOWER, moving-0, LeaderId 2, LeaderEpoch 1',
       'Broker 1 to Broker 3: Fetch response FENCED_LEADER_EPOCH',
       'steady to Broker 2: Produce moving-0, 1 record, epoch 0, sequence 3, Acks -1, retry',
@@ -101,6 +120,16 @@ describe('the stories', () => {
       'Broker 3 to Broker 2: Vote response granted',
       'Broker 2 to Broker 3: BeginQuorumEpoch LeaderId 2, LeaderEpoch 2',
     ]))
+
+  it('the search for the leader of the quorum is routine, unlike that for the leader of a topic', () => {
+    const refusals = (partition: string) => {
+      const { rows, lines } = follow('partition', partition)
+      const own = rows.filter((_, i) => /NOT_LEADER_OR_FOLLOWER|FENCED_LEADER_EPOCH/.test(lines[i]!))
+      return new Set(own.map((row) => row.kind !== 'fold' && `${row.response!.parts[0]!.kind} ${row.isFailed}`))
+    }
+    expect(refusals('__cluster_metadata-0')).toEqual(new Set(['routine false']))
+    expect(refusals('moving-0')).toEqual(new Set(['error true']))
+  })
 
   it('a share group gets a released record again', () =>
     expectStory(follow('group', 'workers').lines, [
@@ -124,6 +153,11 @@ describe('the whole recording', () => {
     const opened = draw({ expanded: ['group coop'] }).lanes.map(({ name }) => name)
     expect(opened).toEqual(expect.arrayContaining(['coop-a', 'coop-b', '2 clients']))
   })
+
+  it('names shared lanes after their sections in exports', () =>
+    expect(withUsedLanes({ lanes, rows }).lanes.map(({ name }) => name)).toEqual(
+      expect.arrayContaining(['producers', 'group coop', 'group eager', 'worker-a']),
+    ))
 
   it('draws or counts every exchange once', () => {
     const drawn = new Set(rows.flatMap((row) => (row.kind === 'fold' || row.exchange < 0 ? [] : row.exchange)))
