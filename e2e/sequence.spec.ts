@@ -9,6 +9,7 @@ const steps = (page: Page) => page.getByRole('group', { name: 'Steps' })
 const current = (page: Page) => steps(page).locator('[aria-current]')
 
 test('a finding is followed to its steps, at any width', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto('')
   await startDrop(page, 'cluster.pcap', Buffer.from(incidentBytes('six-stories')))
   await expect(page.locator('.overview[aria-busy=false]')).toBeVisible()
@@ -30,6 +31,18 @@ test('a finding is followed to its steps, at any width', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Lanes: all 11' })).toBeVisible()
   await expect(current(page)).toContainText('PRODUCER_FENCED')
   await expect(current(page)).toBeInViewport()
+
+  await steps(page).focus()
+  for (let i = 0; i < 15; i++) await page.keyboard.press('j')
+  await expect(steps(page).locator('[aria-current] + li + li')).toBeInViewport()
+
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  const saved = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save PNG' }).click()
+  expect((await saved).suggestedFilename()).toBe('sequence.png')
+  await page.getByLabel('From step').fill('1')
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('At most 200 steps')
+  await page.keyboard.press('Escape')
 
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 800 })

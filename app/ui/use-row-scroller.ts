@@ -15,7 +15,7 @@ interface RowScroller {
   /** How far rows are drawn from their own place. */
   readonly shift: number
   /** Brings a row into view by the least way, or into the middle if it is far. */
-  readonly show: (row: number) => void
+  readonly show: (row: number, around?: number) => void
   /** Goes so many rows further. */
   readonly moveBy: (rows: number) => void
 }
@@ -97,15 +97,19 @@ export function useRowScroller(
     const { top, shift: now } = seen.current
     if (scroller.current) goTo(scroller.current, top - now + rows * rowHeight)
   }
-  const show = (row: number): void => {
+  const show = (row: number, around = 0): void => {
     const element = scroller.current
     if (!element) return
     const { top, shift: now, height: visible } = seen.current
     const above = top - now
-    const [start, end] = [row * rowHeight, (row + 1) * rowHeight]
+    const margin = Math.min(around, Math.floor(visible / 4 / rowHeight))
+    const [start, end] = [
+      Math.max(0, row - margin) * rowHeight,
+      (row + 1 + Math.max(0, Math.min(margin, count - row - 1))) * rowHeight,
+    ]
     if (start >= above && end <= above + visible) return
     const isNear = start > above - visible && end < above + 2 * visible
-    const far = start - Math.round(visible / 2 / rowHeight) * rowHeight
+    const far = row * rowHeight - Math.round(visible / 2 / rowHeight) * rowHeight
     goTo(element, isNear ? (start < above ? start : end - visible) : far)
   }
   return { height, shift, show, moveBy }

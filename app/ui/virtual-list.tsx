@@ -23,8 +23,8 @@ interface VirtualListProps extends Omit<ComponentProps<'div'>, 'children' | 'ref
   readonly isLive: boolean
   /** Identifies the selected row. */
   readonly selected: number | null
-  /** A row to bring into view; a new object each time. */
-  readonly wanted: { readonly row: number } | null
+  /** A row to bring into view, with so many rows around it; a new object each time. */
+  readonly wanted: { readonly row: number; readonly around?: number } | null
   /** With another one, the list begins at its top. */
   readonly filter: string
   /** `first` and `visible` are in rows, with fractions. */
@@ -65,7 +65,7 @@ export function VirtualList(props: VirtualListProps) {
   })
   useLayoutEffect(() => showTop(), [filter])
   const showWanted = useEffectEvent(() => {
-    if (wanted) show(wanted.row)
+    if (wanted) show(wanted.row, wanted.around)
   })
   useLayoutEffect(() => showWanted(), [wanted])
 

@@ -144,23 +144,24 @@ function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
   const way = toRight || isLoop ? 1 : -1
   const [start, end] = isLoop ? [at(from, -1), at(to, -1)] : [at(from, way), at(to, way === 1 ? -1 : 1)]
   const stop = end - way * (kind === 'close' ? TIP + 2 : TIP - 2)
-  const leftmost = Math.min(start, end) - (isLoop ? LOOP : 0)
+  const leftmost = isLoop ? Math.min(start, x[from]!) - LOOP : Math.min(start, end)
   const isAmongBrokers = lanes[from]!.kind === 'broker' && lanes[to]!.kind === 'broker'
   const title = arrowTitle(row)
+  const labelWidth = (isLoop && !isNarrow ? Math.min(labelEnd, leftmost - 6) : labelEnd) - labelStart
   return (
     <g
       data-region={kind === 'close' ? 'frame' : isResponse ? 'response' : 'request'}
       className={row.isFailed ? 'is-failed' : undefined}
     >
       {isAmongBrokers && !isNarrow && <path className="step-leader" d={`M${labelStart} ${y}H${leftmost - 6}`} />}
-      <path className="arrow" d={isLoop ? `M${start} ${y - 9}h${-LOOP}v9H${stop}` : `M${start} ${y}H${stop}`} />
+      <path className="arrow" d={isLoop ? `M${start} ${y - 9}H${leftmost}v9H${stop}` : `M${start} ${y}H${stop}`} />
       {kind === 'close' ? (
         <path className="arrow" d={`M${stop - 4} ${y - 4}l8 8m0 -8l-8 8`} />
       ) : (
         <path className="tip" d={`M${end} ${y}l${-way * TIP} -3.5v7z`} />
       )}
       {!isResponse && <circle className="tip" cx={start} cy={isLoop ? y - 9 : y} r={2.5} />}
-      <foreignObject x={labelStart} y={isNarrow ? 1 : y - 19} width={labelEnd - labelStart} height={isNarrow ? 35 : 17}>
+      <foreignObject x={labelStart} y={isNarrow ? 1 : y - 19} width={labelWidth} height={isNarrow ? 35 : 17}>
         <p
           className={isNarrow ? 'step-label is-narrow' : 'step-label'}
           title={[client, title, labelText(request), labelText(response)].filter(Boolean).join(' · ')}

@@ -67,7 +67,7 @@ function LivePaste() {
   const rowCount = frames.length - pairs.size / 2
   const [view, setView] = useState<(typeof VIEWS)[number]['id']>('frames')
   const [panel, setPanel] = useState<HTMLElement | null>(null)
-  const hasSequence = rowCount > 1 && !hasRecords
+  const hasSequence = frames.length > 1 && !hasRecords
   const sequence = panel ? { panel, onClose: () => setView('frames') } : undefined
   usePageCommands(
     useMemo(

@@ -34,8 +34,9 @@ export function SequenceMenus() {
   const all = useConversationState(({ sequence }) => sequence?.allLanes.length ?? 0)
   const folds = useSequenceChoice((choices) => choices.folds)
   const names = FOLDS.filter(({ kind }) => folds.includes(kind)).map(({ short }) => short)
+  const unfollowed = useConversationState((open) => (open.filter === ELECTIONS ? 'KRaft elections' : 'everything'))
   const notes = {
-    Follow: followed ? `${followed.kind} ${visibleText(followed.name)}` : 'everything',
+    Follow: followed ? `${followed.kind} ${visibleText(followed.name)}` : unfollowed,
     Lanes: shown === all ? `all ${all}` : `${shown} of ${all}`,
     Folded:
       names.length === 0 ? 'nothing' : names.slice(0, 2).join(', ') + (names.length > 2 ? ` +${names.length - 2}` : ''),
@@ -62,10 +63,14 @@ function FollowMenu(words: MenuWords) {
   const revision = useConversationState(({ state }) => `${state?.phase} ${state?.connections}`)
   const [all, setAll] = useState<readonly Followable[]>([])
   useEffect(() => control.send(async (run) => setAll(await run.followables())), [control, revision])
+  const isElections = useConversationState((open) => open.filter === ELECTIONS)
   const item = (label: string, value: string) => ({
     label,
-    isCurrent: value === follow,
-    onSelect: () => conversation.follow(value),
+    isCurrent: value === follow && !isElections,
+    onSelect: () => {
+      if (isElections) conversation.filter('')
+      conversation.follow(value)
+    },
   })
   const submenus = Object.entries(KINDS).map(([kind, label]) => {
     const items = all
@@ -79,6 +84,7 @@ function FollowMenu(words: MenuWords) {
   const elections = {
     label: 'KRaft elections',
     hint: 'sets the filter',
+    isCurrent: isElections,
     onSelect: () => {
       conversation.follow('')
       conversation.filter(ELECTIONS)

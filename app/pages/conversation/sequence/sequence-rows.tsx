@@ -8,7 +8,7 @@ import { LaneHeads } from '../../../viewer/sequence/lane-heads.tsx'
 import { RowPicture, stepTime } from '../../../viewer/sequence/row-picture.tsx'
 import type { SequenceState } from '../../../workers/conversation/sequence-run.ts'
 import { NewRows } from '../live/new-rows.tsx'
-import { useSequenceChoice, useSequenceControl } from './sequence-store.ts'
+import { useSequenceChoice, useSequenceControl, useStepRange } from './sequence-store.ts'
 import { decidingField } from './step-bytes.tsx'
 
 /** Rows above and below the visible ones that are there already. */
@@ -26,6 +26,7 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
   const control = useSequenceControl()
   const wanted = useSequenceChoice((choices) => choices.wanted)
   const { count, rows, moved, step, scope, stepFrame, revision } = sequence
+  const range = useStepRange(sequence)
   const lanes = useSame(sequence.lanes)
   const box = useRef<HTMLDivElement>(null)
   const heads = useRef<HTMLDivElement>(null)
@@ -85,7 +86,9 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
                 aria-current={row.index === step?.index ? 'step' : undefined}
                 data-kind={row.kind}
                 style={{ transform: `translateY(${topOf(row.index)}px)` }}
-                onClick={() => {
+                data-in-range={range && row.index >= range[0] && row.index <= range[1] ? '' : undefined}
+                onClick={({ shiftKey }) => {
+                  if (shiftKey && step) return control.store.setState({ rangeEnd: { row: row.index, revision } })
                   control.select(row.index)
                   if (row.kind === 'fold') control.toggle(row)
                 }}

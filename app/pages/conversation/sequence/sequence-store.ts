@@ -4,15 +4,19 @@ import { createStore } from 'zustand/vanilla'
 import { DEFAULT_FOLDS, type SequenceRow } from '../../../../codec/index.ts'
 import { type Conversation, useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { warn } from '../../../ui/messages.ts'
-import type { SequenceView } from '../../../workers/conversation/sequence-run.ts'
+import type { SequenceState, SequenceView } from '../../../workers/conversation/sequence-run.ts'
 import { Stopped } from '../../../workers/worker-client.ts'
 
 interface Choices extends Omit<SequenceView, 'follow'> {
   /** A row that has to come into view; a new object each time. */
-  readonly wanted: { readonly row: number } | null
+  readonly wanted: { readonly row: number; readonly around?: number } | null
+  /** The other end of a range that begins at the selected step, in one layout. */
+  readonly rangeEnd: { readonly row: number; readonly revision: number } | null
 }
 
-const DEFAULTS: Choices = { folds: DEFAULT_FOLDS, hidden: [], expanded: [], wanted: null }
+const DEFAULTS: Choices = { folds: DEFAULT_FOLDS, hidden: [], expanded: [], wanted: null, rangeEnd: null }
+/** Stepping keeps what comes next in view. */
+const LOOKAHEAD_ROWS = 3
 
 type Call = Parameters<Conversation['callSequence']>[0]
 
@@ -38,7 +42,7 @@ export class SequenceControl {
     this.#go(() => this.conversation.callSequence(async (run) => run.select(row)))
 
   readonly move = (by: number): void =>
-    this.#go(() => this.conversation.callSequence(async (run) => run.move(by, this.#firstVisible)))
+    this.#go(() => this.conversation.callSequence(async (run) => run.move(by, this.#firstVisible)), LOOKAHEAD_ROWS)
 
   /** Shows the exchange that was selected elsewhere. */
   reveal(frame: number): void {
@@ -62,11 +66,11 @@ export class SequenceControl {
     this.store.setState({ [key]: items.includes(item) ? items.filter((one) => one !== item) : [...items, item] })
   }
 
-  #go(find: () => Promise<SequenceRow | undefined>): void {
+  #go(find: () => Promise<SequenceRow | undefined>, around = 0): void {
     this.#enqueue(async () => {
       const row = await find()
       if (!row) return
-      this.store.setState({ wanted: { row: row.index } })
+      this.store.setState({ wanted: { row: row.index, around }, rangeEnd: null })
       if (row.kind === 'fold' || row.exchange < 0) return
       const frame = row.kind === 'response' ? row.response!.frame : row.exchange
       this.conversation.store.setState({ step: { exchange: row.exchange, frame: Math.max(frame, row.exchange) } })
@@ -95,3 +99,10 @@ export function useSequenceControl(): SequenceControl {
 }
 
 export const useSequenceChoice = <T>(pick: (choices: Choices) => T): T => useStore(useSequenceControl().store, pick)
+
+/** The first and last row of the range that Shift and a click have selected. */
+export function useStepRange({ step, revision }: SequenceState): readonly [number, number] | undefined {
+  const end = useSequenceChoice((choices) => choices.rangeEnd)
+  if (!step || end?.revision !== revision) return undefined
+  return [Math.min(step.index, end.row), Math.max(step.index, end.row)]
+}

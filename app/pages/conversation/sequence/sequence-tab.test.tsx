@@ -13,6 +13,9 @@ const stepWith = (text: string): HTMLElement => findAll('.sequence-rows li').fin
 const menu = (name: string): HTMLElement => screen.getByRole('button', { name: new RegExp(`^${name}:`) })
 const search = (): URLSearchParams => new URLSearchParams(location.search)
 
+const apiVersions = (id: number): string =>
+  `00000012 0012 0000 0000000${id} 0008 64656d6f2d617070\n00000010 0000000${id} 0000 00000001 0012 0000 0004`
+
 const isOpenCall = (message: unknown): boolean =>
   (message as { data?: { path?: string[] } }).data?.path?.at(-1) === 'open'
 
@@ -108,12 +111,52 @@ it('hides lanes, and unfolds a kind of exchange', async () => {
   await waitFor(() => expect(steps()[0]).toContain('ApiVersions'))
 })
 
+it('shares the selected range as a picture and as Mermaid text', async () => {
+  const user = await openRebalance()
+  await user.click(stepWith('MEMBER_ID_REQUIRED'))
+  await waitFor(() => expect(current()).toContain('MEMBER_ID_REQUIRED'))
+  fireEvent.click(stepWith('JoinGroup response'), { shiftKey: true })
+  expect(findAll('[data-in-range]')).toHaveLength(3)
+  await user.click(screen.getByRole('button', { name: 'Share' }))
+  const dialog = within(await screen.findByRole('dialog', { name: 'Share the sequence' }))
+  await dialog.findByRole('region', { name: 'Preview' })
+  await user.click(dialog.getByText('Mermaid'))
+  const text = (): string => dialog.getByRole<HTMLTextAreaElement>('textbox', { name: 'Text' }).value
+  expect(text()).toMatch(/^sequenceDiagram\n.*MEMBER_ID_REQUIRED.*GenerationId 1/s)
+  expect(text()).not.toMatch(/FindCoordinator|SyncGroup/)
+  fireEvent.change(dialog.getByLabelText('From step'), { target: { value: '1' } })
+  await waitFor(() => expect(text()).toContain('FindCoordinator'))
+  fireEvent.change(dialog.getByLabelText('to step'), { target: { value: '0' } })
+  expect(dialog.getByRole('alert').textContent).toBe('There is no step in this range.')
+})
+
+it('shows the error code of a response that has it only in its partitions', async () => {
+  const user = await openRebalance('&filter=OffsetCommit')
+  await user.click(findAll('.sequence-rows li').find((row) => !/held for/.test(textOf(row)))!)
+  const bytes = await screen.findByRole('grid', { name: 'Deciding fields of the OffsetCommit response' })
+  expect(findAll('.field-name', bytes).map(textOf)).toEqual(['ErrorCode'])
+})
+
+it('leaves the KRaft elections for another subject', async () => {
+  const user = await openRebalance()
+  const filter = screen.getByRole<HTMLInputElement>('searchbox', { name: 'Filter exchanges' })
+  fireEvent.change(filter, { target: { value: 'Vote BeginQuorumEpoch EndQuorumEpoch' } })
+  await choose(user, await screen.findByRole('button', { name: 'Follow: KRaft elections' }), 'Everything')
+  await waitFor(() => expect(filter.value).toBe(''))
+})
+
+it('draws a paste of one exchange', async () => {
+  await Promise.all([SequenceTab.preload(), SequenceMenus.preload()])
+  await renderApp('?paste')
+  fireEvent.change(screen.getByRole('textbox', { name: 'Bytes in any form' }), { target: { value: apiVersions(7) } })
+  await clickAndLoad(await screen.findByRole('tab', { name: 'Sequence' }))
+  await waitFor(() => expect(steps()).toEqual(['demo-app to Broker: ApiVersions; response 1 API']))
+})
+
 it('draws a paste, and leads back to its frames', async () => {
   await Promise.all([SequenceTab.preload(), SequenceMenus.preload()])
   const user = await renderApp('?paste')
-  const text = [7, 8].map(
-    (id) => `00000012 0012 0000 0000000${id} 0008 64656d6f2d617070\n00000010 0000000${id} 0000 00000001 0012 0000 0004`,
-  )
+  const text = [7, 8].map(apiVersions)
   fireEvent.change(screen.getByRole('textbox', { name: 'Bytes in any form' }), { target: { value: text.join('\n') } })
   await clickAndLoad(await screen.findByRole('tab', { name: 'Sequence' }))
   await waitFor(() => expect(steps()).toEqual(Array(2).fill('demo-app to Broker: ApiVersions; response 1 API')))

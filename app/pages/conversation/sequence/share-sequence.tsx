@@ -13,7 +13,7 @@ import { PICTURE_THEMES, PictureActions, Preview, shownTheme } from '../../../sh
 import { Dialog } from '../../../ui/dialog.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import type { SequenceState } from '../../../workers/conversation/sequence-run.ts'
-import { useSequenceControl } from './sequence-store.ts'
+import { useSequenceControl, useStepRange } from './sequence-store.ts'
 import '../../../shell/share/share-dialog.css'
 
 const WAYS = [
@@ -29,14 +29,18 @@ interface ShareSequenceProps {
 }
 
 /** Open as long as it is mounted. */
-export function ShareSequence({ sequence: { count, step }, onClose }: ShareSequenceProps) {
+export function ShareSequence({ sequence, onClose }: ShareSequenceProps) {
+  const { count, step } = sequence
   const control = useSequenceControl()
   const [way, setWay] = useState<(typeof WAYS)[number]['value']>('picture')
   const [theme, setTheme] = useState(shownTheme)
   const [caption, setCaption] = useState('')
-  const start = count > MAX_EXPORTED_ROWS ? (step?.index ?? 0) : 0
+  const selected = step?.index ?? 0
+  const [start, end] =
+    useStepRange(sequence) ??
+    (count > MAX_EXPORTED_ROWS ? [selected, Math.min(count, selected + FIRST_STEPS) - 1] : [0, count - 1])
   const [from, setFrom] = useState(String(start + 1))
-  const [to, setTo] = useState(String(count > MAX_EXPORTED_ROWS ? Math.min(count, start + FIRST_STEPS) : count))
+  const [to, setTo] = useState(String(end + 1))
   const [first, last] = [Math.max(1, Math.floor(Number(from))), Math.min(count, Math.floor(Number(to)))]
   const problem = !(last >= first)
     ? 'There is no step in this range.'
@@ -72,7 +76,7 @@ export function ShareSequence({ sequence: { count, step }, onClose }: ShareSeque
         </label>
         <span>
           of {formatNumber(count)}
-          {step && `; step ${formatNumber(step.index + 1)} is selected`}
+          {step && `; step ${formatNumber(step.index + 1)} is selected`}. Shift-click in the diagram selects a range.
         </span>
       </div>
       {problem !== undefined && (

@@ -1,6 +1,6 @@
 /** The bytes behind the values on an arrow, in the Fields view. */
 import { useMemo, useState } from 'react'
-import { type ArrowRow, frameParts, type Label, type Layout } from '../../../../codec/index.ts'
+import { type ArrowRow, findField, frameParts, type Label, type Layout } from '../../../../codec/index.ts'
 import { useDocument } from '../../../document/shown-bytes.ts'
 import { useConversationState } from '../../../shell/conversation/conversation-store.ts'
 import { excerptLines } from '../../../viewer/fields/field-lines.ts'
@@ -83,10 +83,10 @@ function FrameBytes({ title, label, frame, onOpenFrame }: FrameBytesProps) {
   )
 }
 
-/** A frame without deciding values shows its error code. */
+/** A frame without deciding values shows its first error code. */
 function partsAt(layout: Layout, paths: readonly string[]) {
   const rows = paths
-    .map((path) => (path === '' ? layout.row('body.ErrorCode') : layout.row(path)))
+    .map((path) => (path === '' ? findField(layout, /ErrorCode$/) : layout.row(path)))
     .filter((row) => row >= 0)
   return rows.flatMap((row) => {
     const parts = frameParts(layout, { start: layout.start(row), end: layout.end(row) })
