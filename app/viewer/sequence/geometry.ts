@@ -4,7 +4,8 @@
  *     time   clients          labels          brokers
  *     3.512    |  |  Produce orders-2  BaseOffset 1  |  |
  *
- * Where the gap is too narrow, labels begin over the clients' lanes. On a phone the lanes spread over the whole width, and the labels lie across them.
+ * Where the gap is too narrow, labels begin over the clients' lanes. On a phone, or with too many lanes, they
+ * spread over the whole width, and the labels lie across them.
  */
 import type { Lane } from '../../../codec/index.ts'
 
@@ -30,7 +31,7 @@ const NARROW_WIDTH = 640
 const LANES_START = 76
 const MIN_PITCH = 62
 const MAX_PITCH = 132
-const MIN_NARROW_PITCH = 26
+const MIN_NARROW_PITCH = 20
 const SECTION_GAP = 8
 const MIN_GAP = 16
 /** Brokers have arrows and bars between them. */
@@ -50,7 +51,7 @@ export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
     i > 0 && i !== clients && section !== lanes[i - 1]!.section ? SECTION_GAP : 0,
   )
   const least = LANES_START + END_MARGIN + sum(gaps) + lanes.length * MIN_PITCH
-  const width = Math.max(room, least + MIN_GAP)
+  if (least + MIN_GAP > room) return measureNarrow(lanes, room)
   const wishes = lanes.map(({ name, section, kind }, i) => {
     if (kind === 'broker')
       return Math.min(MAX_PITCH, Math.max(BROKER_PITCH, name.length * LETTER_WIDTH + 10)) - MIN_PITCH
@@ -58,19 +59,19 @@ export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
     const letters = Math.max(name.length, isAlone ? section.length - 1 : 0)
     return Math.max(0, Math.min(MAX_PITCH, letters * LETTER_WIDTH + 10) - MIN_PITCH)
   })
-  const share = Math.max(0, Math.min(1, (width - least - FULL_LABEL_WIDTH) / (sum(wishes) || 1)))
+  const share = Math.max(0, Math.min(1, (room - least - FULL_LABEL_WIDTH) / (sum(wishes) || 1)))
   const pitch = wishes.map((wish) => Math.floor(MIN_PITCH + wish * share))
-  const gap = width - LANES_START - END_MARGIN - sum(gaps) - sum(pitch)
+  const gap = room - LANES_START - END_MARGIN - sum(gaps) - sum(pitch)
   let edge = LANES_START
   const x = pitch.map((own, i) => {
     edge += gaps[i]! + own + (i === clients ? gap : 0)
     return Math.round(edge - own / 2)
   })
   const gapStart = (x[clients - 1] ?? LANES_START) + LABEL_MARGIN + 8
-  const labelEnd = (x[clients] ?? width) - LABEL_MARGIN
+  const labelEnd = (x[clients] ?? room) - LABEL_MARGIN
   const labelStart = Math.max(LANES_START + 2 * LABEL_MARGIN + 8, Math.min(gapStart, labelEnd - FULL_LABEL_WIDTH))
   return {
-    width,
+    width: room,
     rowHeight: 30,
     headHeight: 50,
     isNarrow: false,

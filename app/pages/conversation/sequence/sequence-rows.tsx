@@ -1,5 +1,5 @@
 /** The diagram of the Sequence tab: only the rows in view are drawn. For screen readers they are an ordered list. */
-import { type ComponentProps, memo, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { type ComponentProps, memo, useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { formatCount, type Lane, rowText, type SequenceRow } from '../../../../codec/index.ts'
 import { useResized } from '../../../ui/use-resized.ts'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
@@ -39,9 +39,12 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
     observer.observe(list)
     return () => observer.disconnect()
   }, [])
+  const showStep = (): void => step && control.store.setState({ wanted: { row: step.index, around: 1 } })
   // On a phone, the panel takes its room from the diagram.
-  useResized(box, () => step && control.store.setState({ wanted: { row: step.index } }))
+  useResized(box, showStep)
   const geometry = useMemo(() => measureLanes(lanes, room), [lanes, room])
+  const onRowHeight = useEffectEvent(showStep)
+  useEffect(() => onRowHeight(), [geometry.rowHeight])
   const looked = useRef({ from: 0, to: 0, isEnd: false, scope })
   const onView = (first: number, visible: number, isEnd: boolean): void => {
     control.setFirstVisible(Math.ceil(first))
