@@ -28,7 +28,7 @@ test('a finding is followed to its steps, at any width', async ({ page }) => {
 
   await page.getByRole('button', { name: /^Follow:/ }).click()
   await page.getByRole('menuitemradio', { name: 'Everything' }).click()
-  await expect(page.getByRole('button', { name: 'Lanes: all 11' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Lanes: all 12' })).toBeVisible()
   await expect(current(page)).toContainText('PRODUCER_FENCED')
   await expect(current(page)).toBeInViewport()
 
