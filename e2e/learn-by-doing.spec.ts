@@ -1,6 +1,9 @@
 /** Live figures, the reference, the exercises and slides. */
 import { readFileSync } from 'node:fs'
 import { expect, test, type Locator } from '@playwright/test'
+import { BATCH_PARTS } from '../app/pages/exercises/batch.ts'
+import { STAGES } from '../app/pages/exercises/stages.ts'
+import { bytesToText } from '../codec/index.ts'
 import { graveFindings } from './support/axe.ts'
 import { expectValue, grid, openApi, rowMenu } from './support/workbench.ts'
 
@@ -84,7 +87,7 @@ test('on a phone, a term leads to its calculator, and the menu to the manual', a
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
 })
 
-test('each of the ten exercises refuses a wrong solution and accepts a right one', async ({ page }) => {
+test('each exercise refuses a wrong solution and accepts a right one', async ({ page }) => {
   await page.goto('exercises/correlation-id/')
   const result = page.getByRole('status', { name: 'Result' })
   const check = () => page.getByRole('button', { name: 'Check' }).press('Enter')
@@ -108,6 +111,8 @@ test('each of the ten exercises refuses a wrong solution and accepts a right one
     [setNull(1), 'not null', setNull(0)],
     [write(`00000017 ${repaired}`), 'size', write(`00000018 ${repaired}`)],
     [write('0a000000 0012 0000 00000001 ffff'), 'little-endian', write('0000000a 0012 0000 00000001 ffff')],
+    [write('ac 02'), 'odd', write('ab 02')],
+    [write('00000000'), 'does not match', write(BATCH_PARTS[1])],
   ] as const
   for (const [i, [wrong, hint, right]] of solutions.entries()) {
     if (i > 0) await result.getByRole('link').press('Enter')
@@ -118,8 +123,53 @@ test('each of the ten exercises refuses a wrong solution and accepts a right one
     await check()
     await expect(result).toContainText('Correct.')
   }
-  await expect(result).toContainText('last exercise')
+  await expect(result).toContainText('Next: Write a broker')
   expect(await graveFindings(page)).toEqual([])
+  await page.goto('exercises/varint/')
+  await expect(page.getByLabel(/in hex/)).toHaveValue('c9 01')
+  await expect(page.getByRole('img', { name: 'solved' })).toHaveCount(solutions.length)
+})
+
+test('each stage of the broker track gives hints in steps, and its answer survives a reload', async ({ page }) => {
+  await page.goto('exercises/broker/')
+  await page
+    .getByRole('main')
+    .getByRole('link', { name: /^Stage 1/ })
+    .click()
+  const result = page.getByRole('status', { name: 'Result' })
+  const box = page.getByLabel(/^Your program’s response/)
+  const submit = async (bytes: Uint8Array): Promise<void> => {
+    await box.fill(bytesToText(bytes, 'base64'))
+    await box.press('Control+Enter')
+  }
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Download the request' }).click()
+  expect([...readFileSync(await (await download).path())]).toEqual([...STAGES[0]!.request])
+  for (const [i, { title, request, solution }] of STAGES.entries()) {
+    if (i > 0) await result.getByRole('link').press('Enter')
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
+    await expect(page.getByText(bytesToText(request, 'printf'))).toBeVisible()
+    await submit(solution.with(7, 0))
+    await expect(result).toContainText(/^Not yet\. The correlation id[^\d]*$/)
+    await result.getByRole('button', { name: 'Show where' }).press('Enter')
+    await expect(result).toContainText('correlation_id, at offset 0x0004')
+    await expect(result).not.toContainText('solution')
+    await page.keyboard.press('Enter')
+    await expect(result).toContainText('One correct solution')
+    await submit(solution)
+    await expect(result).toContainText('Correct.')
+  }
+  await expect(result).toContainText('last stage')
+  expect(await graveFindings(page)).toEqual([])
+  await page.reload()
+  await expect(box).toHaveValue(bytesToText(STAGES.at(-1)!.solution, 'base64'))
+  await expect(page.getByRole('img', { name: 'solved' })).toHaveCount(STAGES.length)
+  await page.getByLabel('A file with the response').setInputFiles({
+    name: 'response.bin',
+    mimeType: 'application/octet-stream',
+    buffer: Buffer.from(STAGES.at(-1)!.solution),
+  })
+  await expect(box).toHaveValue(/^00 00 00 /)
 })
 
 test('exercises are solved by keyboard alone', { tag: '@main' }, async ({ page }) => {

@@ -1,6 +1,9 @@
+import { crc32 } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { applyEdit, decodeFrame } from '../../../codec/index.ts'
-import { buildFrame, extractHex, findGapOffset, findMistake, SPEC, widenGap } from './check.ts'
+import { applyEdit, crc32c, decodeFrame, hexEncode } from '../../../codec/index.ts'
+import { parseTypedHex } from '../../text/typed-hex.ts'
+import { int32Hex } from './batch.ts'
+import { buildFrame, extractHex, findGapOffset, findMistake, SPEC, widenGap, withoutGap } from './check.ts'
 import { EXERCISES } from './exercises.ts'
 
 function check(id: string, text: string) {
@@ -9,7 +12,47 @@ function check(id: string, text: string) {
 }
 
 it.each(EXERCISES)('$id is not solved at the start', async ({ id, start }) => {
-  expect(await check(id, start)).toBeTypeOf('string')
+  expect((await check(id, start))?.cause).toBeTypeOf('string')
+})
+
+it.each(EXERCISES.filter(({ action }) => action === 'type'))('$id accepts its own solution', async (exercise) => {
+  expect(await check(exercise.id, exercise.solution!)).toBeUndefined()
+  const whole = withoutGap(exercise)
+  expect(await findMistake(whole, buildFrame(whole, whole.solution!)!)).toBeUndefined()
+})
+
+it('gives the cause, the place and the change separately', async () => {
+  expect(await check('repair', EXERCISES.find(({ id }) => id === 'repair')!.start)).toEqual({
+    cause: 'Likely cause: tag buffer missing in the header.',
+    place: expect.stringContaining('0x0011') as string,
+    fix: expect.stringContaining('Insert a byte 00 at 0x0011') as string,
+  })
+})
+
+it.each([
+  ['0005 636166c3', 'Your bytes are right so far, but more must follow.'],
+  ['0004 636166c3a9', 'Look at byte 2 of your answer, at offset 0x000d.'],
+])('points to the first wrong byte of %s', async (text, place) => {
+  expect((await check('string', text))?.place).toBe(place)
+})
+
+it('names the usual mistakes in a CRC, and never the CRC', async () => {
+  const { given, solution } = EXERCISES.find(({ id }) => id === 'crc')!
+  const batch = parseTypedHex(given!)!
+  const right = crc32c(batch, 21)
+  for (const [crc, cause] of [
+    [int32Hex(crc32(batch.subarray(21))), /zlib/],
+    [int32Hex(crc32c(batch)), /too much/],
+    [int32Hex(crc32c(batch, 12)), /too much/],
+    [int32Hex(~right), /inverts/],
+    [hexEncode(parseTypedHex(int32Hex(right))!.reverse()), /little-endian/],
+    ['12345678', /does not match/],
+    ['1234', /four bytes/],
+  ] as const) {
+    const mistake = await check('crc', crc)
+    expect(mistake?.cause).toMatch(cause)
+    expect(JSON.stringify(mistake)).not.toContain(solution)
+  }
 })
 
 it.each([
@@ -32,14 +75,19 @@ it.each([
   ['string', '0005 636166c3a9 00', /no terminator/],
   ['integer', '', /^Write some bytes/],
   ['integer', '1000', /4096/],
-  ['integer', '03e8', /Write 00 00 03 e8\.$/],
+  ['integer', '03e8', /four bytes/],
   ['string', '0004 636166c3a9', /bytes, not characters/],
   ['varint', 'c9', /only 7 bits/],
+  ['zigzag', '96 01', /zigzag first/],
+  ['zigzag', 'ac 02', /\+150/],
+  ['zigzag', 'ff 6a', /complement/],
+  ['zigzag', 'ad 02', /-151, not -150/],
+  ['zigzag', '2b', /two bytes/],
   ['varint', '01 c9', /least significant/],
   ['tagged-field', '02 05 02 6869', /not stored plus one/],
-  ['api-versions', '0000000a 0018 0000 00000001 ffff', /00 12/],
+  ['api-versions', '0000000a 0018 0000 00000001 ffff', /Convert 18/],
   ['api-versions', '0000000a 0012 0003 00000001 ffff', /fit v2, but the header/],
-  ['compact-string', '04 66656564', /plus one|N\+1/],
+  ['compact-string', '04 66656564', /without \+1/],
   ['tagged-field', '01 06 02 6869', /not 5/],
   ['api-versions', '0000000e 0012 0000 00000001 ffff', /size/],
   ['api-versions', '0012 0000 00000001 ffff', /size is missing/],
@@ -47,7 +95,9 @@ it.each([
   ['api-versions', '0000000a 0010 0000 00000001 ffff', /not 18/],
   ['api-versions', '0000000e 0012 0003 00000000 ffff 00 01 01 00', /ClientSoftwareName/],
 ])('%s explains what is wrong with %s', async (id, text, hint) => {
-  expect(await check(id, text)).toMatch(hint)
+  const { cause } = (await check(id, text))!
+  expect(cause).toMatch(hint)
+  expect(cause).not.toMatch(/\b[\da-f]{2} [\da-f]{2}\b|Insert|becomes|(?:[Ww]rite|to) [\da-f]{2}\b/)
 })
 
 it.each(['3e8', '0 0 3 32', '00 00 03 g8', '000003g8', 'café'])('does not guess what %s means', (text) => {

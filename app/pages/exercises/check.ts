@@ -1,12 +1,9 @@
 /** Checks a solution by decoding it. */
-import { withRowLabels } from '../../text/row-labels.ts'
 import {
   diagnose,
   encodeScalar,
-  formatProblem,
-  formatRootCause,
+  hexDigits,
   hexEncode,
-  isBroken,
   isInputProblem,
   labelValue,
   openAllCompressed,
@@ -16,10 +13,11 @@ import {
   utf8Decode,
   type Diagnosis,
   type Layout,
-  type Problem,
 } from '../../../codec/index.ts'
+import { withRowLabels } from '../../text/row-labels.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 import type { Exercise } from './exercises.ts'
+import { describeField, explainDiagnosis, explainProblem, listFaults, type Mistake } from './mistake.ts'
 
 export const SPEC = { format: 'size+header+body', side: 'request' } as const
 const SIZE_BYTES = 4
@@ -58,8 +56,18 @@ export function extractHex({ around }: Exercise, frame: Uint8Array): string {
 
 /** The exercise for a frame that was edited in the pane. After an edit outside the gap, the whole frame is typed. */
 export function widenGap(exercise: Exercise, frame: Uint8Array): Exercise {
-  if (sameBytes(buildFrame(exercise, extractHex(exercise, frame))!, frame)) return exercise
-  return { ...exercise, around: undefined, slips: [] }
+  const fits = sameBytes(buildFrame(exercise, extractHex(exercise, frame))!, frame)
+  return fits ? exercise : withoutGap(exercise)
+}
+
+export function withoutGap(exercise: Exercise): Exercise {
+  if (!exercise.around) return exercise
+  return {
+    ...exercise,
+    around: undefined,
+    slips: [],
+    solution: hexEncode(buildFrame(exercise, exercise.solution!)!, ' '),
+  }
 }
 
 /** What is wrong with a solution; undefined if it is correct. */
@@ -67,50 +75,61 @@ export async function findMistake(
   exercise: Exercise,
   frame: Uint8Array,
   selected?: string,
-): Promise<string | undefined> {
-  const { field, slips = [] } = exercise
+): Promise<Mistake | undefined> {
+  const { field, slips = [], around } = exercise
   const typed = extractHex(exercise, frame).replaceAll(' ', '')
-  if (typed === '') return 'Write some bytes first.'
+  if (typed === '') return { cause: 'Write some bytes first.' }
   const diagnosis = diagnose(frame, SPEC)
-  if (field !== undefined) return selected === field ? undefined : describeSelection(diagnosis.layout, selected)
+  const { layout } = diagnosis
+  if (field !== undefined) {
+    if (selected === field) return undefined
+    if (selected === undefined || layout.row(selected) < 0) return { cause: 'Select a byte first.' }
+    return { cause: describeSelection(layout, selected), place: describeField(layout, field) }
+  }
   const mistake = await checkFrame(exercise, diagnosis)
-  return mistake && (slips.find(([pattern]) => pattern.test(typed))?.[1] ?? withRowLabels(mistake))
+  if (!mistake) return undefined
+  const cause = slips.find(([pattern]) => pattern.test(typed))?.[1] ?? mistake.cause
+  // Only the gap can be wrong, wherever decoding stops, and the size around it follows by itself.
+  if (around) return { cause, place: exercise.place ?? describeDifference(exercise, frame) }
+  return { ...mistake, cause }
 }
 
-function explain({ spec, rootCause, explanations: [best] }: Diagnosis, problem: Problem, hasGap: boolean): string {
-  if (!rootCause) return formatProblem(problem)
-  // The usual advice, to decode the bytes as that version, is no option here.
-  if (rootCause.code === 'other-version')
-    return `These bytes fit v${best!.version!}, but the header says v${spec.version!}. ${formatProblem(problem)}`
-  const text = formatRootCause(rootCause, best)
-  // The size around a gap follows by itself.
-  return hasGap ? text.replace(/ The size becomes \d+\./, '') : text
+/** The first typed byte that differs from the solution. */
+function describeDifference(exercise: Exercise, frame: Uint8Array): string {
+  const typed = parseTypedHex(extractHex(exercise, frame))!
+  const solution = parseTypedHex(exercise.solution!)!
+  const index = typed.findIndex((byte, i) => byte !== solution[i])
+  if (index < 0) return 'Your bytes are right so far, but more must follow.'
+  return `Look at byte ${index + 1} of your answer, at offset 0x${hexDigits(findGapOffset(exercise.around![0]) + index)}.`
 }
 
-async function checkFrame({ values = {}, around }: Exercise, diagnosis: Diagnosis): Promise<string | undefined> {
-  const { layout, problems } = diagnosis
-  const problem = problems.find(
-    ({ severity, code }) => isBroken(severity) || (severity === 'warning' && code !== 'long-varint'),
-  )
-  if (problem) return explain(diagnosis, problem, around !== undefined)
+async function checkFrame({ values = {} }: Exercise, diagnosis: Diagnosis): Promise<Mistake | undefined> {
+  const { layout } = diagnosis
+  const faults = listFaults(diagnosis)
+  // A wrong value in a batch breaks its CRC too, so values come first.
+  const problem = faults.find(({ code }) => code !== 'crc-mismatch')
+  if (problem) return explainDiagnosis(diagnosis, problem)
   const layouts = await openAllCompressed(layout)
   for (const [path, expected] of Object.entries(values)) {
-    const mistake = compareValue(
+    const cause = compareValue(
       layouts.find((one) => one.row(path) >= 0),
       path,
       expected,
     )
-    if (mistake !== undefined) return mistake
+    if (cause !== undefined) return { cause: withRowLabels(cause), place: describeField(layout, path) }
   }
-  return checkSoftware(layout)
+  return faults[0] ? explainProblem(faults[0]) : checkSoftware(layout)
 }
 
-function describeSelection(layout: Layout, selected: string | undefined): string {
-  if (selected === undefined || layout.row(selected) < 0) return 'Select a byte first.'
+function describeSelection(layout: Layout, selected: string): string {
   return `That is ${layout.name(layout.row(selected))}: ${labelValue(layout, layout.row(selected)).text}.`
 }
 
-function compareValue(layout: Layout | undefined, path: string, expected: string | number | null): string | undefined {
+function compareValue(
+  layout: Layout | undefined,
+  path: string,
+  expected: string | number | bigint | null,
+): string | undefined {
   if (!layout) return `The frame decodes, but it has no ${path}.`
   const row = layout.row(path)
   const value = layout.value(row)
@@ -119,12 +138,14 @@ function compareValue(layout: Layout | undefined, path: string, expected: string
   return `The frame decodes, but ${layout.name(row)} is ${labelValue(layout, row).text}, not ${wanted}.`
 }
 
-function checkSoftware(layout: Layout): string | undefined {
+function checkSoftware(layout: Layout): Mistake | undefined {
   const invalid = ['ClientSoftwareName', 'ClientSoftwareVersion'].find((name) => {
     const row = layout.row(`body.${name}`)
     return row >= 0 && !SOFTWARE.test(layout.value(row) as string)
   })
-  return (
-    invalid && `A broker rejects this ${invalid}: it needs letters or digits, with only dots and dashes between them.`
-  )
+  if (invalid === undefined) return undefined
+  return {
+    cause: `A broker rejects this ${invalid}: it needs letters or digits, with only dots and dashes between them.`,
+    place: describeField(layout, `body.${invalid}`),
+  }
 }

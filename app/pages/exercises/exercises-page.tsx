@@ -1,4 +1,4 @@
-/** An exercise: its task, the frame pane, and the verdict. */
+/** The exercise pages: the lists, and an exercise with its task, frame pane and verdict. */
 import { useEffect, useMemo, useState, type SyntheticEvent } from 'react'
 import { hexDigits, sameBytes } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
@@ -8,72 +8,119 @@ import { Article, ArticleIndex } from '../../shell/article/article.tsx'
 import { Prose } from '../../shell/article/prose.tsx'
 import { usePageCommands } from '../../shell/page-commands.ts'
 import { lessonHref, type Visit } from '../../shell/router.ts'
-import { articleHref } from '../../text/reference/articles.ts'
+import type { ArticleInfo } from '../../text/reference/articles.ts'
 import { HEX_HINT } from '../../text/typed-hex.ts'
-import { Button } from '../../ui/button.tsx'
+import { CopiedLine } from '../../ui/copied-line.tsx'
 import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
 import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { FramePane } from '../../shell/pane/frame-pane.tsx'
 import { Legend } from '../../viewer/legend.tsx'
 import { PaneView } from '../../shell/pane/pane-view.ts'
-import { buildFrame, extractHex, findGapOffset, findMistake, SPEC, widenGap } from './check.ts'
+import { buildFrame, extractHex, findGapOffset, findMistake, SPEC, widenGap, withoutGap } from './check.ts'
 import { EXERCISE_PAGES, EXERCISES, type Exercise } from './exercises.ts'
+import type { Mistake } from './mistake.ts'
+import { markSolved, readEntry, saveAnswer, useIsSolved } from './progress.ts'
+import { Result } from './result.tsx'
+import { StageAttempt } from './stage-attempt.tsx'
+import { STAGES, TRACK, type Stage } from './stages.ts'
 import './exercises-page.css'
 
 const MAX_ROWS = 12
 
+const renderTick = (id: string) => <Tick id={id} />
+
 export default function ExercisesPage({ visit }: { readonly visit: Visit }) {
-  const isHydrated = useIsTakenOver()
   return (
-    <Article visit={visit} section="exercises" articles={EXERCISE_PAGES}>
-      {(page) =>
-        'task' in page ? (
-          <>
-            <p className="prose">
-              <Prose text={page.task} />
-            </p>
-            <details className="exercise-hint">
-              <summary>Hint</summary>
-              <Prose text={page.hint} />
-            </details>
-            {isHydrated && <Attempt original={page} />}
-            <noscript>The exercises need JavaScript to check your solution.</noscript>
-          </>
-        ) : (
-          <div className="prose">
-            <p>
-              {page.about} New to the protocol? Start with <a href={lessonHref()}>the lesson</a>.
-            </p>
-            <ArticleIndex section="exercises" articles={EXERCISE_PAGES} />
-          </div>
-        )
-      }
+    <Article visit={visit} section="exercises" articles={EXERCISE_PAGES} renderMark={renderTick}>
+      {(page) => ('task' in page ? <Task key={page.id} page={page} /> : <Index page={page} />)}
     </Article>
   )
 }
 
+function Tick({ id }: { readonly id: string }) {
+  return (
+    useIsSolved(id) && (
+      <span className="exercise-tick" role="img" aria-label="solved">
+        ✓
+      </span>
+    )
+  )
+}
+
+function Index({ page }: { readonly page: ArticleInfo }) {
+  return (
+    <div className="prose">
+      <p>
+        {page.about} New to the protocol? Start with <a href={lessonHref()}>the lesson</a>.
+      </p>
+      {page !== TRACK && (
+        <>
+          <ArticleIndex section="exercises" articles={[page, ...EXERCISES]} renderMark={renderTick} />
+          <h2>{TRACK.title}</h2>
+          <p>{TRACK.about}</p>
+        </>
+      )}
+      <ArticleIndex section="exercises" articles={[TRACK, ...STAGES]} renderMark={renderTick} />
+    </div>
+  )
+}
+
+function Task({ page }: { readonly page: Exercise | Stage }) {
+  const isHydrated = useIsTakenOver()
+  return (
+    <>
+      <div className="prose">
+        {[page.task].flat().map((text) => (
+          <p key={text}>
+            <Prose text={text} />
+          </p>
+        ))}
+      </div>
+      <details className="exercise-hint">
+        <summary>Hint</summary>
+        <Prose text={page.hint} />
+      </details>
+      {isHydrated && ('request' in page ? <StageAttempt stage={page} /> : <Attempt original={page} />)}
+      <noscript>The exercises need JavaScript to check your solution.</noscript>
+    </>
+  )
+}
+
+/** The stored answer, or else the start. */
+function restoreDraft(original: Exercise) {
+  const { text, isWholeFrame } = readEntry(original.id)
+  const exercise = isWholeFrame ? withoutGap(original) : original
+  const bytes = text === undefined ? null : buildFrame(exercise, text)
+  if (bytes) return { exercise, text: text!, bytes }
+  return { exercise: original, text: original.start, bytes: buildFrame(original, original.start)! }
+}
+
 /** The frame and the hex box, each following the other. */
 function useSolution(original: Exercise) {
-  const [document] = useState(() =>
-    createByteDocument({ id: 'exercise', bytes: buildFrame(original, original.start)!, spec: SPEC }),
-  )
+  const [draft, setDraft] = useState(() => restoreDraft(original))
+  const [document] = useState(() => createByteDocument({ id: 'exercise', bytes: draft.bytes, spec: SPEC }))
   const bytes = useDocument(document, (state) => state.bytes)
-  const [draft, setDraft] = useState({ exercise: original, text: original.start, bytes })
   const isTyped = sameBytes(draft.bytes, bytes)
   const exercise = isTyped ? draft.exercise : widenGap(original, bytes)
   usePageCommands(useMemo(() => ({ undo: (redo) => (redo ? document.redo() : document.undo()) }), [document]))
   useEffect(() => selectionStore.getState().clear, [])
-  const setText = (text: string, target = exercise): void => {
-    const frame = buildFrame(target, text) ?? bytes
-    setDraft({ exercise: target, text, bytes: frame })
+  const text = isTyped ? draft.text : extractHex(exercise, bytes)
+  const isWholeFrame = exercise.around !== original.around
+  const isReadable = buildFrame(exercise, text) !== null
+  useEffect(() => {
+    if (isReadable) saveAnswer(original.id, text === original.start ? undefined : text, bytes, isWholeFrame)
+  }, [original, text, bytes, isWholeFrame, isReadable])
+  const setText = (typed: string, target = exercise): void => {
+    const frame = buildFrame(target, typed) ?? bytes
+    setDraft({ exercise: target, text: typed, bytes: frame })
     document.replace({ bytes: frame })
   }
-  return { exercise, document, bytes, text: isTyped ? draft.text : extractHex(exercise, bytes), setText }
+  return { exercise, document, bytes, text, isReadable, setText }
 }
 
 function Attempt({ original }: { readonly original: Exercise }) {
-  const { exercise, document, bytes, text, setText } = useSolution(original)
-  const { action, around, start } = exercise
+  const { exercise, document, bytes, text, isReadable, setText } = useSolution(original)
+  const { action, around, start, given } = exercise
   // Cause and fix would give the solution away.
   const frames = useVerdicts(
     useMemo(() => [{ shown: { document, title: 'Request' }, name: 'Request', diagnoses: 'never' }], [document]),
@@ -84,19 +131,17 @@ function Attempt({ original }: { readonly original: Exercise }) {
   const solution = action === 'select' ? selected : text
   const [checked, setChecked] = useState<{
     readonly solution: string | undefined
-    readonly mistake: string | undefined
+    readonly mistake: Mistake | undefined
   }>()
   // A field that was found stays found while the learner explores the tree.
   const isKept = action === 'select' && checked?.mistake === undefined
   const verdict = isKept || checked?.solution === solution ? checked : undefined
   const isSolved = verdict !== undefined && verdict.mistake === undefined
-  const next = EXERCISES[EXERCISES.indexOf(original) + 1]
   const check = async (): Promise<void> => {
     const path = selectionStore.getState().selected?.path
-    setChecked({
-      solution: action === 'select' ? path : text,
-      mistake: buildFrame(exercise, text) ? await findMistake(exercise, bytes, path) : HEX_HINT,
-    })
+    const mistake = isReadable ? await findMistake(exercise, bytes, path) : { cause: HEX_HINT }
+    setChecked({ solution: action === 'select' ? path : text, mistake })
+    if (!mistake) markSolved(original.id)
   }
   const checkSelection = ({ target }: SyntheticEvent): void => {
     if (action === 'select' && !isSolved && (target as Element).closest('[role="grid"]')) void check()
@@ -108,11 +153,14 @@ function Attempt({ original }: { readonly original: Exercise }) {
   }
   return (
     <>
+      {given !== undefined && <CopiedLine what="The batch" text={given} />}
       {action === 'type' && (
         <label className="exercise-hex">
-          {around
-            ? `The missing bytes at offset 0x${hexDigits(findGapOffset(around[0]))}, in hex`
-            : 'The whole frame, in hex. # starts a comment; Ctrl+Enter checks.'}
+          {given !== undefined
+            ? 'Your answer, in hex'
+            : around
+              ? `The missing bytes at offset 0x${hexDigits(findGapOffset(around[0]))}, in hex`
+              : 'The whole frame, in hex. # starts a comment; Ctrl+Enter checks.'}
           <textarea
             className="code-input"
             rows={around ? 1 : Math.min(MAX_ROWS, text.split('\n').length + 2)}
@@ -131,32 +179,14 @@ function Attempt({ original }: { readonly original: Exercise }) {
       {action === 'select' && (
         <p className="exercise-hex">By keyboard: Tab to the bytes, move with the arrow keys and press Enter.</p>
       )}
-      <div className="exercise-actions">
-        <Button look="solid" onClick={() => void check()}>
-          Check
-        </Button>
-        <Button look="line" onClick={reset}>
-          Reset
-        </Button>
-        <div role="status" aria-label="Result">
-          {verdict?.mistake !== undefined && (
-            <p className="bad-news">
-              <b>Not yet.</b> {verdict.mistake}
-            </p>
-          )}
-          {isSolved && (
-            <p className="exercise-solved" data-region="response">
-              <b>Correct.</b>{' '}
-              {next ? (
-                <a href={articleHref('exercises', next.id)}>Next: {next.title}</a>
-              ) : (
-                'That was the last exercise.'
-              )}
-            </p>
-          )}
-        </div>
-      </div>
-      {bytes.length > 0 && (
+      <Result
+        id={original.id}
+        verdict={verdict}
+        solution={exercise.solution}
+        onCheck={() => void check()}
+        onReset={reset}
+      />
+      {bytes.length > 0 && (given === undefined || isSolved) && (
         <div
           className="exercise-frame"
           data-action={isSolved ? undefined : action}

@@ -1,6 +1,8 @@
 /** The exercises, as data: a request, a task, and what the decoded result must be. */
 import { exampleFrame, getApi, hexEncode } from '../../../codec/index.ts'
 import type { ArticleInfo } from '../../text/reference/articles.ts'
+import { BATCH_PARTS, buildBatch, countBytes, crcHex, int32Hex, RECORD_END } from './batch.ts'
+import { STAGES, TRACK, type Stage } from './stages.ts'
 
 export interface Exercise extends ArticleInfo {
   readonly task: string
@@ -11,10 +13,16 @@ export interface Exercise extends ArticleInfo {
   readonly start: string
   /** Set if only a gap is typed: the hex before and after it, without the size. */
   readonly around?: readonly [before: string, after: string] | undefined
+  /** One correct answer in hex, shown only on request. Every typed exercise has one. */
+  readonly solution?: string
+  /** Bytes to work on. They replace the pane until the exercise is solved, since it would show the solution. */
+  readonly given?: string
+  /** The second hint, where the first wrong byte would say nothing. */
+  readonly place?: string
   /** The path to select. */
   readonly field?: string
   /** The values that the frame must decode to, by path. Bytes are compared as UTF-8. */
-  readonly values?: Readonly<Record<string, string | number | null>>
+  readonly values?: Readonly<Record<string, string | number | bigint | null>>
   /** Hints for failed solutions, by a pattern for the typed hex. They add what the diagnosis cannot know: the intended value. */
   readonly slips?: readonly (readonly [typed: RegExp, hint: string])[]
 }
@@ -28,8 +36,21 @@ const METADATA_V9_END = '00 01 00 00 00'
 const TOPIC = 'body.Topics[0].Name'
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 
-const NO_TERMINATOR = 'Remove the last 00. Kafka strings have a length, and no terminator.'
+const NO_TERMINATOR = 'Kafka strings have a length, and no terminator.'
 const NO_LENGTH = 'Those are the right characters. Their length goes in front.'
+
+/** A Produce v3 request for partition 0 of "orders", up to its batch. */
+const produceHead = (batch: readonly string[]): string =>
+  `0000 0003 ${IDS} ffff ffff 00007530 00000001 0006 6f7264657273 00000001 00000000 ${int32Hex(countBytes(batch.join(' ')))}`
+
+const ZIGZAG_END = `ab02 ${RECORD_END}`
+const ZIGZAG_BATCH = buildBatch(`1a 00 ${ZIGZAG_END}`)
+const [BATCH_HEAD, CRC, COVERED] = BATCH_PARTS
+/** What a learner gets who includes some of the batch's first fields, with zeros for the CRC or without it. */
+const CRCS_OF_WIDER_RANGES = [BATCH_HEAD, '00000000 02', '02', ''].flatMap((head) => [
+  crcHex(`${head} 00000000 ${COVERED}`),
+  crcHex(`${head} ${COVERED}`),
+])
 
 const UNNUMBERED: readonly Exercise[] = [
   {
@@ -61,9 +82,11 @@ const UNNUMBERED: readonly Exercise[] = [
     hint: '1000 is 3 × 256 + 232. It takes four bytes, and the most significant comes first.',
     start: '',
     around: ['0012 0000', '0003 6c6162'],
+    solution: '00 00 03 e8',
     values: { 'header.correlationId': 1000, 'header.clientId': 'lab' },
     slips: [
       [/^e803/, 'That is little-endian, so it is not 1000 to Kafka. Put the most significant byte first.'],
+      [/^(00)?03e8$/, 'That is the right number, but an INT32 always takes four bytes.'],
       [/^(00)*1000$/, 'The bytes are hex, and 0x1000 is 4096. Convert 1000 to hex first.'],
     ],
   },
@@ -76,6 +99,7 @@ const UNNUMBERED: readonly Exercise[] = [
     hint: 'The int16 length counts bytes, not characters.',
     start: '',
     around: ['0012 0000 00000007', ''],
+    solution: '00 05 63 61 66 c3 a9',
     values: { 'header.clientId': 'café' },
     slips: [
       [/^0004636166c3a9$/, 'The length counts bytes, not characters, and é takes two.'],
@@ -94,6 +118,7 @@ const UNNUMBERED: readonly Exercise[] = [
     hint: 'One byte holds the length plus one, and the four letters follow.',
     start: '',
     around: [`${METADATA_V9} 02`, METADATA_V9_END],
+    solution: '05 66 65 65 64',
     values: { [TOPIC]: 'feed' },
     slips: [
       [/^66656564/, NO_LENGTH],
@@ -109,6 +134,7 @@ const UNNUMBERED: readonly Exercise[] = [
     hint: 'Store 201, which is 73 + 1 × 128. The low seven bits come first, with the continuation bit (128) added.',
     start: '',
     around: [`${METADATA_V9} 02`, `${'61'.repeat(200)} ${METADATA_V9_END}`],
+    solution: 'c9 01',
     values: { [TOPIC]: 'a'.repeat(200) },
     slips: [
       [
@@ -116,6 +142,7 @@ const UNNUMBERED: readonly Exercise[] = [
         'A varint byte holds only 7 bits. Its top bit says that another byte follows, so this length needs two.',
       ],
       [/^(01c[89]|814[89])$/, 'A varint is not big-endian: the least significant 7 bits come first.'],
+      [/^c801$/, 'A compact length is stored plus one.'],
       [/^4[89]01$/, 'Set the continuation bit (0x80) in every byte but the last.'],
     ],
   },
@@ -128,6 +155,7 @@ const UNNUMBERED: readonly Exercise[] = [
     hint: 'Write the count, the tag, the size and the data. Nothing here is stored plus one.',
     start: '',
     around: [`${METADATA_V9} 01 01 00 00`, ''],
+    solution: '01 05 02 68 69',
     values: { 'body._tags': 1, 'body._tags[0].tag': 5, 'body._tags[0].data': 'hi' },
     slips: [
       [
@@ -155,6 +183,7 @@ const UNNUMBERED: readonly Exercise[] = [
     task: 'A broker cannot decode this ApiVersions v3 request from the software “demo”, version “1.0”. Repair it, and keep its API version.',
     hint: 'Version 3 is flexible, so its [header](headers/#request) ends with a tag buffer. If you add a byte, the size changes too.',
     start: `00000017 0012 0003 ${IDS} 05 64656d6f 04 312e30 00`,
+    solution: `00000018 0012 0003 ${IDS} 00 05 64656d6f 04 312e30 00`,
     values: {
       'header.apiKey': 18,
       'header.apiVersion': 3,
@@ -170,10 +199,61 @@ const UNNUMBERED: readonly Exercise[] = [
     task: 'Write a whole ApiVersions request (API key 18), including its size. The version, the correlation id and the client id are up to you.',
     hint: 'Version 0 has no body. Write the int32 size and the [header](headers/#request): int16 key, int16 version, int32 correlation id, and the client id as a string.',
     start: '',
+    solution: '0000000a 0012 0000 00000001 ffff',
     values: { 'header.apiKey': 18 },
     slips: [
       [/^0012/, 'The size is missing. Start with an int32 that counts the bytes after it.'],
-      [/^0000....0018/, 'The bytes are hex, and 0x18 is 24. API key 18 is 00 12.'],
+      [/^0000....0018/, 'The bytes are hex, and 0x18 is 24. Convert 18 to hex first.'],
+    ],
+  },
+  {
+    id: 'zigzag',
+    title: 'Write a zigzag varint',
+    about: 'A negative number inside a record.',
+    action: 'type',
+    task: 'This record is 150 ms older than the base timestamp of its batch. Write its timestamp delta, -150, as a [zigzag varint](types/#VARINT).',
+    hint: 'Zigzag maps 0, -1, 1, -2, 2 to 0, 1, 2, 3, 4. Write the result as an unsigned varint: seven bits in each byte, the low ones first.',
+    start: '',
+    around: [`${produceHead(ZIGZAG_BATCH)} ${ZIGZAG_BATCH.join(' ').replace(ZIGZAG_END, '')}`, RECORD_END],
+    solution: 'ab 02',
+    values: { [`${BATCH}.records[0].timestampDelta`]: -150n },
+    slips: [
+      [/^9601$/, 'That is 150 as an unsigned varint. Apply zigzag first.'],
+      [/^ac02$/, 'That is +150. Zigzag maps negative numbers to odd ones.'],
+      [/^(ff)+6a$|^eafe/, 'That is two’s complement. Zigzag keeps the sign in the lowest bit instead.'],
+      [/^(012b|2b01)$/, 'That is the right zigzag value, but not yet a varint: each byte holds only 7 bits.'],
+      [/^(02ab|822b)$/, 'A varint is not big-endian: the least significant 7 bits come first.'],
+      [/^2b02$/, 'Set the continuation bit (0x80) in every byte but the last.'],
+      [/^(..|.{6,})$/, 'The record’s length leaves two bytes for this varint.'],
+    ],
+  },
+  {
+    id: 'crc',
+    title: 'Compute a CRC',
+    about: 'The right checksum over the right bytes.',
+    action: 'type',
+    task: 'This [record batch](record-batch/#batch) has zeros in place of its CRC. Compute the CRC with a program or a library, and write its four bytes.',
+    hint: 'Kafka uses CRC-32C (Castagnoli), not the CRC-32 of zlib. It covers everything after the CRC field, from the attributes to the end of the batch.',
+    start: '',
+    around: [`${produceHead(BATCH_PARTS)} ${BATCH_HEAD}`, COVERED],
+    given: `${BATCH_HEAD} 00000000 ${COVERED}`,
+    solution: CRC,
+    place: 'The CRC is at offset 17 of the batch. It covers the bytes from offset 21 to the end.',
+    slips: [
+      [/^2ac9d35d$/, 'That is the CRC-32 of zlib. Kafka uses CRC-32C, which has another polynomial.'],
+      [
+        new RegExp(`^${CRC.match(/../g)!.reverse().join('')}$`),
+        'That is little-endian. Put the most significant byte first.',
+      ],
+      [
+        new RegExp(`^${int32Hex(~parseInt(CRC, 16))}$`),
+        'CRC-32C inverts all bits at the end, and that step is missing.',
+      ],
+      [
+        new RegExp(`^(${CRCS_OF_WIDER_RANGES.join('|')})$`),
+        'That covers too much. The CRC covers only the bytes after it.',
+      ],
+      [/^(.{2,6}|.{10,})$/, 'A CRC takes four bytes.'],
     ],
   },
 ]
@@ -183,12 +263,14 @@ export const EXERCISES = UNNUMBERED.map((exercise, i): Exercise => ({
   title: `${i + 1}. ${exercise.title}`,
 }))
 
-export const EXERCISE_PAGES: readonly (ArticleInfo | Exercise)[] = [
+export const EXERCISE_PAGES: readonly (ArticleInfo | Exercise | Stage)[] = [
   {
     id: '',
     title: 'Exercises',
     about:
-      'Ten short tasks on Kafka requests. Your bytes are decoded, so every correct solution passes. Nothing is scored or stored.',
+      'Twelve short tasks on Kafka requests, and seven stages for writing a broker. Your bytes are decoded, so every correct solution passes. Answers stay in this browser.',
   },
   ...EXERCISES,
+  TRACK,
+  ...STAGES,
 ]

@@ -160,7 +160,7 @@ node examples/read.mjs localhost:9092 letters`}</code>
           ))}
         </ul>
         <p>
-          Try the <a href="exercises/">ten exercises</a>, take any of the{' '}
+          Try the <a href="exercises/">exercises</a>, take any of the{' '}
           <a href={apiHref('Produce')}>{listApis().length} APIs</a> and change its bytes, or{' '}
           <a href={PASTE_HREF}>open bytes of your own</a>.
         </p>

@@ -9,10 +9,14 @@ interface ArticleProps<T> {
   readonly visit: Visit
   readonly section: Section
   readonly articles: readonly T[]
+  /** Follows an article's title in the lists. */
+  readonly renderMark?: (id: string) => ReactNode
   readonly children: (article: T) => ReactNode
 }
 
-export function Article<T extends ArticleInfo>({ visit: { route }, section, articles, children }: ArticleProps<T>) {
+export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
+  const { visit, section, articles, renderMark, children } = props
+  const { route } = visit
   const wanted = ('chapter' in route ? route.chapter : undefined) ?? ''
   const article = articles.find(({ id }) => id === wanted)
   const title = article?.title ?? 'Page not found'
@@ -33,6 +37,7 @@ export function Article<T extends ArticleInfo>({ visit: { route }, section, arti
         {articles.map(({ id, title }) => (
           <a key={id} href={articleHref(section, id)} aria-current={id === wanted ? 'page' : undefined}>
             {title}
+            {renderMark?.(id)}
           </a>
         ))}
       </nav>
@@ -41,13 +46,17 @@ export function Article<T extends ArticleInfo>({ visit: { route }, section, arti
 }
 
 /** The content of a section's index page, which is the first of its articles. */
-export function ArticleIndex({ section, articles }: Pick<ArticleProps<ArticleInfo>, 'section' | 'articles'>) {
+export function ArticleIndex({ section, articles, renderMark }: Omit<ArticleProps<ArticleInfo>, 'visit' | 'children'>) {
   return (
     <ul className="cards">
       {articles.slice(1).map(({ id, title, about }) => (
         <li key={id}>
           <a href={articleHref(section, id)}>
-            <b>{title}</b> <span>{about}</span>
+            <b>
+              {title}
+              {renderMark?.(id)}
+            </b>{' '}
+            <span>{about}</span>
           </a>
         </li>
       ))}

@@ -1,0 +1,124 @@
+/** Reads the response that a learner pastes, and checks it against a stage. */
+import {
+  API,
+  decodeAs,
+  diagnose,
+  formatInputProblem,
+  isInputProblem,
+  openAllCompressed,
+  parseInput,
+  plural,
+  sameBytes,
+} from '../../../codec/index.ts'
+import { parseTypedHex } from '../../text/typed-hex.ts'
+import { describeField, describePlace, explainDiagnosis, explainProblem, listFaults, type Mistake } from './mistake.ts'
+import { Fields } from './response-rules.ts'
+import type { Stage } from './stages.ts'
+
+const SIZE_BYTES = 4
+/** The size and the correlation id. */
+export const HEAD_BYTES = 8
+
+export interface PastedResponse {
+  readonly bytes: Uint8Array
+  /** Whether the text has other frames too. */
+  readonly isExcerpt?: boolean
+  /** Why the text gives no bytes. */
+  readonly problem?: string
+  /** Set if the bytes were picked out of other text, where a mistyped digit loses some. */
+  readonly caveat?: string
+}
+
+const int32At = (bytes: Uint8Array, offset: number, isLittleEndian = false): number =>
+  new DataView(bytes.buffer, bytes.byteOffset).getInt32(offset, isLittleEndian)
+
+/** Empty unless the bytes are whole frames. */
+function splitFrames(bytes: Uint8Array): Uint8Array[] {
+  const frames: Uint8Array[] = []
+  for (let start = 0; start < bytes.length;) {
+    const end = start + HEAD_BYTES > bytes.length ? -1 : start + SIZE_BYTES + int32At(bytes, start)
+    if (end < start + HEAD_BYTES || end > bytes.length) return []
+    frames.push(bytes.slice(start, end))
+    start = end
+  }
+  return frames
+}
+
+/** Takes every form of the paste box. Of a conversation, it takes the response with the stage's correlation id. */
+export function readResponse({ request, correlationId }: Stage, text: string): PastedResponse {
+  const bytes = new Uint8Array()
+  if (text.trim() === '') return { bytes }
+  const input = parseInput(text)
+  if (isInputProblem(input)) return { bytes, problem: formatInputProblem(input) }
+  if (input.chunks.some(({ holes }) => holes.length > 0))
+    return { bytes, problem: 'The text leaves out some bytes. Paste a complete dump, such as that of xxd.' }
+  // A few hex digits can look like another form.
+  const chunks = input.form === 'text' ? [parseTypedHex(text) ?? bytes] : input.chunks.map((chunk) => chunk.bytes)
+  const others = chunks.filter((chunk) => !sameBytes(chunk, request))
+  const joined = Uint8Array.from((others.length > 0 ? others : chunks).flatMap((chunk) => [...chunk]))
+  if (joined.length === 0)
+    return { bytes, problem: 'The text has no bytes. Paste hex, base64, a dump or a byte literal.' }
+  const frames = splitFrames(joined).filter((frame) => !sameBytes(frame, request))
+  const matches = frames.length === 1 ? frames : frames.filter((frame) => int32At(frame, SIZE_BYTES) === correlationId)
+  const response = matches.length === 1 ? matches[0]! : joined
+  return {
+    bytes: response,
+    isExcerpt: response.length < chunks.reduce((sum, { length }) => sum + length, 0),
+    ...(input.form === 'hex-in-text' && { caveat: `Only part of the text is hex: ${plural(joined.length, 'byte')}.` }),
+  }
+}
+
+/** The size and the correlation id are known without decoding, so they are checked first, and with certainty. */
+function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): Mistake | undefined {
+  if (bytes.length === 0) return { cause: 'Paste your program’s response first.' }
+  if (sameBytes(bytes, request)) return { cause: 'That is the request. Paste what your program responds to it.' }
+  const atSize = (cause: string): Mistake => ({ cause, place: describePlace('size', 0) })
+  const atId = (cause: string): Mistake => ({ cause, place: describePlace('header.correlationId', SIZE_BYTES) })
+  if (bytes.length >= SIZE_BYTES && int32At(bytes, 0) === correlationId)
+    return atSize('The size is missing. Every frame starts with one.')
+  if (bytes.length < HEAD_BYTES) return atSize('The response is too short for a size and a correlation id.')
+  const rest = bytes.length - SIZE_BYTES
+  const size = int32At(bytes, 0)
+  if (size === bytes.length) return atSize('The size counts itself. It counts only the bytes after it.')
+  if (size !== rest && int32At(bytes, 0, true) === rest)
+    return atSize('The size is little-endian. Kafka is big-endian.')
+  if (size === rest - 1 && bytes.at(-1) === 0x0a)
+    return { cause: 'A newline follows the frame.', place: describePlace('', bytes.length - 1) }
+  if (size !== rest) return atSize('The size is not the number of bytes that follow it.')
+  const id = int32At(bytes, SIZE_BYTES)
+  if (id === correlationId) return undefined
+  if (int32At(bytes, SIZE_BYTES, true) === correlationId)
+    return atId('The correlation id is little-endian. Kafka is big-endian.')
+  if (id === int32At(request, SIZE_BYTES))
+    return atId('That is the request’s API key and version. A response header has neither.')
+  return atId('The correlation id is not that of this request. Copy it from the request’s header.')
+}
+
+/** ApiVersions v1 added the throttle time, and v3 is flexible. */
+const fitsNewerVersion = ({ spec }: Stage, bytes: Uint8Array): boolean =>
+  [1, 3].some((version) => listFaults(decodeAs(bytes, { ...spec, version })).length === 0)
+
+/** What is wrong with a response; undefined if it is correct. */
+export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Promise<Mistake | undefined> {
+  const mistake = checkHead(stage, bytes)
+  if (mistake || !stage.rules) return mistake
+  if (bytes.length === HEAD_BYTES)
+    return {
+      cause: 'The response ends after the correlation id, but this stage needs a body.',
+      place: describePlace('', HEAD_BYTES),
+    }
+  const layout = decodeAs(bytes, stage.spec)
+  const [problem] = listFaults(layout)
+  if (problem && stage.spec.version === 0 && stage.spec.apiKey === API.ApiVersions && fitsNewerVersion(stage, bytes))
+    return {
+      cause:
+        'These bytes fit a newer version, but the response must be v0: a client cannot know which other one you chose.',
+      place: describePlace(problem.path, problem.start),
+    }
+  if (problem) return explainDiagnosis(diagnose(bytes, stage.spec), problem)
+  const layouts = await openAllCompressed(layout)
+  const [inner] = layouts.flatMap(listFaults)
+  if (inner) return explainProblem(inner)
+  const [fault] = stage.rules(new Fields(layouts))
+  return fault && { cause: fault[1], place: describeField(layout, fault[0]) }
+}

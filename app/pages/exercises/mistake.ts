@@ -1,0 +1,68 @@
+/** What is wrong with a solution, in three steps: the cause, the place, and the change. Only the last may give bytes away. */
+import {
+  explanationTitle,
+  formatProblem,
+  formatRootCause,
+  hexDigits,
+  isBroken,
+  type Diagnosis,
+  type Layout,
+  type Problem,
+  type ProblemCode,
+} from '../../../codec/index.ts'
+import { withRowLabels } from '../../text/row-labels.ts'
+
+export interface Mistake {
+  readonly cause: string
+  /** Absent if there is nothing to look at yet; then the cause is all that is shown. */
+  readonly place?: string
+  readonly fix?: string
+}
+
+/** The codec's sentences for these name the right value. */
+const CAUSES: Partial<Record<ProblemCode, string>> = {
+  truncated: 'The bytes end before the last field does.',
+  'length-exceeds': 'A length is larger than the bytes that are left.',
+  'count-exceeds': 'An array declares more elements than the bytes can hold.',
+  'trailing-bytes': 'Bytes are left over after the last field.',
+  'size-mismatch': 'The size is not the number of bytes that follow it.',
+  'inner-length-mismatch': 'A length does not match its content.',
+  'record-length': 'A record’s length does not match its content.',
+  'record-count': 'The record count does not match the records.',
+  'crc-mismatch': 'The CRC does not match the bytes that it covers.',
+}
+
+export const describePlace = (path: string, offset: number): string =>
+  withRowLabels(`Look at ${path === '' ? '' : `${path}, at `}offset 0x${hexDigits(offset)}.`)
+
+/** The place of a field. One inside a compressed batch has no offset in the frame. */
+export const describeField = (layout: Layout, path: string): string =>
+  layout.row(path) < 0 ? withRowLabels(`Look at ${path}.`) : describePlace(path, layout.start(layout.row(path)))
+
+/** The problems that fail a solution. A varint with more bytes than it needs is legal. */
+export const listFaults = ({ problems }: Pick<Layout, 'problems'>): Problem[] =>
+  problems.filter(({ severity, code }) => isBroken(severity) || (severity === 'warning' && code !== 'long-varint'))
+
+export function explainProblem(problem: Problem): Mistake {
+  const text = withRowLabels(formatProblem(problem))
+  const cause = CAUSES[problem.code]
+  const place = describePlace(problem.path, problem.start)
+  return cause === undefined ? { cause: text, place } : { cause, place, fix: text }
+}
+
+/** `problem` is the first fault of the diagnosis. */
+export function explainDiagnosis({ spec, rootCause, explanations: [best] }: Diagnosis, problem: Problem): Mistake {
+  if (!rootCause) return explainProblem(problem)
+  const place = describePlace(rootCause.path, rootCause.offset)
+  const fix = withRowLabels(formatRootCause(rootCause, best))
+  if (rootCause.code === 'foreign') return { cause: fix }
+  if (best?.code !== rootCause.code) return { ...explainProblem(rootCause.problem ?? problem), place, fix }
+  // The usual advice, to decode the bytes as something else, is no option here.
+  if (best.code === 'other-version') {
+    const wanted = spec.side === 'response' ? 'the response must be' : 'the header says'
+    return { ...explainProblem(problem), cause: `These bytes fit v${best.version!}, but ${wanted} v${spec.version!}.` }
+  }
+  if (best.asIs && best.code.startsWith('other-')) return explainProblem(problem)
+  const title = explanationTitle(best).replace(/^./, (first) => first.toLowerCase())
+  return { cause: `${best.doubt ? 'Possible' : 'Likely'} cause: ${title}.`, place, fix }
+}

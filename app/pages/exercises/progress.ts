@@ -1,0 +1,74 @@
+/** The solved exercises and the last answers, stored in this browser. */
+import { useSyncExternalStore } from 'react'
+import { decodeFrame, hasSecrets } from '../../../codec/index.ts'
+import { recall, remember } from '../../ui/local-memory.ts'
+
+const KEY = 'exercises'
+const VERSION = 1
+export const MAX_ANSWER_LENGTH = 65_536
+
+interface Entry {
+  readonly isSolved?: boolean
+  readonly text?: string | undefined
+  /** Whether the text is the whole frame, also where the exercise asks only for a gap. */
+  readonly isWholeFrame?: boolean
+}
+
+interface Stored {
+  readonly version?: unknown
+  readonly entries?: Readonly<Record<string, Readonly<Record<string, unknown>> | null>> | null
+}
+
+/** Keeps the ticks of this visit where storage is forbidden or full. */
+const solvedNow = new Set<string>()
+const listeners = new Set<() => void>()
+
+function readStored(): Stored {
+  try {
+    return (JSON.parse(recall(KEY) ?? '{}') as Stored | null) ?? {}
+  } catch {
+    return {}
+  }
+}
+
+export function readEntry(id: string): Entry {
+  const { version, entries } = readStored()
+  const { isSolved, text, isWholeFrame } = (version === VERSION ? entries?.[id] : undefined) ?? {}
+  return {
+    isSolved: isSolved === true,
+    text: typeof text === 'string' ? text : undefined,
+    isWholeFrame: isWholeFrame === true,
+  }
+}
+
+/** Reads before it writes, since another tab may have changed other entries. A newer format is left alone. */
+function update(id: string, change: Entry): void {
+  const { version, entries } = readStored()
+  if (typeof version === 'number' && version > VERSION) return
+  const kept = version === VERSION ? entries : undefined
+  remember(KEY, JSON.stringify({ version: VERSION, entries: { ...kept, [id]: { ...readEntry(id), ...change } } }))
+}
+
+/** `frame` is what the text stands for. An answer that is too long or has a secret is not stored. */
+export function saveAnswer(id: string, text: string | undefined, frame: Uint8Array, isWholeFrame = false): void {
+  const isStored = text !== undefined && text.length <= MAX_ANSWER_LENGTH && !hasSecrets(decodeFrame(frame))
+  update(id, { text: isStored ? text : undefined, isWholeFrame })
+}
+
+export function markSolved(id: string): void {
+  solvedNow.add(id)
+  update(id, { isSolved: true })
+  for (const listener of listeners) listener()
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener)
+  return () => listeners.delete(listener)
+}
+
+export const useIsSolved = (id: string): boolean =>
+  useSyncExternalStore(
+    subscribe,
+    () => solvedNow.has(id) || readEntry(id).isSolved === true,
+    () => false,
+  )

@@ -1,0 +1,80 @@
+/** Check, Reset and the verdict. A wrong solution gets its cause; the place and the bytes come only on request. */
+import { useState, type ReactNode } from 'react'
+import { articleHref } from '../../text/reference/articles.ts'
+import { Button } from '../../ui/button.tsx'
+import { CopiedLine } from '../../ui/copied-line.tsx'
+import { EXERCISE_PAGES } from './exercises.ts'
+import type { Mistake } from './mistake.ts'
+
+interface ResultProps {
+  readonly id: string
+  /** Undefined until the present solution is checked. */
+  readonly verdict: { readonly mistake: Mistake | undefined } | undefined
+  /** One correct solution, in hex. */
+  readonly solution: string | undefined
+  readonly onCheck: () => void
+  readonly onReset: () => void
+  /** More buttons. */
+  readonly children?: ReactNode
+}
+
+export function Result({ id, verdict, solution, onCheck, onReset, children }: ResultProps) {
+  const next = EXERCISE_PAGES[EXERCISE_PAGES.findIndex((page) => page.id === id) + 1]
+  return (
+    <div className="exercise-actions">
+      <Button look="solid" onClick={onCheck}>
+        Check
+      </Button>
+      {children}
+      <Button look="line" onClick={onReset}>
+        Reset
+      </Button>
+      <div role="status" aria-label="Result">
+        {verdict?.mistake && <Hints key={verdict.mistake.cause} mistake={verdict.mistake} solution={solution} />}
+        {verdict && !verdict.mistake && (
+          <p className="exercise-solved" data-region="response">
+            <b>Correct.</b>{' '}
+            {next ? (
+              <a href={articleHref('exercises', next.id)}>Next: {next.title}</a>
+            ) : (
+              <>
+                That was the last stage. Next, connect a real client, and watch it through{' '}
+                <a href={articleHref('manual', 'tap')}>the tap</a>.
+              </>
+            )}
+          </p>
+        )}
+      </div>
+    </div>
+  )
+}
+
+function Hints({ mistake, solution }: { readonly mistake: Mistake; readonly solution: string | undefined }) {
+  const { cause, place, fix } = mistake
+  const [step, setStep] = useState(0)
+  const hasBytes = fix !== undefined || solution !== undefined
+  // One button serves all steps, so that it keeps the focus.
+  const labels = ['Show where', ...(hasBytes ? ['Show the bytes'] : []), 'Hide hints']
+  return (
+    <>
+      <p className="bad-news">
+        <b>Not yet.</b> {cause}
+      </p>
+      {place !== undefined && (
+        <div className="exercise-steps">
+          {step > 0 && <p>{place}</p>}
+          {step > 1 && fix !== undefined && <p>{fix}</p>}
+          {step > 1 && solution !== undefined && (
+            <>
+              <p>One correct solution:</p>
+              <CopiedLine what="The solution" text={solution} />
+            </>
+          )}
+          <Button look="line" onClick={() => setStep((step + 1) % labels.length)}>
+            {labels[step]}
+          </Button>
+        </div>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,136 @@
+/** A stage of the broker track: the request to send, the box for the response, and both frames in a pane. */
+import { useEffect, useMemo, useState } from 'react'
+import { bytesToText, hexEncode, sameBytes, textInBytes } from '../../../codec/index.ts'
+import { createByteDocument } from '../../document/byte-document.ts'
+import { selectionStore } from '../../document/selection.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
+import { usePageCommands } from '../../shell/page-commands.ts'
+import { FramePane } from '../../shell/pane/frame-pane.tsx'
+import { PaneView } from '../../shell/pane/pane-view.ts'
+import { Button } from '../../ui/button.tsx'
+import { CopiedLine } from '../../ui/copied-line.tsx'
+import { FileButton } from '../../ui/file-button.tsx'
+import { say, warn } from '../../ui/messages.ts'
+import { save } from '../../ui/save-bytes.ts'
+import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import { Legend } from '../../viewer/legend.tsx'
+import { SPEC } from './check.ts'
+import { findResponseMistake, HEAD_BYTES, readResponse } from './check-response.ts'
+import type { Mistake } from './mistake.ts'
+import { markSolved, MAX_ANSWER_LENGTH, readEntry, saveAnswer } from './progress.ts'
+import { Result } from './result.tsx'
+import type { Stage } from './stages.ts'
+
+/** The pasted text and the response, each following the other. */
+function useResponse(stage: Stage) {
+  const read = (text: string) => ({ text, ...readResponse(stage, text) })
+  const [draft, setDraft] = useState(() => read(readEntry(stage.id).text ?? ''))
+  const [document] = useState(() => createByteDocument({ id: 'stage-response', bytes: draft.bytes, spec: stage.spec }))
+  const bytes = useDocument(document, (state) => state.bytes)
+  const { text, problem, caveat, isExcerpt } = sameBytes(draft.bytes, bytes) ? draft : read(hexEncode(bytes, ' '))
+  useEffect(() => {
+    // Other frames, and text that is no bytes, could hold secrets.
+    if (problem === undefined) saveAnswer(stage.id, isExcerpt ? hexEncode(bytes, ' ') : text, bytes)
+  }, [stage, text, problem, isExcerpt, bytes])
+  usePageCommands(useMemo(() => ({ undo: (redo) => (redo ? document.redo() : document.undo()) }), [document]))
+  const setText = (typed: string): void => {
+    const next = read(typed)
+    setDraft(next)
+    document.replace({ bytes: next.bytes })
+  }
+  return { document, bytes, text, problem, caveat, setText }
+}
+
+/** The response is checked against the stage's request, so an edit of it is taken back. */
+function useRequest(stage: Stage) {
+  const [document] = useState(() => createByteDocument({ id: 'stage-request', bytes: stage.request, spec: SPEC }))
+  const bytes = useDocument(document, (state) => state.bytes)
+  useEffect(() => {
+    if (sameBytes(bytes, stage.request)) return
+    document.replace({ bytes: stage.request })
+    say('The request of a stage cannot be edited')
+  }, [bytes, document, stage])
+  return document
+}
+
+export function StageAttempt({ stage }: { readonly stage: Stage }) {
+  const request = useRequest(stage)
+  const { document, bytes, text, problem, caveat, setText } = useResponse(stage)
+  const hasBody = bytes.length > HEAD_BYTES
+  const frames = useVerdicts(
+    useMemo(() => {
+      const toFrame = (name: string, shown = request): PaneFrame => ({
+        shown: { document: shown, title: name },
+        name,
+        diagnoses: 'never',
+      })
+      return [toFrame('Request'), ...(hasBody ? [toFrame('Response', document)] : [])]
+    }, [request, document, hasBody]),
+  )
+  const [view] = useState(() => new PaneView([request], { isEveryField: true, isBoth: false }))
+  const [current, setCurrent] = useState(1)
+  const [checked, setChecked] = useState<{ readonly text: string; readonly mistake: Mistake | undefined }>()
+  useEffect(() => selectionStore.getState().clear, [])
+  const check = async (): Promise<void> => {
+    const mistake = problem === undefined ? await findResponseMistake(stage, bytes) : { cause: problem }
+    setChecked({ text, mistake: mistake && caveat ? { ...mistake, cause: `${mistake.cause} ${caveat}` } : mistake })
+    setCurrent(1)
+    if (!mistake) markSolved(stage.id)
+  }
+  const open = async (file: File): Promise<void> => {
+    if (file.size > MAX_ANSWER_LENGTH) {
+      warn(`${file.name} is not opened: a response can have at most 64 KiB here.`)
+      return
+    }
+    const content = new Uint8Array(await file.arrayBuffer())
+    setText(textInBytes(content) ?? hexEncode(content, ' '))
+  }
+  const fileName = `${stage.id.replace('broker-', '')}-request.bin`
+  return (
+    <>
+      <div className="exercise-request">
+        <p className="exercise-hex">
+          Send the request to your program with this command, or from a file.
+          <Button look="line" onClick={() => save(stage.request, fileName)}>
+            Download the request
+          </Button>
+        </p>
+        <CopiedLine what="The command" text={bytesToText(stage.request, 'printf')} />
+      </div>
+      <label className="exercise-hex">
+        Your program’s response, in hex, as a dump or as a byte literal. Ctrl+Enter checks.
+        <textarea
+          className="code-input"
+          rows={4}
+          autoCapitalize="off"
+          spellCheck={false}
+          value={text}
+          onChange={({ target }) => setText(target.value)}
+          onKeyDown={(event) => {
+            if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
+            event.preventDefault()
+            void check()
+          }}
+        />
+      </label>
+      <Result
+        id={stage.id}
+        verdict={checked?.text === text ? checked : undefined}
+        solution={hexEncode(stage.solution, ' ')}
+        onCheck={() => void check()}
+        onReset={() => {
+          setText('')
+          setChecked(undefined)
+        }}
+      >
+        <FileButton look="line" label="A file with the response" onFiles={([file]) => void open(file!)}>
+          Open a file
+        </FileButton>
+      </Result>
+      <div className="exercise-frame">
+        <FramePane frames={frames} view={view} current={hasBody ? current : 0} onCurrent={setCurrent} isTabLocal />
+        <Legend />
+      </div>
+    </>
+  )
+}
