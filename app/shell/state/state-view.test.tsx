@@ -1,6 +1,7 @@
 import { cleanup, render, screen } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { encodeRecords, stateAfter } from '../../../codec/index.ts'
+import { encodeBatch } from '../../../codec/records/encode.ts'
 import { Scene } from '../../../codec/testdata/scene.ts'
 import { StateView } from './state-view.tsx'
 
@@ -62,4 +63,25 @@ it('says which batch a response is for while several are in flight, and names er
     'sequence 1 at offset 41',
     'OUT_OF_ORDER_SEQUENCE_NUMBER',
   ])
+})
+
+it('has one sentence for many compacted batches', () => {
+  const scene = new Scene()
+  const batches = Array.from({ length: 7 }, (_, i) =>
+    encodeBatch({ baseOffset: BigInt(4 * i), lastOffsetDelta: 3, records: [{ key: null, value: null }] }),
+  )
+  const partitions = [{ highWatermark: 28n, records: new Uint8Array(Buffer.concat(batches)) }]
+  const frame = scene
+    .connect()
+    .call(
+      0,
+      'Fetch v11',
+      { replicaId: -1, topics: [{ topic: 'orders', partitions: [{ fetchOffset: 0n }] }] },
+      { responses: [{ topic: 'orders', partitions }] },
+    )
+  render(
+    <StateView state={stateAfter(scene.model, [frame])} onShow={vi.fn()} onPartition={vi.fn()} onRange={vi.fn()} />,
+  )
+  screen.getByText('Compaction has removed offsets from 7 of the batches shown.')
+  expect(screen.queryAllByText(/^Offsets \d/, { selector: 'p' })).toEqual([])
 })

@@ -14,6 +14,9 @@ import { Figures, formatLeader, formatList, ShowContext, StateValue } from './st
 import './state.css'
 import './strip.css'
 
+/** With more compacted batches, one sentence stands for all. */
+const MAX_THINNED_NOTES = 3
+
 const MEANINGS: Readonly<Record<RunKind, string>> = {
   data: 'records',
   committed: 'committed',
@@ -108,11 +111,9 @@ export function StripView({ strip, onRange }: StripViewProps) {
   ]
   const unknown = isInFiles ? [] : bounds.filter(([, known]) => !known).map(([name]) => name)
   const kinds = new Set(cells.flatMap(({ kind }) => (kind === 'fold' ? [] : kind)))
-  const folds = range
-    ? []
-    : cells.filter(
-        ({ kind, batches, holds }) => kind === 'fold' || (batches > 0 && kind !== 'removed' && holds.removed),
-      )
+  const thinned = cells.filter(({ kind, holds }) => kind !== 'fold' && kind !== 'removed' && holds.removed)
+  const hasManyThinned = thinned.length > MAX_THINNED_NOTES
+  const folds = range ? [] : cells.filter((cell) => cell.kind === 'fold' || (!hasManyThinned && thinned.includes(cell)))
   const meaningOf = (kind: RunKind): string =>
     kind === 'open' && isInFiles ? 'open at the end of these files' : MEANINGS[kind]
   return (
@@ -216,6 +217,9 @@ export function StripView({ strip, onRange }: StripViewProps) {
           {describeCell(cell)}.
         </p>
       ))}
+      {hasManyThinned && (
+        <p className="state-note">Compaction has removed offsets from {thinned.length} of the batches shown.</p>
+      )}
       {unknown.length > 0 && <p className="state-note">Unknown: {unknown.join(', ')}.</p>}
     </div>
   )
