@@ -1,7 +1,6 @@
 import { cleanup, render, screen } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { encodeRecords, stateAfter } from '../../../codec/index.ts'
-import { encodeBatch } from '../../../codec/records/encode.ts'
 import { Scene } from '../../../codec/testdata/scene.ts'
 import { StateView } from './state-view.tsx'
 
@@ -65,12 +64,12 @@ it('says which batch a response is for while several are in flight, and names er
   ])
 })
 
-it('has one sentence for many compacted batches', () => {
+it('has one sentence for many compacted batches', async () => {
   const scene = new Scene()
   const batches = Array.from({ length: 7 }, (_, i) =>
-    encodeBatch({ baseOffset: BigInt(4 * i), lastOffsetDelta: 3, records: [{ key: null, value: null }] }),
+    encodeRecords([{ baseOffset: BigInt(4 * i), lastOffsetDelta: 3, records: [{ key: null, value: null }] }]),
   )
-  const partitions = [{ highWatermark: 28n, records: new Uint8Array(Buffer.concat(batches)) }]
+  const partitions = [{ highWatermark: 28n, records: new Uint8Array(Buffer.concat(await Promise.all(batches))) }]
   const frame = scene
     .connect()
     .call(
