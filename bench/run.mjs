@@ -32,7 +32,12 @@ const GROUPS = [
 /** @typedef {import('./measure.mjs').Row} Row */
 
 const { json, only, group, against } = parseArgs({
-  options: { json: { type: 'boolean' }, only: { type: 'string' }, group: { type: 'string' }, against: { type: 'string' } },
+  options: {
+    json: { type: 'boolean' },
+    only: { type: 'string' },
+    group: { type: 'string' },
+    against: { type: 'string' },
+  },
 }).values
 // The processes of the groups inherit it.
 if (against !== undefined) process.env['BENCH_AGAINST'] = against

@@ -17,9 +17,16 @@ const times = (length, make) => Array.from({ length }, (_, i) => make(i))
 /** One client looks up, writes, reads and commits all partitions of some topics. @param {Call} call @param {number} client @param {string[]} names @param {number} count */
 function useTopics(call, client, names, count) {
   /** @param {(index: number) => object} make @param {string} key @param {string} array */
-  const each = (make, key = 'name', array = 'partitions') => names.map((name) => ({ [key]: name, [array]: times(count, make) }))
+  const each = (make, key = 'name', array = 'partitions') =>
+    names.map((name) => ({ [key]: name, [array]: times(count, make) }))
   const brokers = [{ nodeId: 1, host: '10.0.0.1', port: 9092 }]
-  call(client, 'Metadata', 9, {}, { brokers, topics: each((partitionIndex) => ({ partitionIndex, leaderId: 1, isrNodes: [1] })) })
+  call(
+    client,
+    'Metadata',
+    9,
+    {},
+    { brokers, topics: each((partitionIndex) => ({ partitionIndex, leaderId: 1, isrNodes: [1] })) },
+  )
   call(
     client,
     'Produce',
@@ -45,7 +52,17 @@ function useTopics(call, client, names, count) {
 
 /** @type {readonly [string, number, (call: Call, count: number) => void][]} */
 const SCENES = [
-  ['partitions', 100_000, (call, count) => useTopics(call, 0, times(count / PARTITIONS_PER_TOPIC, (i) => `topic-${i}`), PARTITIONS_PER_TOPIC)],
+  [
+    'partitions',
+    100_000,
+    (call, count) =>
+      useTopics(
+        call,
+        0,
+        times(count / PARTITIONS_PER_TOPIC, (i) => `topic-${i}`),
+        PARTITIONS_PER_TOPIC,
+      ),
+  ],
   [
     'clients',
     10_000,
@@ -65,11 +82,16 @@ function record(play) {
   play((stream, name, version, request, response) => {
     const { apiKey } = getApi(name)
     const correlationId = lines.length
-    for (const [side, body] of [['request', request], ['response', response]]) {
+    for (const [side, body] of [
+      ['request', request],
+      ['response', response],
+    ]) {
       const header = { correlationId, ...(side === 'request' && { clientId: `client-${stream}` }) }
       const hex = Buffer.from(encodeFrame({ side, apiKey, version, header, body })).toString('hex')
       const ends = { client: `10.1.0.1:${10_000 + stream}`, broker: '10.0.0.1:9092' }
-      lines.push(JSON.stringify({ stream, dir: side, apiKey, version, correlationId, t: lines.length / 1e3, hex, ...ends }))
+      lines.push(
+        JSON.stringify({ stream, dir: side, apiKey, version, correlationId, t: lines.length / 1e3, hex, ...ends }),
+      )
     }
   })
   return `${lines.join('\n')}\n`
@@ -81,7 +103,10 @@ export function rows() {
   try {
     return SCENES.flatMap(([subject, count, play]) => {
       const [small, large] = [count / 10, count].map((size) => {
-        writeFileSync(file, record((call) => play(call, size)))
+        writeFileSync(
+          file,
+          record((call) => play(call, size)),
+        )
         return bestUsage(['summary', file])
       })
       const what = `wirescope summary, ${count.toLocaleString('en')} ${subject}`

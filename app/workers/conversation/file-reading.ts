@@ -114,6 +114,7 @@ export class FileReading implements Reading {
     }
     if (!mayHaveKeys) return undefined
     try {
+      // eslint-disable-next-line no-restricted-syntax -- loadCode needs the page; the state says that the ciphers are missing
       return { keys, crypto: (await import('./noble-crypto.ts')).NOBLE_CRYPTO }
     } catch {
       this.#lacksCiphers = true

@@ -17,7 +17,7 @@ import { useFirstRows } from './tables.tsx'
 const SEVERITY_LABELS = { error: 'Error', warning: 'Warning', info: 'Info' } as const
 const FIRST_FINDINGS = 12
 /** `linger.ms`, `acks=all`. */
-const SETTING = /\b([a-z]+(?:[._][a-z]+)+(?:=\w+)?|[a-z]+=\w+)/
+const SETTING = /\b([a-z][a-z-]*(?:[._][a-z]+)+(?:=\w+)?|[a-z]+=\w+)/
 
 interface FindingsProps {
   readonly overview: Overview
