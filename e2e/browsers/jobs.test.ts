@@ -181,6 +181,9 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
   test('step through exchanges after the limit on history writes is spent', async () => {
     await page.goto('')
     await page.chooseFile(resolve('public/captures/samples/rebalance.pcap'))
+    // The tabs move up when the line of progress goes.
+    await expectText('.traffic-table', 'shipping-1')
+    await expect.poll(() => page.text('.list-progress')).toBe('')
     await page.click('[role=tab]', 'Exchanges')
     await page.click('[role=option]:not([aria-disabled])', 'ApiVersions')
     const readSelection = () => page.text('[role=option][aria-selected=true]')
