@@ -124,6 +124,12 @@ it('shows what a dead broker causes under it, and gives no advice that the captu
   expect(out).not.toContain('advertised.listeners')
 })
 
+it('says of a client that gives up after its ClientHello that the handshake is unfinished, not missing', async () => {
+  const { notes } = await runWith(['summary'], read('certificate-expired'))
+  expect(notes).toContain('ends during the handshake. Stream 8 ')
+  expect(notes).not.toContain('was not captured')
+})
+
 it('tells a restart from a crash', async () => {
   expect((await summaryOf('healthy-restart-java')).findings[0]).toMatchObject({
     code: 'broker-down',

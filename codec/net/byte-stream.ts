@@ -37,7 +37,7 @@ export type TlsProblem =
   | 'wrong-key'
   | 'no-handshake'
   | 'handshake-failed'
-  | 'handshake-unanswered'
+  | 'handshake-unfinished'
   | 'packets-missing'
   | 'unsupported'
 

@@ -8,7 +8,7 @@ const REASONS: Readonly<Record<Exclude<TlsProblem, 'unsupported'>, string>> = {
   'wrong-key': 'the logged key does not authenticate the records. The key log or the capture is damaged',
   'no-handshake': 'the handshake was not captured. Capture both directions, and start before the client connects',
   'handshake-failed': 'the handshake failed with an alert. Check certificates, TLS versions and cipher suites',
-  'handshake-unanswered': 'the capture has no response to the ClientHello',
+  'handshake-unfinished': 'the connection or the capture ends during the handshake',
   'packets-missing': 'packets are missing or truncated. Capture again with "tcpdump -s 0 -B 65536"',
 }
 const NO_KEY_LOG = 'no key log was given. Add one (--keylog FILE in the CLI), or use "wirescope tap --tls"'

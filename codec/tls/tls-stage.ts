@@ -177,9 +177,9 @@ class Session {
         ? 'packets-missing'
         : this.#firstAlert
           ? 'handshake-failed'
-          : this.#hasServerData
+          : this.#hasServerData && !this.#handshake.hasHellos
             ? 'no-handshake'
-            : 'handshake-unanswered'
+            : 'handshake-unfinished'
     if (!either((one) => one.keys !== undefined)) return 'no-key'
     const hasOpened = either((one) => one.hasOpened)
     if (either((one) => one.failedRecords > 0) && !(hasGap && hasOpened)) return 'wrong-key'

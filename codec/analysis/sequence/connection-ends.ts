@@ -12,7 +12,7 @@ const MIN_PORT = 1024
 export function failureOf({ failure, tls }: Connection): string | undefined {
   if (failure !== undefined) return failure === 'refused' ? 'Connection refused' : 'Connection attempt unanswered'
   if (tls?.problem === 'handshake-failed') return 'TLS handshake failed'
-  return tls?.problem === 'handshake-unanswered' ? 'TLS handshake unanswered' : undefined
+  return tls?.problem === 'handshake-unfinished' ? 'TLS handshake unanswered' : undefined
 }
 
 /** When it failed or closed; undefined if it did neither, or is not Kafka's. */
