@@ -20,7 +20,8 @@ import { CACHE, javaArguments, kafkaProblem } from './installed.mjs'
 
 /**
  * Starts brokers on free ports and waits until each of them answers that all are there.
- * @param {{ brokers?: number, controllers?: number, advertise?: (port: number, isController: boolean) => number | Promise<number>, cancelled?: Promise<unknown>, settings?: Record<string, string | number>, moreListeners?: string[] | ((index: number) => string[]), javaOptions?: string[] }} [options]
+ * @param {{ brokers?: number, controllers?: number, dedicated?: boolean, advertise?: (port: number, isController: boolean) => number | Promise<number>, cancelled?: Promise<unknown>, settings?: Record<string, string | number>, moreListeners?: string[] | ((index: number) => string[]), javaOptions?: string[] }} [options]
+ *   with `dedicated`, the controllers are no brokers: they are the first nodes, and indexes count them too;
  *   `advertise` gives the port at which others reach a port of a broker, such as that of a proxy; `cancelled` ends a start;
  *   `settings` are more properties of each broker; `moreListeners` are of the first, such as `SSL://127.0.0.1:9094`, or a function gives those of each
  * @returns {Promise<Kafka>}
@@ -29,6 +30,7 @@ export async function startKafka({
   brokers = 1,
   // One controller is enough. Several have to elect one, which can take minutes on a busy machine.
   controllers = 1,
+  dedicated = false,
   advertise = (port) => port,
   cancelled,
   settings: more = {},
@@ -43,21 +45,22 @@ export async function startKafka({
   const advertisedControllers = await Promise.all(controllerPorts.map((port) => advertise(port, true)))
   const advertised = await Promise.all(ports.map((port) => advertise(port, false)))
 
-  const files = ports.map((port, i) => {
-    const isController = i < controllers
+  const firstBroker = dedicated ? controllers : 0
+  const files = Array.from({ length: firstBroker + brokers }, (_, i) => {
+    const [isController, isBroker] = [i < controllers, i >= firstBroker]
     const file = join(folder, `${i + 1}.properties`)
     /** @param {number | undefined} own @param {number | undefined} ofController */
     const listeners = (own, ofController) =>
       [
-        `PLAINTEXT://127.0.0.1:${own}`,
+        ...(isBroker ? [`PLAINTEXT://127.0.0.1:${own}`] : []),
         ...(isController ? [`CONTROLLER://127.0.0.1:${ofController}`] : []),
         ...(typeof moreListeners === 'function' ? moreListeners(i) : i === 0 ? moreListeners : []),
       ].join()
     const settings = {
       'node.id': i + 1,
-      'process.roles': isController ? 'broker,controller' : 'broker',
-      listeners: listeners(port, controllerPorts[i]),
-      'advertised.listeners': listeners(advertised[i], advertisedControllers[i]),
+      'process.roles': [isBroker && 'broker', isController && 'controller'].filter(Boolean).join(),
+      listeners: listeners(ports[i - firstBroker], controllerPorts[i]),
+      'advertised.listeners': listeners(advertised[i - firstBroker], advertisedControllers[i]),
       'controller.quorum.voters': advertisedControllers.map((port, i) => `${i + 1}@127.0.0.1:${port}`).join(),
       // A backslash begins an escape in a properties file.
       'log.dirs': join(folder, String(i + 1)).replaceAll('\\', '/'),
@@ -122,9 +125,9 @@ export async function startKafka({
   }
   return {
     addresses: advertised.map((port) => `127.0.0.1:${port}`),
-    storage: ports.map((_, i) => join(folder, String(i + 1))),
+    storage: files.map((_, i) => join(folder, String(i + 1))),
     restart: async (index) => {
-      const [file, port] = [files[index], ports[index]]
+      const [file, port] = [files[index], ports[index - firstBroker]]
       if (file === undefined || port === undefined) throw new Error(`There is no broker ${index}.`)
       await running[index]?.end()
       const again = run(file, index)

@@ -2,7 +2,11 @@
 // @ts-check
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { homedir, tmpdir } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { gzipSync } from 'node:zlib'
+import { CACHE } from './installed.mjs'
 
 /** The packets that match the filter while `run` runs. @param {string} filter @param {() => Promise<unknown>} run */
 export async function capture(filter, run) {
@@ -24,4 +28,17 @@ export async function capture(filter, run) {
     await closed
   }
   return Buffer.concat(chunks)
+}
+
+/**
+ * Captures the ports while `run` runs, and saves the packets with gzip unless they contain a path of this machine.
+ * @param {URL} file @param {number[]} ports @param {() => Promise<unknown>} run @returns {Promise<number>} the file's size
+ */
+export async function captureToFile(file, ports, run) {
+  const packets = await capture(ports.map((port) => `tcp port ${port}`).join(' or '), run)
+  for (const path of [CACHE, `${homedir()}/`, `${tmpdir()}/`])
+    if (packets.includes(path)) throw new Error(`The recording contains the path ${path}.`)
+  const bytes = gzipSync(packets, { level: 9 })
+  writeFileSync(file, bytes)
+  return bytes.length
 }

@@ -21,13 +21,21 @@ export function createProxies() {
   /** @type {import('node:net').Server[]} */
   const servers = []
   let connections = 0
+  /** @type {number | undefined} */
+  let apiKeyToLose
 
   /** @param {number} port @param {number} [own] @returns {Promise<number>} */
   async function open(port, own = 0) {
     const server = createServer((client) => {
       const broker = connect(port, '127.0.0.1')
       const source = { connection: ++connections, port: client.localPort ?? own }
-      relay(client, broker, (bytes) => frames.push({ ...source, side: 'request', bytes, time: Date.now() }))
+      relay(client, broker, (bytes) => {
+        frames.push({ ...source, side: 'request', bytes, time: Date.now() })
+        if (apiKeyToLose === undefined || bytes.readInt16BE(4) !== apiKeyToLose) return
+        apiKeyToLose = undefined
+        broker.unpipe(client)
+        broker.once('data', () => client.destroy()).resume()
+      })
       relay(broker, client, (bytes) => frames.push({ ...source, side: 'response', bytes, time: Date.now() }))
     })
     servers.push(server)
@@ -58,5 +66,10 @@ export function createProxies() {
     await Promise.all(servers.map((server) => once(server.close(), 'close')))
   }
 
-  return { frames, open, close }
+  /** The next request of this API is forwarded, but its connection is closed in place of the response. @param {number} apiKey */
+  function loseNextResponse(apiKey) {
+    apiKeyToLose = apiKey
+  }
+
+  return { frames, open, close, loseNextResponse }
 }

@@ -2,11 +2,7 @@
  * `npm run kafka:incidents [NAME...]` records incidents and healthy workloads on three real brokers, in codec/testdata/incidents/.
  * A name selects the recordings that begin with it. It needs Linux, Maven, Go, Python, kcat, tcpdump and the right to capture packets.
  */
-import { writeFileSync } from 'node:fs'
-import { homedir, tmpdir } from 'node:os'
-import { gzipSync } from 'node:zlib'
-import { capture } from '../capture.mjs'
-import { CACHE } from '../installed.mjs'
+import { captureToFile } from '../capture.mjs'
 import { installClients, startClient } from './clients.mjs'
 import { startCluster } from './cluster.mjs'
 import { BROKER_FAULTS, CLIENT_FAULTS } from './faults.mjs'
@@ -24,12 +20,8 @@ async function play(name, cluster) {
     return client
   }
   const record = async (run, ports = cluster.ports('CLIENT')) => {
-    const packets = await capture(ports.map((port) => `tcp port ${port}`).join(' or '), run)
-    for (const path of [CACHE, `${homedir()}/`, `${tmpdir()}/`])
-      if (packets.includes(path)) throw new Error(`The recording contains the path ${path}.`)
-    const bytes = gzipSync(packets, { level: 9 })
-    writeFileSync(new URL(`../../../codec/testdata/incidents/${name}.pcap.gz`, import.meta.url), bytes)
-    console.log(`${name}: ${bytes.length} bytes`)
+    const file = new URL(`../../../codec/testdata/incidents/${name}.pcap.gz`, import.meta.url)
+    console.log(`${name}: ${await captureToFile(file, ports, run)} bytes`)
   }
   try {
     await SCENES[name]({ cluster, start, record })

@@ -1,0 +1,165 @@
+/**
+ * `npm run kafka:stories [NAME...]` records the stories with real Kafka and its Java clients, in public/captures/stories/.
+ * A name selects the recordings that begin with it. It needs Linux, tcpdump and the right to capture packets.
+ * Scenes.java says what the clients do.
+ */
+// @ts-check
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { delimiter, join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { fileURLToPath } from 'node:url'
+import { freePorts, startKafka } from '../brokers.mjs'
+import { captureToFile } from '../capture.mjs'
+import { CACHE, JVM_OPTIONS, LIBRARIES } from '../installed.mjs'
+import { createProxies } from '../proxy.mjs'
+
+const HERE = fileURLToPath(new URL('.', import.meta.url))
+const CLASSES = join(CACHE, 'story-classes')
+const CLASS_PATH = [join(LIBRARIES, '*'), CLASSES].join(delimiter)
+const PRODUCE = 0
+
+/**
+ * Listeners decide what a capture contains. Brokers talk to each other on PLAINTEXT, only clients use CLIENT, and SETUP is never
+ * captured. PROXY is a proxy in front of PLAINTEXT. The clients of a scene use the first of its listeners.
+ * @typedef {{ brokers: number, controllers?: number, dedicated?: boolean, hasProxy?: boolean, scenes: Record<string, string[]> }} Cluster
+ * @type {Cluster[]}
+ */
+const CLUSTERS = [
+  {
+    brokers: 3,
+    scenes: {
+      'group-eager': ['CLIENT'],
+      'group-cooperative': ['CLIENT'],
+      'group-kip848': ['CLIENT'],
+      transaction: ['PLAINTEXT'],
+      'share-group': ['PLAINTEXT'],
+      replication: ['PLAINTEXT'],
+      'leader-change': ['CLIENT'],
+    },
+  },
+  {
+    brokers: 1,
+    hasProxy: true,
+    scenes: {
+      'retry-idempotent': ['PROXY', 'PLAINTEXT', 'CLIENT'],
+      'retry-duplicate': ['PROXY', 'PLAINTEXT', 'CLIENT'],
+      'sasl-plain': ['SASL'],
+      'sasl-scram': ['SASL'],
+      compaction: ['CLIENT'],
+    },
+  },
+  { brokers: 1, controllers: 3, dedicated: true, scenes: { kraft: ['PLAINTEXT', 'CONTROLLER'] } },
+]
+
+const MORE_LISTENERS = ['CLIENT', 'SETUP', 'SASL']
+const SETTINGS = {
+  'listener.security.protocol.map':
+    'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,CLIENT:PLAINTEXT,SETUP:PLAINTEXT,SASL:SASL_PLAINTEXT',
+  'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256',
+  'listener.name.sasl.plain.sasl.jaas.config':
+    'org.apache.kafka.common.security.plain.PlainLoginModule required user_alice="throwaway";',
+  'listener.name.sasl.scram-sha-256.sasl.jaas.config':
+    'org.apache.kafka.common.security.scram.ScramLoginModule required;',
+  'listener.name.sasl.connections.max.reauth.ms': 3_600_000,
+  'auto.create.topics.enable': 'false',
+  'auto.leader.rebalance.enable': 'false',
+  // Shorter than the defaults, to keep the recordings short.
+  'group.consumer.min.heartbeat.interval.ms': 1000,
+  'group.consumer.heartbeat.interval.ms': 1000,
+  'group.share.min.heartbeat.interval.ms': 1000,
+  'group.share.heartbeat.interval.ms': 1000,
+  'log.cleaner.backoff.ms': 500,
+  'log.cleaner.dedupe.buffer.size': 4_000_000,
+  // An idle controller would write a NoOpRecord twice a second.
+  'metadata.max.idle.interval.ms': 0,
+  // Longer than the defaults, so that a busy machine causes no election.
+  'controller.quorum.fetch.timeout.ms': 6000,
+  'controller.quorum.election.timeout.ms': 4000,
+  'controller.quorum.request.timeout.ms': 6000,
+  'broker.session.timeout.ms': 30_000,
+}
+
+/** Starts a cluster, plays the scenes in one JVM, and does what that asks for. @param {Cluster} cluster @param {string[]} names */
+async function play({ scenes, hasProxy, ...size }, names) {
+  const proxies = createProxies()
+  /** @type {Record<string, number[]>} */
+  const ports = { PLAINTEXT: [], CONTROLLER: [], PROXY: [] }
+  const free = await freePorts(MORE_LISTENERS.length * size.brokers)
+  for (const name of MORE_LISTENERS) ports[name] = free.splice(0, size.brokers)
+  const firstBroker = size.dedicated ? (size.controllers ?? 1) : 0
+  const addressesOf = (/** @type {string} */ name) => (ports[name] ?? []).map((port) => `127.0.0.1:${port}`)
+  const kafka = await startKafka({
+    ...size,
+    advertise: async (port, isController) => {
+      ports[isController ? 'CONTROLLER' : 'PLAINTEXT']?.push(port)
+      if (isController || !hasProxy) return port
+      const proxy = await proxies.open(port)
+      ports['PROXY']?.push(proxy)
+      return proxy
+    },
+    moreListeners: (i) =>
+      i < firstBroker ? [] : MORE_LISTENERS.map((name) => `${name}://${addressesOf(name)[i - firstBroker]}`),
+    settings: SETTINGS,
+    javaOptions: ['-Xmx320m'],
+  })
+
+  const properties = Object.keys(ports).map((name) => `-Dlistener.${name}=${addressesOf(name)[0]}`)
+  const log = `-Dlog4j2.configurationFile=${join(HERE, '../log4j2.properties')}`
+  const pairs = names.map((name) => `${name}=${scenes[name]?.[0]}`)
+  const java = spawn('java', [...JVM_OPTIONS, log, ...properties, '-cp', CLASS_PATH, 'Scenes', ...pairs], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  })
+  const closed = once(java, 'close')
+  const lines = createInterface({ input: java.stdout })[Symbol.asyncIterator]()
+
+  /** Each cue of Stage.java waits for an empty line. Returns true at the cue `stop`, and false when the JVM has ended. @returns {Promise<boolean>} */
+  async function followCues() {
+    for (let line = await lines.next(); !line.done; line = await lines.next()) {
+      const [, cue, argument = ''] = /^cue (\S+) ?(.*)/.exec(line.value) ?? []
+      if (cue === undefined) {
+        console.log(`  ${line.value}`)
+        continue
+      }
+      if (cue === 'stop') return true
+      if (cue === 'record') await record(argument)
+      if (cue === 'lose-produce-response') proxies.loseNextResponse(PRODUCE)
+      if (cue === 'shut-down') await kafka.signal(Number(argument) - 1, 'SIGTERM')
+      java.stdin.write('\n')
+    }
+    return false
+  }
+
+  /** @param {string} name */
+  async function record(name) {
+    const file = new URL(`../../../public/captures/stories/${name}.pcap.gz`, import.meta.url)
+    const captured = (scenes[name] ?? []).flatMap((listener) => ports[listener] ?? [])
+    const bytes = await captureToFile(file, captured, async () => {
+      java.stdin.write('\n')
+      if (!(await followCues())) throw new Error(`The scene ${name} failed.`)
+    })
+    console.log(`${name}: ${bytes} bytes`)
+  }
+
+  try {
+    await followCues()
+    if ((await closed)[0] !== 0) throw new Error('The clients failed.')
+  } finally {
+    java.kill('SIGKILL')
+    await kafka.stop()
+    await proxies.close()
+  }
+}
+
+const prefixes = process.argv.length > 2 ? process.argv.slice(2) : ['']
+const all = CLUSTERS.flatMap(({ scenes }) => Object.keys(scenes))
+const unknown = prefixes.find((prefix) => !all.some((name) => name.startsWith(prefix)))
+if (unknown !== undefined) throw new Error(`There is no recording "${unknown}". There are: ${all.join(', ')}.`)
+execFileSync('javac', ['-proc:none', '-cp', CLASS_PATH, '-d', CLASSES, 'Stage.java', 'Scenes.java'], {
+  cwd: HERE,
+  stdio: 'inherit',
+})
+for (const cluster of CLUSTERS) {
+  const names = Object.keys(cluster.scenes).filter((name) => prefixes.some((prefix) => name.startsWith(prefix)))
+  if (names.length > 0) await play(cluster, names)
+}
