@@ -79,7 +79,8 @@ export { hasFailed, lacksResponse, OUTCOME_LABELS, outcomeOf } from './analysis/
 export type { GroupHistory } from './analysis/model/groups.ts'
 export { formatAssignment } from './analysis/model/members.ts'
 export type { FoldKind } from './analysis/sequence/diagram.ts'
-export { describeRows, framesOfRows } from './analysis/sequence/describe-rows.ts'
+export { decodeListed, describeRows, framesOfRows } from './analysis/sequence/describe-rows.ts'
+export { partitionsIn } from './analysis/sequence/picks.ts'
 export type {
   ArrowRow,
   Bar,
@@ -194,6 +195,6 @@ export { finalStrip, listLogs } from './analysis/state/offset-strip.ts'
 export type { ProducerView } from './analysis/state/producer-state.ts'
 export type { ShareView } from './analysis/state/share-state.ts'
 export type { QuorumView, StateOptions, StateSection, ModelState } from './analysis/state/state.ts'
-export { stateAfter } from './analysis/state/state.ts'
+export { sectionAfter, stateAfter } from './analysis/state/state.ts'
 export type { Known, Source, StateValue } from './analysis/state/step.ts'
 export type { BatchPlace, OffsetRange, StripCell } from './analysis/state/strip-cells.ts'

@@ -10,7 +10,7 @@ import {
   hexEncode,
   type Layout,
 } from '../../../codec/index.ts'
-import { fillText } from './fill-text.ts'
+import { fillText } from '../../text/fill-text.ts'
 import { partsOf } from './frame-parts.ts'
 import { TOLD_FRAMES, type ToldFrame } from './told-frames.ts'
 

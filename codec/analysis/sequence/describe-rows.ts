@@ -200,10 +200,11 @@ interface FrameLabel {
   readonly only?: string | undefined
 }
 
-function decode({ list, notes }: ConversationAnalysis, frame: number, bytes: Uint8Array): Layout {
-  const [masked, spec] = [maskFrame(list, frame, bytes), specOf(list, frame, bytes)]
-  if (bytes.length > MAX_OPENED_BYTES && foldKindOf(list.apiKey(frame)) === 'polls') return decodePlain(masked, spec)
-  const layout = decodeAs(masked, spec)
+/** A frame with the records of Kafka's own topics opened. */
+export function decodeListed({ list, notes }: ConversationAnalysis, frame: number, bytes: Uint8Array): Layout {
+  const spec = specOf(list, frame, bytes)
+  if (bytes.length > MAX_OPENED_BYTES && foldKindOf(list.apiKey(frame)) === 'polls') return decodePlain(bytes, spec)
+  const layout = decodeAs(bytes, spec)
   if (list.apiKey(frame) !== API.Fetch) return layout
   // Only the conversation knows that a topic id is that of one of Kafka's own topics.
   const own = partitionsIn({ layout, row: 0, topicName: notes.topicName, rank: () => 0 })
@@ -213,7 +214,7 @@ function decode({ list, notes }: ConversationAnalysis, frame: number, bytes: Uin
 }
 
 function labelOf(
-  { list, analysis, scope }: Sequence,
+  { list, analysis, scope, options }: Sequence,
   frame: number,
   bytes: Uint8Array | undefined,
   known?: string,
@@ -223,7 +224,7 @@ function labelOf(
   if (apiKey < 0 && isResponse && list.kind(frame) === 'message')
     return { parts: [text('its request was not captured')], errors: [] }
   const isReadable = bytes !== undefined && apiKey >= 0 && list.kind(frame) === 'message'
-  const layout = isReadable ? decode(analysis, frame, bytes) : undefined
+  const layout = isReadable ? decodeListed(analysis, frame, maskFrame(list, frame, bytes)) : undefined
   const row = layout?.row('body') ?? -1
   const facts = analysis.factsOf(frame)
   const isMalformed = list.isComplete(frame) && layout?.tape.problems.some(({ severity }) => severity === 'error')
@@ -252,7 +253,8 @@ function labelOf(
   analysis.changes.forEachMention(frame, (subject, how) => {
     if (how === CHANGED && typeof subject !== 'string') changed.add(subject.name)
   })
-  const rank = (name: string): number => 2 * Number(scope?.prefers?.(name) === true) + Number(changed.has(name))
+  const isPreferred = (name: string): boolean => scope?.prefers?.(name) ?? name === options.partitionOf?.(frame)
+  const rank = (name: string): number => 2 * Number(isPreferred(name)) + Number(changed.has(name))
   const place: Place = { layout, row, topicName: analysis.notes.topicName, rank, known }
   const picked = picksOf(apiName(apiKey), isResponse).map((pick) => pick(place))
   const named = isResponse ? [] : partitionsIn(place)

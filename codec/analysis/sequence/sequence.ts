@@ -22,6 +22,10 @@ export interface SequenceOptions extends LaneOptions {
   readonly unfolded?: readonly FrameRange[]
   /** Whether a quick exchange has two arrows too. */
   readonly splitsAll?: boolean
+  /** Draws only these frames, each as an arrow of its own, and only the ends of these connections if any are given. */
+  readonly only?: { readonly frames: ReadonlySet<number>; readonly ends?: ReadonlySet<number> }
+  /** For a frame with several partitions: the one that its label is about. */
+  readonly partitionOf?: (frame: number) => string | undefined
   /** If the exchanges are those of a filter: whether it has more than a time range, and that range. */
   readonly isFiltered?: boolean
   readonly timeRange?: TimeRange | undefined
@@ -167,6 +171,7 @@ export class Sequence {
 
   #includesEnd(connection: Connection, latest: number | undefined): boolean {
     const { list, scope, options } = this
+    if (options.only?.ends) return options.only.ends.has(connection.index)
     const time = endTimeOf(connection)
     const [from, to] = options.timeRange ?? [-Infinity, Infinity]
     const isDropped = this.#first > 0 && (this.#first === list.length || (time ?? 0) < list.time(this.#first))
@@ -203,7 +208,9 @@ export class Sequence {
       mayFold && (response < 0 ? !lacksResponse(this.analysis.exchangeAt(first)) : this.#isQuiet(response, isPoll))
     const isInternal = isFree && this.#folds.has('brokers') && this.lanes.isFromBroker(this.lanes.linkOf(first))
     this.exchanges++
-    if ((isQuietRequest && isQuietResponse) || isInternal) marks[first - this.#first] = FOLDED
+    if (options.only) {
+      for (const frame of [first, response]) if (options.only.frames.has(frame)) marks[frame - this.#first] = ALONE
+    } else if ((isQuietRequest && isQuietResponse) || isInternal) marks[first - this.#first] = FOLDED
     else if (response < 0 || (options.splitsAll !== true && !this.#isHeld(first, response)))
       marks[first - this.#first] = list.isResponse(first) ? ALONE : WHOLE
     else {

@@ -4,10 +4,11 @@
  */
 import type { ClusterModel } from '../model/model.ts'
 import { Partition } from '../model/partitions.ts'
+import { Producer } from '../model/producers.ts'
 import { Quorum, type VoterRole } from '../model/quorum.ts'
 import { SharePartition } from '../model/shares.ts'
 import type { Subject } from '../model/state-history.ts'
-import type { Followed } from '../sequence/diagram.ts'
+import { type Followed, parseFollowed } from '../sequence/diagram.ts'
 import { describeGroup, type GroupView } from './group-state.ts'
 import {
   describePartition,
@@ -110,6 +111,31 @@ export function stateAfter(model: ClusterModel, frames: readonly number[], optio
       .slice(0, MAX_PARTITIONS)
       .map((partition) => describePartition(model, step, partition)),
   }
+}
+
+/**
+ * One subject after a step, by name: `group:shop`, `partition:orders-2`, `transaction:till`, `producer:` with a client id,
+ * `share:` with a group, or `quorum`. Undefined if nothing is known of it by then.
+ */
+export function sectionAfter(
+  model: ClusterModel,
+  frames: readonly number[],
+  name: string,
+  options: StripOptions & Pick<StateOptions, 'after'> = {},
+): StateSection | undefined {
+  const step = new Step(model.list, frames, options.after)
+  const followed = parseFollowed(name)
+  const isNamed = (one: Subject): boolean =>
+    one instanceof Producer
+      ? name === `producer:${one.client.at(step.last)?.value}`
+      : one instanceof SharePartition
+        ? name === `share:${one.group}`
+        : one instanceof Quorum && name === 'quorum'
+  const subject = followed
+    ? findSubject(model, followed)
+    : model.states!.recentSubjects(step.last, Infinity).find(isNamed)
+  if (subject instanceof Partition) return { kind: 'strip', ...describeStrip(model, step, subject, options) }
+  return subject === undefined ? undefined : describe(model, step, subject, [])[1]
 }
 
 function findSubject(model: ClusterModel, { kind, name }: Followed): Subject | undefined {

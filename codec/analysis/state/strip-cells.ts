@@ -25,6 +25,8 @@ export interface StripCell {
   readonly producerId: number | undefined
   /** Whether the step has first shown it, or the end of its transaction. */
   readonly isChanged: boolean
+  /** The key or value of its one record. The model keeps no bytes, so only a caller that has them sets it. */
+  readonly label?: string
 }
 
 export interface CellOptions {

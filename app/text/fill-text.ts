@@ -1,29 +1,34 @@
 /** Puts values of a frame into the sentences about it, so that no sentence can say something else than its bytes. */
-import { hexDigits, hexEncode, type Layout } from '../../../codec/index.ts'
+import { hexDigits, hexEncode, type Layout, valueWords } from '../../codec/index.ts'
 
 /** `{body.TopicData[0].Name}`, `{body.Topics:word}`: a path, and how its value is written. */
 const PLACE = /\{([\w.[\]]+)(?::(\w+))?\}/g
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 
+/** Replaces each placeholder with what `fill` returns for its name and form. */
+export const fillPlaces = (text: string, fill: (name: string, form?: string) => string): string =>
+  text.replaceAll(PLACE, (_, name: string, form?: string) => fill(name, form))
+
 /** The text with the values of the rows that it names. Throws if there is no such row. */
-export function fillText(text: string, layout: Layout): string {
-  return text.replaceAll(PLACE, (_, path: string, form?: string) => {
+export const fillText = (text: string, layout: Layout): string =>
+  fillPlaces(text, (path, form) => {
     const row = layout.row(path)
     if (row < 0) throw new RangeError(`“${text}” names ${path}, which is not in the frame.`)
-    return written(layout, row, form)
+    return formatRow(layout, row, form)
   })
-}
 
-function written(layout: Layout, row: number, form?: string): string {
+export const numberWord = (number: number): string => NUMBERS[number] ?? String(number)
+
+export function formatRow(layout: Layout, row: number, form?: string): string {
   switch (form) {
     case undefined: {
       const value = layout.value(row)
       return value instanceof Uint8Array ? new TextDecoder().decode(value) : `${value as number}`
     }
-    case 'word': {
-      const number = Number(layout.value(row))
-      return NUMBERS[number] ?? String(number)
-    }
+    case 'word':
+      return numberWord(Number(layout.value(row)))
+    case 'name':
+      return valueWords(layout, row)?.name ?? formatRow(layout, row)
     // For commands, which work on the bytes.
     case 'start':
       return String(layout.start(row))

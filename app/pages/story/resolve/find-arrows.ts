@@ -1,0 +1,129 @@
+/** Finds the arrows that a story names, and fills its placeholders from them. */
+import { formatDuration, formatNumber } from '../../../../codec/index.ts'
+import { fillPlaces, formatRow, numberWord } from '../../../text/fill-text.ts'
+import type { ArrowQuery, Variant, Where } from '../story.ts'
+import { plainValue, type RecordedArrow, type Recording } from './recording.ts'
+
+export interface FoundArrow {
+  readonly arrow: RecordedArrow
+  /** With its placeholders, which can name later arrows. */
+  readonly label: string | undefined
+}
+
+type SearchQuery = Exclude<ArrowQuery, { responseTo: string } | { requestOf: string }>
+
+const LIST = new Intl.ListFormat('en-GB')
+
+export class ArrowFinder {
+  readonly #named = new Map<string, RecordedArrow>()
+  readonly #taken = new Set<number>()
+  /** The index of the last arrow of the steps so far. */
+  #last = -1
+
+  constructor(
+    private readonly recording: Recording,
+    private readonly values: Variant['values'],
+  ) {}
+
+  /** The arrows of the next step, in the order of the recording. */
+  findStep(queries: Readonly<Record<string, ArrowQuery>>): FoundArrow[] {
+    const found: FoundArrow[] = []
+    const add = (name: string, arrow: RecordedArrow, label: string | undefined): void => {
+      const { index } = arrow.row
+      if (this.#taken.has(index)) throw new RangeError(`${name} is drawn twice.`)
+      if (index < this.#last)
+        throw new RangeError(`${name} at ${arrow.time} s comes before the end of the step before.`)
+      this.#taken.add(index)
+      found.push({ arrow, label })
+    }
+    for (const [name, query] of Object.entries(queries)) {
+      if (this.#named.has(name)) throw new RangeError(`Two arrows have the name ${name}.`)
+      const arrow = this.#find(query)
+      if (!arrow) throw new RangeError(`No arrow matches ${name}: ${JSON.stringify(query)}`)
+      this.#named.set(name, arrow)
+      add(name, arrow, query.label)
+      const { withResponse = false } = 'request' in query ? query : {}
+      if (withResponse !== false)
+        add(`${name}.response`, this.lookUp(`${name}.response`), withResponse === true ? undefined : withResponse)
+    }
+    found.sort((a, b) => a.arrow.row.index - b.arrow.row.index)
+    this.#last = found.at(-1)?.arrow.row.index ?? this.#last
+    return found
+  }
+
+  /** `join`, `join.response` or `joined.request`. */
+  readonly lookUp = (reference: string): RecordedArrow => {
+    const [name = '', side] = reference.split('.')
+    const named = this.#named.get(name)
+    const arrow = side === undefined || named?.row.kind === side ? named : named?.partner
+    if (!arrow) throw new RangeError(`There is no arrow ${reference}.`)
+    return arrow
+  }
+
+  readonly fill = (text: string): string =>
+    fillPlaces(text, (place, form) => {
+      const [, reference, selector] = /^(\w+(?:\.request|\.response)?)\.(.+)$/.exec(place) ?? []
+      if (reference !== undefined) return describe(this.lookUp(reference), selector!, form)
+      const value = this.values?.[place]?.(this.lookUp)
+      if (value === undefined) throw new RangeError(`There is no value {${place}}.`)
+      return form === 'word' ? numberWord(Number(value)) : String(value)
+    })
+
+  #find(query: ArrowQuery): RecordedArrow | undefined {
+    const partition = query.partition === undefined ? undefined : this.fill(query.partition)
+    if ('responseTo' in query) return this.lookUp(`${query.responseTo}.response`).within(partition)
+    if ('requestOf' in query) return this.lookUp(`${query.requestOf}.request`).within(partition)
+    const [after, before] = [query.after, query.before].map((name) =>
+      name === undefined ? undefined : this.lookUp(name).row.index,
+    )
+    const candidates = this.recording.arrows
+      .slice(Math.max(this.#last, after ?? -1) + 1, before)
+      .map((arrow) => arrow.within(partition))
+    const isMatch = (arrow: RecordedArrow): boolean => !this.#taken.has(arrow.row.index) && this.#isMatch(arrow, query)
+    return before === undefined ? candidates.find(isMatch) : candidates.findLast(isMatch)
+  }
+
+  #isMatch(arrow: RecordedArrow, query: SearchQuery): boolean {
+    const { kind, title } = arrow.row
+    const isParty = (party: string, wanted?: string, unwanted: string | readonly string[] = []): boolean =>
+      (wanted === undefined || this.fill(wanted) === party) && ![unwanted].flat().map(this.fill).includes(party)
+    if (!isParty(arrow.from, query.from, query.notFrom) || !isParty(arrow.to, query.to, query.notTo)) return false
+    if ('close' in query) return kind === 'close'
+    const [side, api] = 'request' in query ? ['request', query.request] : ['response', query.response]
+    if (kind !== side || title !== api) return false
+    if (arrow.partition !== undefined && !arrow.partitions().some(({ name }) => name === arrow.partition)) return false
+    return (
+      this.#meets(arrow, query.where) &&
+      (!query.partner || this.#meets(arrow.partner, query.partner)) &&
+      query.test?.(arrow, this.lookUp) !== false
+    )
+  }
+
+  #meets(arrow: RecordedArrow | undefined, where: Where = {}): boolean {
+    return Object.entries(where).every(([selector, wanted]) =>
+      arrow?.select(selector).some((row) => {
+        const value = plainValue(arrow.layout, row)
+        if (typeof wanted === 'function') return wanted(value)
+        const text = typeof wanted === 'string' ? this.fill(wanted) : String(wanted)
+        return String(value) === text || (typeof value === 'number' && formatRow(arrow.layout, row, 'name') === text)
+      }),
+    )
+  }
+}
+
+function describe(arrow: RecordedArrow, selector: string, form: string | undefined): string {
+  if (selector === 'from' || selector === 'to') return arrow[selector]
+  const { layout, partner } = arrow
+  if (selector === 'size') return formatNumber(layout.bytes.length)
+  if (selector === 'version') return String(layout.subject.version)
+  if (selector === 'latency' && partner) return formatDuration(Math.round(Math.abs(partner.time - arrow.time) * 1e6))
+  const rows = arrow.select(selector)
+  if (rows.length === 0) throw new RangeError(`The ${arrow.row.title} ${arrow.row.kind} has no field ${selector}.`)
+  if (form !== 'list') return formatRow(layout, rows[0]!, form)
+  const items = rows.flatMap((row) =>
+    /array$/i.test(layout.shape(row).code)
+      ? layout.children(row).filter((child) => layout.shape(child).role === 'element')
+      : row,
+  )
+  return LIST.format(items.map((row) => formatRow(layout, row))) || 'none'
+}

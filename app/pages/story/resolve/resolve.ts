@@ -1,0 +1,167 @@
+/** Resolves a variant of a story against its recording. It runs in the build and in tests; no browser loads it. */
+import {
+  base64Encode,
+  isFirst,
+  type LabelPart,
+  type Lane,
+  sectionAfter,
+  type SequenceRow,
+  specOf,
+  type StateSection,
+  type StripCell,
+} from '../../../../codec/index.ts'
+import type { ResolvedFrame, ResolvedStep, ResolvedVariant } from '../resolved.ts'
+import type { BytesQuery, Variant } from '../story.ts'
+import { ArrowFinder, type FoundArrow } from './find-arrows.ts'
+import { plainValue, type Recording } from './recording.ts'
+
+/** As many as fit beside the diagram. */
+const MAX_CELLS = 9
+
+export function resolveVariant(variant: Variant, recording: Recording): ResolvedVariant {
+  const finder = new ArrowFinder(recording, variant.values)
+  const { fill } = finder
+  const at = <Result>(place: string, resolve: () => Result): Result => {
+    try {
+      return resolve()
+    } catch (cause) {
+      throw new RangeError(`${variant.recording}, ${place}: ${(cause as Error).message}`, { cause })
+    }
+  }
+  const found = variant.steps.map(({ id, arrows }) => at(id, () => finder.findStep(arrows)))
+  const lanes = at('lanes', () => findLanes(variant, recording, fill))
+  const rows = at('labels', () => drawRows(recording, found.flat(), lanes, fill))
+  let last = found.flat()[0]!.arrow.row.stateFrame - 1
+  const steps = variant.steps.map((step, i) =>
+    at(step.id, (): ResolvedStep => {
+      const own = rows.splice(0, found[i]!.length)
+      const first = last + 1
+      last = Math.max(last, ...own.map(({ stateFrame }) => stateFrame))
+      // Frames that are not drawn count too, so that a change is one from the step before.
+      const frames = Array.from({ length: last + 1 - first }, (_, n) => first + n)
+      const state = (step.state ?? variant.state).flatMap(
+        (name) =>
+          sectionAfter(recording.analysis.notes.model, frames, fill(name), { after: last, maxCells: MAX_CELLS }) ?? [],
+      )
+      return {
+        id: step.id,
+        title: fill(step.title),
+        text: fill(step.text),
+        rows: step.note === undefined ? own : [noteRow(fill(step.note), own[0] ?? rows[0]), ...own],
+        state: state.map((section) => withCellLabels(section, recording, variant.cells)),
+        frames: step.bytes.map((query) => findBytes(query, finder)),
+      }
+    }),
+  )
+  const { text, settings } = variant.ending
+  return at('intro or ending', () => ({
+    recording: variant.recording,
+    lanes,
+    intro: variant.intro.map(fill),
+    steps,
+    ending: { text: text.map(fill), settings: settings.map(([name, effect]) => [name, fill(effect)] as const) },
+  }))
+}
+
+/** A party that is named twice, such as a broker that turns out to be leader and coordinator, has both roles. */
+function findLanes(variant: Variant, recording: Recording, fill: (text: string) => string): Lane[] {
+  const lanes = new Map<string, Lane>()
+  for (const [party, role] of variant.lanes) {
+    const name = fill(party)
+    const lane = recording.lanes.find((one) => one.name === name)
+    if (!lane) throw new RangeError(`The recording has no party ${name}.`)
+    lanes.set(name, { ...lane, detail: [lanes.get(name)?.detail, fill(role)].filter(Boolean).join(', ') })
+  }
+  return [...lanes.values()]
+}
+
+function drawRows(
+  recording: Recording,
+  found: readonly FoundArrow[],
+  lanes: readonly Lane[],
+  fill: (text: string) => string,
+): SequenceRow[] {
+  const { list } = recording.analysis
+  const frames = new Map(found.flatMap(({ arrow }) => (arrow.frame < 0 ? [] : [[arrow.frame, arrow.partition]])))
+  const ends = new Set(found.map(({ arrow }) => arrow.connection))
+  const exchanges = new Set([...frames.keys()].map((frame) => (isFirst(list, frame) ? frame : list.partner(frame))))
+  const drawn = recording.draw(
+    { only: { frames: new Set(frames.keys()), ends }, partitionOf: (frame) => frames.get(frame) },
+    [...exchanges].sort((a, b) => a - b),
+  )
+  const laneOf = (index: number): number => {
+    const { id, name } = drawn.lanes[index]!
+    const lane = lanes.findIndex((one) => one.id === id)
+    if (lane < 0) throw new RangeError(`${name} has an arrow, but no lane.`)
+    return lane
+  }
+  return drawn.rows.map((row, i) => {
+    const { arrow, label } = found[i]!
+    const side = row.kind === 'response' ? 'response' : 'request'
+    return {
+      ...row,
+      from: laneOf(row.from),
+      to: laneOf(row.to),
+      bars: row.bars.map((bar) => ({ ...bar, lane: laneOf(bar.lane) })),
+      ...(label !== undefined && { [side]: { frame: arrow.frame, parts: parseLabel(fill(label), row.isFailed) } }),
+    }
+  })
+}
+
+const parseLabel = (label: string, isFailed: boolean): LabelPart[] =>
+  label.split('`').map((text, i) => {
+    const isError = isFailed && /^[A-Z_]{4,}$/.test(text)
+    return { kind: i % 2 === 0 ? 'text' : isError ? 'error' : 'value', text }
+  })
+
+/** The bars that are open before the next row run through it. */
+const noteRow = (title: string, next: SequenceRow | undefined): SequenceRow => ({
+  kind: 'fold',
+  title,
+  isOpen: false,
+  counts: [],
+  index: -1,
+  time: undefined,
+  stateFrame: -1,
+  bars: next?.bars.flatMap((bar) => (bar.part === 'start' ? [] : { ...bar, part: 'middle' })) ?? [],
+  folded: 0,
+  range: undefined,
+})
+
+function findBytes({ of, fields, context = [] }: BytesQuery, finder: ArrowFinder): ResolvedFrame {
+  const arrow = finder.lookUp(of)
+  const { layout, row, frame, recording } = arrow
+  const pathsOf = (selector: string): string[] => {
+    const rows = arrow.select(finder.fill(selector))
+    if (rows.length === 0) throw new RangeError(`${of} has no field ${selector}.`)
+    return rows.map((one) => layout.path(one))
+  }
+  return {
+    title: `${row.title} ${row.kind}`,
+    party: row.kind === 'request' ? `from ${arrow.from}` : `to ${arrow.to}`,
+    base64: base64Encode(layout.bytes),
+    spec: specOf(recording.analysis.list, frame, layout.bytes),
+    formats: [...(layout.subject.formats ?? [])],
+    fields: fields.flatMap(pathsOf),
+    context: context.flatMap(pathsOf),
+  }
+}
+
+function withCellLabels(section: StateSection, recording: Recording, form: Variant['cells']): StateSection {
+  if (section.kind !== 'strip' || section.topic.startsWith('__')) return section
+  const withLabel = (cell: StripCell): StripCell => {
+    const { place, kind, first, end } = cell
+    if (!place || end - first > 1 || !['data', 'committed', 'aborted', 'open', 'undecided'].includes(kind)) return cell
+    const layout = recording.layoutOf(place.frame)
+    const batch = layout.lineage(layout.at(place.batchStart)).find((row) => layout.shape(row).role === 'batch')
+    if (batch === undefined) return cell
+    const record = `${layout.path(batch)}.records[${Math.max(0, place.index)}]`
+    const [key, value] = ['key', 'value'].map((name) => {
+      const row = layout.row(`${record}.${name}`)
+      return row < 0 ? undefined : (plainValue(layout, row) as string | null | undefined)
+    })
+    const label = form === 'key=value' ? `${key}=${value}` : form === 'value' ? value : (key ?? value)
+    return typeof label === 'string' ? { ...cell, label } : cell
+  }
+  return { ...section, cells: section.cells.map(withLabel) }
+}

@@ -1,0 +1,35 @@
+/** A variant of a story after the build has found its steps in the recording: plain data, and all that the page needs. */
+import type { FrameSpec, Lane, SequenceRow, StateSection } from '../../../codec/index.ts'
+import type { Ending } from './story.ts'
+
+export interface ResolvedFrame {
+  /** `SyncGroup request`. */
+  readonly title: string
+  /** `from shipping-1`. */
+  readonly party: string
+  readonly base64: string
+  readonly spec: FrameSpec
+  /** Nested formats by path, for the records of Kafka's own topics. */
+  readonly formats: readonly (readonly [path: string, format: string])[]
+  /** The paths to outline, and those that are only shown. */
+  readonly fields: readonly string[]
+  readonly context: readonly string[]
+}
+
+export interface ResolvedStep {
+  readonly id: string
+  readonly title: string
+  readonly text: string
+  readonly rows: readonly SequenceRow[]
+  readonly state: readonly StateSection[]
+  readonly frames: readonly ResolvedFrame[]
+}
+
+export interface ResolvedVariant {
+  readonly recording: string
+  /** The `detail` of each is its role. */
+  readonly lanes: readonly Lane[]
+  readonly intro: readonly string[]
+  readonly steps: readonly ResolvedStep[]
+  readonly ending: Ending
+}

@@ -1,0 +1,41 @@
+/** What holds for every story. The tests beside each story pin the states that its text names. */
+import { describe, expect, it } from 'vitest'
+import { RULES } from '../../../codec/analysis/findings/rules.ts'
+import { errorName, getApi } from '../../../codec/index.ts'
+import { resolveStory, STORIES } from '../../../scripts/stories/load-stories.ts'
+import { STORY_IDS } from '../../text/story-ids.ts'
+
+const ERROR_NAMES = Array.from({ length: 200 }, (_, code) => errorName(code))
+
+it('gives each story a folder that the router knows', () =>
+  expect(STORY_IDS).toEqual(expect.arrayContaining(STORIES.map(({ id }) => id))))
+
+describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id}/${one.id}`, one] as const)))(
+  '%s',
+  (name, variant) => {
+    it('has six to twelve steps, with anchors of their own', () => {
+      const ids = ['intro', ...variant.steps.map(({ id }) => id), 'end']
+      expect(variant.steps.length).toBeGreaterThanOrEqual(6)
+      expect(variant.steps.length).toBeLessThanOrEqual(12)
+      expect(ids.filter((id, i) => !/^[a-z][a-z\d-]*$/.test(id) || ids.indexOf(id) < i)).toEqual([])
+    })
+
+    it('finds the arrows and fields of each step, and fills every placeholder', async () => {
+      const { intro, steps, ending, lanes } = await resolveStory(name)
+      const texts = [...intro, ...ending.text, ...ending.settings.flat(), ...lanes.map(({ detail }) => detail)]
+      for (const { id, title, text, rows, frames } of steps) {
+        expect(rows, id).not.toEqual([])
+        expect(frames, id).not.toEqual([])
+        texts.push(title, text)
+      }
+      expect(texts.filter((text) => /[{}]|undefined|NaN/.test(text))).toEqual([])
+    })
+
+    it('explains only APIs, errors and findings that exist', () => {
+      const names = variant.steps.flatMap(({ explains = [] }) => explains)
+      expect(names.filter((one) => getApi(one)?.name !== one && !ERROR_NAMES.includes(one) && !(one in RULES))).toEqual(
+        [],
+      )
+    })
+  },
+)

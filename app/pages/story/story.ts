@@ -1,0 +1,155 @@
+/**
+ * The format of a story. Each file in `stories/` exports one as its default. The build resolves it against its recordings
+ * (`resolve/`), so a story names no frame numbers and no values, and stays true for a new recording.
+ *
+ *     npm run story -- group/eager               the resolved story as text
+ *     npm run story -- --arrows group-eager      every arrow of a recording
+ *     npm run story -- --arrows group-eager 57   the fields of its frame 57
+ *
+ * Arrows. A step names its arrows, and each is the first match after the last arrow of the step before. Within a step they are
+ * drawn in the order of the recording, so put arrows that race into one step. No other arrows are drawn.
+ *
+ *     arrows: {
+ *       join: { request: 'JoinGroup', from: 'shipping-2', where: { MemberId: '' }, withResponse: true },
+ *       again: { request: 'JoinGroup', from: 'shipping-2', after: 'join' },
+ *       joined: { responseTo: 'again' },
+ *     }
+ *
+ * Names hold in the whole variant. `join.response` and `joined.request` are the other side of an exchange, drawn or not.
+ *
+ * Fields. A selector is the end of a path, and may skip parts: `HighWatermark`, `Assignments[1].Partitions[0]`. A leading
+ * part without an index matches every element. `where` needs any match, text takes the first, and `bytes` shows all. An array's
+ * value is its length.
+ *
+ * Text. `{join.MemberId}` is a field's value, `{join.response.ErrorCode:name}` its meaning, `:word` spells a number, and `:list`
+ * gives all matches or elements as "0, 1 and 2" (app/text/fill-text.ts has more forms). An arrow also has `{join.from}`,
+ * `{join.to}`, `{join.size}`, `{join.version}` and `{join.latency}`. `{gap}` is one of the variant's `values`. Placeholders work
+ * in all texts, in `from`, `to`, `partition`, `state` and `lanes`, and in the strings of `where`.
+ * Markup is `code` in backticks, [a page](/api/SyncGroup/) and [an entry of the reference](errors/#NOT_COORDINATOR).
+ */
+import type { Layout } from '../../../codec/index.ts'
+
+export interface Story {
+  /** Its folder under `learn/`, and the name of its file. */
+  readonly id: string
+  /** `A second consumer joins`. */
+  readonly title: string
+  /** `What happens when a second consumer joins?` */
+  readonly question: string
+  /** The first is at `learn/ID/`, the others at `learn/ID/VARIANT/`. */
+  readonly variants: readonly [Variant, ...Variant[]]
+}
+
+export interface Variant {
+  readonly id: string
+  /** On the switch: `Cooperative`. A story with one variant has no switch. */
+  readonly label: string
+  /** `group-eager` for public/captures/stories/group-eager.pcap.gz. */
+  readonly recording: string
+  /** From left to right: a party, and its role in two or three words. Every party with an arrow needs one; five fit well. */
+  readonly lanes: readonly (readonly [party: string, role: string])[]
+  /** What each step shows, unless it has its own. */
+  readonly state: readonly StateSubject[]
+  /** What the cells of a partition say of their records: by default the key, or the value if there is none. */
+  readonly cells?: 'key' | 'value' | 'key=value'
+  /** Values that are not in one field, for placeholders. */
+  readonly values?: Readonly<Record<string, (arrow: ArrowLookup) => string | number>>
+  /** The problem, in paragraphs. */
+  readonly intro: readonly string[]
+  readonly steps: readonly StoryStep[]
+  readonly ending: Ending
+}
+
+export interface Ending {
+  /** Paragraphs: the answer in short, and what goes wrong without the mechanism. */
+  readonly text: readonly string[]
+  readonly settings: readonly (readonly [name: string, effect: string])[]
+}
+
+/** `producer:` takes a client id, `transaction:` a transactional id, `share:` a share group. */
+export type StateSubject = `${'group' | 'partition' | 'transaction' | 'producer' | 'share'}:${string}` | 'quorum'
+
+export interface StoryStep {
+  /** Its anchor. Once released, it stays. `intro` and `end` are taken. */
+  readonly id: string
+  readonly title: string
+  /** Two or three sentences. */
+  readonly text: string
+  /** A line in the diagram before the arrows, for what does not cross the wire: `The cleaner runs`. */
+  readonly note?: string
+  /** Found in this order. */
+  readonly arrows: Readonly<Record<string, ArrowQuery>>
+  /** The fields that carry the point, of one or two frames. */
+  readonly bytes: readonly BytesQuery[]
+  /** A subject of which nothing is known yet is left out. */
+  readonly state?: readonly StateSubject[]
+  /** API names, error names, and finding codes such as `duplicate-records`. Their pages link to this step. */
+  readonly explains?: readonly string[]
+}
+
+export interface BytesQuery {
+  /** An arrow. */
+  readonly of: string
+  /** Selectors of the fields to outline. A struct or array is shown with all that is in it. */
+  readonly fields: readonly string[]
+  /** Selectors of fields that are shown without an outline. */
+  readonly context?: readonly string[]
+}
+
+/** By selector. Values are compared as text; an error code also equals its name. */
+export type Where = Readonly<Record<string, string | number | boolean | null | ((value: unknown) => boolean)>>
+
+interface Drawn {
+  /** Replaces the words after the API's name, with values in backticks: 'owns `{join.OwnedPartitions:word}` partitions'. */
+  readonly label?: string
+  /** Selectors and the label see only this partition of the frame: `orders-0`. A frame without it does not match. */
+  readonly partition?: string
+}
+
+interface Search extends Drawn {
+  /** Parties as the diagram names them: a client id, `Broker 2`, `Proxy`, or `{join.to}`. */
+  readonly from?: string
+  readonly to?: string
+  /** Excludes senders or receivers, as for "the other follower". */
+  readonly notFrom?: string | readonly string[]
+  readonly notTo?: string | readonly string[]
+  /** Searches after this arrow too. */
+  readonly after?: string
+  /** Takes the last match before this arrow, which must be named earlier. */
+  readonly before?: string
+}
+
+interface FrameSearch extends Search {
+  readonly where?: Where
+  /** The same for the other side of the exchange. */
+  readonly partner?: Where
+  readonly test?: (candidate: Arrow, arrow: ArrowLookup) => boolean
+}
+
+export type ArrowQuery =
+  | (FrameSearch & {
+      /** An API's name. */
+      readonly request: string
+      /** Draws its response in this step too. A string is the label of that response. */
+      readonly withResponse?: boolean | string
+    })
+  | (FrameSearch & { readonly response: string })
+  | (Drawn & { readonly responseTo: string })
+  | (Drawn & { readonly requestOf: string })
+  /** The end of a connection; `from` is who closed it. */
+  | (Search & { readonly close: true })
+
+/** An arrow of the recording. */
+export interface Arrow {
+  readonly from: string
+  readonly to: string
+  /** Seconds since the start of the recording. */
+  readonly time: number
+  /** Throws for a close. */
+  readonly layout: Layout
+  /** The value of the first match, with 64-bit integers as numbers and bytes as text; undefined without one. */
+  get(selector: string): unknown
+  all(selector: string): unknown[]
+}
+
+export type ArrowLookup = (name: string) => Arrow

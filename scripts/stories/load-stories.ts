@@ -1,0 +1,36 @@
+/** The stories with their recordings, for the build, the tests and `npm run story`. Vite runs it, because the codec is TypeScript. */
+import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
+import { Recording } from '../../app/pages/story/resolve/recording.ts'
+import { resolveVariant } from '../../app/pages/story/resolve/resolve.ts'
+import type { ResolvedVariant } from '../../app/pages/story/resolved.ts'
+import type { Story, Variant } from '../../app/pages/story/story.ts'
+import { STORY_IDS } from '../../app/text/story-ids.ts'
+
+const FILES = import.meta.glob<Story>(['../../app/pages/story/stories/*.ts', '!**/*.test.ts'], {
+  import: 'default',
+  eager: true,
+})
+
+/** In the order of the table of contents. */
+export const STORIES: readonly Story[] = Object.values(FILES).sort(
+  (a, b) => STORY_IDS.indexOf(a.id) - STORY_IDS.indexOf(b.id),
+)
+
+export const readRecording = (name: string): Promise<Recording> =>
+  Recording.read(new Uint8Array(gunzipSync(readFileSync(`public/captures/stories/${name}.pcap.gz`))))
+
+const resolved = new Map<Variant, Promise<ResolvedVariant>>()
+
+/** `group/eager`, or `group` for its first variant. */
+export function resolveStory(name: string): Promise<ResolvedVariant> {
+  const [id, variantId] = name.split('/')
+  const variant = STORIES.find((story) => story.id === id)?.variants.find((one) => (variantId ?? one.id) === one.id)
+  if (!variant) throw new RangeError(`There is no story ${name}.`)
+  if (!resolved.has(variant))
+    resolved.set(
+      variant,
+      readRecording(variant.recording).then((recording) => resolveVariant(variant, recording)),
+    )
+  return resolved.get(variant)!
+}
