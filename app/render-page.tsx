@@ -1,9 +1,9 @@
 /** Writes the HTML of pages when the site is built (scripts/site/static-pages.ts). No browser loads this module. */
-import { renderToStaticMarkup, renderToString } from 'react-dom/server'
+import { renderToString } from 'react-dom/server'
 import { getApi, loadWords } from '../codec/index.ts'
-import { Reference } from './pages/api/reference.tsx'
 import { EXERCISE_PAGES } from './pages/exercises/exercises.ts'
 import { MANUAL } from './pages/manual/manual-page.tsx'
+import { API_ARTICLES } from './pages/reference/reference-page.tsx'
 import { REFERENCE, type Section } from './text/reference/articles.ts'
 import { providePageWords, type PageWords } from './text/use-words.ts'
 import { App } from './app.tsx'
@@ -25,8 +25,6 @@ export interface RenderedApi extends RenderedPage {
   readonly pageWords: PageWords
   /** Whether it shows Both with every field. */
   readonly isSmall: boolean
-  /** All about the API in words. */
-  readonly reference: string
 }
 
 // A page reads its address for what this HTML does not have: a version, edited bytes.
@@ -40,7 +38,7 @@ export async function renderPage(page: 'front' | 'compare' | 'releases'): Promis
 }
 
 export const ARTICLES = [
-  ['reference', REFERENCE],
+  ['reference', [...REFERENCE, ...API_ARTICLES]],
   ['manual', MANUAL],
   ['exercises', EXERCISE_PAGES],
 ] as const
@@ -69,6 +67,5 @@ export async function renderApi(name: string): Promise<RenderedApi> {
     isSmall: html.includes('data-both'),
     summary,
     version: defaultVersion(api),
-    reference: renderToStaticMarkup(<Reference api={api} words={words} />),
   }
 }

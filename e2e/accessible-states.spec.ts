@@ -79,11 +79,6 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
     await showFix(page)
     await expect(page.locator('ins').first()).toBeVisible()
   },
-  'the panel About': async (page) => {
-    await openApi(page, 'OffsetDelete')
-    await press(page, 'About')
-    await expect(page.getByRole('region', { name: 'About OffsetDelete', exact: true })).toBeVisible()
-  },
   'one side alone': async (page) => {
     await select(page)
     await page.getByRole('tab', { name: 'Request' }).click()

@@ -36,20 +36,6 @@ test('after a dialog or a menu is closed', { tag: '@main' }, async ({ page }) =>
   }
 })
 
-test('after the panel About is closed by its button or by Escape', async ({ page }) => {
-  await openApi(page, 'Produce')
-  const opener = page.getByRole('button', { name: 'About' })
-  const panel = page.getByRole('region', { name: 'About Produce', exact: true })
-  for (const close of ['Enter', 'Escape']) {
-    await opener.focus()
-    await page.keyboard.press('Enter')
-    await panel.getByRole('button', { name: 'Close' }).focus()
-    await page.keyboard.press(close)
-    await expect(panel).toHaveCount(0)
-    await expect(opener).toBeFocused()
-  }
-})
-
 test('after the side that has it is hidden', async ({ page }) => {
   await openApi(page, 'Produce', '?tab=both')
   await row(page, 'response', 'body.ThrottleTimeMs').locator('.row-name').click()

@@ -1,6 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { expectHex, grid, openApi, row, type } from './support/workbench.ts'
-import { box } from './support/paste.ts'
+import { box, diagnosis, verdict } from './support/paste.ts'
 
 const EDITED = '0000001e 002f 0000 00000000 0000 000473686f70 00000001 0000 00000001 00000000'
 
@@ -13,6 +13,8 @@ async function lose(page: Page, script: string): Promise<() => Promise<void>> {
   return () => page.unroute(files)
 }
 
+const openDetails = (page: Page) => verdict(page).getByRole('button', { name: 'Details', exact: true }).click()
+
 /** The page of an API with an edit. */
 async function openEdited(page: Page): Promise<void> {
   await openApi(page, 'OffsetDelete')
@@ -21,14 +23,14 @@ async function openEdited(page: Page): Promise<void> {
 }
 
 test('a part that could not be loaded says so in its place, and comes when it is tried again', async ({ page }) => {
-  const bringBack = await lose(page, 'about-panel')
+  const bringBack = await lose(page, 'diagnosis-panel')
   await openEdited(page)
-  const about = page.locator('#about')
-  await page.getByRole('button', { name: 'About', exact: true }).click()
-  await expect(about.getByRole('alert')).toContainText('More about this API could not be loaded.')
+  const place = page.locator('.pane[data-side=request]')
+  await openDetails(page)
+  await expect(place.getByRole('alert')).toContainText('The diagnosis could not be loaded.')
   await bringBack()
-  await about.getByRole('button', { name: 'Try again' }).click()
-  await expect(about.getByRole('heading').first()).toBeVisible()
+  await place.getByRole('button', { name: 'Try again' }).click()
+  await expect(diagnosis(page)).toBeVisible()
   await expectHex(page, 'request', EDITED)
 })
 
@@ -100,14 +102,14 @@ test('a worker whose script could not be loaded reads the text when it is tried 
 
 test('after a new release the page offers to reload, and the edits are there again', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
-  await page.route(/\/about-panel-[\w-]+\.js$/, (route) => route.fulfill({ status: 404 }))
+  await page.route(/\/diagnosis-panel-[\w-]+\.js$/, (route) => route.fulfill({ status: 404 }))
   await page.route(/\/api\/OffsetDelete\/$/, async (route) => {
     if (route.request().resourceType() !== 'fetch') return route.continue()
     const answer = await route.fetch()
     await route.fulfill({ response: answer, body: (await answer.text()).replace(/index-[\w-]+\.js/, 'index-NEW.js') })
   })
   await type(page, 'request', 'body.GroupId', 'shop')
-  await page.getByRole('button', { name: 'About', exact: true }).click()
+  await openDetails(page)
   await page.getByRole('button', { name: 'Reload' }).click()
   await expect(page.getByText('There is a newer Wirescope')).toHaveCount(0)
   await expectHex(page, 'request', EDITED)
@@ -120,12 +122,12 @@ test('without a network after the first paint the page stays, says what it lacks
   await openApi(page, 'OffsetDelete')
   await context.setOffline(true)
   await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await page.getByRole('button', { name: 'About', exact: true }).click()
-  await expect(page.getByText('More about this API could not be loaded.')).toBeVisible()
+  await openDetails(page)
+  await expect(page.getByText('The diagnosis could not be loaded.')).toBeVisible()
   await expect(grid(page, 'request')).toBeVisible()
   await context.setOffline(false)
-  await page.locator('#about').getByRole('button', { name: 'Try again' }).click()
-  await expect(page.locator('#about').getByRole('heading').first()).toBeVisible()
+  await page.locator('.pane').getByRole('button', { name: 'Try again' }).click()
+  await expect(diagnosis(page)).toBeVisible()
 })
 
 test('a page that broke can be drawn again, with its edits and their undo', async ({ page }) => {

@@ -30,10 +30,11 @@ test('after the first visit every page works without a network', async ({ page, 
   await openApi(page, 'OffsetDelete')
   await type(page, 'request', 'body.GroupId', 'shop')
   await expectHex(page, 'request', '0000001e 002f 0000 00000000 0000 000473686f70 00000001 0000 00000001 00000000')
-  await page.getByRole('button', { name: 'About' }).click()
+  await page.getByRole('link', { name: 'About', exact: true }).click()
   await expect(page.getByText('Who sends it')).toBeVisible()
   for (const [path, text] of [
     ['reference/types/', 'Byte order'],
+    ['reference/apis/Fetch/', 'Versions and grammar'],
     ['manual/cli/', 'picture'],
     ['exercises/repair/', 'Request'],
   ] as const) {

@@ -19,8 +19,6 @@ test('from Fetch v11 to v12 compact encodings and tag counts appear', async ({ p
   await expect(row(page, 'request', 'header._tags')).toBeVisible()
   await expect(row(page, 'response', 'header._tags')).toBeVisible()
   await expect(page.getByRole('definition').filter({ hasText: 'request v2, response v1' })).toBeVisible()
-  await page.getByRole('button', { name: 'About' }).click()
-  await expect(page.getByText('Version 12 is flexible')).toBeVisible()
   // Counts and lengths plus one in one byte, the new LastFetchedEpoch, a tag count after each structure and the header.
   const topicOfV12 = `02 01 02 ${'00'.repeat(4 + 4 + 8 + 4 + 8 + 4)} 00 00`
   const forgottenOfV12 = '02 01 02 00000000 00'

@@ -9,9 +9,7 @@ test.describe('without scripts', () => {
   test.use({ javaScriptEnabled: false })
 
   for (const width of [1440, 390])
-    test(`a page has bytes, fields and a reference that can be read to the end, ${String(width)} pixels wide`, async ({
-      page,
-    }) => {
+    test(`a page has bytes and fields that can be read to the end, ${String(width)} pixels wide`, async ({ page }) => {
       await page.setViewportSize({ width, height: 844 })
       await page.goto('api/Fetch/')
       await expect(page.getByRole('heading', { level: 1, name: 'Fetch' })).toBeVisible()
@@ -31,14 +29,10 @@ test.describe('without scripts', () => {
         await expect(description).toHaveText(/\w.*\.$/)
       }
       expect(await isWide(page)).toBe(true)
-      const reference = page.getByRole('article', { name: 'About Fetch' })
       // Each part begins below the one before it.
       const top = async (part: Locator) => (await part.boundingBox())!.y
       const lastField = (side: 'request' | 'response') => tree(page, side).getByRole('treeitem').last()
       expect(await top(lastField('request'))).toBeLessThan(await top(grid(page, 'response')))
-      expect(await top(lastField('response'))).toBeLessThan(await top(reference))
-      await expect(reference.getByText('FETCH_SESSION_ID_NOT_FOUND')).toBeVisible()
-      await expect(reference.getByRole('rowheader', { name: 'IsolationLevel', exact: true })).toBeVisible()
       await expect(page.locator('.no-script')).toBeVisible()
       const version = page.getByRole('group', { name: 'Version' })
       await expect(version).toBeVisible()

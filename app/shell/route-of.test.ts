@@ -22,6 +22,11 @@ describe('routeOf', () => {
     expect(route('api/Fetch?v=12&side=request#1.abc')).toEqual({ page: 'api', name: 'Fetch' })
   })
 
+  it('reads the reference page of an API as a chapter of the reference', () => {
+    expect(route('reference/apis/Fetch/index.html#v4')).toEqual({ page: 'reference', chapter: 'apis/Fetch' })
+    expect(route('reference/types/Fetch/').page).toBe('unknown')
+  })
+
   it('keeps what it does not know, decoded where that is possible', () => {
     expect(route('guide/')).toEqual({ page: 'unknown', wanted: 'guide/' })
     expect(route('api/a/b')).toEqual({ page: 'unknown', wanted: 'api/a/b' })

@@ -31,6 +31,8 @@ export function routeOf(url: URL, root: URL = rootUrl): Route {
   if (parts[0] === 'learn' && parts.length < 3) return { page: 'lesson', chapter: name }
   if ((parts[0] === 'reference' || parts[0] === 'manual' || parts[0] === 'exercises') && parts.length < 3)
     return { page: parts[0], chapter: name }
+  if (parts[0] === 'reference' && name === 'apis' && parts.length === 3)
+    return { page: 'reference', chapter: `apis/${decode(parts[2]!)}` }
   if (parts[0] === 'api' && parts.length === 2 && name !== undefined) return { page: 'api', name: decode(name) }
   return { page: 'unknown', wanted: decode(path) }
 }

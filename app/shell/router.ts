@@ -99,6 +99,12 @@ export function newId(): string {
 /** The route of the address. An API that the address calls by its key or by a former name gets the address of its name. */
 function routeNow(): Visit['route'] {
   const route = routeOf(new URL(currentUrl().href))
+  if (route.page === 'reference' && route.chapter?.startsWith('apis/')) {
+    const chapter = `apis/${apiCalled(route.chapter.slice('apis/'.length))?.name ?? ''}`
+    if (chapter === route.chapter || chapter === 'apis/') return route
+    replaceUrl({ pathname: `${rootUrl.pathname}reference/${chapter}/` })
+    return { ...route, chapter }
+  }
   if (route.page !== 'api') return route
   const api = apiCalled(route.name)
   if (api === undefined) return { page: 'unknown', wanted: route.name }

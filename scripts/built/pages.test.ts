@@ -9,26 +9,30 @@ import {
   hexEncode,
   listApis,
   loadWords,
+  SIDES,
   smallestFrame,
   type ApiInfo,
   type FieldSchema,
 } from '../../codec/index.ts'
 import { EXERCISE_PAGES } from '../../app/pages/exercises/exercises.ts'
-import { articleHref, REFERENCE } from '../../app/text/reference/articles.ts'
+import { formatGrammar } from '../../app/pages/reference/apis/grammar.ts'
+import { apiReferenceHref, articleHref, REFERENCE } from '../../app/text/reference/articles.ts'
 import { LESSONS } from '../../app/text/lessons.ts'
 import { policyViolations } from '../site/content-security-policy.ts'
 import { SITE, filesNamedBy, pagePaths, readPage } from './site-files.ts'
 
-/** All pages with content, except those of APIs. */
+/** All pages with content, except the editors. */
 const OTHER_PAGES = [
   ...['', 'learn/', 'compare/', 'releases/', 'manual/'],
   ...LESSONS.map(({ id }) => `learn/${id}/`),
   ...REFERENCE.map(({ id }) => articleHref('reference', id)),
+  ...listApis().map(({ name }) => apiReferenceHref(name)),
   ...EXERCISE_PAGES.map(({ id }) => articleHref('exercises', id)),
   ...readdirSync('docs').flatMap((file) => (file.endsWith('.md') ? `manual/${file.slice(0, -3)}/` : [])),
 ]
 
 const pageOf = ({ name }: ApiInfo): string => `api/${name}/index.html`
+const referenceOf = ({ name }: ApiInfo): string => `${apiReferenceHref(name)}index.html`
 /** What a reader sees of a part of a page. */
 const textOf = (html: string): string =>
   html
@@ -97,10 +101,12 @@ describe('the pages', () => {
   })
 })
 
-describe('the page of every API says without a script', () => {
+describe('the pages of every API say without a script', () => {
   it('which lessons help with it', () => {
     for (const api of listApis()) {
-      const [, ...links] = [...readPage(pageOf(api)).matchAll(/href="learn\/([^"/]*)/g)].map(([, lesson]) => lesson)
+      const [, ...links] = [...readPage(referenceOf(api)).matchAll(/href="learn\/([^"/]*)/g)].map(
+        ([, lesson]) => lesson,
+      )
       expect(links.length, api.name).toBeGreaterThanOrEqual(3)
       const special = LESSONS.filter(({ apis }) => apis.includes(api.name)).map(({ id }) => id)
       expect(links, api.name).toEqual(expect.arrayContaining(special))
@@ -125,20 +131,24 @@ describe('the page of every API says without a script', () => {
   it('every field of both messages, at whatever version it exists, with its type and meaning', async () => {
     const words = await loadWords()
     for (const api of listApis())
-      for (const name of [api.request, api.response]) {
-        const [, part = ''] = readPage(pageOf(api)).split(`<h2>Fields of ${name}</h2>`)
-        const [fields = ''] = part.split('<h2>')
-        const rows = [...fields.matchAll(/<tr>(.*?)<\/tr>/g)].slice(1).map(([, row = '']) => textOf(row).trim())
-        const check = (schemas: readonly FieldSchema[], above: readonly string[]): void => {
+      for (const side of SIDES) {
+        const name = api[side]
+        const rows = [...readPage(referenceOf(api)).matchAll(new RegExp(`<tr id="(${side}\\.[^"]+)".*?</tr>`, 'g'))]
+        expect(new Set(rows.map(([, id]) => id)).size, name).toBe(rows.length)
+        const check = (schemas: readonly FieldSchema[], above: readonly string[], around = api.versions): void => {
           for (const field of schemas) {
+            const [lo, hi] = [Math.max(around.lo, field.versions!.lo), Math.min(around.hi, field.versions!.hi)]
+            if (lo > hi) continue
             const path = [...above, field.name]
-            const row = rows.shift() ?? ''
-            expect(row.startsWith(`${field.name} ${field.type}`), `${name} ${path.join('.')}: ${row}`).toBe(true)
-            expect(row).toMatch(/.\.$/)
-            expect(row.endsWith(` ${words.field(name, path) ?? '?'}`), row).toBe(true)
+            const [row = '', id] = rows.shift() ?? []
+            expect(id).toBe([side, ...path].join('.'))
+            // A link to a KIP has tags around it.
+            const expected = `${field.name}${field.type}${words.field(name, path) ?? '?'}v`
+            expect(textOf(row).replaceAll(' ', '')).toContain(expected.replaceAll(' ', ''))
+            expect(row).not.toMatch(/undefined|NaN/)
             const type = field.type.replaceAll('[]', '')
             const struct = getMessage(name).commonStructs.find((known) => known.name === type)
-            check(field.fields ?? struct?.fields ?? [], path)
+            check(field.fields ?? struct?.fields ?? [], path, { lo, hi })
           }
         }
         check(getMessage(name).fields, [])
@@ -146,15 +156,16 @@ describe('the page of every API says without a script', () => {
       }
   })
 
-  it('what it is for, who sends it, its errors and log messages, and what its versions changed', async () => {
+  it('what it is for, who sends it, its errors and log messages, and the grammar of each version', async () => {
     const words = await loadWords()
     for (const api of listApis()) {
-      const text = textOf(readPage(pageOf(api)))
+      const text = textOf(readPage(referenceOf(api)).replaceAll(/<\/?a\b[^>]*>|<!-- -->/g, ''))
       const { summary = '?', about = '?' } = words.api(api.name)
       const { sentBy, errors, logs } = apiHelp(api.apiKey)
       for (const said of [summary, about, sentBy, ...errors.map(({ name }) => name), ...logs.map(({ text }) => text)])
         expect(text, api.name).toContain(said.replaceAll(/\s+/g, ' '))
-      if (api.versions.hi > api.versions.lo) expect(text).toContain(`What each version of ${api.name} changed`)
+      for (let version = api.versions.lo; version <= api.versions.hi; version++)
+        for (const side of SIDES) expect(text).toContain(formatGrammar(api, side, version).replaceAll(/\s+/g, ' '))
     }
   })
 })

@@ -123,7 +123,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
       })
       pages.set('index.html', frontPage)
       for (const api of apis) {
-        const { html, summary, version, reference, pageWords, isSmall } = await renderApi(api.name)
+        const { html, summary, version, pageWords, isSmall } = await renderApi(api.name)
         const page = pageFrom(template, {
           title: `${api.name} · Wirescope`,
           description: `Kafka's ${api.name} request and response (API key ${api.apiKey}), byte by byte at every version. ${summary}`,
@@ -131,7 +131,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
           base: '../../',
           attributes: ` data-version="${version}" data-small="${isSmall}"`,
           root: html,
-          after: `\n    <template data-words="${escapeHtml(JSON.stringify(pageWords))}"></template>\n    <article class="page-reference reference" aria-label="About ${api.name}">${reference}</article>`,
+          after: `\n    <template data-words="${escapeHtml(JSON.stringify(pageWords))}"></template>`,
         })
         pages.set(`api/${api.name}/index.html`, page)
       }
@@ -161,7 +161,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
           const head = {
             title: articleTitle(section, title),
             description: about,
-            base: id === '' ? '../' : '../../',
+            base: path.replaceAll(/[^/]+/g, '..'),
           }
           pages.set(`${path}index.html`, pageFrom(template, { ...head, path, styles, root }))
         }

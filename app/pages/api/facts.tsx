@@ -3,7 +3,7 @@ import { formatNumber } from '../../../codec/index.ts'
 import type { ApiInfo } from '../../../codec/index.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { useExchange, useVersion } from './exchange.ts'
-import { flexibleWords, rangeWords } from './range-words.ts'
+import { flexibleWords, rangeWords } from '../../text/range-words.ts'
 
 /** Sizes are those of the bytes on the page. */
 export function Facts({ api }: { readonly api: ApiInfo }) {

@@ -1,8 +1,7 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import {
   chooseVersion,
-  clickAndLoad,
   fill,
   find,
   findAll,
@@ -61,20 +60,6 @@ test('authorized operations are switches', async () => {
   await user.click(within(operations).getByRole('button', { name: 'ALTER' }))
   await waitFor(() => expect(within(operations).getByRole('textbox')).toHaveProperty('value', '128'))
   await waitFor(() => expect(textOf(find('.node-steps', inspector()))).toContain('Bit 7'))
-})
-
-test('"About" tells what the API is for, since when it exists, and why its headers have their versions', async () => {
-  const user = await renderApp('api/ApiVersions/?v=4')
-  await clickAndLoad(screen.getByRole('button', { name: 'About' }))
-  const about = await screen.findByRole('region', { name: 'About ApiVersions' })
-  await waitFor(() => expect(textOf(about)).toMatch(/Since Kafka 0\.10/))
-  await waitFor(() => expect(textOf(about)).toContain('always has header v0'))
-  await waitFor(() => expect(textOf(about)).toContain('v3 to v4'))
-  // It follows the version until it is closed.
-  await chooseVersion(user, 2)
-  await waitFor(() => expect(textOf(about)).toContain('v1 to v2'))
-  await user.keyboard('{Escape}')
-  await waitFor(() => expect(screen.queryByRole('region', { name: 'About ApiVersions' })).toBeNull())
 })
 
 test('a version says what it has that the one before had not', async () => {

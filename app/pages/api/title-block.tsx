@@ -1,10 +1,11 @@
-/** The head of an API's page: its name, what it is for, more about it on demand, its facts, and the version stepper. */
+/** The head of an API's page: its name, what it is for, a link to its reference, its facts, and the version stepper. */
 import { useEffect } from 'react'
 import type { ApiInfo } from '../../../codec/index.ts'
 import { listedValues } from '../../shell/apis/api-groups.tsx'
+import { defaultVersion } from '../../shell/route-of.ts'
+import { apiReferenceHref } from '../../text/reference/articles.ts'
 import { useSummary } from '../../text/use-words.ts'
-import { About } from './about.tsx'
-import { useExchangeState } from './exchange.ts'
+import { useExchangeState, useVersion } from './exchange.ts'
 import { Facts } from './facts.tsx'
 import { VersionNote, VersionStepper } from './version-stepper.tsx'
 import './title-block.css'
@@ -12,6 +13,7 @@ import './title-block.css'
 /** Two lines. */
 export function TitleBlock({ api }: { readonly api: ApiInfo }) {
   const summary = useSummary(api)
+  const version = useVersion()
   const filling = useExchangeState((state) => state.filling)
   useEffect(() => listedValues.setState({ filling }), [filling])
   return (
@@ -20,7 +22,14 @@ export function TitleBlock({ api }: { readonly api: ApiInfo }) {
         <Breakable name={api.name} />
       </h1>
       <div className="title-summary">
-        <p>{summary}</p> <About api={api} />
+        <p>{summary}</p>{' '}
+        <a
+          className="text-button"
+          href={apiReferenceHref(api.name, version === defaultVersion(api) ? undefined : `v${version}`)}
+          title={`The reference of ${api.name}`}
+        >
+          About
+        </a>
       </div>
       <VersionStepper api={api} />
       <div className="title-foot">

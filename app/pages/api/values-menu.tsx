@@ -7,7 +7,7 @@ import { announce } from '../../ui/messages.ts'
 import { useEdited, useExchange, useExchangeState } from './exchange.ts'
 
 const KINDS: readonly { readonly kind: SampleKind; readonly label: string; readonly hint?: string }[] = [
-  { kind: 'smallest', label: 'Smallest', hint: 'zeros and empty strings' },
+  { kind: 'smallest', label: 'Smallest', hint: 'zeros, one element in each array' },
   { kind: 'example', label: 'Example', hint: 'realistic values' },
   { kind: 'defaults', label: 'Kafka’s defaults' },
   { kind: 'nulls', label: 'Nulls' },

@@ -8,9 +8,9 @@ import { IconButton } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { Menu, MenuContent, type MenuWords } from '../../ui/menu.tsx'
 import { say } from '../../ui/messages.ts'
-import { changeSummary } from './change-words.ts'
+import { changeSummary } from '../../text/change-words.ts'
 import { useExchange, useVersion, type Exchange } from './exchange.ts'
-import { describeRelease, describeVersion, groupVersions } from './version-marks.ts'
+import { describeRelease, describeVersion, groupVersions } from '../../text/version-marks.ts'
 import './version-stepper.css'
 
 /** Steps through all versions that Kafka ever gave this API. */

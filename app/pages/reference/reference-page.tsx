@@ -8,17 +8,19 @@ import { exampleHref } from '../../shell/search/ideas.ts'
 import { KIPS } from '../../shell/search/kips.ts'
 import { loadIndex, type SearchIndex } from '../../shell/search/search-index.ts'
 import { linkKips } from '../../text/kip-links.tsx'
-import { REFERENCE } from '../../text/reference/articles.ts'
+import { REFERENCE, type ArticleInfo } from '../../text/reference/articles.ts'
 import { GLOSSARY, INDIRECT_SETTINGS, termId } from '../../text/reference/glossary.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
+import './reference-page.css'
+import { ApiIndex, ApiReference } from './apis/api-reference.tsx'
 import { Calculator } from './calculator.tsx'
 import { Entry, Table } from './entry.tsx'
 import { ErrorCodes } from './error-codes.tsx'
 import { Headers, RecordBatch } from './structures.tsx'
-import './reference-page.css'
 
 const CONTENTS: Readonly<Record<(typeof REFERENCE)[number]['id'], ComponentType<SearchIndex>>> = {
   '': Overview,
+  apis: ApiIndex,
   types: WireTypes,
   headers: Headers,
   'record-batch': RecordBatch,
@@ -33,13 +35,21 @@ const CONTENTS: Readonly<Record<(typeof REFERENCE)[number]['id'], ComponentType<
   glossary: Glossary,
 }
 
+/** The pages below `reference/apis/`. */
+export const API_ARTICLES: readonly ArticleInfo[] = listApis().map(({ name, apiKey }) => ({
+  id: `apis/${name}`,
+  title: name,
+  about: `Kafka's ${name} API (key ${apiKey}): its fields by version and release, its errors, and the grammar of each version.`,
+}))
+
 /** The descriptions load first, so that the first render matches the prerendered HTML. */
 export async function loadReferencePage(): Promise<ComponentType<{ readonly visit: Visit }>> {
   const index = await loadIndex()
   return ({ visit }) => (
-    <Article visit={visit} section="reference" articles={REFERENCE}>
-      {({ id, about }) => {
-        const Content = CONTENTS[id]
+    <Article<ArticleInfo> visit={visit} section="reference" articles={REFERENCE} subpages={API_ARTICLES}>
+      {({ id, title, about }) => {
+        if (id.startsWith('apis/')) return <ApiReference api={getApi(title)!} words={index.words} />
+        const Content = CONTENTS[id as keyof typeof CONTENTS]
         return (
           <div className="prose">
             <p>{about}</p>

@@ -21,6 +21,7 @@ import { BATCH, exampleHref, PRODUCE, RECORD } from '../../shell/search/ideas.ts
 import { linkKips } from '../../text/kip-links.tsx'
 import { describeNode } from '../../text/node-place.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
+import { labelHeaderField } from './apis/grammar.ts'
 import { Entry, Table } from './entry.tsx'
 
 const MAX_EXAMPLE_BYTES = 8
@@ -65,8 +66,7 @@ export function Headers({ words }: { readonly words: Words }) {
         const { message, title, rule } = HEADERS[side]
         const { fields, flexibleVersions } = getMessage(message)
         const rows = fields.map(({ name, type, versions, nullableVersions }) => [
-          // As the editor's rows are called.
-          name.replace(/(?<=.)(?=[A-Z])/g, '_').toLowerCase(),
+          labelHeaderField(name),
           linkType(nullableVersions ? `nullable_${type}` : type),
           formatVersions(versions),
           linkKips(words.field(message, [name])),

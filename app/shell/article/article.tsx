@@ -9,21 +9,24 @@ interface ArticleProps<T> {
   readonly visit: Visit
   readonly section: Section
   readonly articles: readonly T[]
+  /** Pages one folder below an article, such as `apis/Fetch`. The list leaves them out. */
+  readonly subpages?: readonly T[]
   /** Follows an article's title in the lists. */
   readonly renderMark?: (id: string) => ReactNode
   readonly children: (article: T) => ReactNode
 }
 
 export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
-  const { visit, section, articles, renderMark, children } = props
+  const { visit, section, articles, subpages = [], renderMark, children } = props
   const { route } = visit
   const wanted = ('chapter' in route ? route.chapter : undefined) ?? ''
-  const article = articles.find(({ id }) => id === wanted)
+  const article = [...articles, ...subpages].find(({ id }) => id === wanted)
   const title = article?.title ?? 'Page not found'
   useEffect(() => {
     document.title = articleTitle(section, title)
     // The browser has looked for the fragment before this page was rendered.
     const target = document.getElementById(currentUrl().hash.slice(1))
+    target?.closest('details')?.setAttribute('open', '')
     target?.scrollIntoView()
     target?.focus({ preventScroll: true })
   }, [title, section])
@@ -35,7 +38,11 @@ export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
       </main>
       <nav aria-label="Pages of this section">
         {articles.map(({ id, title }) => (
-          <a key={id} href={articleHref(section, id)} aria-current={id === wanted ? 'page' : undefined}>
+          <a
+            key={id}
+            href={articleHref(section, id)}
+            aria-current={id === wanted ? 'page' : wanted.startsWith(`${id}/`) || undefined}
+          >
             {title}
             {renderMark?.(id)}
           </a>

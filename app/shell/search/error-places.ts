@@ -92,6 +92,10 @@ export const placesOf = (error: string, fields: readonly Field[]): ErrorPlace[] 
     return [{ api, why: usual?.why, href: exampleHref({ api: api.name, side, path }) }]
   })
 
+/** The errors of an API that its help does not explain. */
+export const listOtherErrors = ({ name, apiKey }: ApiInfo): string[] =>
+  (MORE[name]?.split(' ') ?? []).filter((error) => apiHelp(apiKey).errors.every((usual) => usual.name !== error)).sort()
+
 function errorField(api: ApiInfo, error: string, fields: readonly Field[]): Field {
   const codes = fields
     .filter((field) => field.api === api && field.side === 'response' && field.name.endsWith('ErrorCode'))

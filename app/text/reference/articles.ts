@@ -11,8 +11,17 @@ export interface ArticleInfo {
 
 export const articleHref = (section: Section, id: string): string => (id === '' ? `${section}/` : `${section}/${id}/`)
 
+/** The reference page of an API. Anchors are `v12`, `request.Topics.TopicId` and those of its sections. */
+export const apiReferenceHref = (name: string, anchor?: string): string =>
+  `reference/apis/${name}/${anchor === undefined ? '' : `#${anchor}`}`
+
 export const REFERENCE = [
-  { id: '', title: 'Protocol reference', about: 'The building blocks that all Kafka APIs share.' },
+  { id: '', title: 'Protocol reference', about: 'Each Kafka API, and the building blocks that all of them share.' },
+  {
+    id: 'apis',
+    title: 'APIs',
+    about: 'A page for each API: its fields, errors and settings, and the grammar of every version.',
+  },
   {
     id: 'types',
     title: 'Wire types',

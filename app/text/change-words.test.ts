@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { getApi, listApis } from '../../../codec/index.ts'
+import { getApi, listApis } from '../../codec/index.ts'
 import { changesInShort, changeWords } from './change-words.ts'
 
 it('says for each side what a version changes', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { getApi, listApis } from '../../../codec/index.ts'
+import { getApi, listApis } from '../../codec/index.ts'
 import { describeRelease, describeVersion, groupVersions } from './version-marks.ts'
 
 const produce = getApi('Produce')!

@@ -1,5 +1,5 @@
 /** Ranges of versions in words. */
-import type { VersionRange } from '../../../codec/index.ts'
+import type { VersionRange } from '../../codec/index.ts'
 
 /** `0 to 13`, `2`, or `none`. */
 export function rangeWords(range: VersionRange): string {

@@ -1,5 +1,5 @@
 /** What is different in an API at a version from the one before, in a sentence a side. */
-import { changesBetween, getMessage, type ApiInfo, type Change } from '../../../codec/index.ts'
+import { changesBetween, getMessage, type ApiInfo, type Change } from '../../codec/index.ts'
 
 /** Names of one kind of change that are listed before the rest is only counted. */
 const MOST_NAMED = 3

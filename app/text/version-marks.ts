@@ -1,5 +1,5 @@
 /** What the version stepper says about each version: its group in the menu, its release, and what it changed. */
-import { bytesDiffer, describeLifetime, getMessage, type ApiInfo } from '../../../codec/index.ts'
+import { bytesDiffer, describeLifetime, getMessage, type ApiInfo } from '../../codec/index.ts'
 import { changesInShort } from './change-words.ts'
 
 export interface VersionGroup {

@@ -1,0 +1,179 @@
+/** The reference page of one API, and the index of all. */
+import { Fragment, type ReactNode } from 'react'
+import { apiHelp, capitalise, listClientSettings, type ApiInfo, type Words } from '../../../../codec/index.ts'
+import { groupedApis } from '../../../shell/apis/grouped-apis.ts'
+import { apiHref, lessonHref } from '../../../shell/router.ts'
+import { listOtherErrors } from '../../../shell/search/error-places.ts'
+import { linkKips } from '../../../text/kip-links.tsx'
+import { lessonsFor, STORY } from '../../../text/lessons.ts'
+import { flexibleWords, rangeWords } from '../../../text/range-words.ts'
+import { apiReferenceHref } from '../../../text/reference/articles.ts'
+import { Entry, Table } from '../entry.tsx'
+import { FieldTable } from './field-table.tsx'
+import { VersionList } from './version-list.tsx'
+import './api-reference.css'
+
+interface ApiProps {
+  readonly api: ApiInfo
+  readonly words: Words
+}
+
+export function ApiIndex({ words }: { readonly words: Words }) {
+  return groupedApis().map(({ id, title, apis }) => (
+    <Entry key={id} page="apis" id={id} title={title}>
+      <div className="api-index">
+        <Table
+          columns={['API', 'Key', 'Versions', 'Purpose']}
+          rows={apis.map(({ name, apiKey, versions }) => [
+            <a key="api" href={apiReferenceHref(name)}>
+              {name}
+            </a>,
+            apiKey,
+            rangeWords(versions),
+            words.api(apiKey).summary,
+          ])}
+        />
+      </div>
+    </Entry>
+  ))
+}
+
+export function ApiReference({ api, words }: ApiProps) {
+  const { sentBy, errors, logs } = apiHelp(api.apiKey)
+  const { about, summary } = words.api(api.apiKey)
+  const hasErrors = errors.length + listOtherErrors(api).length > 0
+  const hasSettings = listSettings(api).length > 0
+  const sections: readonly (readonly [id: string, title: string, content: ReactNode])[] = [
+    ['sender', 'Who sends it', <p key="sender">{linkKips(sentBy)}</p>],
+    ['request', 'Request fields', <FieldTable key="request" api={api} side="request" words={words} />],
+    ['response', 'Response fields', <FieldTable key="response" api={api} side="response" words={words} />],
+    ['versions', 'Versions and grammar', <VersionList key="versions" api={api} />],
+    ['errors', 'Error codes', hasErrors && <Errors api={api} />],
+    ['logs', 'Log messages', logs.length > 0 && <Logs api={api} />],
+    ['settings', 'Client settings', hasSettings && <Settings api={api} />],
+    ['learn', 'Learn more', <Lessons key="learn" api={api} />],
+  ]
+  const shown = sections.filter(([, , content]) => content !== false)
+  return (
+    <div className="prose api-reference">
+      <p className="api-summary">{summary}</p>
+      <Facts api={api} words={words} />
+      {about !== undefined && <p>{linkKips(about)}</p>}
+      <nav className="api-contents" aria-label="On this page">
+        <a className="button button-line" href={apiHref(api.name, '?values=example')}>
+          Open in editor
+        </a>
+        {shown.slice(1).map(([id, title]) => (
+          <a key={id} href={apiReferenceHref(api.name, id)}>
+            {title}
+          </a>
+        ))}
+      </nav>
+      {shown.map(([id, title, content]) => (
+        <Entry key={id} page={`apis/${api.name}`} id={id} title={title}>
+          {content}
+        </Entry>
+      ))}
+    </div>
+  )
+}
+
+function Facts({ api, words }: ApiProps) {
+  const { since, kip } = words.api(api.apiKey)
+  const origin = [since && `Kafka ${since}`, kip && `KIP-${kip}`].filter(Boolean).join(', ')
+  const facts = [
+    ['API key', String(api.apiKey)],
+    ['Versions', rangeWords(api.versions)],
+    ['Flexible', flexibleWords(api.flexible, api.versions)],
+    ['Current brokers', rangeWords(api.brokerVersions)],
+    ['Added in', origin],
+    ['Formerly', api.formerNames.join(', ')],
+  ].filter(([, value]) => value !== '')
+  return (
+    <dl className="api-facts">
+      {facts.map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{linkKips(value)}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+const linkError = (name: string) => (
+  <a key={name} href={`reference/errors/#${name}`}>
+    {name}
+  </a>
+)
+
+function Errors({ api }: { readonly api: ApiInfo }) {
+  const { errors } = apiHelp(api.apiKey)
+  const others = listOtherErrors(api)
+  return (
+    <>
+      {errors.length > 0 && (
+        <div className="api-terms">
+          <Table
+            columns={['Error', 'Code', 'What it means here']}
+            rows={errors.map(({ code, name, why }) => [linkError(name), code, linkKips(why)])}
+          />
+        </div>
+      )}
+      {others.length > 0 && <p className="reference-links">Also known to occur: {others.map(linkError)}</p>}
+    </>
+  )
+}
+
+function Logs({ api }: { readonly api: ApiInfo }) {
+  return apiHelp(api.apiKey).logs.map(({ text, by, why }) => (
+    <p key={text} className="api-log">
+      <code>{text}</code> {by === 'librdkafka' ? by : capitalise(by)}: {linkKips(why)}
+    </p>
+  ))
+}
+
+/** Those of the body. Every header has the client.id. */
+const listSettings = ({ name }: ApiInfo) =>
+  listClientSettings().filter(({ api, path }) => api === name && path.startsWith('body.'))
+
+function Settings({ api }: { readonly api: ApiInfo }) {
+  const rows = listSettings(api).map(({ config, path }) => {
+    const names = path.replaceAll('[0]', '').split('.').slice(1)
+    // The parts of a record batch are in lower case, and have no row of their own here.
+    const field = names.filter((name) => /^[A-Z]/.test(name)).join('.')
+    return [
+      <a key="config" href={`reference/settings/#${config}`}>
+        {config}
+      </a>,
+      <a key="field" href={apiReferenceHref(api.name, `request.${field}`)}>
+        {names.join('.')}
+      </a>,
+    ]
+  })
+  return (
+    <>
+      <p>
+        The Java client fills these fields from its configs, and the header’s client_id from{' '}
+        <a href="reference/settings/#client.id">client.id</a>.
+      </p>
+      <div className="api-terms">
+        <Table columns={['Setting', 'Field']} rows={rows} />
+      </div>
+    </>
+  )
+}
+
+function Lessons({ api }: { readonly api: ApiInfo }) {
+  return (
+    <p>
+      How its bytes work: <a href={lessonHref()}>{STORY.title}</a>
+      {lessonsFor(api.name).map(({ id, title }) => (
+        <Fragment key={id}>
+          , <a href={lessonHref(id)}>{title}</a>
+        </Fragment>
+      ))}
+      .
+    </p>
+  )
+}

@@ -1,0 +1,127 @@
+/** The fields of a request or response: what each means, and which versions and releases have it. */
+import {
+  describeLifetime,
+  getMessage,
+  type ApiInfo,
+  type FieldSchema,
+  type MessageSchema,
+  type Side,
+  type Words,
+} from '../../../../codec/index.ts'
+import { defaultVersion } from '../../../shell/route-of.ts'
+import { exampleHref } from '../../../shell/search/ideas.ts'
+import { linkKips } from '../../../text/kip-links.tsx'
+import { apiReferenceHref } from '../../../text/reference/articles.ts'
+import { describeRelease } from '../../../text/version-marks.ts'
+import { fieldHistory, type FieldSpan } from '../../../viewer/readout/field-history.ts'
+
+const MARKS: Readonly<Record<FieldSpan['look'], string>> = { absent: '', plain: '●', flexible: 'C', tagged: 'T' }
+
+interface FieldRow {
+  readonly field: FieldSchema
+  /** Schema names from the message down. */
+  readonly names: readonly string[]
+  /** Its first row in the editor. */
+  readonly path: string
+  /** How it is written, for each version that has it and all the structs around it. */
+  readonly spans: ReadonlyMap<number, FieldSpan>
+}
+
+function listRows(schema: MessageSchema, fields: readonly FieldSchema[], parent?: FieldRow): FieldRow[] {
+  return fields.flatMap((field) => {
+    const spans = new Map<number, FieldSpan>()
+    for (const span of fieldHistory(field, schema))
+      for (let version = span.from; version <= span.to; version++)
+        if (span.look !== 'absent' && (parent?.spans.has(version) ?? true)) spans.set(version, span)
+    // A struct that two fields share can have fields that are never sent in one of them.
+    if (spans.size === 0) return []
+    const above = parent ? `${parent.path}${parent.field.type.startsWith('[]') ? '[0]' : ''}` : 'body'
+    const row = { field, names: [...(parent?.names ?? []), field.name], path: `${above}.${field.name}`, spans }
+    const inner = field.fields ?? schema.commonStructs.find(({ name }) => name === field.type.replace('[]', ''))?.fields
+    return [row, ...listRows(schema, inner ?? [], row)]
+  })
+}
+
+/** `v7+`, `v0–12`, `v3`. The versions are consecutive. */
+function formatSpan({ versions: all }: ApiInfo, versions: readonly number[]): string {
+  const [first, last] = [versions[0]!, versions.at(-1)!]
+  return last === all.hi ? `v${first}+` : first === last ? `v${first}` : `v${first}–${last}`
+}
+
+/** The release that introduced a field, its tag, where it is nullable, and its default. */
+function listTraits(api: ApiInfo, { field, spans }: FieldRow): string[] {
+  const versions = [...spans.keys()]
+  const nullable = versions.filter((version) => spans.get(version)!.words.includes('nullable'))
+  const isReleased = describeLifetime(api.apiKey, versions[0]!).startsWith('since')
+  const release = describeRelease(api, versions[0]!).replace(/, (removed|back) .*/, '')
+  return [
+    isReleased ? `since ${release}` : release.replace(/^(?!Kafka)./, (first) => first.toLowerCase()),
+    field.tag !== undefined && `tag ${field.tag}`,
+    nullable.length > 0 &&
+      (nullable.length < versions.length ? `nullable in ${formatSpan(api, nullable)}` : 'nullable'),
+    field.default !== undefined && field.default !== '' && `default ${field.default}`,
+  ].filter((trait) => trait !== false)
+}
+
+interface FieldTableProps {
+  readonly api: ApiInfo
+  readonly side: Side
+  readonly words: Words
+}
+
+export function FieldTable({ api, side, words }: FieldTableProps) {
+  const schema = getMessage(api[side])
+  if (schema.fields.length === 0) return <p>None at any version.</p>
+  const { lo, hi } = api.versions
+  const versions = Array.from({ length: hi - lo + 1 }, (_, i) => lo + i)
+  return (
+    <>
+      <p className="reference-note api-key">By version: ● sent, C with a compact length, T as a tagged field.</p>
+      <table className="api-fields" aria-label={`${schema.name} by version`}>
+        <thead>
+          <tr>
+            <th scope="col">Field</th>
+            <th scope="col">Meaning</th>
+            {versions.map((version) => (
+              <th key={version} scope="col">
+                {version}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {listRows(schema, schema.fields).map((row) => {
+            const { field, names, path, spans } = row
+            const id = [side, ...names].join('.')
+            const own = [...spans.keys()]
+            const version = spans.has(defaultVersion(api)) ? defaultVersion(api) : own.at(-1)!
+            return (
+              <tr key={id} id={id} tabIndex={-1} data-depth={names.length - 1}>
+                <th scope="row">
+                  <a href={apiReferenceHref(api.name, id)}>{field.name}</a> <small>{field.type}</small>
+                </th>
+                <td>
+                  {linkKips(words.field(schema.name, names))}{' '}
+                  <small>
+                    <a
+                      href={exampleHref({ api: api.name, version, side, path })}
+                      title={`Open v${version} in the editor`}
+                    >
+                      {formatSpan(api, own)}
+                    </a>
+                    {`, ${listTraits(api, row).join(' · ')}`}
+                  </small>
+                </td>
+                {versions.map((column) => (
+                  <td key={column} title={spans.get(column)?.words}>
+                    {MARKS[spans.get(column)?.look ?? 'absent']}
+                  </td>
+                ))}
+              </tr>
+            )
+          })}
+        </tbody>
+      </table>
+    </>
+  )
+}
