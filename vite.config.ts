@@ -7,6 +7,7 @@ import { LIBRARY_ALIASES } from './scripts/site/library-aliases.ts'
 import { manualPages } from './scripts/site/manual.ts'
 import { staticPages } from './scripts/site/static-pages.ts'
 import { workerChunks } from './scripts/site/worker-chunks.ts'
+import { storyModules } from './scripts/stories/story-modules.ts'
 
 /**
  * Lets Chromium compile the first scripts while they are being downloaded. The comment must be the first line, so it is added
@@ -29,7 +30,15 @@ const SHARED_WITH_WORKERS = /[\\/](?:codec|pako|comlink)[\\/]|preload-helper/
 
 export default defineConfig({
   base: './',
-  plugins: [react(), workerChunks(), compileEagerly, manualPages(), contentSecurityPolicy(), staticPages(apis)],
+  plugins: [
+    react(),
+    workerChunks(),
+    compileEagerly,
+    manualPages(),
+    storyModules(),
+    contentSecurityPolicy(),
+    staticPages(apis),
+  ],
   resolve: { alias: LIBRARY_ALIASES },
   build: {
     target: 'es2022',

@@ -5,6 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
+import { storyModules } from './scripts/stories/story-modules.ts'
 import { bindImports } from './scripts/testing/bind-imports.ts'
 
 const built = 'scripts/built/**/*.test.ts'
@@ -19,7 +20,7 @@ const isolated = UNIT_FOLDERS.flatMap((folder) =>
 ).filter((path) => path.endsWith('.test.ts') && NEEDS_ISOLATION.test(readFileSync(path, 'utf8')))
 
 export default defineConfig({
-  plugins: [bindImports],
+  plugins: [bindImports, storyModules()],
   test: {
     // No test may fail because a machine is slow.
     testTimeout: 180_000,

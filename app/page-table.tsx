@@ -17,6 +17,7 @@ export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PagePr
     api: ApiPage,
     front: lazyPart(async () => (await import('./pages/front/front-page.tsx')).default, 'The front page', asPage),
     lesson: lazyPart(async () => (await import('./pages/lesson/lesson-page.tsx')).default, 'This lesson', asPage),
+    story: lazyPart(async () => (await import('./pages/story/story-page.tsx')).loadStoryPage(), 'This story', asPage),
     paste: lazyPart(
       async () => (await import('./pages/conversation/conversation-page.tsx')).default,
       'The decoder',

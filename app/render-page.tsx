@@ -4,6 +4,8 @@ import { getApi, loadWords } from '../codec/index.ts'
 import { EXERCISE_PAGES } from './pages/exercises/exercises.ts'
 import { MANUAL } from './pages/manual/manual-page.tsx'
 import { API_ARTICLES } from './pages/reference/reference-page.tsx'
+import { preloadVariant } from './pages/story/story-page.tsx'
+import { STORIES } from './text/stories.ts'
 import { REFERENCE, type Section } from './text/reference/articles.ts'
 import { providePageWords, type PageWords } from './text/use-words.ts'
 import { App } from './app.tsx'
@@ -47,6 +49,15 @@ export const ARTICLES = [
 export async function renderChapter(page: 'lesson' | Section, chapter?: string): Promise<RenderedPage> {
   await PAGES[page].preload?.()
   beginVisits({ document: '', route: { page, chapter } })
+  return { html: renderToString(<App />) }
+}
+
+export { STORIES }
+
+/** `variant` is undefined for the first. */
+export async function renderStory(story: string, variant?: string): Promise<RenderedPage> {
+  await Promise.all([PAGES.story.preload?.(), preloadVariant(story, variant)])
+  beginVisits({ document: '', route: { page: 'story', story, variant } })
   return { html: renderToString(<App />) }
 }
 

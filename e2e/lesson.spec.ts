@@ -8,7 +8,7 @@ test(
   async ({ page }) => {
     await page.goto('')
     await page.getByRole('link', { name: /Read the illustrated Kafka connection/ }).click()
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('The illustrated Kafka connection')
+    await expect(page.getByRole('heading', { name: 'The illustrated Kafka connection' })).toBeVisible()
     const question = page.getByRole('button', { name: /Please store “ping”/ })
     await expect(question).toHaveAttribute('aria-expanded', 'false')
     await question.click()

@@ -1,5 +1,6 @@
 /** What an address means, apart from the browser that holds it. */
 import type { ApiInfo } from '../../codec/index.ts'
+import { STORY_IDS } from '../text/story-ids.ts'
 import { bytesInAddress } from './link/bytes-in-address.ts'
 import { rootUrl } from './root-url.ts'
 
@@ -8,6 +9,7 @@ export type Route =
   | { readonly page: 'front' | 'paste' | 'compare' | 'releases' }
   | { readonly page: 'api'; readonly name: string }
   | { readonly page: 'lesson' | 'reference' | 'manual' | 'exercises'; readonly chapter: string | undefined }
+  | { readonly page: 'story'; readonly story: string; readonly variant: string | undefined }
   | { readonly page: 'unknown'; readonly wanted: string }
 
 /** The version that a page opens at when the address has none: the newest that is stable. */
@@ -28,6 +30,8 @@ export function routeOf(url: URL, root: URL = rootUrl): Route {
   }
   const name = parts[1]
   if (name === undefined && (parts[0] === 'compare' || parts[0] === 'releases')) return { page: parts[0] }
+  if (parts[0] === 'learn' && STORY_IDS.includes(name!) && parts.length < 4)
+    return { page: 'story', story: name!, variant: parts[2] }
   if (parts[0] === 'learn' && parts.length < 3) return { page: 'lesson', chapter: name }
   if ((parts[0] === 'reference' || parts[0] === 'manual' || parts[0] === 'exercises') && parts.length < 3)
     return { page: parts[0], chapter: name }

@@ -10,6 +10,7 @@ import { FRONT_HREF, useVisit, type Visit } from './router.ts'
 const SECTIONS: Partial<Record<Visit['route']['page'], string>> = {
   api: 'APIs',
   lesson: 'Learn',
+  story: 'Learn',
   exercises: 'Learn',
   reference: 'Reference',
   releases: 'Reference',

@@ -25,6 +25,11 @@ export const STORY = {
   about: 'A producer sends a record, a consumer fetches it: every message between them, with every byte explained.',
 } as const
 
+/** It stands below the table of contents. */
+export const CONNECTION_HREF = 'learn/#connection'
+
+export const LEARN_TITLE = 'Learn the Kafka protocol'
+
 export const LESSONS: readonly LessonInfo[] = [
   {
     id: 'versions',
@@ -63,17 +68,17 @@ export const LESSONS: readonly LessonInfo[] = [
     apis: ['Produce', 'Fetch', 'PushTelemetry'],
   },
   {
-    id: 'group',
-    title: 'A consumer group and its rebalance',
-    about: 'The leader of a group distributes the partitions.',
+    id: 'assignment',
+    title: 'An assignment inside SyncGroup',
+    about: 'One format nested in the bytes of another.',
     apis: [
       ...['FindCoordinator', 'JoinGroup', 'SyncGroup', 'Heartbeat', 'LeaveGroup', 'OffsetCommit', 'OffsetFetch'],
       ...['DescribeGroups', 'ConsumerGroupHeartbeat', 'ConsumerGroupDescribe'],
     ],
   },
   {
-    id: 'transaction',
-    title: 'A transaction',
+    id: 'marker',
+    title: 'A transaction marker',
     about: 'A marker after the records commits or aborts them.',
     apis: ['InitProducerId', 'AddPartitionsToTxn', 'EndTxn', 'TxnOffsetCommit', 'AddOffsetsToTxn', 'WriteTxnMarkers'],
   },

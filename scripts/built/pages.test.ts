@@ -18,6 +18,7 @@ import { EXERCISE_PAGES } from '../../app/pages/exercises/exercises.ts'
 import { formatGrammar } from '../../app/pages/reference/apis/grammar.ts'
 import { apiReferenceHref, articleHref, REFERENCE } from '../../app/text/reference/articles.ts'
 import { LESSONS } from '../../app/text/lessons.ts'
+import { STORIES } from '../../app/text/stories.ts'
 import { policyViolations } from '../site/content-security-policy.ts'
 import { SITE, filesNamedBy, pagePaths, readPage } from './site-files.ts'
 
@@ -25,6 +26,7 @@ import { SITE, filesNamedBy, pagePaths, readPage } from './site-files.ts'
 const OTHER_PAGES = [
   ...['', 'learn/', 'compare/', 'releases/', 'manual/'],
   ...LESSONS.map(({ id }) => `learn/${id}/`),
+  ...STORIES.flatMap(({ variants }) => variants.map(({ href }) => href)),
   ...REFERENCE.map(({ id }) => articleHref('reference', id)),
   ...listApis().map(({ name }) => apiReferenceHref(name)),
   ...EXERCISE_PAGES.map(({ id }) => articleHref('exercises', id)),

@@ -5,8 +5,9 @@ import { pathToFileURL } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { build, minify, type Plugin, type ResolvedConfig } from 'vite'
 import type * as Renderer from '../../app/render-page.tsx'
-import { LESSONS, STORY } from '../../app/text/lessons.ts'
+import { LEARN_TITLE, LESSONS, STORY } from '../../app/text/lessons.ts'
 import { articleHref, articleTitle } from '../../app/text/reference/articles.ts'
+import { storyModules } from '../stories/story-modules.ts'
 import { filesOf } from './bundle-files.ts'
 import { policyViolations } from './content-security-policy.ts'
 import { manualPages } from './manual.ts'
@@ -109,7 +110,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
     async writeBundle(_, bundle) {
       const folder = resolve(config.root, config.build.outDir)
       const template = await readFile(join(folder, 'index.html'), 'utf8')
-      const { ARTICLES, renderApi, renderChapter, renderPage } = await loadRenderer(config.root)
+      const { ARTICLES, renderApi, renderChapter, renderPage, renderStory, STORIES } = await loadRenderer(config.root)
       const pages = new Map<string, string>()
       const front = filesOf(bundle, /\/main\.tsx$/, /\/front-page\.tsx$/)
       const frontPage = pageFrom(template, {
@@ -136,7 +137,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
         pages.set(`api/${api.name}/index.html`, page)
       }
       const lesson = filesOf(bundle, /\/main\.tsx$/, /\/lesson-page\.tsx$/)
-      for (const { id, title, about } of [STORY, ...LESSONS]) {
+      for (const { id, title, about } of [{ ...STORY, title: LEARN_TITLE }, ...LESSONS]) {
         const path = id === undefined ? 'learn/' : `learn/${id}/`
         const page = pageFrom(template, {
           title: `${title} · Wirescope`,
@@ -148,6 +149,19 @@ export function staticPages(apis: readonly Api[]): Plugin {
         })
         pages.set(`${path}index.html`, page)
       }
+      const story = filesOf(bundle, /\/main\.tsx$/, /\/story\/story-page\.tsx$/)
+      for (const { id, question, variants } of STORIES)
+        for (const [i, { id: variant, href: path, title }] of variants.entries()) {
+          const page = pageFrom(template, {
+            title: `${title} · Wirescope`,
+            description: `${question} Explained step by step on a real recording of Apache Kafka.`,
+            path,
+            base: path.replaceAll(/[^/]+/g, '..'),
+            styles: story.styles,
+            root: (await renderStory(id, i === 0 ? undefined : variant)).html,
+          })
+          pages.set(`${path}index.html`, page)
+        }
       for (const { page, ...parts } of TOOL_PAGES) {
         const { styles } = filesOf(bundle, /\/main\.tsx$/, new RegExp(`/${page}-page\\.tsx$`))
         const root = (await renderPage(page)).html
@@ -203,7 +217,7 @@ async function loadRenderer(root: string): Promise<typeof Renderer> {
     root,
     configFile: false,
     logLevel: 'error',
-    plugins: [react(), manualPages()],
+    plugins: [react(), manualPages(), storyModules()],
     build: { ssr: 'app/render-page.tsx', outDir, emptyOutDir: true, target: 'es2022' },
   })
   return (await import(pathToFileURL(join(outDir, 'render-page.js')).href)) as typeof Renderer

@@ -5,6 +5,7 @@ import { Recording } from '../../app/pages/story/resolve/recording.ts'
 import { resolveVariant } from '../../app/pages/story/resolve/resolve.ts'
 import type { ResolvedVariant } from '../../app/pages/story/resolved.ts'
 import type { Story, Variant } from '../../app/pages/story/story.ts'
+import type { StoryInfo } from '../../app/text/stories.ts'
 import { STORY_IDS } from '../../app/text/story-ids.ts'
 
 const FILES = import.meta.glob<Story>(['../../app/pages/story/stories/*.ts', '!**/*.test.ts'], {
@@ -34,3 +35,32 @@ export function resolveStory(name: string): Promise<ResolvedVariant> {
     )
   return resolved.get(variant)!
 }
+
+/** The code and the links of a text name what it is about. */
+const termsOf = (text: string): string[] =>
+  Array.from(text.matchAll(/`([^`]+)`|\[([^[\]]+)\]\(/g), ([, code, link]) => code ?? link!)
+
+/** What search, the table of contents and links to steps need. */
+export const indexStories = (): Promise<StoryInfo[]> =>
+  Promise.all(
+    STORIES.map(async ({ id, title, question, variants }) => ({
+      id,
+      title,
+      question,
+      variants: await Promise.all(
+        variants.map(async (variant, i) => ({
+          id: variant.id,
+          label: variant.label,
+          title: variants.length > 1 ? `${title}: ${variant.label}` : title,
+          href: i === 0 ? `learn/${id}/` : `learn/${id}/${variant.id}/`,
+          settings: variant.ending.settings.map(([name]) => name),
+          steps: (await resolveStory(`${id}/${variant.id}`)).steps.map((step, n) => ({
+            id: step.id,
+            title: step.title,
+            explains: variant.steps[n]!.explains ?? [],
+            terms: [...new Set(termsOf(step.text))].join(' '),
+          })),
+        })),
+      ),
+    })),
+  )

@@ -89,7 +89,7 @@ export default function FrontPage() {
         </li>
         <li>
           <a href={lessonHref()}>
-            <b>Learn the protocol</b> <span>Read the illustrated Kafka connection.</span>
+            <b>Learn the protocol</b> <span>Read the illustrated Kafka connection, and how Kafka works.</span>
           </a>
         </li>
       </ul>

@@ -1,6 +1,6 @@
 /** One chapter: an idea, explained on one frame. */
 import { useMemo } from 'react'
-import { LESSONS, STORY } from '../../text/lessons.ts'
+import { LEARN_TITLE, LESSONS } from '../../text/lessons.ts'
 import { Prose } from '../../shell/article/prose.tsx'
 import { OpenLink } from '../../shell/open-link.tsx'
 import { apiHref, lessonHref, type Visit } from '../../shell/router.ts'
@@ -31,7 +31,7 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
   return (
     <article className="chapter">
       <p className="chapter-of">
-        <a href={lessonHref()}>{STORY.title}</a>
+        <a href={lessonHref()}>{LEARN_TITLE}</a>
       </p>
       <h1 tabIndex={-1}>{title}</h1>
       <p className="lesson-lead">

@@ -195,8 +195,8 @@ export const CHAPTERS: readonly Chapter[] = [
     ],
   },
   {
-    id: 'group',
-    lead: 'The members of a [consumer group](glossary/#consumer-group) share a topic: each partition is assigned to one of them. One broker, the group [coordinator](glossary/#coordinator), tracks the members; they locate it with FindCoordinator. When a member joins or leaves, a [rebalance](glossary/#rebalance) reassigns the partitions. In the classic protocol, all members send JoinGroup with their subscriptions, and the coordinator picks one as the group leader, which computes the assignment. With ConsumerGroupHeartbeat (KIP-848), the coordinator computes it.',
+    id: 'assignment',
+    lead: 'The members of a [consumer group](glossary/#consumer-group) share a topic: each partition is assigned to one of them. One broker, the group [coordinator](glossary/#coordinator), tracks the members; they locate it with FindCoordinator. When a member joins or leaves, a [rebalance](glossary/#rebalance) reassigns the partitions. In the classic protocol, all members send JoinGroup with their subscriptions, and the coordinator picks one as the group leader, which computes the assignment. With ConsumerGroupHeartbeat (KIP-848), the coordinator computes it. [A second consumer joins](/learn/group/) shows whole rebalances.',
     recording: 'group',
     api: 'SyncGroup',
     version: 5,
@@ -219,8 +219,8 @@ export const CHAPTERS: readonly Chapter[] = [
     ],
   },
   {
-    id: 'transaction',
-    lead: 'A transaction writes to several partitions atomically. The producer gets a producer id from its transaction [coordinator](glossary/#coordinator) with InitProducerId, registers partitions with AddPartitionsToTxn, produces, and finishes with EndTxn. The records are in the log at once; a marker after them commits or aborts them.',
+    id: 'marker',
+    lead: 'A transaction writes to several partitions atomically. This recording shows the flow before Kafka 4.0: the producer gets a producer id from its transaction [coordinator](glossary/#coordinator) with InitProducerId, registers partitions with AddPartitionsToTxn, produces, and finishes with EndTxn. The records are in the log at once; a marker after them commits or aborts them. Since Kafka 4.0 (KIP-890) the broker registers the partitions for clients that support it, as [the story of a transaction](/learn/transaction/) shows.',
     recording: 'transaction',
     api: 'Fetch',
     version: 12,

@@ -28,7 +28,7 @@ test('each chapter has its frame, and links to the next', async () => {
   const titles = [...list.querySelectorAll('li a')].map(({ textContent }) => textContent)
   expect(titles).toHaveLength(8)
   for (const title of titles) {
-    await user.click(screen.getByText(title, { selector: 'a' }))
+    await user.click(screen.getAllByText(title, { selector: 'a' }).at(-1)!)
     await waitFor(() => expect(heading()).toBe(title))
     await screen.findByRole('region', { name: /^\w+ (request|response)$/ })
   }
@@ -37,7 +37,7 @@ test('each chapter has its frame, and links to the next', async () => {
 test.each(['50%', 'nowhere', 'produce/request/body.Nowhere'])('the unknown place #%s shows the story', async (hash) => {
   const user = await renderApp(`learn/#${hash}`)
   await user.click(await screen.findByText('Open all'))
-  expect([heading(), countOpen()]).toEqual(['The illustrated Kafka connection', 7])
+  expect([heading(), countOpen()]).toEqual(['Learn the Kafka protocol', 7])
   // The lesson remembers them.
   await user.click(screen.getByText('Close all'))
 })

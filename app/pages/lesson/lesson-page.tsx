@@ -1,7 +1,7 @@
 /** The lessons: the illustrated connection, and the chapters behind it. */
 import { useEffect } from 'react'
 import type { Visit } from '../../shell/router.ts'
-import { LESSONS, STORY } from '../../text/lessons.ts'
+import { LEARN_TITLE, LESSONS } from '../../text/lessons.ts'
 import { ChapterPage } from './chapter-page.tsx'
 import { CHAPTERS } from './chapters.ts'
 import { StoryPage } from './story-page.tsx'
@@ -11,7 +11,7 @@ export default function LessonPage({ visit }: { readonly visit: Visit }) {
   const { route } = visit
   const chapter = CHAPTERS.find(({ id }) => route.page === 'lesson' && route.chapter === id)
   useEffect(() => {
-    const { title } = LESSONS.find(({ id }) => id === chapter?.id) ?? STORY
+    const title = LESSONS.find(({ id }) => id === chapter?.id)?.title ?? LEARN_TITLE
     document.title = `${title} · Wirescope`
   }, [chapter])
   return (

@@ -2,8 +2,9 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 import { formatNumber, listApis } from '../../../codec/index.ts'
 import { apiHref, lessonHref, PASTE_HREF, type Visit } from '../../shell/router.ts'
-import { LESSONS, STORY as LESSON } from '../../text/lessons.ts'
+import { LEARN_TITLE, LESSONS, STORY as LESSON } from '../../text/lessons.ts'
 import { Legend } from '../../viewer/legend.tsx'
+import { Contents } from './contents.tsx'
 import { ExamplePrograms } from './example-programs.tsx'
 import { Exchange } from './exchange.tsx'
 import { fillText } from '../../text/fill-text.ts'
@@ -73,7 +74,9 @@ export function StoryPage({ visit }: { readonly visit: Visit }) {
   }, [])
   return (
     <>
-      <h1 tabIndex={-1}>{LESSON.title}</h1>
+      <h1 tabIndex={-1}>{LEARN_TITLE}</h1>
+      <Contents />
+      <h2 id="connection">{LESSON.title}</h2>
       <p className="lesson-lead">
         A producer sends the record “{WORD}” to Apache Kafka, and a consumer fetches it. These are all the messages that
         they exchange with the broker: {STORY.length} requests, {STORY.length} responses, {formatNumber(BYTES)} bytes.

@@ -2,6 +2,7 @@
 import type { MeaningValue } from '../../../codec/index.ts'
 import { placesOf } from '../../shell/search/error-places.ts'
 import type { SearchIndex } from '../../shell/search/search-index.ts'
+import { ExplainedIn } from '../../text/explained-in.tsx'
 import { linkKips } from '../../text/kip-links.tsx'
 import { Entry } from './entry.tsx'
 import { describeCause } from './error-causes.ts'
@@ -39,7 +40,7 @@ function ErrorEntries({ errors, fields }: SearchIndex) {
       <Entry key={code} page="errors" id={name} title={`${code} ${name}`}>
         <p>
           {linkKips(`${about ?? ''} `)}
-          {code !== 0 && <b>{retriable ? 'Retriable.' : 'Not retriable.'}</b>}
+          {code !== 0 && <b>{retriable ? 'Retriable.' : 'Not retriable.'}</b>} <ExplainedIn name={name} />
         </p>
         {cause !== undefined && <p>{linkKips(cause)}</p>}
         <ErrorRules error={name} />

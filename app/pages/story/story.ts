@@ -104,6 +104,8 @@ interface Drawn {
   readonly label?: string
   /** Selectors and the label see only this partition of the frame: `orders-0`. A frame without it does not match. */
   readonly partition?: string
+  /** For a request: draws a bar up to its response, even if that comes within 20 ms. */
+  readonly isHeld?: true
 }
 
 interface Search extends Drawn {

@@ -4,7 +4,7 @@ import { MOST_OF_ONE } from '../../document/kept-documents.ts'
 import type { ConversationState } from '../../workers/conversation/types.ts'
 import { keptDocuments } from '../kept.ts'
 import { takeFiles } from './open-files.ts'
-import { captureHref, sampleCalled } from './samples.ts'
+import { bundledCapturePath, captureHref } from './samples.ts'
 
 const opened = new Map<string, readonly File[]>()
 
@@ -34,7 +34,7 @@ export function keepFiles(
     hasSecrets ||
     hasKeys === true ||
     size > MOST_OF_ONE ||
-    sampleCalled(name.replace(/\.pcap$/, ''))
+    bundledCapturePath(name.replace(/\.pcap$/, '')) !== undefined
   )
     return
   const info = { id: document, href: captureHref(name), title: name, about: `${formatNumber(exchanges)} exchanges` }

@@ -1,4 +1,6 @@
 /** Captures of the real Apache Kafka that come with the site. */
+import { STORY_IDS } from '../../text/story-ids.ts'
+
 export interface Sample {
   /** Of the file, and in the address. */
   readonly name: string
@@ -36,3 +38,13 @@ export const sampleCalled = (name: string): Sample | undefined => SAMPLES.find((
 
 /** The address of a conversation by the name of its file. */
 export const captureHref = (name: string): string => `./?capture=${encodeURIComponent(name)}`
+
+/** The recording of a story, on the Sequence tab. */
+export const storyCaptureHref = (recording: string): string => `${captureHref(`story-${recording}`)}&tab=sequence`
+
+/** Where the site has the capture of this name, if it may be one of its own. */
+export function bundledCapturePath(name: string): string | undefined {
+  if (sampleCalled(name)) return `captures/samples/${name}.pcap`
+  const recording = /^story-([a-z\d-]+)$/.exec(name)?.[1]
+  return STORY_IDS.some((id) => recording?.startsWith(id)) ? `captures/stories/${recording!}.pcap.gz` : undefined
+}

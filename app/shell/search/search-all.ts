@@ -1,6 +1,7 @@
 /** Everything that the search finds: APIs, fields, error codes, types and ideas, and Kafka Improvement Proposals. */
 import { formatVersions, hexEncode, listApis, plural, type ApiInfo } from '../../../codec/index.ts'
-import { LESSONS, STORY } from '../../text/lessons.ts'
+import { CONNECTION_HREF, LESSONS, STORY } from '../../text/lessons.ts'
+import { STORIES, STORY_STEPS } from '../../text/stories.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 import { apiHref, lessonHref, PASTE_HREF } from '../router.ts'
 import { exampleHref, IDEAS } from './ideas.ts'
@@ -27,7 +28,7 @@ export const KINDS: Readonly<Record<Match['kind'], string>> = {
   api: 'APIs',
   error: 'Error codes',
   idea: 'Types and concepts',
-  lesson: 'Lessons',
+  lesson: 'Lessons and stories',
   field: 'Fields',
   kip: 'KIPs',
   page: 'Reference and manual',
@@ -39,7 +40,7 @@ const MOST: Readonly<Record<Match['kind'], number>> = {
   api: 100,
   error: 8,
   idea: 6,
-  lesson: 3,
+  lesson: 5,
   field: 10,
   kip: 8,
   page: 6,
@@ -204,10 +205,30 @@ function bytesFor(query: string): Ranked[] {
   ]
 }
 
+/** With the words that find each, and how far behind others that fit as well it comes. */
+const TAUGHT: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
+  readonly terms: string
+  readonly behind: number
+})[] = [
+  ...[STORY, ...LESSONS].map(({ id, title, about }) => {
+    const href = id === undefined ? CONNECTION_HREF : lessonHref(id)
+    return { name: title, about, href, terms: 'tutorial lesson learn', behind: 0 }
+  }),
+  ...STORIES.flatMap(({ id, question, variants }) =>
+    variants.map(({ title, href, settings }) => {
+      const terms = `story stories learn ${id} ${question} ${settings.join(' ')}`
+      return { name: title, about: question, href, terms, behind: 1 }
+    }),
+  ),
+  ...STORY_STEPS.map(({ title, story, number, href, explains, terms }) => {
+    return { name: title, about: `${story}, step ${number}`, href, terms: `${explains.join(' ')} ${terms}`, behind: 5 }
+  }),
+]
+
 const lessonsAbout = (query: string): Ranked[] =>
-  [STORY, ...LESSONS].flatMap(({ id, title, about }): Ranked[] => {
-    const fit = query.trim().length < 3 ? undefined : rankOf(query, title, 'tutorial lesson learn')
-    return fit ? [{ kind: 'lesson', name: title, about, href: lessonHref(id), ...fit }] : []
+  TAUGHT.flatMap(({ terms, behind, ...lesson }): Ranked[] => {
+    const fit = query.trim().length < 3 ? undefined : rankOf(query, lesson.name, terms)
+    return fit ? [{ kind: 'lesson', ...lesson, ...fit, rank: fit.rank + behind }] : []
   })
 
 /** Fields by name; more words choose among the APIs: `Fetch TopicId`. */

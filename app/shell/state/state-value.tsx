@@ -5,7 +5,8 @@ import type { BatchPlace, Known, Source } from '../../../codec/index.ts'
 /** Opens a frame at a field, or at a record. */
 export type ShowSource = (frame: number, path?: string, record?: BatchPlace) => void
 
-export const ShowContext = createContext<ShowSource>(() => undefined)
+/** Without it, as in a story, values are not links. */
+export const ShowContext = createContext<ShowSource | undefined>(undefined)
 
 interface LinkProps {
   readonly source: Source
@@ -16,6 +17,12 @@ interface LinkProps {
 
 export function SourceLink({ source: { frame, path }, className = '', label, children }: LinkProps) {
   const show = useContext(ShowContext)
+  if (!show)
+    return (
+      <span className={`state-link ${className}`} {...(label !== undefined && { role: 'img', 'aria-label': label })}>
+        {children}
+      </span>
+    )
   return (
     <button
       type="button"

@@ -50,7 +50,7 @@ export function StateView({ state: { time, sections, partitions }, onShow, onPar
   return (
     <ShowContext value={onShow}>
       {sections.map((section, i) => (
-        <Section key={`${section.kind} ${i}`} section={section} note={i === 0 ? when : ''} onRange={onRange} />
+        <StateSectionView key={`${section.kind} ${i}`} section={section} note={i === 0 ? when : ''} onRange={onRange} />
       ))}
       {others.length > 0 && (
         <Part title="Partitions" note={<>as last seen {more}</>}>
@@ -91,7 +91,7 @@ export function StateView({ state: { time, sections, partitions }, onShow, onPar
   )
 }
 
-function Section({
+export function StateSectionView({
   section,
   note,
   onRange,

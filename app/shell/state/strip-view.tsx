@@ -1,5 +1,5 @@
 /** The offset strip: a row of cells for each replica. The offsets that are exclusive bounds stand between cells, at three heights. */
-import { type CSSProperties, useContext, useEffect, useRef } from 'react'
+import { useContext, useEffect, useRef } from 'react'
 import {
   formatCount,
   formatNumber,
@@ -54,11 +54,12 @@ function describeHeld(kind: RunKind, count: number): string {
 }
 
 /** `Offsets 0 to 99: 80 records, 20 removed by compaction`. */
-function describeCell({ first, end, kind, holds, batches, producerId }: StripCell): string {
+function describeCell({ first, end, kind, holds, batches, producerId, label }: StripCell): string {
   const parts =
     kind !== 'fold' && kind !== 'data' && end - first === 1
       ? [MEANINGS[kind]]
       : Object.entries(holds).map(([held, count]) => describeHeld(held as RunKind, count))
+  if (label !== undefined) parts.unshift(visibleText(label))
   if (kind === 'fold') parts.push(formatCount(batches, 'batch', 'batches'))
   if (producerId !== undefined && kind !== 'removed') parts.push(`producer ${producerId}`)
   return `${formatOffsets(first, end)}: ${parts.join(', ')}`
@@ -77,10 +78,14 @@ function locate(cells: readonly StripCell[], offset: number): number | undefined
   return at + (share === 0 || share === 1 ? share : 0.15 + 0.7 * share)
 }
 
+/** `1 4` for 5. The policy forbids `style` attributes in prerendered HTML, so strip.css adds these up. */
+const toBits = (number: number): string =>
+  [1, 2, 4, 8, 16, 32, 64, 128].filter((bit) => Math.round(number) & bit).join(' ')
+
 export interface StripViewProps {
   readonly strip: OffsetStrip
   /** Opens a fold; without a range, goes back to what was shown before. */
-  readonly onRange: (range?: OffsetRange) => void
+  readonly onRange?: ((range?: OffsetRange) => void) | undefined
 }
 
 export function StripView({ strip, onRange }: StripViewProps) {
@@ -89,7 +94,7 @@ export function StripView({ strip, onRange }: StripViewProps) {
   const hasMoved = useRef(false)
   const move = (to?: OffsetRange): void => {
     hasMoved.current = true
-    onRange(to)
+    onRange?.(to)
   }
   // The button that was pressed is gone.
   const shown = range?.join()
@@ -117,7 +122,7 @@ export function StripView({ strip, onRange }: StripViewProps) {
   const meaningOf = (kind: RunKind): string =>
     kind === 'open' && isInFiles ? 'open at the end of these files' : MEANINGS[kind]
   return (
-    <div ref={root} className="strip" style={{ '--cells': Math.max(1, cells.length) } as CSSProperties}>
+    <div ref={root} className="strip" data-number={toBits(Math.max(1, cells.length))}>
       {(!isInFiles || leader || drawn.length < pins.length) && (
         <Figures
           figures={{
@@ -141,11 +146,7 @@ export function StripView({ strip, onRange }: StripViewProps) {
       )}
       {cells.length === 0 && <p className="state-note">No records were seen.</p>}
       {drawn.map(({ name, known, at }, i) => (
-        <div
-          key={name}
-          className="strip-row strip-pin"
-          style={{ '--at': at, '--below': drawn.length - i } as CSSProperties}
-        >
+        <div key={name} className="strip-row strip-pin" data-number={toBits(8 * at!)} data-below={drawn.length - i}>
           <div>
             <span className={at! < minLabelCells ? 'is-right' : undefined}>
               <StateValue of={known} name={name} />
@@ -161,7 +162,7 @@ export function StripView({ strip, onRange }: StripViewProps) {
           </b>
           <ol className="strip-cells" aria-label={`Offsets of ${visibleText(strip.name)}`} tabIndex={-1}>
             {cells.map((cell) => (
-              <Cell key={cell.first} cell={cell} onRange={move} />
+              <Cell key={cell.first} cell={cell} onRange={onRange && move} />
             ))}
           </ol>
         </div>
@@ -227,18 +228,19 @@ export function StripView({ strip, onRange }: StripViewProps) {
 
 function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<StripViewProps, 'onRange'>) {
   const show = useContext(ShowContext)
-  const { first, end, kind, place, holds, isChanged } = cell
+  const { first, end, kind, place, holds, isChanged, label } = cell
   const text = describeCell(cell)
-  const open = kind === 'fold' ? () => onRange([first, end]) : place && (() => show(place.frame, undefined, place))
+  const unfold = onRange && (() => onRange([first, end]))
+  const open = kind === 'fold' ? unfold : place && show && (() => show(place.frame, undefined, place))
   const count = kind === 'fold' ? end - first : (holds[kind] ?? 0)
   const props = {
     className: `strip-cell is-${kind}`,
     'data-region': regionOf(kind),
     title: text,
-    'aria-label': `${text}${isChanged ? ', changed' : ''}${kind === 'fold' ? '. Unfold' : ''}`,
+    'aria-label': `${text}${isChanged ? ', changed' : ''}${kind === 'fold' && unfold ? '. Unfold' : ''}`,
     children: (
       <>
-        {kind === 'fold' ? '…' : (WORDS[kind] ?? kind)}
+        {label === undefined ? kind === 'fold' ? '…' : (WORDS[kind] ?? kind) : <span>{visibleText(label)}</span>}
         {end - first > 1 && <small>×{COMPACT.format(count)}</small>}
       </>
     ),
@@ -264,10 +266,7 @@ function Position({ name, known, cells }: PositionProps) {
   const at = locate(cells, known.value)
   const isLeft = at !== undefined && at > cells.length / 2
   return (
-    <div
-      className={`strip-position ${at === undefined ? 'is-outside' : ''}`}
-      style={{ '--at': at ?? 0 } as CSSProperties}
-    >
+    <div className={`strip-position ${at === undefined ? 'is-outside' : ''}`} data-number={toBits(8 * (at ?? 0))}>
       <span className={isLeft ? 'is-left' : undefined}>
         <StateValue of={known} name={name} hidesBefore />
         {known.before !== undefined && <small aria-hidden> was {known.before}</small>}

@@ -95,7 +95,10 @@ export function describeCell(line: Line, row: number, showsSecrets = false): Cel
   const [value, note] = describeValue(line, row, path, showsSecrets)
   return {
     ...place,
-    name: nameOf(layout, row),
+    name:
+      line.marked && shape.role === 'element' && line.parts?.has(row - 1) === true
+        ? `[${layout.indexOf(row)}]`
+        : nameOf(layout, row),
     content: LENGTHS.has(shape.role) || from < 0 ? end : from,
     value,
     note,
@@ -117,6 +120,12 @@ function hasBracket(layout: Layout, row: number): boolean {
   return !(role === 'group' && name === '') && !/(?:array|records)$/i.test(code)
 }
 
+function hasSiblings(layout: Layout, row: number): boolean {
+  const { role } = layout.shape(row)
+  if (!['element', 'batch', 'record'].includes(role)) return false
+  return layout.children(layout.parent(row)).some((other) => other !== row && layout.shape(other).role === role)
+}
+
 /** The brackets around a row, from the outermost. */
 export const bracketsAround = (layout: Layout, row: number): number[] =>
   layout
@@ -125,13 +134,29 @@ export const bracketsAround = (layout: Layout, row: number): number[] =>
     .filter((outer) => hasBracket(layout, outer))
 
 /** The brackets that open before a cell, and those that close after it. */
-export function bracketsOf({ layout, row, end, isSummary }: Cell): { opens: Bracket[]; closes: Bracket[] } {
+export function bracketsOf(
+  { layout, row, end, isSummary }: Cell,
+  line?: Line,
+): { opens: Bracket[]; closes: Bracket[] } {
   const around = bracketsAround(layout, row)
   const describe = (outer: number): Bracket => ({
     row: outer,
     name: nameOf(layout, outer),
     region: layout.shape(outer).region,
   })
+  if (line?.marked) {
+    // Among scattered fields, a bracket tells the elements of a list apart, and spans those fields that are shown.
+    const shown = [...line.parts!.keys()]
+    const [before = -1, after = Infinity] = [shown.findLast((one) => one < row), shown.find((one) => one > row)]
+    const elements = around.filter((outer) => hasSiblings(layout, outer))
+    return {
+      opens: elements.filter((outer) => before < outer).map(describe),
+      closes: elements
+        .filter((outer) => after >= layout.subtreeEnd(outer))
+        .map(describe)
+        .reverse(),
+    }
+  }
   const isFirst = (outer: number): boolean => row - outer === layout.depth(row) - layout.depth(outer)
   const isLast = (outer: number): boolean =>
     isSummary ? layout.end(outer) <= end : layout.subtreeEnd(outer) === layout.subtreeEnd(row)

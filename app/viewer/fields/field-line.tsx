@@ -82,12 +82,12 @@ export const FieldLine = memo(function FieldLine({
             </span>
           )}
           <Field
-            {...{ cell, selectedRow, context }}
+            {...{ cell, line, selectedRow, context }}
             isActive={index === active}
             isEditing={isEditing && index === active}
             isChanged={overlaps(changed ?? [], cell.start, cell.end)}
             isFaulty={problems[index]!.some(({ severity }) => isBroken(severity))}
-            maxBytes={line.parts ? MAX_EXCERPT_BYTES : MAX_BYTES}
+            maxBytes={line.parts && !line.marked ? MAX_EXCERPT_BYTES : MAX_BYTES}
           />
         </Fragment>
       ))}
@@ -102,6 +102,7 @@ export const FieldLine = memo(function FieldLine({
 
 interface FieldProps extends Pick<FieldLineProps, 'selectedRow' | 'isEditing'> {
   readonly cell: Cell
+  readonly line: Line
   readonly context: LineContext
   readonly isActive: boolean
   readonly isChanged: boolean
@@ -109,11 +110,11 @@ interface FieldProps extends Pick<FieldLineProps, 'selectedRow' | 'isEditing'> {
   readonly maxBytes: number
 }
 
-function Field({ cell, context, selectedRow, isActive, isEditing, isChanged, isFaulty, maxBytes }: FieldProps) {
+function Field({ cell, line, context, selectedRow, isActive, isEditing, isChanged, isFaulty, maxBytes }: FieldProps) {
   const { commands, isReadOnly } = context
   const { layout, row, path, start, content, end } = cell
   const { role, region } = layout.shape(row)
-  const { opens, closes } = bracketsOf(cell)
+  const { opens, closes } = bracketsOf(cell, line)
   const secrets = context.secretsOf(layout)
   const isMasked = !cell.isSummary && overlaps(secrets, start, end)
   const isSelected = selectedRow !== undefined && selectedRow <= row && row < layout.subtreeEnd(selectedRow)
@@ -132,6 +133,7 @@ function Field({ cell, context, selectedRow, isActive, isEditing, isChanged, isF
     active: isActive,
     changed: isChanged,
     faulty: isFaulty,
+    marked: line.marked?.has(row) === true,
     truncated: isTruncated,
     unread: role === 'undecoded',
   }

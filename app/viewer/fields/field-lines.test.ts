@@ -14,7 +14,9 @@ it('has a cell for every byte of every example, also of a truncated one, and clo
         const label = `${api.name} ${side}, ${bytes.length} bytes`
         expect([...cells.map(({ start }) => start), bytes.length], label).toEqual([0, ...cells.map(({ end }) => end)])
         expect(new Set(cells.map(({ path }) => path)).size, label).toBe(cells.length)
-        const depth = cells.map(bracketsOf).reduce((sum, { opens, closes }) => sum + opens.length - closes.length, 0)
+        const depth = cells
+          .map((cell) => bracketsOf(cell))
+          .reduce((sum, { opens, closes }) => sum + opens.length - closes.length, 0)
         if (bytes === whole) expect(depth, label).toBe(0)
       }
     }

@@ -11,6 +11,8 @@ export interface Line {
   readonly rows: readonly number[]
   /** In an excerpt: the shown parts, by row. */
   readonly parts?: ReadonlyMap<number, FramePart> | undefined
+  /** In an excerpt of scattered fields: the rows to outline. */
+  readonly marked?: ReadonlySet<number> | undefined
 }
 
 export interface Position {

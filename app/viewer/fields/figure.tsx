@@ -32,11 +32,17 @@ interface ExcerptProps extends FieldSelection {
   readonly parts: readonly FramePart[]
   readonly label: string
   readonly isReadOnly?: boolean
+  readonly showsSecrets?: boolean
+  /** The rows that carry the point, among scattered parts. */
+  readonly marked?: ReadonlySet<number>
 }
 
-export function Excerpt({ layout, parts, ...view }: ExcerptProps) {
+export function Excerpt({ layout, parts, marked, ...view }: ExcerptProps) {
   const { selected } = view
-  const lines = useMemo(() => excerptLines(layout, parts, selected), [layout, parts, selected])
+  const lines = useMemo(
+    () => excerptLines(layout, parts, selected).map((line) => ({ ...line, marked })),
+    [layout, parts, selected, marked],
+  )
   const row = selected !== undefined && locate(lines, selected) ? layout.row(selected) : -1
   return (
     <>

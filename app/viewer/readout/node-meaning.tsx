@@ -1,10 +1,20 @@
 /** What a row is for, what its value means, and the same bytes read as other types. */
-import { useMemo } from 'react'
+import { Suspense, useMemo } from 'react'
 import { type Layout, valueWords } from '../../../codec/index.ts'
 import { KipText } from '../../text/kip-text.tsx'
 import { useWords } from '../../text/use-words.ts'
 import { describeNode } from '../../text/node-place.ts'
+import { lazyPart } from '../../ui/lazy-part.tsx'
 import { otherTypes } from './other-types.ts'
+
+/** The meaning is complete without it, so a failure to load it is not reported. */
+const ExplainedIn = lazyPart(
+  async () => (await import('../../text/explained-in.tsx')).ExplainedIn,
+  '',
+  () => null,
+)
+/** Not NONE, which most responses have. */
+const ERROR_NAME = /^[A-Z]+_[A-Z_]+$/
 
 interface NodeMeaningProps {
   readonly layout: Layout
@@ -36,6 +46,11 @@ export function MeaningText({ description, value }: Meaning) {
       {value !== undefined && (
         <p>
           <b>{value.name}</b> <KipText text={value.about} />{' '}
+          {ERROR_NAME.test(value.name) && (
+            <Suspense>
+              <ExplainedIn name={value.name} isBrief />
+            </Suspense>
+          )}{' '}
         </p>
       )}
       {description !== undefined && (

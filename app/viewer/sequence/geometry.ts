@@ -5,9 +5,10 @@
  *     3.512    |  |  Produce orders-2  BaseOffset 1  |  |
  *
  * Where the gap is too narrow, labels begin over the clients' lanes. On a phone, or with too many lanes, they
- * spread over the whole width, and the labels lie across them.
+ * spread over the whole width, and the labels lie across them. A story has few lanes in an order of its own, so there each label
+ * lies on its arrow.
  */
-import type { Lane } from '../../../codec/index.ts'
+import { type ArrowRow, labelText, type Lane, type SequenceRow } from '../../../codec/index.ts'
 
 export interface Geometry {
   /** More than the room that it was given, if the lanes need that. */
@@ -25,6 +26,8 @@ export interface Geometry {
   readonly labelEnd: number
   /** Whether labels lie over lanes. */
   readonly isCrowded: boolean
+  /** Whether each label begins at its own arrow. */
+  readonly isSpread?: boolean
 }
 
 const NARROW_WIDTH = 640
@@ -82,6 +85,43 @@ export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
     labelStart,
     labelEnd,
     isCrowded: labelStart < gapStart,
+  }
+}
+
+/** An estimate in pixels, because the build has no fonts to measure. */
+export function labelWidthOf({ title, request, response }: ArrowRow): number {
+  const code = [request, response].flatMap((label) => label?.parts.filter(({ kind }) => kind !== 'text') ?? [])
+  const letters = code.reduce((count, { text }) => count + text.length, 0)
+  return 7 * (title.length + letters) + 6.1 * ((labelText(request) + labelText(response)).length - letters) + 14
+}
+
+/** For a few lanes: neighbours stand as far apart as the labels between them need. */
+export function spreadLanes(lanes: readonly Lane[], rows: readonly SequenceRow[], room: number): Geometry {
+  if (room < NARROW_WIDTH) return { ...measureNarrow(lanes, room), isSpread: true }
+  const [start, end] = [LANES_START + 66, room - 66]
+  const needs = lanes.slice(1).map(() => MAX_PITCH)
+  for (const row of rows) {
+    if (row.kind === 'fold' || row.from === row.to) continue
+    const [left, right] = [Math.min(row.from, row.to), Math.max(row.from, row.to)]
+    for (let gap = left; gap < right; gap++)
+      needs[gap] = Math.max(needs[gap]!, (labelWidthOf(row) + 2 * LABEL_MARGIN) / (right - left))
+  }
+  const least = Math.min(BROKER_PITCH + 20, (end - start) / (needs.length || 1))
+  const spare = (end - start - least * needs.length) / (sum(needs) - least * needs.length || 1)
+  const gaps = needs.map((need) => least + (need - least) * spare)
+  return {
+    width: room,
+    rowHeight: 30,
+    headHeight: 50,
+    isNarrow: false,
+    x: lanes.map((_, i) => Math.round(start + sum(gaps.slice(0, i)))),
+    pitch: lanes.map((_, i) => Math.floor(Math.min(gaps[i - 1] ?? MAX_PITCH, gaps[i] ?? MAX_PITCH))),
+    barPitch: 10,
+    timeX: 54,
+    labelStart: LANES_START + 28,
+    labelEnd: room - END_MARGIN,
+    isCrowded: true,
+    isSpread: true,
   }
 }
 

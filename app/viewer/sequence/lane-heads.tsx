@@ -53,6 +53,22 @@ export function LaneHeads({ lanes, geometry, onExpand }: LaneHeadsProps) {
   )
 }
 
+/** For a few lanes: each name over its `detail`, without sections. */
+export function LaneRoles({ lanes, geometry: { x, pitch, width, isNarrow } }: LaneHeadsProps) {
+  const height = isNarrow ? 62 : 50
+  return (
+    <svg className="sequence lane-heads" width={width} height={height} aria-hidden="true">
+      {lanes.map(({ id, name, detail }, i) => (
+        <foreignObject key={id} x={x[i]! - pitch[i]! / 2} y={0} width={pitch[i]} height={height}>
+          <p className={isNarrow ? 'lane-role is-narrow' : 'lane-role'} title={`${name}: ${detail}`}>
+            <b>{name}</b> {detail}
+          </p>
+        </foreignObject>
+      ))}
+    </svg>
+  )
+}
+
 /** Clients differ at the ends of their names, so a long one loses its middle. */
 function LaneName({ name }: { readonly name: string }) {
   const letters = Array.from(name)

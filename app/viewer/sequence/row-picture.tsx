@@ -11,7 +11,7 @@ import {
   type Lane,
   type SequenceRow,
 } from '../../../codec/index.ts'
-import type { Geometry } from './geometry.ts'
+import { type Geometry, labelWidthOf } from './geometry.ts'
 import './sequence.css'
 
 interface RowPictureProps {
@@ -43,7 +43,7 @@ export function RowPicture({ row, lanes, geometry, onUnfold }: RowPictureProps) 
   }
   return (
     <svg
-      className={geometry.isCrowded ? 'sequence is-crowded' : 'sequence'}
+      className={`sequence${geometry.isCrowded ? ' is-crowded' : ''}${geometry.isSpread === true ? ' is-spread' : ''}`}
       width={width}
       height={rowHeight}
       aria-hidden="true"
@@ -95,7 +95,9 @@ function Fold({ row, geometry }: { readonly row: FoldRow; readonly geometry: Geo
   const y = isNarrow ? rowHeight - 12 : rowHeight / 2
   // The title begins after the counts of clients.
   const lastCount = x.findLast((at, lane) => row.counts[lane]! > 0 && at < labelEnd) ?? 0
-  const start = isNarrow ? labelStart : Math.max(labelStart, lastCount + 24)
+  const start = isNarrow
+    ? labelStart
+    : Math.max(labelStart, lastCount + 24, geometry.isSpread === true ? x[0]! + 26 : 0)
   return (
     <>
       {row.counts.map((count, lane) => {
@@ -131,7 +133,7 @@ interface ArrowProps {
 }
 
 function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
-  const { x, rowHeight, labelStart, labelEnd, isNarrow, barPitch } = geometry
+  const { x, rowHeight, labelEnd, isNarrow, barPitch, isSpread = false } = geometry
   const { kind, from, to, request, response, client } = row
   const y = rowHeight - ARROW_BOTTOM
   const isResponse = kind === 'response'
@@ -147,13 +149,16 @@ function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
   const leftmost = isLoop ? Math.min(start, x[from]!) - LOOP : Math.min(start, end)
   const isAmongBrokers = lanes[from]!.kind === 'broker' && lanes[to]!.kind === 'broker'
   const title = arrowTitle(row)
-  const labelWidth = (isLoop && !isNarrow ? Math.min(labelEnd, leftmost - 6) : labelEnd) - labelStart
+  const labelStart = isSpread ? startOnArrow(row, geometry) : geometry.labelStart
+  const labelWidth = (isLoop && !isNarrow && !isSpread ? Math.min(labelEnd, leftmost - 6) : labelEnd) - labelStart
   return (
     <g
       data-region={kind === 'close' ? 'frame' : isResponse ? 'response' : 'request'}
       className={row.isFailed ? 'is-failed' : undefined}
     >
-      {isAmongBrokers && !isNarrow && <path className="step-leader" d={`M${labelStart} ${y}H${leftmost - 6}`} />}
+      {isAmongBrokers && !isNarrow && !isSpread && (
+        <path className="step-leader" d={`M${labelStart} ${y}H${leftmost - 6}`} />
+      )}
       <path className="arrow" d={isLoop ? `M${start} ${y - 9}H${leftmost}v9H${stop}` : `M${start} ${y}H${stop}`} />
       {kind === 'close' ? (
         <path className="arrow" d={`M${stop - 4} ${y - 4}l8 8m0 -8l-8 8`} />
@@ -166,7 +171,7 @@ function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
           className={isNarrow ? 'step-label is-narrow' : 'step-label'}
           title={[client, title, labelText(request), labelText(response)].filter(Boolean).join(' · ')}
         >
-          <span className="step-request">
+          <span className="step-request" hidden={title + labelText(request) === ''}>
             {client !== undefined && <i>{client}</i>}
             <b className={isResponse ? 'is-response' : undefined} onClick={row.count > 1 ? unfold : undefined}>
               {title}
@@ -182,6 +187,15 @@ function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
       </foreignObject>
     </g>
   )
+}
+
+/** After the bars of the arrow's left lane, or further left if the label would not fit. */
+function startOnArrow(row: ArrowRow, { x, barPitch, labelStart, labelEnd }: Geometry): number {
+  const left = Math.min(row.from, row.to)
+  const slots = Math.max(0, ...row.bars.map(({ lane, slot }) => (lane === left ? slot : 0)))
+  const [start, width] = [x[left]! + 16 + slots * barPitch, labelWidthOf(row)]
+  if (start + width <= labelEnd) return start
+  return Math.round(Math.max(labelStart, row.from === row.to ? x[left]! - LOOP - 10 - width : labelEnd - width))
 }
 
 function Words({ label }: { readonly label: Label | undefined }) {

@@ -24,6 +24,8 @@ export interface SequenceOptions extends LaneOptions {
   readonly splitsAll?: boolean
   /** Draws only these frames, each as an arrow of its own, and only the ends of these connections if any are given. */
   readonly only?: { readonly frames: ReadonlySet<number>; readonly ends?: ReadonlySet<number> }
+  /** Requests that get a bar however quick their responses are. */
+  readonly held?: ReadonlySet<number>
   /** For a frame with several partitions: the one that its label is about. */
   readonly partitionOf?: (frame: number) => string | undefined
   /** If the exchanges are those of a filter: whether it has more than a time range, and that range. */
@@ -223,7 +225,7 @@ export class Sequence {
   /** With acks=all, the point is what followers do meanwhile, however quick they are. */
   #isHeld(request: number, response: number): boolean {
     const { list, lanes } = this
-    if (list.time(response) - list.time(request) > HELD_AFTER) return true
+    if (list.time(response) - list.time(request) > HELD_AFTER || this.options.held?.has(request) === true) return true
     const isFetch = list.apiKey(request) === API.Fetch
     if (!isFetch && list.apiKey(request) !== API.Produce) return false
     for (let frame = request + 1; frame < Math.min(response, request + MAX_LOOKAHEAD); frame++) {

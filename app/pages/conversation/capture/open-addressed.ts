@@ -3,7 +3,7 @@ import { currentUrl } from '../../../shell/browser-history.ts'
 import { captureConversation } from '../../../shell/conversation/conversation-store.ts'
 import { filesOf, rememberFiles } from '../../../shell/conversation/kept-files.ts'
 import { addressedView } from '../../../shell/conversation/open-files.ts'
-import { sampleCalled } from '../../../shell/conversation/samples.ts'
+import { bundledCapturePath, sampleCalled } from '../../../shell/conversation/samples.ts'
 import { rootUrl } from '../../../shell/root-url.ts'
 import type { Visit } from '../../../shell/router.ts'
 import { loadSchemaLibrary, returnBorrowedSchemas } from '../../../shell/schemas/start-schemas.ts'
@@ -47,11 +47,12 @@ async function borrowSampleSchemas(name: string): Promise<void> {
 }
 
 async function loadSample(name: string): Promise<readonly File[] | undefined> {
-  const sample = sampleCalled(name)
-  if (!sample) return undefined
+  const path = bundledCapturePath(name)
+  if (path === undefined) return undefined
   return loadCode(async () => {
-    const answer = await fetch(new URL(`captures/samples/${sample.name}.pcap`, rootUrl))
-    if (!answer.ok) throw new Error(`The sample ${sample.name} could not be loaded.`)
-    return [new File([await answer.blob()], `${sample.name}.pcap`)]
+    const answer = await fetch(new URL(path, rootUrl))
+    if (answer.status === 404 && !sampleCalled(name)) return undefined
+    if (!answer.ok) throw new Error(`The sample ${name} could not be loaded.`)
+    return [new File([await answer.blob()], `${name}.pcap`)]
   }, 'The sample')
 }

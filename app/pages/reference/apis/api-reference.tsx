@@ -4,8 +4,9 @@ import { apiHelp, capitalise, listClientSettings, type ApiInfo, type Words } fro
 import { groupedApis } from '../../../shell/apis/grouped-apis.ts'
 import { apiHref, lessonHref } from '../../../shell/router.ts'
 import { listOtherErrors } from '../../../shell/search/error-places.ts'
+import { ExplainedIn } from '../../../text/explained-in.tsx'
 import { linkKips } from '../../../text/kip-links.tsx'
-import { lessonsFor, STORY } from '../../../text/lessons.ts'
+import { CONNECTION_HREF, lessonsFor, STORY } from '../../../text/lessons.ts'
 import { flexibleWords, rangeWords } from '../../../text/range-words.ts'
 import { apiReferenceHref } from '../../../text/reference/articles.ts'
 import { Entry, Table } from '../entry.tsx'
@@ -58,7 +59,9 @@ export function ApiReference({ api, words }: ApiProps) {
     <div className="prose api-reference">
       <p className="api-summary">{summary}</p>
       <Facts api={api} words={words} />
-      {about !== undefined && <p>{linkKips(about)}</p>}
+      <p>
+        {linkKips(about)} <ExplainedIn name={api.name} />
+      </p>
       <nav className="api-contents" aria-label="On this page">
         <a className="button button-line" href={apiHref(api.name, '?values=example')}>
           Open in editor
@@ -167,7 +170,7 @@ function Settings({ api }: { readonly api: ApiInfo }) {
 function Lessons({ api }: { readonly api: ApiInfo }) {
   return (
     <p>
-      How its bytes work: <a href={lessonHref()}>{STORY.title}</a>
+      How its bytes work: <a href={CONNECTION_HREF}>{STORY.title}</a>
       {lessonsFor(api.name).map(({ id, title }) => (
         <Fragment key={id}>
           , <a href={lessonHref(id)}>{title}</a>

@@ -8,6 +8,7 @@ export interface FoundArrow {
   readonly arrow: RecordedArrow
   /** With its placeholders, which can name later arrows. */
   readonly label: string | undefined
+  readonly isHeld: boolean
 }
 
 type SearchQuery = Exclude<ArrowQuery, { responseTo: string } | { requestOf: string }>
@@ -28,20 +29,20 @@ export class ArrowFinder {
   /** The arrows of the next step, in the order of the recording. */
   findStep(queries: Readonly<Record<string, ArrowQuery>>): FoundArrow[] {
     const found: FoundArrow[] = []
-    const add = (name: string, arrow: RecordedArrow, label: string | undefined): void => {
+    const add = (name: string, arrow: RecordedArrow, label: string | undefined, isHeld = false): void => {
       const { index } = arrow.row
       if (this.#taken.has(index)) throw new RangeError(`${name} is drawn twice.`)
       if (index < this.#last)
         throw new RangeError(`${name} at ${arrow.time} s comes before the end of the step before.`)
       this.#taken.add(index)
-      found.push({ arrow, label })
+      found.push({ arrow, label, isHeld })
     }
     for (const [name, query] of Object.entries(queries)) {
       if (this.#named.has(name)) throw new RangeError(`Two arrows have the name ${name}.`)
       const arrow = this.#find(query)
       if (!arrow) throw new RangeError(`No arrow matches ${name}: ${JSON.stringify(query)}`)
       this.#named.set(name, arrow)
-      add(name, arrow, query.label)
+      add(name, arrow, query.label, query.isHeld)
       const { withResponse = false } = 'request' in query ? query : {}
       if (withResponse !== false)
         add(`${name}.response`, this.lookUp(`${name}.response`), withResponse === true ? undefined : withResponse)

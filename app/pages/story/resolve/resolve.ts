@@ -84,9 +84,10 @@ function drawRows(
   const { list } = recording.analysis
   const frames = new Map(found.flatMap(({ arrow }) => (arrow.frame < 0 ? [] : [[arrow.frame, arrow.partition]])))
   const ends = new Set(found.map(({ arrow }) => arrow.connection))
+  const held = new Set(found.flatMap(({ arrow, isHeld }) => (isHeld ? arrow.frame : [])))
   const exchanges = new Set([...frames.keys()].map((frame) => (isFirst(list, frame) ? frame : list.partner(frame))))
   const drawn = recording.draw(
-    { only: { frames: new Set(frames.keys()), ends }, partitionOf: (frame) => frames.get(frame) },
+    { only: { frames: new Set(frames.keys()), ends }, held, partitionOf: (frame) => frames.get(frame) },
     [...exchanges].sort((a, b) => a - b),
   )
   const laneOf = (index: number): number => {

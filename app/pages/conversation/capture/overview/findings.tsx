@@ -9,6 +9,7 @@ import {
   visibleText,
 } from '../../../../../codec/index.ts'
 import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
+import { ExplainedIn } from '../../../../text/explained-in.tsx'
 import { Button } from '../../../../ui/button.tsx'
 import type { ConversationState, Overview } from '../../../../workers/conversation/types.ts'
 import { timeText } from '../row-words.ts'
@@ -62,7 +63,8 @@ export function Findings({
               <p className="finding-advice">
                 {visibleText(finding.advice)
                   .split(SETTING)
-                  .map((part, n) => (n % 2 === 1 ? <code key={n}>{part}</code> : part))}
+                  .map((part, n) => (n % 2 === 1 ? <code key={n}>{part}</code> : part))}{' '}
+                <ExplainedIn name={finding.code} isBrief />
               </p>
               {effects.length > 0 && <Effects effects={effects} onShow={show} />}
             </div>

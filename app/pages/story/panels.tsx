@@ -1,0 +1,183 @@
+/** What stands beside the diagram of a story: its introduction, a step with its state and bytes, or its ending. */
+import { type ReactNode, useMemo, useState } from 'react'
+import {
+  base64Decode,
+  frameParts,
+  type Lane,
+  type Layout,
+  listClientSettings,
+  plural,
+  rowText,
+} from '../../../codec/index.ts'
+import { createByteDocument } from '../../document/byte-document.ts'
+import { Prose } from '../../shell/article/prose.tsx'
+import { OpenLink } from '../../shell/open-link.tsx'
+import { lessonHref } from '../../shell/router.ts'
+import { StateSectionView } from '../../shell/state/state-view.tsx'
+import { INDIRECT_SETTINGS } from '../../text/reference/glossary.ts'
+import { STORIES, type StoryInfo, type VariantInfo } from '../../text/stories.ts'
+import { Excerpt } from '../../viewer/fields/figure.tsx'
+import type { ResolvedFrame, ResolvedStep, ResolvedVariant } from './resolved.ts'
+import type { LinkTo } from './use-stepping.ts'
+
+interface Shown {
+  readonly isCurrent: boolean
+}
+
+const Panel = ({ id, isCurrent, children }: Shown & { readonly id: string; readonly children: ReactNode }) => (
+  <div id={id} className={isCurrent ? 'story-panel is-current' : 'story-panel'}>
+    {children}
+  </div>
+)
+
+const Paragraphs = ({ texts }: { readonly texts: readonly string[] }) =>
+  texts.map((text) => (
+    <p key={text}>
+      <Prose text={text} />
+    </p>
+  ))
+
+interface IntroProps extends Shown {
+  readonly story: StoryInfo
+  readonly variant: ResolvedVariant
+  readonly linkTo: LinkTo
+}
+
+export const IntroPanel = ({ story, variant, linkTo, isCurrent }: IntroProps) => (
+  <Panel id="intro" isCurrent={isCurrent}>
+    <div className="story-tell">
+      <h2>{story.question}</h2>
+      <Paragraphs texts={variant.intro} />
+    </div>
+    <div className="story-part">
+      <h3>Steps</h3>
+      <p className="visually-hidden">
+        The parties: {variant.lanes.map(({ name, detail }) => `${name}, ${detail}`).join('; ')}.
+      </p>
+      <ol className="story-steps">
+        {variant.steps.map(({ id, title }, i) => (
+          <li key={id}>
+            <a {...linkTo(i + 1)}>{title}</a>
+          </li>
+        ))}
+      </ol>
+    </div>
+  </Panel>
+)
+
+interface StepProps extends Shown {
+  readonly step: ResolvedStep
+  readonly number: number
+  readonly lanes: readonly Lane[]
+}
+
+export const StepPanel = ({ step: { id, title, text, rows, state, frames }, number, lanes, isCurrent }: StepProps) => (
+  <Panel id={id} isCurrent={isCurrent}>
+    <div className="story-tell">
+      <h2>
+        <span className="story-number">{number}. </span>
+        {title}
+      </h2>
+      <Paragraphs texts={[text]} />
+      <ul className="story-arrows" aria-label="Arrows of this step">
+        {rows.map((row, i) => (
+          <li key={i}>{row.kind === 'fold' ? row.title : rowText(row, lanes)}</li>
+        ))}
+      </ul>
+    </div>
+    {state.length > 0 && (
+      <div className="story-state">
+        {state.map((section, i) => (
+          <StateSectionView key={i} section={section} note={i === 0 ? 'after this step' : ''} />
+        ))}
+        <p className="state-note">
+          Values in <i>italics</i> are inferred from the frames.
+        </p>
+      </div>
+    )}
+    {frames.map((frame, i) => (
+      <FrameBytes key={i} frame={frame} />
+    ))}
+  </Panel>
+)
+
+const partsAt = (layout: Layout, paths: readonly string[]) =>
+  paths.map((path) => layout.row(path)).flatMap((row) => frameParts(layout, layout.node(row), true))
+
+/** The credentials in the recordings were made to be thrown away, so nothing is masked. */
+function FrameBytes({ frame }: { readonly frame: ResolvedFrame }) {
+  const [selected, setSelected] = useState<string>()
+  const { source, ...excerpt } = useMemo(() => {
+    const source = { bytes: base64Decode(frame.base64)!, spec: frame.spec, formats: new Map(frame.formats) }
+    const document = createByteDocument({ id: 'figure', ...source })
+    const { layout } = document.store.getState()
+    const points = partsAt(layout, frame.fields)
+    const parts = [...points, ...partsAt(layout, frame.context)].sort((a, b) => a.row - b.row)
+    return { source, document, layout, parts, marked: new Set(points.map(({ row }) => row)) }
+  }, [frame])
+  return (
+    <div className="story-part">
+      <header>
+        <h3>
+          {frame.title}{' '}
+          <span>
+            {frame.party}, {plural(source.bytes.length, 'byte')}
+          </span>
+        </h3>
+        <OpenLink request={source}>Open the whole frame</OpenLink>
+      </header>
+      <Excerpt
+        {...excerpt}
+        label={`${frame.title} ${frame.party}`}
+        selected={selected}
+        onSelect={setSelected}
+        isReadOnly
+        showsSecrets
+      />
+    </div>
+  )
+}
+
+interface EndProps extends Shown {
+  readonly story: StoryInfo
+  readonly info: VariantInfo
+  readonly variant: ResolvedVariant
+  readonly captureHref: string
+}
+
+const hasEntry = (name: string): boolean =>
+  name in INDIRECT_SETTINGS || listClientSettings().some(({ config }) => config === name)
+
+export function EndPanel({ story, info, variant: { ending }, captureHref, isCurrent }: EndProps) {
+  const next = story.variants[story.variants.indexOf(info) + 1] ?? STORIES[STORIES.indexOf(story) + 1]?.variants[0]
+  return (
+    <Panel id="end" isCurrent={isCurrent}>
+      <div className="story-tell">
+        <h2>What to remember</h2>
+        <Paragraphs texts={ending.text} />
+      </div>
+      <div className="story-part">
+        <h3>The settings that control it</h3>
+        <dl className="story-settings">
+          {ending.settings.map(([name, effect]) => (
+            <div key={name}>
+              <dt>
+                <code>{hasEntry(name) ? <a href={`reference/settings/#${name}`}>{name}</a> : name}</code>
+              </dt>
+              <dd>
+                <Prose text={effect} />
+              </dd>
+            </div>
+          ))}
+        </dl>
+      </div>
+      <p className="story-part story-onward">
+        <a className="button button-solid" href={captureHref}>
+          Open this capture
+        </a>
+        {next && <a href={next.href}>Next: {next.title}</a>}
+        <a href={lessonHref()}>All stories</a>
+      </p>
+    </Panel>
+  )
+}

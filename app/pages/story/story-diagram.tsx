@@ -1,0 +1,110 @@
+/** The arrows of all steps of a story, with the current step banded and later ones dimmed. */
+import { useLayoutEffect, useMemo, useRef, useState } from 'react'
+import type { SequenceRow } from '../../../codec/index.ts'
+import { spreadLanes } from '../../viewer/sequence/geometry.ts'
+import { LaneRoles } from '../../viewer/sequence/lane-heads.tsx'
+import { RowPicture, SequenceLegend } from '../../viewer/sequence/row-picture.tsx'
+import type { ResolvedVariant } from './resolved.ts'
+import type { LinkTo } from './use-stepping.ts'
+import './story-diagram.css'
+
+/** In the prerendered HTML: what a window of 1280 px leaves. */
+const DEFAULT_ROOM = { width: 760, height: 0 }
+/** Above the first arrow of a step, as a share of a row. */
+const STEP_GAP = 0.3
+const [MIN_ROW_HEIGHT, MAX_ROW_HEIGHT] = [26, 40]
+
+interface StoryDiagramProps {
+  readonly variant: ResolvedVariant
+  /** 0 is the introduction. */
+  readonly at: number
+  readonly go: (index: number) => void
+  readonly linkTo: LinkTo
+  readonly captureHref: string
+}
+
+/** A response directly below its request need not name the API again. */
+const withoutRepeats = (rows: readonly SequenceRow[]): SequenceRow[] =>
+  rows.map((row, i) => {
+    const before = rows[i - 1]
+    const isNamed = row.kind === 'response' && before?.kind === 'request' && before.exchange === row.exchange
+    return isNamed ? { ...row, title: '' } : row
+  })
+
+export function StoryDiagram({ variant: { lanes, steps }, at, go, linkTo, captureHref }: StoryDiagramProps) {
+  const scroller = useRef<HTMLDivElement>(null)
+  const [{ width, height }, setRoom] = useState(DEFAULT_ROOM)
+  const rows = useMemo(() => steps.map((step) => withoutRepeats(step.rows)), [steps])
+  const geometry = useMemo(() => spreadLanes(lanes, rows.flat(), width), [lanes, rows, width])
+  const fitting = (height - geometry.headHeight - 4) / (rows.flat().length + STEP_GAP * steps.length)
+  const rowHeight = geometry.isNarrow
+    ? geometry.rowHeight
+    : height === 0
+      ? 30
+      : Math.min(MAX_ROW_HEIGHT, Math.max(MIN_ROW_HEIGHT, Math.floor(fitting)))
+  const gap = geometry.isNarrow ? 0 : Math.floor(STEP_GAP * rowHeight)
+  useLayoutEffect(() => {
+    const element = scroller.current!
+    const measure = (): void => {
+      // In one column, its height follows its rows.
+      const hasOwnHeight = getComputedStyle(element).flexGrow !== '0'
+      if (element.clientWidth > 0)
+        setRoom({ width: element.clientWidth, height: hasOwnHeight ? element.clientHeight : 0 })
+    }
+    const observer = new ResizeObserver(measure)
+    measure()
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [])
+  useLayoutEffect(() => {
+    const element = scroller.current!
+    const band = element.querySelector<HTMLElement>('.is-current')
+    if (at === 0) element.scrollTop = 0
+    if (!band) return
+    // Not `scrollIntoView`, which would move the page too.
+    const [top, spare] = [band.offsetTop, element.clientHeight - band.offsetHeight]
+    const isInView = top - geometry.headHeight >= element.scrollTop && top - spare <= element.scrollTop
+    if (!isInView) element.scrollTop = top - Math.max(geometry.headHeight, spare / 2)
+  }, [at, geometry, rowHeight])
+  return (
+    <section className={geometry.isNarrow ? 'story-diagram is-narrow' : 'story-diagram'} aria-label="Sequence diagram">
+      <div ref={scroller} className="story-rows">
+        <LaneRoles {...{ lanes, geometry }} />
+        <ol>
+          {steps.map(({ id, title }, i) => (
+            <li
+              key={id}
+              className={i + 1 === at ? 'is-current' : at > 0 && i + 1 > at ? 'is-later' : undefined}
+              onClick={({ target }) => !(target as Element).closest('a') && go(i + 1)}
+            >
+              {rows[i]!.map((row, n) => (
+                <div key={n}>
+                  {n === 0 && (
+                    <a {...linkTo(i + 1)} aria-label={`Step ${i + 1}: ${title}`} aria-current={i + 1 === at && 'step'}>
+                      {i + 1}
+                    </a>
+                  )}
+                  <RowPicture
+                    {...{ row, lanes }}
+                    geometry={{ ...geometry, rowHeight: rowHeight + (n === 0 ? gap : 0) }}
+                  />
+                </div>
+              ))}
+            </li>
+          ))}
+        </ol>
+      </div>
+      <footer>
+        <p className="story-legend">
+          <SequenceLegend />
+        </p>
+        <p>
+          Times are in seconds. Other requests are <a href={captureHref}>hidden</a>.{' '}
+          <span className="story-keys">
+            <kbd>J</kbd> <kbd>K</kbd> or <kbd>←</kbd> <kbd>→</kbd> step.
+          </span>
+        </p>
+      </footer>
+    </section>
+  )
+}

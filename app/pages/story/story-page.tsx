@@ -1,0 +1,51 @@
+/** Loads the variant of a story that the URL names. */
+import { type ComponentType, useEffect } from 'react'
+import loaders from 'virtual:story-loaders'
+import { currentUrl } from '../../shell/browser-history.ts'
+import { routeOf } from '../../shell/route-of.ts'
+import { lessonHref, type Visit, wholeAddress } from '../../shell/router.ts'
+import { STORIES } from '../../text/stories.ts'
+import { asPage, lazyPart } from '../../ui/lazy-part.tsx'
+import type { ResolvedVariant } from './resolved.ts'
+import { StoryView } from './story-view.tsx'
+
+/** These URLs were those of one-frame chapters, whose anchors all begin with `#frame`. */
+const MOVED_CHAPTERS: Readonly<Record<string, string>> = { group: 'assignment', transaction: 'marker' }
+
+const VARIANTS = STORIES.flatMap((story) =>
+  story.variants.map((info) => {
+    const load = async (): Promise<ComponentType> => {
+      const variant = (await loaders[`${story.id}/${info.id}`]!()).default as ResolvedVariant
+      return () => <StoryView {...{ story, info, variant }} />
+    }
+    return { story: story.id, id: info.id, View: lazyPart(load, 'This story', asPage) }
+  }),
+)
+
+/** An unknown variant shows the first. */
+function findVariant(story: string, id: string | undefined) {
+  const own = VARIANTS.filter((one) => one.story === story)
+  return own.find((one) => one.id === id) ?? own[0]
+}
+
+export const preloadVariant = async (story: string, id?: string): Promise<void> =>
+  findVariant(story, id)?.View.preload()
+
+function StoryPage({ visit: { route } }: { readonly visit: Visit }) {
+  const { story = '', variant } = route.page === 'story' ? route : {}
+  useEffect(() => {
+    const { hash } = currentUrl()
+    const chapter = MOVED_CHAPTERS[story]
+    if (chapter !== undefined && /^#frame(?:\/|$)/.test(hash))
+      location.replace(wholeAddress(lessonHref(chapter) + hash))
+  }, [story])
+  const found = findVariant(story, variant)
+  return found ? <found.View /> : asPage('There is no such story.')
+}
+
+/** With the data of the current URL, so that React can take over its HTML at once. */
+export async function loadStoryPage(): Promise<typeof StoryPage> {
+  const route = routeOf(new URL(currentUrl().href))
+  if (route.page === 'story') await preloadVariant(route.story, route.variant)
+  return StoryPage
+}

@@ -1,0 +1,110 @@
+/**
+ * A story: its diagram beside one panel at a time. All panels are always in the HTML, and story.css chooses among them, so that
+ * the whole story reads without JavaScript and on paper.
+ */
+import { useEffect, useRef } from 'react'
+import { storyCaptureHref } from '../../shell/conversation/samples.ts'
+import type { StoryInfo, VariantInfo } from '../../text/stories.ts'
+import { Button } from '../../ui/button.tsx'
+import { Icon } from '../../ui/icons.tsx'
+import { announce } from '../../ui/messages.ts'
+import { EndPanel, IntroPanel, StepPanel } from './panels.tsx'
+import type { ResolvedVariant } from './resolved.ts'
+import { StoryDiagram } from './story-diagram.tsx'
+import { type LinkTo, useStepping } from './use-stepping.ts'
+import '../../ui/segmented.css'
+import './story.css'
+
+interface StoryViewProps {
+  readonly story: StoryInfo
+  readonly info: VariantInfo
+  readonly variant: ResolvedVariant
+}
+
+export function StoryView({ story, info, variant }: StoryViewProps) {
+  const { steps, lanes, recording } = variant
+  const side = useRef<HTMLDivElement>(null)
+  const anchors = ['intro', ...steps.map(({ id }) => id), 'end']
+  const titles = ['Introduction', ...steps.map(({ title }, i) => `Step ${i + 1}: ${title}`), 'Summary']
+  const { isTakenOver, at, isPresenting, go, linkTo, present } = useStepping(info.href, anchors, (index) => {
+    const text = document.getElementById(anchors[index]!)?.querySelector('.story-tell p')?.textContent ?? ''
+    announce(`${titles[index]!}. ${text}`)
+    // The panel that has the focus is about to be hidden.
+    if (document.activeElement?.closest('.story-panel')) side.current?.focus({ preventScroll: true })
+    side.current?.scrollTo(0, 0)
+    scrollTo(0, Math.min(scrollY, document.querySelector<HTMLElement>('.story-head')!.offsetHeight))
+  })
+  useEffect(() => {
+    document.title = [steps[at - 1]?.title, info.title, 'Wirescope'].filter(Boolean).join(' · ')
+  }, [steps, at, info])
+  const captureHref = storyCaptureHref(recording)
+  const classes = ['story-page', isTakenOver && 'is-live', isPresenting && 'is-presenting']
+  return (
+    <main id="main" className={classes.filter(Boolean).join(' ')} tabIndex={-1}>
+      <header className="story-head">
+        <h1 tabIndex={-1}>{story.title}</h1>
+        {story.variants.length > 1 ? (
+          <nav className="segmented" aria-label="Variants">
+            {story.variants.map(({ id, label, href }) => (
+              <a key={id} href={isPresenting ? `${href}?present` : href} aria-current={id === info.id && 'page'}>
+                {label}
+              </a>
+            ))}
+          </nav>
+        ) : (
+          at > 0 && <p className="story-question">{story.question}</p>
+        )}
+        <p className="story-source">
+          A real recording: <a href={captureHref}>{recording}.pcap</a>
+        </p>
+        <Button look="line" className="story-present" onClick={() => present(!isPresenting)}>
+          {isPresenting ? 'Exit' : 'Present'}
+        </Button>
+      </header>
+      <Stepper {...{ at, titles, linkTo }} />
+      <div ref={side} className="story-side" role="region" aria-label="Story" tabIndex={0}>
+        <IntroPanel {...{ story, variant, linkTo }} isCurrent={at === 0} />
+        {steps.map((step, i) => (
+          <StepPanel key={step.id} {...{ step, lanes }} number={i + 1} isCurrent={at === i + 1} />
+        ))}
+        <EndPanel {...{ story, info, variant, captureHref }} isCurrent={at > steps.length} />
+      </div>
+      <StoryDiagram {...{ variant, at, go, linkTo, captureHref }} />
+    </main>
+  )
+}
+
+interface StepperProps {
+  readonly at: number
+  readonly titles: readonly string[]
+  readonly linkTo: LinkTo
+}
+
+/** Back and Next stay links at the ends, so that they keep the focus. */
+function Stepper({ at, titles, linkTo }: StepperProps) {
+  const last = titles.length - 1
+  return (
+    <nav className="story-stepper" aria-label="Steps">
+      <p>
+        {at === 0 || at === last ? (
+          titles[at]
+        ) : (
+          <>
+            Step <b>{at}</b> of {last - 1}
+          </>
+        )}
+      </p>
+      <div className="story-ticks" aria-hidden>
+        {titles.slice(1, -1).map((title, i) => (
+          <i key={i} title={title} className={i + 1 < at ? 'is-done' : i + 1 === at ? 'is-current' : undefined} />
+        ))}
+      </div>
+      <a className="button button-line" {...linkTo(Math.max(0, at - 1))} aria-disabled={at === 0}>
+        <Icon name="left" /> Back
+      </a>
+      <a className="button button-solid" {...linkTo(Math.min(last, at + 1))} aria-disabled={at === last}>
+        Next <Icon name="right" />
+      </a>
+    </nav>
+  )
+}

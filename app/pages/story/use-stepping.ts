@@ -1,0 +1,69 @@
+/** Where the reader is in a story and whether it is presented. Both are in the URL, and keys change them. */
+import { type MouseEvent, useEffect, useEffectEvent, useState } from 'react'
+import { currentEntry, currentUrl, pushUrl } from '../../shell/browser-history.ts'
+import { readPresent, writePresent } from '../../shell/router.ts'
+import { isOverlayOpen } from '../../ui/overlay.ts'
+import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+
+const STEPS: Readonly<Record<string, number>> = { j: 1, ArrowRight: 1, k: -1, ArrowLeft: -1 }
+/** Presenter remotes send Page Up and Page Down. */
+const PRESENTER_STEPS: Readonly<Record<string, number>> = { ...STEPS, PageDown: 1, PageUp: -1 }
+
+/** The props of a link to a place of the story, by its index. */
+export type LinkTo = (index: number) => { readonly href: string; readonly onClick: (event: MouseEvent) => void }
+
+/** `anchors` are those of the introduction, the steps and the ending. */
+export function useStepping(href: string, anchors: readonly string[], onStep: (index: number) => void) {
+  const isTakenOver = useIsTakenOver()
+  // Back and Forward begin a new visit, which reads the URL again.
+  const [chosen, setChosen] = useState(() => Math.max(0, anchors.indexOf(currentUrl().hash.slice(1))))
+  const [isPresenting, setIsPresenting] = useState(() => readPresent() !== null)
+
+  const go = (index: number): void => {
+    if (index === chosen || anchors[index] === undefined) return
+    pushUrl(new URL(`#${anchors[index]}`, currentUrl().href).href, { ...currentEntry(), scrollY: 0 })
+    setChosen(index)
+    onStep(index)
+  }
+  const linkTo: LinkTo = (index) => ({
+    href: `${href}#${anchors[index]!}`,
+    onClick(event) {
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return
+      event.preventDefault()
+      go(index)
+    },
+  })
+  const present = (isOn: boolean): void => {
+    setIsPresenting(isOn)
+    writePresent(isOn ? '' : null)
+    // iPhones and frames refuse; the story then fills the window.
+    if (isOn && document.fullscreenEnabled) document.documentElement.requestFullscreen().catch(() => undefined)
+    else if (document.fullscreenElement) void document.exitFullscreen()
+  }
+
+  const onKey = useEffectEvent((event: KeyboardEvent): void => {
+    const { key, target, ctrlKey, metaKey, altKey, shiftKey } = event
+    if (ctrlKey || metaKey || altKey || shiftKey || event.defaultPrevented || isOverlayOpen()) return
+    if (target instanceof Element && target.closest('input, textarea, select')) return
+    if (key === 'Escape' && isPresenting) return present(false)
+    const by = (isPresenting ? PRESENTER_STEPS : STEPS)[key.length === 1 ? key.toLowerCase() : key]
+    if (by === undefined) return
+    event.preventDefault()
+    go(chosen + by)
+  })
+  const onFullscreen = useEffectEvent((): void => {
+    if (!document.fullscreenElement) present(false)
+  })
+  useEffect(() => {
+    const stop = new AbortController()
+    document.addEventListener('keydown', (event) => onKey(event), { signal: stop.signal })
+    document.addEventListener('fullscreenchange', () => onFullscreen(), { signal: stop.signal })
+    return () => {
+      stop.abort()
+      // A link has left the presentation.
+      if (readPresent() === null && document.fullscreenElement) void document.exitFullscreen()
+    }
+  }, [])
+
+  return { isTakenOver, at: isTakenOver ? chosen : 0, isPresenting: isTakenOver && isPresenting, go, linkTo, present }
+}

@@ -1,0 +1,29 @@
+/** Links to the steps of stories that explain an API, an error or a finding. */
+import { Fragment } from 'react'
+import { stepsExplaining } from './stories.ts'
+
+interface ExplainedInProps {
+  /** An API's or error's name, or a finding's code. */
+  readonly name: string
+  /** Where there is little room: only the first story, without the step's title. */
+  readonly isBrief?: boolean
+}
+
+export function ExplainedIn({ name, isBrief = false }: ExplainedInProps) {
+  const steps = stepsExplaining(name).slice(0, isBrief ? 1 : undefined)
+  if (steps.length === 0) return null
+  return (
+    <span>
+      See it happen:{' '}
+      {steps.map(({ href, story, number, title }, i) => (
+        <Fragment key={href}>
+          {i > 0 && '; '}
+          <a href={href} title={title}>
+            {story}, step {number}
+          </a>
+        </Fragment>
+      ))}
+      .
+    </span>
+  )
+}

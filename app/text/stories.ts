@@ -1,0 +1,39 @@
+/** The index of the stories, and the steps that explain an API, an error or a finding. Keep it out of the first script. */
+import index from 'virtual:story-index'
+
+export interface StoryInfo {
+  readonly id: string
+  readonly title: string
+  readonly question: string
+  readonly variants: readonly VariantInfo[]
+}
+
+export interface VariantInfo {
+  readonly id: string
+  readonly label: string
+  /** The story's, with the label if there are several. */
+  readonly title: string
+  readonly href: string
+  readonly settings: readonly string[]
+  readonly steps: readonly {
+    readonly id: string
+    readonly title: string
+    readonly explains: readonly string[]
+    /** More words for the search. */
+    readonly terms: string
+  }[]
+}
+
+export const STORIES = index as readonly StoryInfo[]
+
+export const STORY_STEPS = STORIES.flatMap(({ variants }) =>
+  variants.flatMap(({ title: story, href, steps }) =>
+    steps.map((step, i) => ({ ...step, story, number: i + 1, href: `${href}#${step.id}` })),
+  ),
+)
+
+/** The first such step of each variant. `name` is that of an API or an error, or the code of a finding. */
+export const stepsExplaining = (name: string) =>
+  STORY_STEPS.filter(({ explains }) => explains.includes(name)).filter(
+    ({ story }, i, all) => all[i - 1]?.story !== story,
+  )

@@ -1,0 +1,11 @@
+/** The modules that scripts/stories/story-modules.ts makes from the stories. Their importers give them types. */
+declare module 'virtual:story-index' {
+  const stories: unknown
+  export default stories
+}
+
+/** By `group/eager`. */
+declare module 'virtual:story-loaders' {
+  const loaders: Readonly<Record<string, () => Promise<{ readonly default: unknown }>>>
+  export default loaders
+}
