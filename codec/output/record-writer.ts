@@ -2,6 +2,7 @@
  * Writes the lines of records as UTF-8. In the text format, keys and values that are ASCII are copied as bytes: making
  * strings of them only to encode these again takes more than half of the time.
  */
+import { skipPrintableAscii } from '../bytes/search-bytes.ts'
 import { utf8Encode } from '../bytes/utf8.ts'
 import { Writer } from '../bytes/writer.ts'
 import type { BatchContext, ListedRecord } from '../analysis/records/listed-record.ts'
@@ -66,19 +67,23 @@ export class RecordWriter {
   #copyPart(label: string, bytes: Uint8Array | null): boolean {
     this.#ascii(bytes ? label : `${label}null`)
     if (!bytes) return true
-    const isQuoted = !isJsonDocument(bytes)
+    if (skipPrintableAscii(bytes) < bytes.length) return false
+    if (isJsonDocument(bytes)) this.#out.raw(bytes)
+    else this.#quote(bytes)
+    return true
+  }
+
+  #quote(bytes: Uint8Array): void {
     const target = this.#out.room(2 * bytes.length + 2)
     let at = this.#out.length
-    if (isQuoted) target[at++] = QUOTE
+    target[at++] = QUOTE
     for (let i = 0; i < bytes.length; i++) {
       const byte = bytes[i]!
-      if (byte < 0x20 || byte > 0x7e) return false
-      if (isQuoted && (byte === QUOTE || byte === BACKSLASH)) target[at++] = BACKSLASH
+      if (byte === QUOTE || byte === BACKSLASH) target[at++] = BACKSLASH
       target[at++] = byte
     }
-    if (isQuoted) target[at++] = QUOTE
+    target[at++] = QUOTE
     this.#out.length = at
-    return true
   }
 
   #ascii(text: string): void {

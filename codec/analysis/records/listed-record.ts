@@ -2,6 +2,7 @@
 import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { uint16At } from '../../bytes/numbers.ts'
+import { skipPrintableAscii } from '../../bytes/search-bytes.ts'
 import { utf8Decode, utf8Encode } from '../../bytes/utf8.ts'
 import { valueOf } from '../../frame/value-of.ts'
 import type { PrintedRecord } from '../../input/parsed-input.ts'
@@ -66,7 +67,19 @@ const PROPERTIES = utf8Encode('{"properties":')
 const hasProperties = (bytes: Uint8Array): boolean =>
   bytes[2] === PROPERTIES[2] && sameBytes(bytes.subarray(0, PROPERTIES.length), PROPERTIES)
 
+/** The first byte of U+FFFD, which marks bytes that were lost in a string. */
+const REPLACEMENT_START = 0xef
+
+/** Every framing and binary format has a control character or starts outside ASCII, and JSON loses its line breaks. */
+function isSingleLine(bytes: Uint8Array): boolean {
+  for (let at = skipPrintableAscii(bytes); at < bytes.length; at = skipPrintableAscii(bytes, at + 1))
+    if (at === 0 || bytes[at]! < 0x80 || bytes[at] === REPLACEMENT_START) return false
+  return true
+}
+
 export class ListedRecord {
+  #isKeyLiteral: boolean | undefined
+  #isValueLiteral: boolean | undefined
   #key: DecodedPart | null | undefined
   #value: DecodedPart | null | undefined
 
@@ -90,6 +103,14 @@ export class ListedRecord {
     return !detectHeader(headers, 'key') && !detectHeader(headers, 'value')
   }
 
+  /** Whether decoding the part would show the bytes as they are and find no problem, so that a search can skip it. */
+  isLiteral(part: RecordPart): boolean {
+    const { key, value } = this.raw
+    return part === 'key'
+      ? (this.#isKeyLiteral ??= this.isPlain && (!key || isSingleLine(key)))
+      : (this.#isValueLiteral ??= this.isPlain && (!value || isSingleLine(value)))
+  }
+
   /** Control records and those of a truncated batch are listed, but are in no count. */
   get isCounted(): boolean {
     return !this.batch.isControl && !this.batch.isTruncated
@@ -100,8 +121,11 @@ export class ListedRecord {
     return this.raw[part] === null && this.batch.caveats?.[part] !== undefined
   }
 
+  /** Whether its key or value was decoded, or searched without that. */
   get isDecoded(): boolean {
-    return this.#key !== undefined || this.#value !== undefined
+    return (
+      this.#key !== undefined || this.#value !== undefined || (this.#isKeyLiteral ?? this.#isValueLiteral) !== undefined
+    )
   }
 
   get key(): DecodedPart | null {

@@ -28,10 +28,10 @@ export class RecordNotes {
     this.counts[fault] = (this.counts[fault] ?? 0) + 1
   }
 
-  /** Takes a record whose key and value were decoded. */
+  /** Takes a record whose key and value were searched or shown. */
   addDecoded(record: ListedRecord): void {
-    this.#addPart(record, 'key', record.key)
-    this.#addPart(record, 'value', record.value)
+    if (!record.isLiteral('key')) this.#addPart(record, 'key', record.key)
+    if (!record.isLiteral('value')) this.#addPart(record, 'value', record.value)
   }
 
   #addPart({ offset }: ListedRecord, part: RecordPart, decoded: DecodedPart | null): void {

@@ -1,5 +1,6 @@
 /** Filter terms on records. An exchange matches a term if one of its records does. */
 import { hexDecode } from '../../bytes/hex.ts'
+import { createByteSearch } from '../../bytes/search-bytes.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import type { Long } from '../../records/walk-records.ts'
 import type { RecordPart } from '../../values/types.ts'
@@ -45,37 +46,33 @@ const ofRecords = (test: RecordTest, decodes = false): FilterTerm => ({
   matches: (exchange) => someRecord(exchange, test, decodes),
 })
 
-function includes(bytes: Uint8Array | null, wanted: Uint8Array): boolean {
-  if (!bytes || wanted.length === 0) return bytes !== null
-  for (let at = bytes.indexOf(wanted[0]!); at >= 0; at = bytes.indexOf(wanted[0]!, at + 1))
-    if (wanted.every((byte, i) => bytes[at + i] === byte)) return true
-  return false
-}
-
 /** In the decoded text or in the bytes; `0x` starts hex. */
 function partContains(part: RecordPart, text: string): RecordTest {
-  const wanted = utf8Encode(text)
+  const hasText = createByteSearch(utf8Encode(text))
   const hex = /^0x((?:[\da-f]{2})+)$/i.exec(text)?.[1]
   const binary = hex === undefined ? null : hexDecode(hex)
+  const hasBinary = binary ? createByteSearch(binary) : () => false
   return (record) => {
+    const bytes = record.raw[part]
+    if (bytes && record.isLiteral(part)) return hasText(bytes) || hasBinary(bytes)
     const decoded = record[part]
     if (!decoded) return false
     if (decoded.format !== 'bytes' && decoded.text.includes(text)) return true
-    if (decoded.hasSecrets === true) return false
+    if (decoded.hasSecrets === true || !bytes) return false
     const isText = decoded.format === 'text' || decoded.format === 'json'
-    return (!isText && includes(record.raw[part], wanted)) || (binary !== null && includes(record.raw[part], binary))
+    return (!isText && hasText(bytes)) || hasBinary(bytes)
   }
 }
 
 /** `trace` is part of a name or value. `trace=ab` is a whole name, and part of its value. */
 function hasHeader(text: string): RecordTest {
-  const wanted = utf8Encode(text)
+  const hasText = createByteSearch(utf8Encode(text))
   const [, name, part = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? []
   return ({ raw }) =>
     raw.headers.some(
       ({ key, value }) =>
         key.includes(text) ||
-        includes(value, wanted) ||
+        (value !== null && hasText(value)) ||
         (key === name && (decodeHeaderValue(value, key)?.text ?? 'null').includes(part)),
     )
 }
@@ -88,13 +85,11 @@ export function recordContains(text: string): RecordTest {
 
 /** A string in the frames, or in their records after decompression and decoding. */
 export function containing(text: string): FilterTerm {
-  const wanted = utf8Encode(text)
+  const hasText = createByteSearch(utf8Encode(text))
   const inRecord = recordContains(text)
   return {
     needs: 'bytes',
-    matches: (exchange) =>
-      (!exchange.record && exchange.bytes().some((bytes) => includes(bytes, wanted))) ||
-      someRecord(exchange, inRecord, true),
+    matches: (exchange) => (!exchange.record && exchange.bytes().some(hasText)) || someRecord(exchange, inRecord, true),
   }
 }
 

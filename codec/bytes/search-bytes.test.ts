@@ -1,0 +1,25 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { runs } from '../testdata/runs.ts'
+import { createByteSearch, skipPrintableAscii } from './search-bytes.ts'
+
+it('finds bytes wherever Buffer.includes does', () => {
+  // Few values make partial matches common.
+  const some = (maxLength: number) =>
+    fc.array(fc.constantFrom(0, 1, 0xff), { maxLength }).map((all) => Buffer.from(all))
+  const property = fc.property(some(30), some(5), (bytes, wanted) => {
+    expect(createByteSearch(wanted)(bytes)).toBe(bytes.includes(wanted))
+  })
+  fc.assert(property, { numRuns: runs(4000) })
+})
+
+it('stops at each byte that is not printable ASCII, in each position of a word', () => {
+  for (const fill of [0x20, 0x7e])
+    for (let byte = 0; byte < 256; byte++) {
+      const found = Array.from({ length: 10 }, (_, at) =>
+        skipPrintableAscii(new Uint8Array(10).fill(fill).with(at, byte), 1),
+      )
+      const isPrintable = byte >= 0x20 && byte <= 0x7e
+      expect(found).toEqual(found.map((_, at) => (isPrintable || at === 0 ? 10 : at)))
+    }
+})
