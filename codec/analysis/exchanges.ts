@@ -3,6 +3,7 @@ import type { Exchange } from './filter/filter.ts'
 import type { FrameFacts } from './facts/frame-facts.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
+import { ShortLived } from '../conversation/remember.ts'
 import { ConversationNotes } from './notes.ts'
 
 /** The frames of an exchange. The first of them identifies it: a request, or a response whose request is not there. */
@@ -34,7 +35,8 @@ export class ExchangeTracker {
   readonly #list: FrameList
   readonly #onComplete: (exchange: Exchange) => void
   readonly #needsNotes: boolean
-  readonly #pending = new Map<number, { readonly facts: FrameFacts; readonly connection: number }>()
+  readonly #pending = new ShortLived<{ readonly facts: FrameFacts; readonly connection: number }>(false)
+  #pendingCount = 0
   readonly #pendingByConnection: number[] = []
   /** No request before this one is pending. */
   #oldest = 0
@@ -63,13 +65,14 @@ export class ExchangeTracker {
       const connection = list.connection(index)
       this.#pending.set(index, { facts, connection })
       this.#pendingByConnection[connection] = (this.#pendingByConnection[connection] ?? 0) + 1
-      while (this.#pending.size > MAX_PENDING) this.#expire(this.#oldest++)
+      this.#pendingCount++
+      while (this.#pendingCount > MAX_PENDING) this.#expire(this.#oldest++)
     }
     return facts
   }
 
   isPending(request: number): boolean {
-    return this.#pending.has(request)
+    return this.#pending.get(request) !== undefined
   }
 
   hasPending(connection: number): boolean {
@@ -78,18 +81,19 @@ export class ExchangeTracker {
 
   /** Completes pending requests as unanswered: all, or those for which `hasEnded` is true. */
   end(hasEnded: (request: number) => boolean = () => true): void {
-    for (const request of this.#pending.keys()) if (hasEnded(request)) this.#expire(request)
+    for (const request of this.#pending.listKeys()) if (hasEnded(request)) this.#expire(request)
   }
 
   /** Forgets the pending requests before a frame, without completing them. */
   dropBefore(frame: number): void {
-    for (const request of this.#pending.keys()) if (request < frame) this.#remove(request)
+    for (const request of this.#pending.listKeys()) if (request < frame) this.#remove(request)
   }
 
   #remove(request: number): FrameFacts | undefined {
     const pending = this.#pending.get(request)
     if (!pending) return undefined
     this.#pending.delete(request)
+    this.#pendingCount--
     this.#pendingByConnection[pending.connection]!--
     return pending.facts
   }

@@ -23,6 +23,9 @@ export class ShortLived<Value> {
   /** Entries whose slot a newer one has taken. */
   readonly #older = new Map<number, Value>()
 
+  /** Without `isBounded`, nothing is forgotten, and the caller limits the entries. */
+  constructor(private readonly isBounded = true) {}
+
   get(key: number): Value | undefined {
     const slot = key & (SLOTS - 1)
     return this.#keys[slot] === key ? this.#values[slot] : this.#older.get(key)
@@ -33,7 +36,8 @@ export class ShortLived<Value> {
     const other = this.#values[slot]
     if (this.#keys[slot] !== key) {
       if (this.#older.size > 0) this.#older.delete(key)
-      if (other !== undefined) remember(this.#older, this.#keys[slot]!, other)
+      if (other !== undefined && this.isBounded) remember(this.#older, this.#keys[slot]!, other)
+      else if (other !== undefined) this.#older.set(this.#keys[slot]!, other)
     }
     this.#keys[slot] = key
     this.#values[slot] = value
@@ -43,5 +47,12 @@ export class ShortLived<Value> {
     const slot = key & (SLOTS - 1)
     if (this.#keys[slot] === key) this.#values[slot] = undefined
     else this.#older.delete(key)
+  }
+
+  /** In ascending order. */
+  listKeys(): number[] {
+    const keys = [...this.#older.keys()]
+    for (let slot = 0; slot < SLOTS; slot++) if (this.#values[slot] !== undefined) keys.push(this.#keys[slot]!)
+    return keys.sort((a, b) => a - b)
   }
 }

@@ -147,6 +147,7 @@ it('keeps pending entries like a Map, also where keys share a slot', () => {
         if (isSet) map.set(key, i)
         else map.delete(key)
     expect(keys.map((key) => maps[0].get(key))).toEqual(keys.map((key) => maps[1].get(key)))
+    expect(maps[0].listKeys()).toEqual([...maps[1].keys()].sort((a, b) => a - b))
   })
   fc.assert(property, { seed: 1 })
 })
