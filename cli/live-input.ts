@@ -1,8 +1,8 @@
 /** Input from pipes, which can pause, and which the first Ctrl+C ends. */
 import { createReadStream, fstatSync, open } from 'node:fs'
-import { Socket } from 'node:net'
 import type { Readable } from 'node:stream'
 import { promisify } from 'node:util'
+import { node } from './node-modules.ts'
 
 /** A writer such as tcpdump gets the same signal, and then flushes its buffer. */
 const FLUSH_MS = 300
@@ -13,7 +13,7 @@ const ECHO_MS = 50
 export async function openPipe(name: string): Promise<Readable> {
   const fd = await promisify(open)(name, 'r')
   const isFifo = process.platform !== 'win32' && fstatSync(fd).isFIFO()
-  return isFifo ? new Socket({ fd, readable: true, writable: false }) : createReadStream(name, { fd })
+  return isFifo ? new node.net.Socket({ fd, readable: true, writable: false }) : createReadStream(name, { fd })
 }
 
 export class Interrupt {

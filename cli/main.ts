@@ -1,8 +1,12 @@
 #!/usr/bin/env node
 /** The `wirescope` command as a process. */
-import { processIo } from './io.ts'
-import { run } from './run.ts'
+import module from 'node:module'
 
+// From Node 22.8. It only covers what is loaded afterwards, so the commands are imported below.
+const { enableCompileCache } = module as { enableCompileCache?: () => unknown }
+enableCompileCache?.()
+
+const [{ processIo }, { run }] = await Promise.all([import('./io.ts'), import('./run.ts')])
 const io = processIo()
 const status = await run(process.argv.slice(2), io)
 // Sets the status instead of calling process.exit, so that all output is written. A failed write has set it already.

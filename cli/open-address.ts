@@ -1,5 +1,5 @@
 /** Opens an address in the browser, with the system's own command. */
-import { spawn } from 'node:child_process'
+import { node } from './node-modules.ts'
 
 /** Programs and their arguments before the address. Without a shell, so nothing in an address can be a command. */
 const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
@@ -11,7 +11,7 @@ const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
 export function openAddress(address: string): Promise<boolean> {
   const [program, ...args] = OPENERS[process.platform] ?? ['xdg-open']
   return new Promise((resolve) => {
-    const opener = spawn(program!, [...args, address], { detached: true, stdio: 'ignore' })
+    const opener = node.childProcess.spawn(program!, [...args, address], { detached: true, stdio: 'ignore' })
     opener.on('error', () => resolve(false)).on('spawn', () => resolve(true))
     opener.unref()
   })

@@ -20,6 +20,7 @@ import { inputOptions, KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from './frame
 import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from './frames/topic-names.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
+import { NODE_DECOMPRESSORS } from './node-engines.ts'
 import { Progress } from './progress.ts'
 
 const HELP = `Usage: wirescope summary [OPTIONS] [FILE | FOLDER | -]...
@@ -85,7 +86,7 @@ async function printSummary(args: Arguments, io: Io): Promise<number> {
 
 export async function inspectInputs(args: Arguments, io: Io): Promise<Inspection> {
   const list = new FrameList()
-  const inspection = new Inspection(list)
+  const inspection = new Inspection(list, undefined, NODE_DECOMPRESSORS)
   await loadCodecs()
   await readInputs(await resolveInputs(inputOptions(args), io), list, io, {
     sink: inspection.take,

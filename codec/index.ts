@@ -115,7 +115,7 @@ export { filterForRow, quoteFilterValue } from './analysis/filter/filter-fields.
 export type { Completion, FilterNames, TimeRange } from './analysis/filter/filter-text.ts'
 export { completeFilter, narrowFilter, timeRangeOf, withTimeRange } from './analysis/filter/filter-text.ts'
 export { findTopic, openValues, readHeaders, recordPartOf } from './inside/open-values.ts'
-export { loadCodecs } from './records/decompress.ts'
+export { type Decompressor, type Decompressors, loadCodecs } from './records/decompress.ts'
 export { isSchemaFileName, looksLikeSchema } from './values/detect-schema.ts'
 export { detectHeader, detectPrefix, type Framing } from './values/framing.ts'
 export { combineSchemas, subjectOf, toRegistryTarget } from './values/choice.ts'

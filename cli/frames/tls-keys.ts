@@ -1,8 +1,8 @@
-/** The TLS keys of a command: `--keylog`, key logs among its inputs, and the ciphers of `node:crypto`. */
-import { type CipherGCMTypes, createDecipheriv, createHmac, createSecretKey } from 'node:crypto'
-import { decompressFile, KeyLog, readKeys, storedKind, type TlsCrypto, visibleText } from '../../codec/index.ts'
+/** The TLS keys of a command: `--keylog`, and key logs among its inputs. */
+import { decompressFile, KeyLog, readKeys, storedKind, visibleText } from '../../codec/index.ts'
 import type { Arguments } from '../command.ts'
-import { type Io, plainBytes } from '../io.ts'
+import type { Io } from '../io.ts'
+import { NODE_CRYPTO } from '../node-engines.ts'
 import { UsageError } from '../usage-error.ts'
 import { canReadTwice, type Inputs } from './open-input.ts'
 import { type GivenNames, readTopicNames } from './topic-names.ts'
@@ -10,28 +10,8 @@ import { type GivenNames, readTopicNames } from './topic-names.ts'
 export const KEYLOG_OPTION = { keylog: { type: 'string', multiple: true } } as const
 export const KEYLOG_HELP = ['--keylog FILE', 'decrypt TLS with this key log (SSLKEYLOGFILE); can be repeated'] as const
 
-const TAG_LENGTH = 16
 const NO_SECRETS_LOGGED =
   'Secrets are logged only during a TLS handshake, and Java and librdkafka ignore SSLKEYLOGFILE: see "TLS captures" in the manual'
-
-export const NODE_CRYPTO: TlsCrypto = {
-  hmac: (hash, key, data) => createHmac(hash, key).update(data).digest(),
-  importKey(cipher, bytes) {
-    const key = createSecretKey(bytes)
-    return (nonce, additionalData, sealed) => {
-      // ChaCha20-Poly1305 has the same interface.
-      const decipher = createDecipheriv(cipher as CipherGCMTypes, key, nonce, { authTagLength: TAG_LENGTH })
-      decipher.setAAD(additionalData).setAuthTag(sealed.subarray(-TAG_LENGTH))
-      const content = decipher.update(sealed.subarray(0, -TAG_LENGTH))
-      try {
-        decipher.final()
-      } catch {
-        return undefined
-      }
-      return plainBytes(content)
-    }
-  },
-}
 
 /** What the arguments say about the input. */
 export interface InputOptions extends GivenNames {

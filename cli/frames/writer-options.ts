@@ -6,6 +6,7 @@ import { COLOUR_CHOICES, painter } from '../colours.ts'
 import type { Arguments } from '../command.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
+import { NODE_DECOMPRESSORS } from '../node-engines.ts'
 import { SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { UsageError } from '../usage-error.ts'
@@ -78,6 +79,7 @@ export function openWriter(
     unansweredLast,
     waitsForNames,
     onMatch,
+    decompressors: NODE_DECOMPRESSORS,
     showSecrets: flagOption(args, 'show-secrets'),
   })
 }

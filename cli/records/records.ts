@@ -28,6 +28,7 @@ import { TOPIC_NAME_ADVICE, TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from '../frame
 import { FILTER_HELP, filterOption } from '../frames/writer-options.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
+import { NODE_DECOMPRESSORS } from '../node-engines.ts'
 import { Progress } from '../progress.ts'
 import { openSchemas, SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
@@ -85,7 +86,11 @@ async function records(args: Arguments, io: Io): Promise<number> {
   const progress = new Progress(io)
   const list = new FrameList()
   const topics = topicIndexOf(list)
-  const reader = new RecordReader({ showSecrets: flagOption(args, 'show-secrets'), topics })
+  const reader = new RecordReader({
+    showSecrets: flagOption(args, 'show-secrets'),
+    topics,
+    decompressors: NODE_DECOMPRESSORS,
+  })
   const scan = new RecordScan(list, reader, filter.terms.length > 0)
   const printer = new RecordPrinter(scan, { format, filter, supply, progress, io })
   let canLookAhead = await canReadTwice(inputs.names, io)

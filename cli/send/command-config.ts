@@ -1,11 +1,11 @@
 /** Reads the security settings of `--command-config`: the properties of Kafka's Java client or of librdkafka. */
-import { createPrivateKey } from 'node:crypto'
 import { parseLines } from 'dot-properties'
 import { readSettingsFile } from '../input.ts'
 import type { Io } from '../io.ts'
 import type { TlsOptions } from '../tap/forward/broker-link.ts'
 import { explainConversion } from '../tap/tls-options.ts'
 import { UsageError } from '../usage-error.ts'
+import { node } from '../node-modules.ts'
 
 export interface CommandConfig {
   readonly tls?: TlsOptions | undefined
@@ -185,7 +185,7 @@ const restoreLineBreaks = (pem: string): string =>
 function decryptKey(key: string | undefined, passphrase = ''): string | undefined {
   if (!key?.includes('ENCRYPTED')) return key
   try {
-    return createPrivateKey({ key, passphrase }).export({ type: 'pkcs8', format: 'pem' }).toString()
+    return node.crypto.createPrivateKey({ key, passphrase }).export({ type: 'pkcs8', format: 'pem' }).toString()
   } catch {
     throw new UsageError('the private key is encrypted, and ssl.key.password is missing or wrong')
   }

@@ -1,8 +1,8 @@
 /** The client's side of SASL PLAIN (RFC 4616) and SCRAM (RFC 5802), carried by SaslAuthenticate (KIP-152). */
-import { createHash, createHmac, pbkdf2, randomBytes, timingSafeEqual } from 'node:crypto'
 import { promisify } from 'node:util'
 import { API, ERROR, errorName, utf8Encode } from '../../codec/index.ts'
 import { type BrokerConnection, SendError } from './connection.ts'
+import { node } from '../node-modules.ts'
 
 export const MECHANISMS = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const
 
@@ -72,27 +72,27 @@ export async function authenticate(
 export async function runScram(
   { mechanism, username, password }: Credentials,
   roundTrip: RoundTrip,
-  nonce = randomBytes(24).toString('hex'),
+  nonce = node.crypto.randomBytes(24).toString('hex'),
 ): Promise<void> {
   const [digest, keyBytes] = mechanism === 'SCRAM-SHA-256' ? ['sha256', 32] : ['sha512', 64]
-  const hmac = (key: Buffer, text: string): Buffer => createHmac(digest, key).update(text).digest()
+  const hmac = (key: Buffer, text: string): Buffer => node.crypto.createHmac(digest, key).update(text).digest()
 
   const clientFirst = `n=${username.replaceAll('=', '=3D').replaceAll(',', '=2C')},r=${nonce}`
   const serverFirst = await roundTrip(GS2_HEADER + clientFirst)
   const { serverNonce, salt, iterations } = parseServerFirst(serverFirst, nonce)
-  const saltedPassword = await promisify(pbkdf2)(password, salt, iterations, keyBytes, digest)
+  const saltedPassword = await promisify(node.crypto.pbkdf2)(password, salt, iterations, keyBytes, digest)
 
   const clientFinal = `c=${btoa(GS2_HEADER)},r=${serverNonce}`
   const authMessage = [clientFirst, serverFirst, clientFinal].join()
   const clientKey = hmac(saltedPassword, 'Client Key')
-  const clientSignature = hmac(createHash(digest).update(clientKey).digest(), authMessage)
+  const clientSignature = hmac(node.crypto.createHash(digest).update(clientKey).digest(), authMessage)
   const proof = Buffer.from(clientKey.map((byte, i) => byte ^ clientSignature[i]!))
   const serverFinal = await roundTrip(`${clientFinal},p=${proof.toString('base64')}`)
   if (serverFinal.startsWith('e=')) throw loginError('the server rejected the proof. Check the username and password')
 
   const actual = Buffer.from(/^v=([^,]*)/.exec(serverFinal)?.[1] ?? '', 'base64')
   const expected = hmac(hmac(saltedPassword, 'Server Key'), authMessage)
-  if (actual.length !== expected.length || !timingSafeEqual(actual, expected))
+  if (actual.length !== expected.length || !node.crypto.timingSafeEqual(actual, expected))
     throw loginError("the server's SCRAM signature is wrong, so it may not be the real broker")
 }
 

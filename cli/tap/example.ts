@@ -3,7 +3,7 @@
  * the tap without a cluster.
  */
 import { once } from 'node:events'
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
+import type { AddressInfo, Socket } from 'node:net'
 import { basename, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { FrameList, readConversation } from '../../codec/index.ts'
@@ -11,6 +11,7 @@ import type { Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
 import type { TapOptions } from './forward/tap.ts'
 import { brokerNamed } from './tap-options.ts'
+import { node } from '../node-modules.ts'
 
 interface Recorded {
   readonly connection: number
@@ -42,7 +43,7 @@ export async function openExample(io: Io): Promise<Example> {
   const recordings = await Promise.all(files.map((file) => read(file, io)))
   const sockets = new Set<Socket>()
   // After an error in the options, it must not keep the process alive.
-  const server = createServer({ noDelay: true }).unref()
+  const server = node.net.createServer({ noDelay: true }).unref()
   await once(server.listen(0, '127.0.0.1'), 'listening')
   return {
     broker: { host: '127.0.0.1', port: (server.address() as AddressInfo).port },
@@ -54,7 +55,7 @@ export async function openExample(io: Io): Promise<Example> {
       const { host, port } = brokerNamed(address)
       const open = async (): Promise<Ends> => {
         const accepted = once(server, 'connection', { signal })
-        const client = connect({ host, port, noDelay: true })
+        const client = node.net.connect({ host, port, noDelay: true })
         const [broker] = (await accepted) as [Socket]
         for (const socket of [client, broker]) {
           sockets.add(socket.resume())

@@ -1,11 +1,11 @@
 /** The TLS options of `tap`, `send` and `serve`. All functions throw UsageError. */
-import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { flagOption, textOption } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
 import { readSettingsFile } from '../input.ts'
 import type { Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
 import type { TlsOptions } from './forward/broker-link.ts'
+import { node } from '../node-modules.ts'
 
 export const TLS_OPTIONS = {
   tls: { type: 'boolean' },
@@ -45,13 +45,17 @@ export function checkTlsFiles(tls: TlsOptions, sourceOf = (part: (typeof FILES)[
   for (const name of FILES)
     try {
       if (tls[name] === undefined) continue
-      if (name === 'key') createPrivateKey(tls[name])
-      else new X509Certificate(tls[name])
+      if (name === 'key') node.crypto.createPrivateKey(tls[name])
+      else new node.crypto.X509Certificate(tls[name])
     } catch {
       const content = name === 'key' ? 'unencrypted private key' : 'certificate'
       throw new UsageError(`the file of ${sourceOf(name)} has no ${content} in PEM format. ${explainConversion(name)}`)
     }
-  if (cert !== undefined && key !== undefined && !new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
+  if (
+    cert !== undefined &&
+    key !== undefined &&
+    !new node.crypto.X509Certificate(cert).checkPrivateKey(node.crypto.createPrivateKey(key))
+  )
     throw new UsageError(`the key of ${sourceOf('key')} does not match the certificate of ${sourceOf('cert')}`)
 }
 

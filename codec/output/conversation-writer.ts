@@ -15,6 +15,7 @@ import { PcapngWriter } from '../sources/capture/write-pcapng.ts'
 import type { Schemas } from '../values/types.ts'
 import { ExchangeLines, type LinePaint } from './exchange-line.ts'
 import { type FramePosition, JsonLines } from './json-lines.ts'
+import type { Decompressors } from '../records/decompress.ts'
 import { WriterRecords } from './writer-records.ts'
 
 export const CONVERSATION_FORMATS = ['text', 'jsonl', 'pcapng', 'raw'] as const
@@ -25,6 +26,8 @@ export interface WriterOptions {
   readonly format?: ConversationFormat
   readonly filter?: Filter
   readonly showSecrets?: boolean
+  /** Faster decoders of the host, by codec, for searching and printing records. */
+  readonly decompressors?: Decompressors
   /** Writes unanswered requests at the end, not when their connection closes. Not for pcapng, where the close must follow them. */
   readonly unansweredLast?: boolean
   /** The current schemas of keys and values. With them, the text has a line for each record too. */
@@ -88,7 +91,10 @@ export class ConversationWriter {
     if (format !== 'text' || options.schemas || options.onMatch || terms.some(({ needs }) => needs === 'bytes'))
       this.#buffered = new Map()
     if (this.#tracker && (this.#buffered ?? options.filter?.usesTopics))
-      this.#records = new WriterRecords(list, options.showSecrets)
+      this.#records = new WriterRecords(list, {
+        showSecrets: options.showSecrets,
+        decompressors: options.decompressors,
+      })
     if (format === 'jsonl') this.#lines = new JsonLines(list)
     if (format === 'pcapng') this.#parts.push((this.#packets = new PcapngWriter(list)).head)
   }

@@ -10,7 +10,12 @@ import {
   describeUnnamedTopics,
   RecordNotes,
 } from '../analysis/records/record-notes.ts'
-import { type RecordFrame, RecordReader, toRecordFrame } from '../analysis/records/record-reader.ts'
+import {
+  type RecordFrame,
+  RecordReader,
+  type RecordReaderOptions,
+  toRecordFrame,
+} from '../analysis/records/record-reader.ts'
 import { searchRecords } from '../analysis/records/record-terms.ts'
 import { recordToText } from './record-lines.ts'
 
@@ -34,9 +39,9 @@ export class WriterRecords {
 
   constructor(
     readonly list: FrameList,
-    showSecrets: boolean | undefined,
+    { showSecrets, decompressors }: RecordReaderOptions,
   ) {
-    this.reader = new RecordReader({ showSecrets, topics: topicIndexOf(list) })
+    this.reader = new RecordReader({ showSecrets, decompressors, topics: topicIndexOf(list) })
     this.#saved = new FactReader(list, new TopicIndex())
   }
 

@@ -81,6 +81,38 @@ export function decompressLoaded(
   return { bytes: output.finish(), ...form, ...(deviations.length > 0 && { deviations }), ...(problem && { problem }) }
 }
 
+/**
+ * A faster decoder that the host has, such as Node's zlib. It throws if the stream is corrupt, if bytes follow it, or if
+ * the content is longer than `limit`.
+ */
+export type Decompressor = (bytes: Uint8Array, limit: number) => Uint8Array
+export type Decompressors = Readonly<Partial<Record<Codec, Decompressor>>>
+
+export interface ContentOptions extends DecompressOptions {
+  readonly decompressors?: Decompressors | undefined
+}
+
+/**
+ * For lists and searches, which do not ask about the form of a stream. The host's decoder is tried first. Whatever it
+ * rejects goes to ours, which names the problem and returns the content before it.
+ */
+export function decompressContent(
+  codec: Codec,
+  bytes: Uint8Array,
+  options: ContentOptions,
+): Pick<Decompressed, 'bytes' | 'problem'> | undefined {
+  const { decompressors, limit = DECOMPRESSED_LIMIT } = options
+  const supplied = decompressors?.[codec]
+  if (supplied && loaded.get(codec)?.isTruncated?.(bytes) !== true) {
+    try {
+      return { bytes: supplied(bytes, limit) }
+    } catch {
+      // Our decoder finds the same problem below.
+    }
+  }
+  return decompressLoaded(codec, bytes, options)
+}
+
 export interface CompressOptions {
   /**
    * The magic of the batch or message that will hold the bytes. For 0, the LZ4 header checksum is wrong in the same way

@@ -5,7 +5,7 @@ import { int32At, int64At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 import { BATCH_OFFSETS, BatchCursor, MESSAGE_OFFSETS } from './batch-header.ts'
 import { codecOf } from './compression/codecs.ts'
-import { decompressLoaded } from './decompress.ts'
+import { decompressContent, type Decompressors } from './decompress.ts'
 import { BATCH_HEADER, CRC_START, LOG_APPEND_TIME, MAGIC_OFFSET, MESSAGE_HEAD, type RecordHeader } from './value.ts'
 
 /** A bigint only beyond 2^53. */
@@ -146,10 +146,14 @@ export function forEachKey(records: Uint8Array, visit: (start: number, end: numb
   }
 }
 
-function inflate({ attributes, magic }: Batch, bytes: Uint8Array): { bytes: Uint8Array; fault?: BatchFault } {
+function inflate(
+  { attributes, magic }: Batch,
+  bytes: Uint8Array,
+  decompressors?: Decompressors,
+): { bytes: Uint8Array; fault?: BatchFault } {
   if ((attributes & 7) === 0) return { bytes }
   const codec = codecOf(attributes)
-  const content = codec && decompressLoaded(codec, bytes, { magic })
+  const content = codec && decompressContent(codec, bytes, { magic, decompressors })
   if (content && !content.problem) return content
   return {
     bytes: content?.bytes ?? new Uint8Array(0),
@@ -158,13 +162,17 @@ function inflate({ attributes, magic }: Batch, bytes: Uint8Array): { bytes: Uint
 }
 
 /** The records that can be read; then at most one call of `onFault`. Needs `loadCodecs`. */
-export function* listRecords(batch: Batch, onFault?: OnFault): Generator<PlainRecord, void> {
-  const fault = yield* batch.magic === 2 ? readBatch(batch) : readMessage(batch)
+export function* listRecords(
+  batch: Batch,
+  onFault?: OnFault,
+  decompressors?: Decompressors,
+): Generator<PlainRecord, void> {
+  const fault = yield* batch.magic === 2 ? readBatch(batch, decompressors) : readMessage(batch, decompressors)
   if (batch.isTruncated || fault) onFault?.(batch.isTruncated ? 'truncated' : fault!)
 }
 
-function* readBatch(batch: Batch): Generator<PlainRecord, BatchFault | undefined> {
-  const { bytes, fault } = inflate(batch, batch.bytes.subarray(BATCH_HEADER))
+function* readBatch(batch: Batch, decompressors?: Decompressors): Generator<PlainRecord, BatchFault | undefined> {
+  const { bytes, fault } = inflate(batch, batch.bytes.subarray(BATCH_HEADER), decompressors)
   const isAppendTime = (batch.attributes & LOG_APPEND_TIME) !== 0
   const baseTimestamp = longAt(batch.bytes, isAppendTime ? BATCH_OFFSETS.maxTimestamp : BATCH_OFFSETS.baseTimestamp)
   const cursor = new RecordCursor(bytes)
@@ -194,14 +202,14 @@ function readPlainMessage({ bytes, magic, baseOffset }: Batch): PlainRecord | un
   return { offset: baseOffset, timestamp: timestamp === -1 ? null : timestamp, key, value, headers: NO_HEADERS }
 }
 
-function* readMessage(batch: Batch): Generator<PlainRecord, BatchFault | undefined> {
+function* readMessage(batch: Batch, decompressors?: Decompressors): Generator<PlainRecord, BatchFault | undefined> {
   const outer = readPlainMessage(batch)
   if (!outer) return 'corrupt'
   if ((batch.attributes & 7) === 0) {
     yield outer
     return undefined
   }
-  const content = inflate(batch, outer.value ?? new Uint8Array(0))
+  const content = inflate(batch, outer.value ?? new Uint8Array(0), decompressors)
   let { fault } = content
   const inner = Array.from(
     listBatches(content.bytes, () => (fault ??= 'corrupt')),

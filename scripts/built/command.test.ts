@@ -28,6 +28,16 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
+it("decodes a frame without loading Node's modules for TLS, HTTP, ciphers or child processes", () => {
+  const report = 'data:text/javascript,process.on("exit",()=>console.error(process.moduleLoadList.join("\\n")))'
+  const args = ['--import', report, join(root, packageJson.bin.wirescope), 'decode']
+  const { stdout, stderr } = spawnSync(process.execPath, args, { input: HELLO, encoding: 'utf8' })
+  expect(stdout).toContain('ApiVersions')
+  const loaded = stderr.split('\n').map((line) => line.replace('NativeModule ', ''))
+  expect(loaded).toContain('fs')
+  expect(loaded.filter((name) => ['tls', 'http', 'crypto', 'dns/promises', 'child_process'].includes(name))).toEqual([])
+})
+
 const manifest = () => JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Record<string, unknown>
 const command = () => join(root, (manifest().bin as { wirescope: string }).wirescope)
 

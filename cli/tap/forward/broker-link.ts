@@ -1,9 +1,9 @@
 /** Opens connections to brokers, plain or with TLS. */
-import { lookup } from 'node:dns/promises'
-import { connect, isIP, type Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
-import { checkServerIdentity, connect as connectTls, type ConnectionOptions } from 'node:tls'
+import type { ConnectionOptions } from 'node:tls'
 import type { BrokerAddress } from '../../../codec/index.ts'
+import { node } from '../../node-modules.ts'
 
 /** Contents of files in PEM form, and the name for which the certificate of the brokers has to be valid. */
 export interface TlsOptions {
@@ -27,8 +27,8 @@ export const addressText = ({ host, port }: BrokerAddress): string =>
 /** Sends the name as SNI, unless it is an IP address (RFC 6066, section 3). The certificate must be valid for it either way. */
 function toConnectionOptions({ servername, ...tls }: TlsOptions, host: string): ConnectionOptions {
   const name = servername?.replace(/^\[(.*)\]$/, '$1') ?? host
-  if (isIP(name) === 0) return { servername: name, ...tls }
-  return { checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate), ...tls }
+  if (node.net.isIP(name) === 0) return { servername: name, ...tls }
+  return { checkServerIdentity: (_, certificate) => node.tls.checkServerIdentity(name, certificate), ...tls }
 }
 
 /** Resolves when the connection is ready, with TLS after its handshake. `onOpen` gets the socket before that, and can destroy it. */
@@ -39,7 +39,9 @@ export function connectTo(
 ): Promise<Socket> {
   const options = { host: address.host, port: address.port, ...SOCKET_OPTIONS }
   return new Promise((resolve, reject) => {
-    const socket = tls ? connectTls({ ...options, ...toConnectionOptions(tls, address.host) }) : connect(options)
+    const socket = tls
+      ? node.tls.connect({ ...options, ...toConnectionOptions(tls, address.host) })
+      : node.net.connect(options)
     // tls.connect ignores `noDelay`, and Nagle's algorithm would hold back the rest of a split request for 40 ms.
     socket.setNoDelay(true)
     onOpen(socket)
@@ -61,5 +63,5 @@ export async function arrivesAt(listener: string, host: string): Promise<boolean
   const own = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address))
   const isOwn = (address: string): boolean =>
     listener in ALL ? own.includes(address) || address.startsWith('127.') : address === listener
-  return (await lookup(host, { all: true })).some(({ address }) => isOwn(ALL[address] ?? address))
+  return (await node.dns.lookup(host, { all: true })).some(({ address }) => isOwn(ALL[address] ?? address))
 }

@@ -1,6 +1,6 @@
 /** The tap: listens on this machine, at one port for the first connection and one for each broker, and forwards to the brokers. */
 import { once } from 'node:events'
-import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
+import type { AddressInfo, Server, Socket } from 'node:net'
 import { type Broker, type BrokerAddress } from '../../../codec/index.ts'
 import type { TapWatcher } from '../tap-watcher.ts'
 import { addressText, arrivesAt, connectTo, SOCKET_OPTIONS, type TlsOptions } from './broker-link.ts'
@@ -8,6 +8,7 @@ import { forward } from './forwarded-connection.ts'
 import type { KnownNode, NodeMemory } from './node-memory.ts'
 import { listenAtOneOf, portsFor } from './node-ports.ts'
 import { reasonOf, Remarks } from './remarks.ts'
+import { node } from '../../node-modules.ts'
 
 /**
  * How long a client stays connected that gets no broker. The tap accepts before it knows that, so clients do not wait longer
@@ -63,7 +64,7 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
 
   /** `candidates` are asked for with each connection; the first that answers gets it. */
   async function open(at: number, candidates: () => readonly BrokerAddress[]): Promise<Server> {
-    const server = createServer(SOCKET_OPTIONS, (client) => accept(client, candidates()))
+    const server = node.net.createServer(SOCKET_OPTIONS, (client) => accept(client, candidates()))
     await once(server.listen(at, listen), 'listening')
     if (isEnding) server.close()
     server.on('error', (error) => remarks.say('clients', `A client could not connect: ${reasonOf(error)}.`))

@@ -3,11 +3,11 @@
  * same browser can send requests here too, so each request is checked: the host against rebound names, the origin and the secret
  * against other pages and other people on this machine.
  */
-import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { filesOf } from './static-server.mjs'
+import { node } from '../../node-modules.ts'
 
 export type Route = (response: ServerResponse) => void | Promise<void>
 
@@ -59,7 +59,7 @@ export async function servePage({
 }: PageOptions): Promise<Page> {
   const files = filesOf(site, { page: 'index.html', headers: SAFE })
   const tickets = new Set<string>()
-  const server = createServer((request, response) => {
+  const server = node.http.createServer((request, response) => {
     const host = request.headers.host ?? ''
     const [path = ''] = (request.url ?? '').split('?')
     if (!hosts.includes(host)) refuse(response)
@@ -106,7 +106,7 @@ async function respond(response: ServerResponse, route: Route | undefined): Prom
 export const hostsOf = (port: number): string[] =>
   ['127.0.0.1', 'localhost'].map((name) => new URL(`http://${name}:${String(port)}`).host)
 
-export const newSecret = (): string => randomBytes(24).toString('base64url')
+export const newSecret = (): string => node.crypto.randomBytes(24).toString('base64url')
 
 const NEVER_KEPT = { 'cache-control': 'no-store' }
 
@@ -121,6 +121,6 @@ function isFromPage({ headers }: IncomingMessage, host: string, secret: string):
     origin === `http://${host}` &&
     site === 'same-origin' &&
     given.length === right.length &&
-    timingSafeEqual(given, right)
+    node.crypto.timingSafeEqual(given, right)
   )
 }

@@ -5,11 +5,13 @@
 // @ts-check
 import { createReadStream } from 'node:fs'
 import { readFile, stat } from 'node:fs/promises'
-import { createServer } from 'node:http'
+import { createRequire } from 'node:module'
 import { extname, join, posix, resolve, sep } from 'node:path'
 import { pipeline } from 'node:stream'
 import { promisify } from 'node:util'
-import { gzip } from 'node:zlib'
+
+/** The CLI includes this file, and importing `node:http` would delay the start of every command. */
+const load = createRequire(import.meta.url)
 
 /** @type {Readonly<Record<string, string>>} */
 const CONTENT_TYPES = {
@@ -38,6 +40,8 @@ const IMMUTABLE = { 'cache-control': 'max-age=31536000, immutable' }
  */
 export function createStaticServer(folder, mount = '/') {
   // A frame with a sandbox has no origin, and an embed in it loads its scripts from here.
+  /** @type {typeof import('node:http')} */
+  const { createServer } = load('node:http')
   return createServer(filesOf(folder, { mount, headers: { 'access-control-allow-origin': '*' } }))
 }
 
@@ -139,6 +143,8 @@ async function compress(reply) {
   const { headers, file, changed } = reply
   if (file === undefined || !/^text|json|svg/.test(String(headers['content-type']))) return reply
   const key = `${changed} ${file}`
+  /** @type {typeof import('node:zlib')} */
+  const { gzip } = load('node:zlib')
   const body = compressed.get(key) ?? (await promisify(gzip)(await readFile(file)))
   compressed.set(key, body)
   return { ...reply, headers: { ...headers, 'content-encoding': 'gzip', 'content-length': body.length }, body }

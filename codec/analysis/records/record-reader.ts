@@ -4,6 +4,7 @@ import type { PrintedRecord } from '../../input/parsed-input.ts'
 import type { FrameSpec } from '../../inside/frame-spec.ts'
 import { recordFormats, topicFormats } from '../../payloads/carriers.ts'
 import { isSecretTopic, RECORD_MESSAGES } from '../../payloads/secret-records.ts'
+import type { Decompressors } from '../../records/decompress.ts'
 import {
   addToLong,
   type Batch,
@@ -66,6 +67,7 @@ const BATCH_CAVEATS: Readonly<Record<BatchFault, Caveat>> = {
 export interface RecordReaderOptions {
   readonly schemas?: Schemas | undefined
   readonly showSecrets?: boolean | undefined
+  readonly decompressors?: Decompressors | undefined
   /** For the names of topic ids. */
   readonly topics?: TopicIndex | undefined
 }
@@ -171,7 +173,7 @@ export class RecordReader {
       const context = this.#describeBatch(frame, data, batch, isAssigned ? next : batch.baseOffset, errorCode)
       if (context.hasWrongCrc) report('wrong-crc')
       let index = 0
-      for (const record of listRecords(batch, onFault)) {
+      for (const record of listRecords(batch, onFault, this.options.decompressors)) {
         const timestamp = next !== null && appendTime > 0 ? appendTime : record.timestamp
         yield new ListedRecord(context, index++, record, isAssigned ? next : record.offset, timestamp)
         if (next !== null) next = addToLong(next, 1)

@@ -1,4 +1,5 @@
 /** Follows the frames of a conversation and keeps what its summary is made of: facts, findings and loads, beside the model. */
+import type { Decompressors } from '../../records/decompress.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { FindingLog } from '../findings/finding-log.ts'
 import type { RuleContext, RuleHooks, SeenFrame } from '../findings/rule.ts'
@@ -28,7 +29,7 @@ export class Inspection {
   readonly model: ClusterModel
   readonly findings: FindingLog
   readonly profiles = new ClientProfiles()
-  readonly loads = new RecordLoads()
+  readonly loads: RecordLoads
   /** Microseconds that requests waited behind a long poll: a broker serves each connection one request at a time. */
   readonly queued = new Map<number, number>()
   /** Produce requests with acks=0 after which the broker closed the connection. */
@@ -47,7 +48,9 @@ export class Inspection {
   constructor(
     readonly list: FrameList,
     readonly notes = new ConversationNotes(list),
+    decompressors?: Decompressors,
   ) {
+    this.loads = new RecordLoads(decompressors)
     this.model = notes.model
     this.model.followAll()
     this.findings = new FindingLog(list, this.model.parties)

@@ -1,7 +1,7 @@
 /** How many batches, records and bytes each frame carries for each topic. Facts are shared between frames, so they cannot say. */
 import { BatchCursor } from '../../records/batch-header.ts'
 import { codecOf } from '../../records/compression/codecs.ts'
-import { decompressLoaded } from '../../records/decompress.ts'
+import { decompressContent, type Decompressors } from '../../records/decompress.ts'
 import { BATCH_HEADER } from '../../records/value.ts'
 import type { RecordSet } from '../facts/frame-details.ts'
 import { Ints } from '../../conversation/ints.ts'
@@ -46,6 +46,8 @@ export class RecordLoads {
   readonly #samples = new Map<string, Sample>()
   readonly #batches = new BatchCursor()
   #decompressed = 0
+
+  constructor(readonly decompressors?: Decompressors) {}
 
   /** Takes frames in order. `onBatch` gets the batches that are uncompressed or in the sample. */
   take(
@@ -129,7 +131,10 @@ export class RecordLoads {
     const sample = this.#samples.get(key) ?? { batches: 0, bytes: 0, uncompressedBytes: 0 }
     if (sample.batches === 0) remember(this.#samples, key, sample)
     const isWanted = sample.batches++ % SAMPLE_EVERY === 0 || this.#decompressed < MAX_EXACT_BYTES
-    const result = codec && isWanted ? decompressLoaded(codec, batch.subarray(BATCH_HEADER)) : undefined
+    const result =
+      codec && isWanted
+        ? decompressContent(codec, batch.subarray(BATCH_HEADER), { decompressors: this.decompressors })
+        : undefined
     if (result) this.#decompressed += CALL_COST + result.bytes.length
     if (!result || result.problem) return { ratio: sample.uncompressedBytes / sample.bytes }
     const size = BATCH_HEADER + result.bytes.length

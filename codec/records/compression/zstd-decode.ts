@@ -1,7 +1,7 @@
 /** Reads Zstandard frames (RFC 8878), also several and skippable ones. Dictionaries are not supported. */
 import { hexEncode } from '../../bytes/hex.ts'
 import type { Output } from './output.ts'
-import { StreamError } from './output.ts'
+import { partly, StreamError } from './output.ts'
 import { xxhash64Low } from './xxhash64.ts'
 import { BlockReader } from './zstd-block.ts'
 
@@ -111,6 +111,23 @@ function readFrame(bytes: Uint8Array, start: number, output: Output): number {
   const computed = xxhash64Low(output.view(from))
   if (stored !== computed) throw new StreamError('checksum', at, computed, stored)
   return at + 4
+}
+
+/** Whether the first frame lacks its end, judged by the headers of its blocks. Also true if it has no valid header. */
+export function isZstdTruncated(bytes: Uint8Array): boolean {
+  let end = Infinity
+  partly(() => {
+    if (uint(bytes, 0, 4) !== MAGIC) return
+    const header = readHeader(bytes, 0)
+    let at = header.end
+    for (let block = 0; (block & 1) === 0;) {
+      block = uint(bytes, at, 3)
+      // A block of type 1 repeats a single byte.
+      at += 3 + (((block >> 1) & 3) === 1 ? 1 : block >> 3)
+    }
+    end = at + (header.hasChecksum ? 4 : 0)
+  })
+  return end > bytes.length
 }
 
 function limitBlock(size: number, most: number, at: number): void {
