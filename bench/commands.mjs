@@ -1,15 +1,13 @@
 /** Measures the CLI as a whole process, alone and against tshark. */
 import { spawnSync } from 'node:child_process'
-import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { CLI } from './build.mjs'
 
 export const ROUNDS = 3
-export const CLI = fileURLToPath(new URL('../lib/cli/wirescope.js', import.meta.url))
 
 /** The resource usage of one run of the CLI. */
-export function measureUsage(args, cli = CLI) {
+export function measureUsage(args) {
   const report = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`
-  const { status, stderr } = spawnSync(process.execPath, ['--import', report, cli, ...args], {
+  const { status, stderr } = spawnSync(process.execPath, ['--import', report, CLI, ...args], {
     encoding: 'utf8',
     stdio: ['ignore', 'ignore', 'pipe'],
   })
@@ -18,28 +16,32 @@ export function measureUsage(args, cli = CLI) {
 }
 
 /** The least CPU time and peak memory of several runs. */
-export function bestUsage(args, cli = CLI) {
-  const rounds = Array.from({ length: ROUNDS }, () => measureUsage(args, cli))
+export function bestUsage(args) {
+  const rounds = Array.from({ length: ROUNDS }, () => measureUsage(args))
   return {
     seconds: Math.min(...rounds.map((one) => one.userCPUTime + one.systemCPUTime)) / 1e6,
     megabytes: (Math.min(...rounds.map((one) => one.maxRSS)) * 1024) / 1e6,
   }
 }
 
-/** The CLI of the built checkout that `--against` names. */
-export const OTHER_CLI = process.env.BENCH_AGAINST && join(process.env.BENCH_AGAINST, 'lib/cli/wirescope.js')
+/** Says so if it is not. @param {string} program */
+export function isInstalled(program) {
+  const isFound = spawnSync(program, ['--version']).status === 0
+  if (!isFound) console.error(`${program} is not installed, so what needs it is not measured.`)
+  return isFound
+}
 
-/** Runs the two commands alternately, and takes the best times of each. With `frames`, tshark must first dissect that many. */
-export function compareWithTshark(file, { input, goal, options = [], tsharkOptions, frames }) {
-  if (spawnSync('tshark', ['--version']).status !== 0) {
-    console.error('tshark is not installed, so it is not compared.')
-    return []
-  }
+/**
+ * Runs `wirescope frames` and tshark alternately, and takes the best times of each. `check` first gets tshark's command
+ * line, and throws unless it does the same work. `target` is the `goal` or `maxRatio` of the ratio.
+ */
+export function compareWithTshark(file, { input, target, options = [], tsharkFilter = 'kafka', tsharkOptions, check }) {
+  if (!isInstalled('tshark')) return []
   const commands = [
     [process.execPath, CLI, 'frames', file, ...options],
-    ['tshark', '-n', '-r', file, '-Y', 'kafka', ...tsharkOptions],
+    ['tshark', '-n', '-r', file, '-Y', tsharkFilter, ...tsharkOptions],
   ]
-  if (frames !== undefined && countDissected(commands[1]) !== frames) throw new Error(`${input}: tshark misses frames`)
+  check?.(commands[1])
   const rounds = Array.from({ length: ROUNDS }, () => commands.map(timeCommand))
   const [ours, theirs] = commands.map((_, i) => ({
     value: Math.min(...rounds.map((round) => round[i].cpu)),
@@ -55,16 +57,10 @@ export function compareWithTshark(file, { input, goal, options = [], tsharkOptio
       value: theirs.value / ours.value,
       clock: theirs.clock / ours.clock,
       unit: 'times as fast',
-      goal,
+      ...target,
       isLeast: true,
     },
   ]
-}
-
-function countDissected([tshark, ...args]) {
-  const { stdout } = spawnSync(tshark, args, { encoding: 'utf8', maxBuffer: Infinity })
-  // A frame that it gives up on has a remark at the end of its line.
-  return stdout.match(/ v\d+ (?:Request|Response) *$/gm)?.length
 }
 
 /** CPU time and wall time of a command, in seconds. Node does not report the CPU time of a child process, so bash does. */

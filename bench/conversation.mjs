@@ -10,9 +10,9 @@ const SIZE = 500e6
 const WORDS = 'Fetch error'
 const STEPS = 30
 
-/** @typedef {{ name: string, value: number, unit: string, aim: number }} Figure */
+/** @typedef {import('./measure.mjs').Row} Row */
 
-/** @param {import('@playwright/test').Browser} browser @param {string} site @returns {Promise<Figure[]>} */
+/** @param {import('@playwright/test').Browser} browser @param {string} site @returns {Promise<Row[]>} */
 export async function measureCapture(browser, site) {
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-bench-'))
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
@@ -44,30 +44,44 @@ export async function measureCapture(browser, site) {
     await page.waitForTimeout(1000)
     await list.hover()
     const scrolling = await longestFrame(page)
-    const opened = Date.now()
-    await page.getByRole('tab', { name: 'Sequence' }).click()
-    await page.locator('.sequence-tab[aria-busy=false] li').first().waitFor({ timeout: 300_000 })
-    const drawn = Date.now() - opened
-    await page.getByRole('group', { name: 'Steps' }).hover()
-    const sequenceScrolling = await longestFrame(page)
-    const steps = await stepTimes(page)
     return [
-      { name: 'first rows after the drop', value: first, unit: 'ms', aim: 100 },
-      { name: 'all frames listed', value: listed / 1000, unit: 's', aim: NaN },
-      { name: 'errors and topics of all known', value: searched / 1000, unit: 's', aim: 15 },
-      { name: 'overview complete', value: summarised / 1000, unit: 's', aim: NaN },
-      { name: 'a key in the filter, median', value: keys[Math.floor(keys.length / 2)] ?? NaN, unit: 'ms', aim: 50 },
-      { name: 'a key in the filter, slowest', value: keys.at(-1) ?? NaN, unit: 'ms', aim: 50 },
-      { name: 'longest frame while scrolling', value: scrolling, unit: 'ms', aim: 50 },
-      { name: 'sequence drawn', value: drawn / 1000, unit: 's', aim: NaN },
-      { name: 'longest frame in the sequence', value: sequenceScrolling, unit: 'ms', aim: 50 },
-      { name: 'a step shows its state, median', value: steps[STEPS / 2] ?? NaN, unit: 'ms', aim: 100 },
-      { name: 'a step shows its state, slowest', value: steps.at(-1) ?? NaN, unit: 'ms', aim: 100 },
+      { what: 'first rows after the drop', value: first, unit: 'ms', maxRatio: 1 },
+      { what: 'all frames listed', value: listed / 1000, unit: 's' },
+      { what: 'errors and topics of all known', value: searched / 1000, unit: 's', maxRatio: 1 },
+      { what: 'overview complete', value: summarised / 1000, unit: 's' },
+      {
+        what: 'keystroke in the filter, median',
+        value: keys[Math.floor(keys.length / 2)] ?? NaN,
+        unit: 'ms',
+        goal: 50,
+      },
+      { what: 'keystroke in the filter, slowest', value: keys.at(-1) ?? NaN, unit: 'ms', maxRatio: 1 },
+      { what: 'longest frame while scrolling', value: scrolling, unit: 'ms', goal: 50 },
+      ...(await measureSequence(page)),
     ]
   } finally {
     await page.close()
     rmSync(folder, { recursive: true })
   }
+}
+
+/** Nothing for a build without that tab. @param {import('@playwright/test').Page} page @returns {Promise<Row[]>} */
+async function measureSequence(page) {
+  const tab = page.getByRole('tab', { name: 'Sequence' })
+  if ((await tab.count()) === 0) return []
+  const opened = Date.now()
+  await tab.click()
+  await page.locator('.sequence-tab[aria-busy=false] li').first().waitFor({ timeout: 300_000 })
+  const drawn = Date.now() - opened
+  await page.getByRole('group', { name: 'Steps' }).hover()
+  const scrolling = await longestFrame(page)
+  const steps = await stepTimes(page)
+  return [
+    { what: 'sequence drawn', value: drawn / 1000, unit: 's' },
+    { what: 'longest frame in the sequence', value: scrolling, unit: 'ms', goal: 50 },
+    { what: 'a step shows its state, median', value: steps[STEPS / 2] ?? NaN, unit: 'ms', goal: 100 },
+    { what: 'a step shows its state, slowest', value: steps.at(-1) ?? NaN, unit: 'ms', goal: 100 },
+  ]
 }
 
 /** Runs in the page: drops the file and waits until rows are painted. */
@@ -170,13 +184,3 @@ async function longestFrame(page) {
   }
   return longest
 }
-
-/** @param {readonly Figure[]} figures */
-export const captureTable = (figures) =>
-  [
-    'A capture of 500 MB, by the clock\n',
-    ...figures.map(({ name, value, unit, aim }) => {
-      const text = `${name.padEnd(34)} ${value.toFixed(unit === 's' ? 1 : 0).padStart(6)} ${unit}`
-      return Number.isNaN(aim) ? text : `${text}  (aim ${aim}${value > aim ? ', missed' : ''})`
-    }),
-  ].join('\n')

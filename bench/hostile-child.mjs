@@ -1,5 +1,5 @@
 /** Opens the record set from standard input in a separate process, and prints time and memory as JSON. */
-import { decodeRecords, openCompressed } from '../lib/index.js'
+import { decodeRecords, openCompressed } from './build.mjs'
 import { cpuTime } from './measure.mjs'
 
 const [mode] = process.argv.slice(2)

@@ -3,7 +3,7 @@
  * writes them.
  */
 import { crc32, gzipSync } from 'node:zlib'
-import { crc32c } from '../lib/index.js'
+import { crc32c } from './build.mjs'
 
 const MIB = 1 << 20
 /** More than the default limit, so that the limit is reached. */

@@ -13,9 +13,10 @@ const TURN_MS = 12
 /** Milliseconds for one call. @typedef {{ cpu: number, wall: number }} Times */
 /**
  * A line of the table. `goal` is the highest good value, or with `isLeast` the lowest; without it the line is only for
- * information. `clock` is the same figure by the clock.
+ * information. `maxRatio` is a goal against release 0.4.0: how many times its time or memory this build may take. `clock` is
+ * the same figure in wall time.
  *
- * @typedef {{ what: string, against?: string, value: number, clock?: number, unit: string, goal?: number, isLeast?: boolean }} Row
+ * @typedef {{ what: string, against?: string, value: number, clock?: number, unit: string, goal?: number, maxRatio?: number, isLeast?: boolean }} Row
  */
 
 /** Milliseconds of processor time since `before`. @param {NodeJS.CpuUsage} [before] */
@@ -64,7 +65,7 @@ const US = 'Wirescope'
  *
  * @param {string} what
  * @param {Contender} own
- * @param {readonly (Contender & { most?: number, least?: number })[]} others
+ * @param {readonly (Contender & { most?: number, least?: number, maxRatio?: number })[]} others
  * @returns {Promise<Row[]>}
  */
 export async function compare(what, own, others) {
@@ -76,14 +77,35 @@ export async function compare(what, own, others) {
   /** @param {string} name */
   const timesOf = (name) => times.get(name) ?? { cpu: NaN, wall: NaN }
   const ours = timesOf(US)
-  return others.map(({ name, most, least }) => {
+  return others.map(({ name, most, least, maxRatio }) => {
     const theirs = timesOf(name)
-    if (most === undefined)
+    if (most === undefined && maxRatio === undefined)
       return {
         ...{ what, against: name, unit: 'times as fast', value: theirs.cpu / ours.cpu, clock: theirs.wall / ours.wall },
         ...(least !== undefined && { goal: least, isLeast: true }),
       }
     const ratios = { value: ours.cpu / theirs.cpu, clock: ours.wall / theirs.wall }
-    return { what, against: name, unit: 'times as long', ...ratios, goal: most }
+    return {
+      what,
+      against: name,
+      unit: 'times as long',
+      ...ratios,
+      ...(most === undefined ? { maxRatio } : { goal: most }),
+    }
   })
 }
+
+/** How a result compares with the same row of the other build. @param {Row} row @param {number} otherValue @returns {Row} */
+export function compareBuilds({ what, value, isLeast, maxRatio = 1 }, otherValue) {
+  const ratio = isLeast === true ? otherValue / value : value / otherValue
+  return { what, against: 'the other build', value: ratio, unit: 'times the cost', goal: maxRatio }
+}
+
+/** The rows, with the ratio to the other build after each that has a `maxRatio`. @param {readonly Row[]} rows @param {readonly Row[]} others */
+export const withBuildRatios = (rows, others) =>
+  rows.flatMap((row) => {
+    const other = others.find(
+      ({ what, against, unit }) => what === row.what && against === row.against && unit === row.unit,
+    )
+    return other && row.maxRatio !== undefined ? [row, compareBuilds(row, other.value)] : [row]
+  })

@@ -2,8 +2,8 @@
  * `npm run bench:page`: how long the page's main thread works between a key and the painted bytes, for a small document and
  * for a large one; how a capture of 500 MB is read; and how pages load on a slow line. Prints tables, or with `-- --json` the
  * figures as JSON. `--only` measures one of `keys`, `capture`, `loads`, `first-edit` and `first-paste`; `--loads 9` loads
- * each page nine times in place of five; `--site FOLDER` measures another build; `--against FOLDER` measures keystrokes,
- * first edit and first paste in a second build too, in turns.
+ * each page nine times in place of five; `--site FOLDER` measures another build; `--against FOLDER` measures all but the
+ * loads in a second build too.
  */
 // @ts-check
 /* global document -- in functions that the browser runs */
@@ -14,8 +14,10 @@ import { chromium } from '@playwright/test'
 import { findBrowser } from '../e2e/support/find-browser.mjs'
 import { encodeFrame, encodeRecords } from '../lib/index.js'
 import { createStaticServer } from '../cli/tap/page/static-server.mjs'
-import { captureTable, measureCapture } from './conversation.mjs'
+import { measureCapture } from './conversation.mjs'
 import { loadTable, measureFirstEdit, measureFirstPaste, measureLoads } from './loads.mjs'
+import { withBuildRatios } from './measure.mjs'
+import { table } from './table.mjs'
 
 const KEYS = 30
 const CLIENT_ID = '[data-side=request] [role=tree] [data-path="header.clientId"]'
@@ -131,7 +133,9 @@ const browser = await chromium.launch({ ...found, chromiumSandbox: process.getui
 /** @param {string} part */
 const isWanted = (part) => only === undefined || only === part
 const keys = isWanted('keys') ? await measureKeys(browser, sites) : undefined
-const capture = isWanted('capture') ? await measureCapture(browser, site) : undefined
+const capture = isWanted('capture')
+  ? withBuildRatios(await measureCapture(browser, site), sites.other ? await measureCapture(browser, sites.other) : [])
+  : undefined
 const loads = isWanted('loads') ? await measureLoads(browser, site, Number(count)) : undefined
 const firstEdit = isWanted('first-edit') ? await measureFirstEdit(browser, sites, Number(count)) : undefined
 const firstPaste = isWanted('first-paste') ? await measureFirstPaste(browser, sites, Number(count)) : undefined
@@ -145,7 +149,7 @@ else {
     console.log(
       `${name?.padEnd(20)} ${build.padEnd(6)} median ${median.toFixed(1).padStart(6)}   slowest ${slowest.toFixed(1).padStart(6)}`,
     )
-  if (capture) console.log(`${keys ? '\n' : ''}${captureTable(capture)}`)
+  if (capture) console.log(`${keys ? '\n' : ''}A capture of 500 MB, in wall time\n\n${table(capture).join('\n')}`)
   if (loads) console.log(`${(keys ?? capture) ? '\n' : ''}${loadTable(loads)}`)
   if (firstEdit) console.table(firstEdit)
   if (firstPaste) console.table(firstPaste)

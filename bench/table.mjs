@@ -14,15 +14,19 @@ function digits(value) {
   return value.toFixed(value < 1 ? 2 : value < 100 ? 1 : 0)
 }
 
-/** In Markdown, as in docs/performance.md. @param {readonly (Row & { missed?: boolean })[]} rows */
+/** In Markdown. @param {readonly Row[]} rows */
 export function table(rows) {
-  const cells = rows.map(({ what, against = '', value, clock, unit, goal, isLeast, missed }) => [
+  const cells = rows.map(({ what, against = '', value, clock, unit, goal, isLeast }) => [
     what,
     against,
     `${digits(value)} ${unit}`,
     clock === undefined ? '' : digits(clock),
     goal === undefined ? '' : `${isLeast === true ? 'at least' : 'at most'} ${goal}`,
-    missed === undefined ? '' : missed ? '**missed**' : 'reached',
+    goal === undefined
+      ? ''
+      : isMissed({ what, value, unit, goal, isLeast: isLeast === true })
+        ? '**missed**'
+        : 'reached',
   ])
   const heads = ['Task', 'Compared with', 'Result', 'Wall time', 'Goal', '']
   const widths = heads.map((head, i) => Math.max(3, head.length, ...cells.map((row) => row[i]?.length ?? 0)))

@@ -1,5 +1,5 @@
 /** Does the work of the bench with the built library of Wirescope, through its public API. */
-import { decodeMessage, decodeRecords, encodeMessage, encodeRecords, getMessage, valueOf } from '../lib/index.js'
+import { decodeMessage, decodeRecords, encodeMessage, encodeRecords, getMessage, valueOf } from './build.mjs'
 import { Checksum } from './checksum.mjs'
 
 const response = getMessage('MetadataResponse')

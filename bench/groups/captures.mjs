@@ -5,8 +5,8 @@
 import { mkdtempSync, openSync, readSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { FrameList, readConversation } from '../../lib/index.js'
-import { bestUsage, compareWithTshark, OTHER_CLI } from '../commands.mjs'
+import { FrameList, readConversation } from '../build.mjs'
+import { bestUsage, compareWithTshark } from '../commands.mjs'
 import { cpuTime } from '../measure.mjs'
 import { writeCapture } from '../write-capture.mjs'
 
@@ -24,14 +24,14 @@ export async function rows() {
     writeCapture(compared, COMPARED_MEGABYTES * 1e6)
     const what = `index a capture of ${MEGABYTES} MB`
     return [
-      { what: `${what}: all frames`, value: found.seconds, clock: found.clock, unit: 's', goal: 1.5 },
+      { what: `${what}: all frames`, value: found.seconds, clock: found.clock, unit: 's', maxRatio: 1 },
       { what: `${what}: first frame`, value: found.first, unit: 'ms', goal: 100 },
-      { what: `${what}: memory per frame`, value: found.columns / found.frames, unit: 'bytes', goal: 40 },
+      { what: `${what}: memory per frame`, value: found.columns / found.frames, unit: 'bytes', maxRatio: 1 },
       { what: `${what}: other memory`, value: found.others, unit: 'MB', goal: 100 },
       ...summarise(whole),
       ...compareWithTshark(compared, {
         input: `${COMPARED_MEGABYTES} MB`,
-        goal: 5,
+        target: { maxRatio: 1 },
         tsharkOptions: ['-d', 'tcp.port==9092,kafka'],
       }),
     ]
@@ -43,18 +43,11 @@ export async function rows() {
 /** The whole command, with the best of each figure. */
 function summarise(file) {
   const { seconds, megabytes } = bestUsage(['summary', file])
-  const other = OTHER_CLI && bestUsage(['summary', file], OTHER_CLI)
   const what = `wirescope summary, ${MEGABYTES} MB`
-  const against = 'the other build'
+  // The model of the cluster may cost half as much again.
   return [
-    { what, value: seconds, unit: 's' },
-    { what: `${what}: peak memory`, value: megabytes, unit: 'MB' },
-    ...(other
-      ? [
-          { what, against, value: seconds / other.seconds, unit: 'times the time', goal: 1.5 },
-          { what, against, value: megabytes / other.megabytes, unit: 'times the memory', goal: 1.5 },
-        ]
-      : []),
+    { what, value: seconds, unit: 's', maxRatio: 1.5 },
+    { what: `${what}: peak memory`, value: megabytes, unit: 'MB', maxRatio: 1.5 },
   ]
 }
 

@@ -3,10 +3,8 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { encodeFrame, encodeRecords } from '../../lib/index.js'
+import { CLI, encodeFrame, encodeRecords } from '../build.mjs'
 
-const COMMAND = fileURLToPath(new URL('../../lib/cli/wirescope.js', import.meta.url))
 /** Lets the process say at its end how much processor time it took. */
 const REPORT = 'data:text/javascript,process.on("exit",()=>process.stderr.write(JSON.stringify(process.cpuUsage())))'
 const ROUNDS = 7
@@ -26,7 +24,7 @@ async function produceRequest(count) {
 /** Seconds for the command. */
 function run(args) {
   const start = performance.now()
-  const { status, stderr } = spawnSync(process.execPath, ['--import', REPORT, COMMAND, ...args], {
+  const { status, stderr } = spawnSync(process.execPath, ['--import', REPORT, CLI, ...args], {
     stdio: ['ignore', 'ignore', 'pipe'],
     encoding: 'utf8',
   })
@@ -56,7 +54,7 @@ export async function rows() {
     }))
     const growth = { value: ten.value / one.value, clock: ten.clock / one.clock }
     return [
-      { what: 'wirescope decode, 40,000 small records', ...one, unit: 's', goal: 0.4 },
+      { what: 'wirescope decode, 40,000 small records', ...one, unit: 's', maxRatio: 1 },
       {
         what: 'wirescope decode, 400,000 small records',
         against: 'a tenth of them',

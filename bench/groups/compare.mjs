@@ -1,6 +1,6 @@
 /** Decoding and comparing two Metadata responses with 10,000 partitions. */
 import assert from 'node:assert/strict'
-import { compareFrames, decodeFrame, encodeFrame } from '../../lib/codec.js'
+import { compareFrames, decodeFrame, encodeFrame } from '../build.mjs'
 import { sampleMetadata } from '../input.mjs'
 import { measure } from '../measure.mjs'
 

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { decompress as fzstd } from 'fzstd'
-import { crc32c, decompress } from '../../lib/index.js'
+import { crc32c, decompress } from '../build.mjs'
 import { compare, measure } from '../measure.mjs'
 
 const require = createRequire(import.meta.url)
@@ -32,16 +32,16 @@ export async function rows() {
   // The command adds a checksum, and there is no encoder in JavaScript that compresses as well.
   const zstd = spawnSync('zstd', ['-c'], { input: content, maxBuffer: SIZE * 2 })
   if (zstd.status === 0)
-    peers.push({ codec: 'zstd', name: 'fzstd, which does not verify', bytes: zstd.stdout, read: fzstd, most: 1.5 })
+    peers.push({ codec: 'zstd', name: 'fzstd, which does not verify', bytes: zstd.stdout, read: fzstd, maxRatio: 1 })
   else console.error('The command zstd is not installed, so zstd is not compared.')
 
   const found = []
-  for (const { codec, name, bytes, read, most } of peers) {
+  for (const { codec, name, bytes, read, ...goals } of peers) {
     const input = new Uint8Array(bytes)
     const own = { run: async () => (await decompress(codec, input)).bytes, digest: lengthAndEnds }
     found.push(
       ...(await compare(`decompress 8 MB, ${codec}`, own, [
-        { name, run: () => read(input), digest: lengthAndEnds, most },
+        { name, run: () => read(input), digest: lengthAndEnds, ...goals },
       ])),
     )
   }

@@ -1,7 +1,7 @@
 /** How often the diagnosis undoes generated mistakes, and how long it takes. */
 import { fileURLToPath } from 'node:url'
 import { runnerImport } from 'vite'
-import { diagnose } from '../../lib/index.js'
+import { diagnose } from '../build.mjs'
 import { cpuTime } from '../measure.mjs'
 
 /** For each source of frames and each number of mistakes. */

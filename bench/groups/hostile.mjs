@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { encodeRecords } from '../../lib/index.js'
+import { encodeRecords } from '../build.mjs'
 import { bombs } from '../hostile-streams.mjs'
 import { sampleRecords } from '../input.mjs'
 import { batchOf } from '../wirescope.mjs'

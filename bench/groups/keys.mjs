@@ -1,11 +1,11 @@
 /** A key that is typed into a large document: the work of the page's main thread, measured by `npm run bench:page`. */
 import { spawnSync } from 'node:child_process'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { findBrowser } from '../../e2e/support/find-browser.mjs'
+import { compareBuilds } from '../measure.mjs'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
-/** Milliseconds for one keystroke, by the name of the request in page.mjs. */
-const GOALS = { 'a small request': 8, 'a request of 1 MB': 16 }
 
 export function rows() {
   const found = findBrowser()
@@ -14,13 +14,16 @@ export function rows() {
     return []
   }
   const args = ['run', '--silent', 'bench:page', '--', '--only', 'keys', '--json']
+  // The page's benchmark alternates between the builds for each keystroke, which is steadier than two runs.
+  if (process.env.BENCH_AGAINST) args.push('--against', join(process.env.BENCH_AGAINST, 'dist'))
   const { status, stdout, stderr } = spawnSync('npm', args, { cwd: ROOT, encoding: 'utf8' })
   if (status !== 0) throw new Error(stderr)
   const { keys } = JSON.parse(stdout.slice(stdout.indexOf('{\n')))
-  return keys.map(({ name, median }) => ({
-    what: `keystroke in ${name}`,
-    value: median,
-    unit: 'ms',
-    goal: GOALS[name],
-  }))
+  return keys
+    .filter(({ build }) => build === 'this')
+    .flatMap(({ name, median }) => {
+      const row = { what: `keystroke in ${name}`, value: median, unit: 'ms' }
+      const other = keys.find((one) => one.name === name && one.build === 'other')
+      return other ? [row, compareBuilds(row, other.median)] : [row]
+    })
 }

@@ -1,5 +1,5 @@
 /** Fetch responses of 1, 10 and 100 MB: how soon the first rows are there, and how the work grows. */
-import { decodeFrame, encodeFrame, encodeRecords, withRecords } from '../../lib/index.js'
+import { decodeFrame, encodeFrame, encodeRecords, withRecords } from '../build.mjs'
 import { measure } from '../measure.mjs'
 
 const MEGABYTES = [1, 10, 100]
@@ -44,12 +44,12 @@ export async function rows() {
     const what = `first rows of 100 MB, ${words}`
     found.push({ what, value: first.cpu, clock: first.wall, unit: 'ms', goal: 10 })
     found.push({ what, value: memory / 1e6, unit: 'MB of memory', goal: 10 })
-    for (const { name, run } of TASKS) found.push(await growth(`${name}, ${words}`, frames, run))
+    for (const { name, run } of TASKS) found.push(...(await growth(`${name}, ${words}`, frames, run)))
   }
   return found
 }
 
-/** The largest ratio between the times for two sizes of which one is ten times the other. */
+/** The time for the largest frame, and the largest ratio between the times for two sizes of which one is ten times the other. */
 async function growth(what, frames, run) {
   const times = await measure(
     frames.map((bytes, i) => ({ name: String(i), run: () => run(bytes) })),
@@ -57,12 +57,9 @@ async function growth(what, frames, run) {
   )
   const steps = (key) => frames.slice(1).map((_, i) => times.get(String(i + 1))[key] / times.get(String(i))[key])
   const against = 'a tenth of the bytes, up to 100 MB'
-  return {
-    what,
-    against,
-    value: Math.max(...steps('cpu')),
-    clock: Math.max(...steps('wall')),
-    unit: 'times as long',
-    goal: 11,
-  }
+  const { cpu, wall } = times.get(String(frames.length - 1))
+  return [
+    { what: `${what}: 100 MB`, value: cpu, clock: wall, unit: 'ms', maxRatio: 1 },
+    { what, against, value: Math.max(...steps('cpu')), clock: Math.max(...steps('wall')), unit: 'times as long' },
+  ]
 }

@@ -30,12 +30,16 @@ export async function rows() {
     const encodes = { run: () => wirescope.encodeMetadata(value, version), digest: hexOf }
     found.push(
       ...(await compare(decode, decodes, [
-        { name: 'bare walk', run: () => walkMetadata(plain, version >= 9), most: 2 },
+        {
+          name: 'bare walk',
+          run: () => walkMetadata(plain, version >= 9),
+          ...(version >= 9 ? { most: 2 } : { maxRatio: 1 }),
+        },
       ])),
       ...(await compare(
         encode,
         encodes,
-        encoders.map((one) => ({ name: one.name, run: () => one.write(value), digest: hexOf, most: 2 })),
+        encoders.map((one) => ({ name: one.name, run: () => one.write(value), digest: hexOf, maxRatio: 1 })),
       )),
     )
     const client = await load()

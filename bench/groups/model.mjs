@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { encodeFrame, encodeRecords, getApi } from '../../lib/index.js'
+import { encodeFrame, encodeRecords, getApi } from '../build.mjs'
 import { bestUsage } from '../commands.mjs'
 
 /** @typedef {(client: number, api: string, version: number, request: object, response: object) => void} Call */

@@ -21,7 +21,7 @@ export async function rows() {
   const decodes = { run: () => wirescope.decodeBatch(plain), digest: wirescope.batchChecksum }
   const encodes = { run: () => wirescope.encodeBatch(batch), digest: hexOf }
   const found = await compare('decode 10,000 records', decodes, [
-    { name: 'bare walk', run: () => walkBatch(plain), most: 2 },
+    { name: 'bare walk', run: () => walkBatch(plain), maxRatio: 1 },
   ])
   for (const { name, load, least } of CLIENTS) {
     const client = await load()

@@ -3,11 +3,9 @@ import { spawnSync } from 'node:child_process'
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { encodeRecords } from '../../lib/index.js'
+import { CLI, encodeRecords } from '../build.mjs'
 import { kafkaProblem, LIBRARIES } from '../../scripts/kafka/installed.mjs'
 
-const COMMAND = fileURLToPath(new URL('../../lib/cli/wirescope.js', import.meta.url))
 const REPORT_MEMORY = 'data:text/javascript,process.on("exit",()=>console.error(process.resourceUsage().maxRSS))'
 const SEGMENT_BYTES = 100e6
 /** About 16 kB, the producer's default batch.size. */
@@ -56,7 +54,7 @@ export async function rows() {
     mkdirSync(join(folder, 'orders-0'))
     const file = join(folder, 'orders-0', '00000000000000000000.log')
     const count = await writeSegment(file)
-    const commands = [[process.execPath, '--import', REPORT_MEMORY, COMMAND, 'records', file]]
+    const commands = [[process.execPath, '--import', REPORT_MEMORY, CLI, 'records', file]]
     const problem = kafkaProblem()
     // With the heap and collector of kafka-run-class.sh.
     const java = [

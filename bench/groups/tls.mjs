@@ -1,14 +1,13 @@
 /** Lists 100 MB of TLS 1.3 traffic with the CLI and with tshark: once with small frames, once with full batches. Needs openssl. */
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { createCipheriv, createDecipheriv, createSecretKey } from 'node:crypto'
 import { appendFileSync, closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createServer } from 'node:tls'
 import { sendOverTls } from '../../codec/testdata/traffic/tls-pair.mjs'
-import { encodeFrame, encodeRecords } from '../../lib/codec.js'
-import { FrameList, PcapngWriter } from '../../lib/index.js'
-import { CLI, compareWithTshark, measureUsage } from '../commands.mjs'
+import { CLI, encodeFrame, encodeRecords, FrameList, PcapngWriter } from '../build.mjs'
+import { compareWithTshark, measureUsage } from '../commands.mjs'
 
 const SIZE = 100e6
 const FRAMES_PER_CONNECTION = 2000
@@ -38,11 +37,20 @@ async function measure(file, name, frames) {
   const input = `100 MB of TLS, ${name}`
   const tsharkOptions = ['-o', `tls.keylog_file:${keyLog}`, '-d', 'tcp.port==9092,tls', '-d', 'tls.port==9092,kafka']
   const { maxRSS } = measureUsage(['frames', file, ...options])
+  const check = (tshark) => {
+    if (countDissected(tshark) !== 2 * requests) throw new Error(`${input}: tshark misses frames`)
+  }
   return [
-    ...compareWithTshark(file, { input, goal: 3, options, tsharkOptions, frames: 2 * requests }),
+    ...compareWithTshark(file, { input, target: { maxRatio: 1 }, options, tsharkOptions, check }),
     { what: `node:crypto alone, ${input}`, value: timeCipher(frames, requests), unit: 's' },
     { what: `wirescope frames, ${input}: peak memory`, value: (maxRSS * 1024) / 1e6, unit: 'MB' },
   ]
+}
+
+function countDissected([tshark, ...args]) {
+  const { stdout } = spawnSync(tshark, args, { encoding: 'utf8', maxBuffer: Infinity })
+  // A frame that it gives up on has a remark at the end of its line.
+  return stdout.match(/ v\d+ (?:Request|Response) *$/gm)?.length
 }
 
 /** Repeats pairs of request and response, and returns their number. */

@@ -1,0 +1,31 @@
+/** The build that is measured: this checkout's, or that of `--against` while `run.mjs` measures the other side. */
+import { join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+
+export const BUILD = process.env.BENCH_BUILD ?? fileURLToPath(new URL('..', import.meta.url))
+export const CLI = join(BUILD, 'lib/cli/wirescope.js')
+
+/** @param {string} entry */
+const load = (entry) => import(pathToFileURL(join(BUILD, 'lib', entry)).href)
+
+/** @type {typeof import('../lib/index.js') & typeof import('../lib/codec.js')} */
+export const {
+  compareFrames,
+  crc32c,
+  decodeFrame,
+  decodeMessage,
+  decodeRecords,
+  decompress,
+  diagnose,
+  encodeFrame,
+  encodeMessage,
+  encodeRecords,
+  FrameList,
+  getApi,
+  getMessage,
+  openCompressed,
+  PcapngWriter,
+  readConversation,
+  valueOf,
+  withRecords,
+} = { ...(await load('codec.js')), ...(await load('index.js')) }
