@@ -144,7 +144,7 @@ export class Writes {
       addOffset(write, row.offset)
       resend.storedAt = frame.time
       resend.unaccounted = row.offset - partition.stored - resend.attempts[0]!.endBefore
-    } else this.#byCrc.delete(write.crc)
+    } else if (this.#byCrc.get(write.crc) === write) this.#byCrc.delete(write.crc)
     partition.stored += write.records
     const end = row.offset + write.records
     if (end > (partition.logEndOffset.value ?? -1)) partition.logEndOffset.infer(end, frame, 'BaseOffset', row)
