@@ -74,6 +74,8 @@ export class Brokers {
   lastMetadata = -Infinity
   /** When Metadata has stopped listing a broker, and when it had last listed it. The latest ones. */
   readonly delistings: { readonly node: number; readonly time: number; readonly listed: number }[] = []
+  /** Those that any Metadata response has listed. It never lists a node that is only a controller. */
+  readonly everListed = new Map<number, true>()
   /** Those of the latest Metadata response, by cluster id. */
   readonly #listed = new Map<string | undefined, readonly number[]>()
   /** By normalised address. */
@@ -162,6 +164,7 @@ export class Brokers {
     listener.clusterId = details.clusterId ?? listener.clusterId
     this.#firstClusterId ??= listener.clusterId
     const nodes = new Set(all.map(({ node }) => node))
+    for (const node of nodes) remember(this.everListed, node, true)
     for (const node of this.#listed.get(listener.clusterId) ?? [])
       if (!nodes.has(node)) append(this.delistings, { node, time, listed: this.lastMetadata })
     remember(this.#listed, listener.clusterId, [...nodes])
