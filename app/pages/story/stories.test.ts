@@ -1,4 +1,4 @@
-/** What holds for every story. The tests beside each story pin the states that its text names. */
+/** What holds for every story. stories/claims.test.ts pins what their texts say. */
 import { describe, expect, it } from 'vitest'
 import { RULES } from '../../../codec/analysis/findings/rules.ts'
 import { errorName, getApi } from '../../../codec/index.ts'

@@ -20,6 +20,7 @@
  * Fields. A selector is the end of a path, and may skip parts: `HighWatermark`, `Assignments[1].Partitions[0]`. A leading
  * part without an index matches every element. `where` needs any match, text takes the first, and `bytes` shows all. An array's
  * value is its length.
+ * A whole path, such as `body.GenerationId`, matches only itself.
  *
  * Text. `{join.MemberId}` is a field's value, `{join.response.ErrorCode:name}` its meaning, `:word` spells a number, and `:list`
  * gives all matches or elements as "0, 1 and 2" (app/text/fill-text.ts has more forms). An arrow also has `{join.from}`,

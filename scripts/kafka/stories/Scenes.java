@@ -75,13 +75,31 @@ public class Scenes extends Stage {
     // The followers' first fetches belong to the story.
     record();
     createTopic("orders", 1, List.of(1, 2, 3), Map.of("min.insync.replicas", "2"));
+    // A follower whose first fetch comes too early waits a second before the next.
+    Thread.sleep(1200);
     var shipping = new Poller(reader("shipping", "orders", "fetch.max.wait.ms", 5000));
     var checkout = producer("checkout");
     checkout.partitionsFor("orders");
-    Thread.sleep(1500);
-    send(checkout, "orders", "order-1001");
+    Thread.sleep(1200);
+    sendToSlowFollowers(checkout, "order-1001");
     shipping.await("order-1001");
-    Thread.sleep(700);
+    var hasty = producer("checkout", "acks", "1");
+    hasty.partitionsFor("orders");
+    Thread.sleep(1200);
+    sendToSlowFollowers(hasty, "order-1002");
+    shipping.await("order-1002");
+  }
+
+  /** On one machine the followers race each other. Pausing them fixes the order, and shows what is waited for. */
+  static void sendToSlowFollowers(KafkaProducer<String, String> producer, String value) throws Exception {
+    cue("signal 2 SIGSTOP");
+    cue("signal 3 SIGSTOP");
+    var stored = producer.send(new ProducerRecord<>("orders", value));
+    for (var follower : List.of(2, 3)) {
+      Thread.sleep(150);
+      cue("signal " + follower + " SIGCONT");
+    }
+    stored.get();
   }
 
   static void retry(boolean isIdempotent) throws Exception {
@@ -141,6 +159,7 @@ public class Scenes extends Stage {
     old.abortTransaction();
     Thread.sleep(1000);
     write(old, "debit carol 50");
+    Thread.sleep(1000);
     var successor = producer("teller-2", "transactional.id", "teller", "linger.ms", 1000);
     successor.initTransactions();
     expectFailure(InvalidProducerEpochException.class, () -> send(old, topic, "credit dave 50"));
@@ -167,7 +186,7 @@ public class Scenes extends Stage {
     record();
     var checkout = producer("checkout");
     send(checkout, "orders", "order-1001");
-    var shipping = new Poller(reader("shipping", "orders"));
+    var shipping = new Poller(reader("shipping", "orders", "fetch.max.wait.ms", 5000));
     shipping.await("order-1001");
     closeLater(Admin.create(config("operator"))).electLeaders(ElectionType.PREFERRED, Set.of(partition)).all().get();
     Thread.sleep(1500);
@@ -183,13 +202,13 @@ public class Scenes extends Stage {
     record();
     var operator = closeLater(Admin.create(config("operator")));
     var leader = operator.describeMetadataQuorum().quorumInfo().get().leaderId();
-    Thread.sleep(600);
-    cue("shut-down " + leader);
+    Thread.sleep(1300);
+    cue("signal " + leader + " SIGTERM");
     until("a new leader", () -> setup.describeMetadataQuorum().quorumInfo().get().leaderId() != leader);
     Thread.sleep(1500);
     operator.createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all().get();
-    Thread.sleep(1000);
-    producer("checkout", "enable.idempotence", false).partitionsFor("orders");
+    Thread.sleep(500);
+    operator.describeTopics(List.of("orders")).allTopicNames().get();
   }
 
   static void shareGroup() throws Exception {

@@ -71,6 +71,8 @@ const SETTINGS = {
   'group.share.heartbeat.interval.ms': 1000,
   'log.cleaner.backoff.ms': 500,
   'log.cleaner.dedupe.buffer.size': 4_000_000,
+  // Responses that are ready together then leave together.
+  'num.network.threads': 1,
   // An idle controller would write a NoOpRecord twice a second.
   'metadata.max.idle.interval.ms': 0,
   // Longer than the defaults, so that a busy machine causes no election.
@@ -116,15 +118,15 @@ async function play({ scenes, hasProxy, ...size }, names) {
   /** Each cue of Stage.java waits for an empty line. Returns true at the cue `stop`, and false when the JVM has ended. @returns {Promise<boolean>} */
   async function followCues() {
     for (let line = await lines.next(); !line.done; line = await lines.next()) {
-      const [, cue, argument = ''] = /^cue (\S+) ?(.*)/.exec(line.value) ?? []
-      if (cue === undefined) {
+      const [prefix, cue, argument = '', signal] = line.value.split(' ')
+      if (prefix !== 'cue') {
         console.log(`  ${line.value}`)
         continue
       }
       if (cue === 'stop') return true
       if (cue === 'record') await record(argument)
       if (cue === 'lose-produce-response') proxies.loseNextResponse(PRODUCE)
-      if (cue === 'shut-down') await kafka.signal(Number(argument) - 1, 'SIGTERM')
+      if (cue === 'signal') await kafka.signal(Number(argument) - 1, /** @type {NodeJS.Signals} */ (signal))
       java.stdin.write('\n')
     }
     return false

@@ -110,6 +110,7 @@ export class RecordedArrow implements Arrow {
   /** The rows that a selector matches. */
   select(selector: string): number[] {
     const { layout, partition } = this
+    if (selector.startsWith('body.') && layout.row(selector) >= 0) return [layout.row(selector)]
     const others = partition === undefined ? [] : this.partitions().filter(({ name }) => name !== partition)
     const wanted = selector.split('.')
     const rows: number[] = []

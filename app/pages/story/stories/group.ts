@@ -1,10 +1,7 @@
-/** What happens when a second consumer joins a group. */
-import type { Story, Variant } from '../story.ts'
+/** What happens when a second consumer joins a group: eager, cooperative, and with the protocol of KIP-848. */
+import type { Story, StoryStep, Variant } from '../story.ts'
 
-const eager: Variant = {
-  id: 'eager',
-  label: 'Eager',
-  recording: 'group-eager',
+const SCENE = {
   lanes: [
     ['shipping-1', 'consumer'],
     ['{join.to}', 'group coordinator'],
@@ -12,22 +9,51 @@ const eager: Variant = {
     ['{fetch.to}', 'leads orders'],
   ],
   state: ['group:shipping'],
+} as const
+
+const PROBLEM =
+  'Consumers with the same `group.id` form a group and share the work: each partition is read by one member at a time. Here shipping-1 reads all three partitions of orders, and shipping-2 starts. A partition has to change hands without being read by both, yet the two consumers never talk to each other.'
+const COORDINATOR = 'They talk to the group’s coordinator, which is one of the brokers, the servers of the cluster.'
+
+const REBALANCING = { ErrorCode: 'REBALANCE_IN_PROGRESS' }
+const isPositive = (value: unknown): boolean => Number(value) > 0
+
+const RESUME: StoryStep = {
+  id: 'resume',
+  title: 'The new owner continues where the old one stopped',
+  text: 'shipping-2 asks with [OffsetFetch](/api/OffsetFetch/) how far the group has read partition {offsets.response.PartitionIndex}. It gets the offset that shipping-1 committed, {offsets.response.CommittedOffset}, and fetches records from there. Nothing is skipped, and nothing is read twice.',
+  arrows: {
+    offsets: { request: 'OffsetFetch', from: 'shipping-2', withResponse: true },
+    fetch: { request: 'Fetch', from: 'shipping-2' },
+  },
+  bytes: [
+    { of: 'offsets.response', fields: ['CommittedOffset'], context: ['PartitionIndex'] },
+    { of: 'fetch', fields: ['FetchOffset'], context: ['Partition'] },
+  ],
+}
+
+const eager: Variant = {
+  ...SCENE,
+  id: 'eager',
+  label: 'Eager',
+  recording: 'group-eager',
   intro: [
-    'One consumer, shipping-1, reads all three partitions of orders. A second one starts with the same `group.id`. Each partition must have one owner at a time, but the two consumers never talk to each other.',
+    PROBLEM,
+    'Dividing the partitions anew is called a rebalance. The eager rebalance, the Java consumer’s default, is the simplest: everyone gives up everything, and then all partitions are handed out again.',
   ],
   steps: [
     {
       id: 'find',
       title: 'The new consumer looks for the coordinator',
-      text: 'One broker keeps track of each group. Any broker can say which one: [FindCoordinator](/api/FindCoordinator/) names broker {find.response.NodeId}.',
+      text: 'The servers of a Kafka cluster are called brokers. One of them, the group’s coordinator, keeps the list of members, and any broker can say which one that is. [FindCoordinator](/api/FindCoordinator/) names broker {find.response.NodeId}.',
       arrows: { find: { request: 'FindCoordinator', from: 'shipping-2', withResponse: true } },
       bytes: [{ of: 'find.response', fields: ['NodeId'], context: ['Key', 'Host', 'Port'] }],
-      explains: ['FindCoordinator'],
+      explains: ['FindCoordinator', 'NOT_COORDINATOR'],
     },
     {
       id: 'member-id',
       title: 'It asks for a member id',
-      text: 'The first [JoinGroup](/api/JoinGroup/) has an empty member id. The coordinator responds with {hello.response.ErrorCode:name} and a new id, so that a retry does not add another member.',
+      text: 'The first [JoinGroup](/api/JoinGroup/) has an empty member id. The coordinator responds with {hello.response.ErrorCode:name} and a new id, which is routine and no failure. Because the consumer knows its id before it joins, a retry cannot add it to the group twice.',
       arrows: { hello: { request: 'JoinGroup', from: 'shipping-2', where: { MemberId: '' }, withResponse: true } },
       bytes: [{ of: 'hello.response', fields: ['ErrorCode', 'MemberId'] }],
       explains: ['MEMBER_ID_REQUIRED'],
@@ -35,36 +61,37 @@ const eager: Variant = {
     {
       id: 'join',
       title: 'It joins, and waits',
-      text: 'The second JoinGroup starts a rebalance. The coordinator holds it until every member has joined again, here for {join.latency}.',
+      text: 'The second JoinGroup starts the rebalance. It names the topics to read and the assignor, the rule for dividing their partitions: `{join.Protocols.Name}`. The coordinator holds the request until every member has joined again, here for {join.latency}.',
       arrows: { join: { request: 'JoinGroup', from: 'shipping-2', label: 'with its member id' } },
-      bytes: [{ of: 'join', fields: ['MemberId'], context: ['RebalanceTimeoutMs'] }],
-      explains: ['JoinGroup'],
+      bytes: [{ of: 'join', fields: ['Protocols.Name', 'Metadata.Topics'], context: ['RebalanceTimeoutMs'] }],
+      explains: ['JoinGroup', 'poll-interval-exceeded'],
     },
     {
       id: 'heartbeat',
       title: 'The old member hears of it',
-      text: 'A broker cannot call a client. So shipping-1 learns of the rebalance from the response to its next [Heartbeat](/api/Heartbeat/).',
-      arrows: { beat: { request: 'Heartbeat', partner: { ErrorCode: 'REBALANCE_IN_PROGRESS' }, withResponse: true } },
+      text: 'A broker cannot call a client; it can only respond. Each member regularly sends a [Heartbeat](/api/Heartbeat/), and is removed from the group if it stops. The next one from shipping-1 gets {beat.response.ErrorCode:name}, which means “join again”.',
+      arrows: { beat: { request: 'Heartbeat', partner: REBALANCING, withResponse: true } },
       bytes: [{ of: 'beat.response', fields: ['ErrorCode'] }],
-      explains: ['Heartbeat', 'REBALANCE_IN_PROGRESS'],
+      explains: ['Heartbeat', 'REBALANCE_IN_PROGRESS', 'session-timed-out'],
     },
     {
       id: 'commit',
       title: 'It gives up all its partitions',
-      text: 'An eager member stops reading all its partitions. It first commits its offsets, so that the next owners know where to go on.',
+      text: 'shipping-1 stops reading all three partitions, since it cannot know which it will keep. First it saves its progress with [OffsetCommit](/api/OffsetCommit/). An offset is a record’s position in a partition, and the committed one is the next to read: {commit.CommittedOffset}, after one record.',
       arrows: { commit: { request: 'OffsetCommit', withResponse: true } },
       bytes: [{ of: 'commit', fields: ['CommittedOffset'], context: ['PartitionIndex'] }],
-      explains: ['OffsetCommit'],
+      explains: ['OffsetCommit', 'rebalance-loop'],
     },
     {
       id: 'generation',
       title: 'A new generation begins',
-      text: 'With its JoinGroup the group is complete, and the coordinator responds to both. Generation {joined.GenerationId} has {rejoin.response.Members:word} members, and only the leader gets their list.',
+      text: 'Once shipping-1 has joined again, the coordinator responds to both. It numbers each round: this is generation {joined.GenerationId}, and commits from an older one are now refused. One member is named the group’s leader, and only it gets the list of members.',
       arrows: {
         rejoin: { request: 'JoinGroup', from: 'shipping-1', withResponse: true },
         joined: { responseTo: 'join' },
       },
-      bytes: [{ of: 'rejoin.response', fields: ['Leader'] }],
+      bytes: [{ of: 'rejoin.response', fields: ['body.GenerationId', 'Leader'], context: ['Members.MemberId'] }],
+      explains: ['ILLEGAL_GENERATION'],
     },
     {
       id: 'assign',
@@ -77,21 +104,209 @@ const eager: Variant = {
       bytes: [{ of: 'sync', fields: ['AssignedPartitions.Partitions'], context: ['Assignments.MemberId'] }],
       explains: ['SyncGroup'],
     },
+    { ...RESUME, explains: ['OffsetFetch', 'read-again'] },
+  ],
+  ending: {
+    text: [
+      'When a consumer joins, every member gives up its partitions and joins again, and one of them divides the partitions anew. Committed offsets carry the progress from the old owner to the new. Whatever was read but not committed is read again.',
+      'The price is a pause. From step 5 to step 7 nobody owned a partition, although only one of the three moved. That is brief here, but a real group waits for its slowest member to finish the records in hand. A [cooperative rebalance](/learn/group/cooperative/) avoids the pause.',
+    ],
+    settings: [
+      ['partition.assignment.strategy', 'The assignors. The default list begins with `RangeAssignor`, which is eager.'],
+      ['heartbeat.interval.ms', 'How soon members hear of a rebalance. The default is 3 seconds; here it is 1.'],
+      ['session.timeout.ms', 'A member without heartbeats for this long is removed. The default is 45 seconds.'],
+      ['max.poll.interval.ms', 'How long the group waits for a busy member to join again. The default is 5 minutes.'],
+    ],
+  },
+}
+
+const cooperative: Variant = {
+  ...SCENE,
+  id: 'cooperative',
+  label: 'Cooperative',
+  recording: 'group-cooperative',
+  intro: [
+    PROBLEM,
+    `${COORDINATOR} Dividing the partitions anew is called a rebalance. An [eager](/learn/group/) one stops all reading; a cooperative one stops only the partitions that move, and needs two rounds for it.`,
+  ],
+  steps: [
     {
-      id: 'resume',
-      title: 'The new owner goes on',
-      text: 'shipping-2 asks for the committed offset of partition {offsets.response.PartitionIndex}, and fetches from offset {fetch.FetchOffset}.',
+      id: 'join',
+      title: 'The new consumer joins, and waits',
+      text: 'shipping-2 sends [JoinGroup](/api/JoinGroup/), which starts the rebalance. It names its assignor, the rule for dividing partitions: `{join.Protocols.Name}`. The coordinator holds the request until every member has joined again.',
+      arrows: { join: { request: 'JoinGroup', from: 'shipping-2', partner: { ErrorCode: 0 } } },
+      bytes: [{ of: 'join', fields: ['Protocols.Name'], context: ['Metadata.Topics'] }],
+    },
+    {
+      id: 'heartbeat',
+      title: 'The old member hears of it',
+      text: 'Each member regularly sends a [Heartbeat](/api/Heartbeat/) to show that it is alive. The next one from shipping-1 gets {beat.response.ErrorCode:name}, which means “join again”. Before it does, it commits its offsets, the positions of the next records to read.',
       arrows: {
-        offsets: { request: 'OffsetFetch', from: 'shipping-2', withResponse: true },
-        fetch: { request: 'Fetch', from: 'shipping-2' },
+        beat: { request: 'Heartbeat', from: 'shipping-1', partner: REBALANCING, withResponse: true },
+        commit: { request: 'OffsetCommit', withResponse: true },
       },
-      bytes: [{ of: 'offsets.response', fields: ['CommittedOffset'], context: ['PartitionIndex'] }],
-      explains: ['OffsetFetch'],
+      bytes: [{ of: 'beat.response', fields: ['ErrorCode'] }],
+    },
+    {
+      id: 'keep',
+      title: 'It joins again, and keeps its partitions',
+      text: 'Here the two kinds of rebalance differ: shipping-1 gives up nothing, and reports that it owns partitions {rejoin.OwnedPartitions.Partitions:list}. The coordinator numbers each round, and this one is generation {joined.GenerationId}. It names shipping-1 the group’s leader, the member that computes the assignment.',
+      arrows: {
+        rejoin: { request: 'JoinGroup', from: 'shipping-1', withResponse: true },
+        joined: { responseTo: 'join' },
+      },
+      bytes: [{ of: 'rejoin', fields: ['OwnedPartitions.Partitions'], context: ['OwnedPartitions.Topic'] }],
+    },
+    {
+      id: 'first-round',
+      title: 'The first round only takes away',
+      text: 'The leader wants to move partition {handed.response.AssignedPartitions.Partitions:list}, but may not give away a partition that still has an owner. So its [SyncGroup](/api/SyncGroup/) leaves that one out. shipping-1 gets {sync.response.AssignedPartitions.Partitions:list}, and shipping-2 gets nothing yet.',
+      arrows: {
+        sync: { request: 'SyncGroup', from: 'shipping-1', withResponse: true },
+        ask: { request: 'SyncGroup', from: 'shipping-2', label: 'no assignments', withResponse: true },
+      },
+      bytes: [
+        { of: 'sync.response', fields: ['AssignedPartitions.Partitions'] },
+        { of: 'ask.response', fields: ['AssignedPartitions'] },
+      ],
+    },
+    {
+      id: 'revoke',
+      title: 'The old owner lets go of one partition',
+      text: 'shipping-1 stops reading the partition that is missing from its assignment, which is called revoking it. Then it starts a second round at once. Its JoinGroup now lists only {release.OwnedPartitions.Partitions:list}, so the leader will know that the other is free.',
+      arrows: { release: { request: 'JoinGroup', from: 'shipping-1' } },
+      bytes: [{ of: 'release', fields: ['OwnedPartitions.Partitions'], context: ['Reason'] }],
+    },
+    {
+      id: 'keep-reading',
+      title: 'Meanwhile, reading goes on',
+      text: 'While its JoinGroup waits, shipping-1 keeps sending [Fetch](/api/Fetch/) requests for records. A Fetch lists only what has changed since the one before. This one drops partition {reading.ForgottenTopicsData.Partitions:list}, and leaves the other two running.',
+      arrows: { reading: { request: 'Fetch', from: 'shipping-1', where: { ForgottenTopicsData: isPositive } } },
+      bytes: [{ of: 'reading', fields: ['ForgottenTopicsData.Partitions'], context: ['SessionId'] }],
+    },
+    {
+      id: 'second-round',
+      title: 'The second round begins',
+      text: 'This time it is shipping-2 that learns of the rebalance from a heartbeat, and joins again. The coordinator responds to both members with generation {released.GenerationId}.',
+      arrows: {
+        secondBeat: { request: 'Heartbeat', from: 'shipping-2', partner: REBALANCING, withResponse: true },
+        secondJoin: { request: 'JoinGroup', from: 'shipping-2', withResponse: true },
+        released: { responseTo: 'release' },
+      },
+      bytes: [{ of: 'released', fields: ['body.GenerationId'], context: ['OwnedPartitions.Partitions'] }],
+    },
+    {
+      id: 'assign',
+      title: 'The free partition is handed out',
+      text: 'Nobody owns partition {handed.response.AssignedPartitions.Partitions:list} any more, so the leader assigns it to shipping-2. The assignor is sticky: it moves as few partitions as it can, and shipping-1 keeps the rest.',
+      arrows: {
+        secondSync: { request: 'SyncGroup', from: 'shipping-1', withResponse: true },
+        handed: { request: 'SyncGroup', from: 'shipping-2', label: 'no assignments', withResponse: true },
+      },
+      bytes: [{ of: 'secondSync', fields: ['AssignedPartitions.Partitions'], context: ['Assignments.MemberId'] }],
+    },
+    RESUME,
+  ],
+  ending: {
+    text: [
+      'A cooperative rebalance takes two rounds: the first takes a partition from its owner, and the second gives it to the new one. Only that partition pauses. shipping-1 owned the other two throughout.',
+      'Each round still waits for every member, so one slow consumer delays the handover for all. The [protocol of KIP-848](/learn/group/kip-848/) has no rounds.',
+    ],
+    settings: [
+      ['partition.assignment.strategy', 'Set it to `CooperativeStickyAssignor` alone, in every member.'],
+      [
+        'heartbeat.interval.ms',
+        'Each round can take this long to reach a member. The default is 3 seconds; here it is 1.',
+      ],
+    ],
+  },
+}
+
+const HEARTBEAT = 'ConsumerGroupHeartbeat'
+
+const kip848: Variant = {
+  ...SCENE,
+  id: 'kip-848',
+  label: 'KIP-848',
+  recording: 'group-kip848',
+  intro: [
+    PROBLEM,
+    `${COORDINATOR} In the [classic protocol](/learn/group/), all members must join again before any partition moves. Kafka 4.0 made a new protocol generally available, known by its proposal, KIP-848. In it, the coordinator decides and deals with each member separately.`,
+  ],
+  steps: [
+    {
+      id: 'join',
+      title: 'A heartbeat is all it takes to join',
+      text: 'Each member regularly sends a [ConsumerGroupHeartbeat](/api/ConsumerGroupHeartbeat/), which shows that it is alive and also does the joining and assigning. A member’s epoch is the version of the group’s assignment that it has reached. shipping-2 sends epoch {join.MemberEpoch}, which means “I am new”, with the topics that it wants.',
+      arrows: { join: { request: HEARTBEAT, from: 'shipping-2', where: { MemberEpoch: 0 } } },
+      bytes: [{ of: 'join', fields: ['MemberEpoch', 'SubscribedTopicNames'], context: ['MemberId'] }],
+      explains: [HEARTBEAT],
+    },
+    {
+      id: 'target',
+      title: 'The coordinator plans the move',
+      text: 'The coordinator itself computes who should own what, and responds at once with epoch {joined.MemberEpoch}. The assignment in the response is empty, because the partition meant for shipping-2 still belongs to shipping-1.',
+      arrows: { joined: { responseTo: 'join' } },
+      bytes: [
+        { of: 'joined', fields: ['MemberEpoch', 'Assignment.TopicPartitions'], context: ['HeartbeatIntervalMs'] },
+      ],
+    },
+    {
+      id: 'revoke',
+      title: 'The old owner gets a smaller assignment',
+      text: 'A broker cannot call a client, so the coordinator waits for the next heartbeat of shipping-1. The response lists only partitions {shrink.response.Partitions:list}, which tells it to give up the third. It stays at epoch {shrink.response.MemberEpoch} until it has done so.',
+      arrows: {
+        shrink: { request: HEARTBEAT, from: 'shipping-1', partner: { Partitions: 2 }, withResponse: true },
+      },
+      bytes: [{ of: 'shrink.response', fields: ['Partitions'], context: ['MemberEpoch'] }],
+    },
+    {
+      id: 'commit',
+      title: 'It saves its progress',
+      text: 'shipping-1 stops reading that one partition, and sends [OffsetCommit](/api/OffsetCommit/). An offset is a record’s position in a partition, and the committed one is the next to read: {commit.CommittedOffset}, after one record. It goes on reading the other two partitions.',
+      arrows: { commit: { request: 'OffsetCommit', from: 'shipping-1', withResponse: true } },
+      bytes: [{ of: 'commit', fields: ['CommittedOffset'], context: ['GenerationIdOrMemberEpoch', 'PartitionIndex'] }],
+    },
+    {
+      id: 'confirm',
+      title: 'It confirms, and reaches the new epoch',
+      text: 'In its next heartbeat shipping-1 reports that it owns only {confirm.Partitions:list}. Now the coordinator knows that the third partition is free, and moves shipping-1 to epoch {confirm.response.MemberEpoch}. A member that fails to let go in time is removed from the group.',
+      arrows: { confirm: { request: HEARTBEAT, from: 'shipping-1', where: { Partitions: 2 }, withResponse: true } },
+      bytes: [
+        { of: 'confirm', fields: ['Partitions'], context: ['MemberEpoch'] },
+        { of: 'confirm.response', fields: ['MemberEpoch'] },
+      ],
+      explains: ['FENCED_MEMBER_EPOCH'],
+    },
+    {
+      id: 'assign',
+      title: 'The new member gets the partition',
+      text: 'The next heartbeat of shipping-2 brings partition {handed.response.Partitions:list}. Its epoch stays {handed.response.MemberEpoch}: the plan has not changed, it has only been carried out.',
+      arrows: { handed: { request: HEARTBEAT, from: 'shipping-2', partner: { Partitions: 1 }, withResponse: true } },
+      bytes: [{ of: 'handed.response', fields: ['Partitions'], context: ['MemberEpoch'] }],
+    },
+    {
+      ...RESUME,
+      text: 'shipping-2 confirms the assignment, and asks with [OffsetFetch](/api/OffsetFetch/) how far the group has read partition {offsets.response.PartitionIndex}. It gets the offset that shipping-1 committed, {offsets.response.CommittedOffset}, and fetches records from there. Nothing is skipped, and nothing is read twice.',
+      arrows: {
+        owns: { request: HEARTBEAT, from: 'shipping-2', where: { Partitions: 1 }, withResponse: true },
+        ...RESUME.arrows,
+      },
     },
   ],
   ending: {
-    text: ['Nobody read a record from step 5 to step 8, not even from the partitions that kept their owner.'],
-    settings: [['heartbeat.interval.ms', 'How soon the old members hear of a rebalance.']],
+    text: [
+      'The coordinator computes the assignment and steers each member towards it through heartbeats: first the old owner gives a partition up, then the new owner gets it. No request was held, and two of the three partitions never paused.',
+      'A slow member now delays only the partitions that it has to give up. The assignor, the heartbeat interval and the session timeout are settings of the broker in this protocol.',
+    ],
+    settings: [
+      ['group.protocol', 'Set it to `consumer` for this protocol. The Java consumer’s default is `classic`.'],
+      ['group.remote.assignor', 'Which of the broker’s assignors to use: `uniform`, the default, or `range`.'],
+      [
+        'group.consumer.heartbeat.interval.ms',
+        'On the broker. A handover can take two of these intervals. The default is 5 seconds; here it is 1.',
+      ],
+    ],
   },
 }
 
@@ -99,5 +314,5 @@ export default {
   id: 'group',
   title: 'A second consumer joins',
   question: 'What happens when a second consumer joins?',
-  variants: [eager],
+  variants: [eager, cooperative, kip848],
 } satisfies Story

@@ -1,0 +1,127 @@
+/** How a consumer and a producer find a partition's new leader (KIP-320, KIP-951). */
+import type { Story, Variant } from '../story.ts'
+
+const SECOND = { 'records.value': 'order-1002' }
+
+const leaderChange: Variant = {
+  id: 'leader-change',
+  label: 'Leader change',
+  recording: 'leader-change',
+  lanes: [
+    ['checkout', 'producer'],
+    ['shipping', 'consumer'],
+    ['{first.to}', 'old leader'],
+    ['{resend.to}', 'new leader'],
+    // A client asks any broker for metadata.
+    ['{metadata.to}', ''],
+    ['{refresh.to}', ''],
+  ],
+  state: ['partition:orders-0'],
+  cells: 'value',
+  intro: [
+    'A partition is copied to several brokers, the servers of a cluster, but only one of them takes its writes: the leader. Clients connect to the leader directly, because no other broker would forward their records.',
+    'Leadership moves whenever a broker restarts or fails, and nobody notifies the clients. Here an operator moves it from broker {metadata.response.LeaderId} to broker {fenced.CurrentLeader.LeaderId}, while a producer and a consumer are at work.',
+  ],
+  steps: [
+    {
+      id: 'metadata',
+      title: 'A client asks who leads',
+      text: 'Any broker responds to [Metadata](/api/Metadata/) with the brokers’ addresses and each partition’s leader, here broker {metadata.response.LeaderId}. With it comes the leader epoch, {metadata.response.LeaderEpoch}, a counter that rises with every change of leader. The client caches all this.',
+      arrows: { metadata: { request: 'Metadata', from: 'checkout', partner: { Name: 'orders' }, withResponse: true } },
+      bytes: [{ of: 'metadata.response', fields: ['LeaderId', 'LeaderEpoch'], context: ['Name', 'ReplicaNodes'] }],
+      explains: ['Metadata'],
+    },
+    {
+      id: 'produce',
+      title: 'The producer writes to the leader',
+      text: 'checkout sends {first.records.value} to {first.to} in a [Produce](/api/Produce/) request. The record gets offset {first.response.BaseOffset}, its position in the partition. As long as its requests succeed, the client has no reason to doubt its cache.',
+      arrows: { first: { request: 'Produce', withResponse: true } },
+      bytes: [{ of: 'first.response', fields: ['ErrorCode', 'BaseOffset'] }],
+    },
+    {
+      id: 'fetch',
+      title: 'The consumer says which leader it expects',
+      text: 'shipping has read that record, and sends a [Fetch](/api/Fetch/) for offset {poll.FetchOffset}, which the broker holds until there is more. The request includes the leader epoch that the consumer knows. That lets the broker tell when the client’s information is out of date.',
+      arrows: { poll: { request: 'Fetch', from: 'shipping', where: { FetchOffset: 1 } } },
+      bytes: [{ of: 'poll', fields: ['CurrentLeaderEpoch'], context: ['FetchOffset'] }],
+    },
+    {
+      id: 'fenced',
+      title: 'The leader changes, and the fetch fails',
+      note: 'The controller makes {resend.to} the leader',
+      text: 'The controller, the node that manages the cluster, picks the new leader and [tells only the brokers](/learn/kraft/). {fenced.from} ends the waiting Fetch with {fenced.Partitions.ErrorCode:name}: the consumer’s epoch is too old. The response also names the new leader, its epoch and its address.',
+      arrows: { fenced: { response: 'Fetch', to: 'shipping', where: { ErrorCode: 'FENCED_LEADER_EPOCH' } } },
+      bytes: [
+        {
+          of: 'fenced',
+          fields: ['Partitions.ErrorCode', 'CurrentLeader.LeaderId', 'CurrentLeader.LeaderEpoch'],
+          context: ['Host', 'Port'],
+        },
+      ],
+      explains: ['FENCED_LEADER_EPOCH'],
+    },
+    {
+      id: 'validate',
+      title: 'The consumer checks its position',
+      text: 'A new leader that had fallen behind could lack records that the consumer has already read. So shipping asks it with [OffsetForLeaderEpoch](/api/OffsetForLeaderEpoch/) where epoch {check.LeaderEpoch} ended. The result, offset {check.response.EndOffset}, is not before its own position, so it fetches on from there.',
+      arrows: {
+        check: { request: 'OffsetForLeaderEpoch', partner: { ErrorCode: 0 }, withResponse: true },
+        resume: { request: 'Fetch', from: 'shipping', to: '{check.to}' },
+      },
+      bytes: [
+        { of: 'check.response', fields: ['EndOffset'], context: ['LeaderEpoch'] },
+        { of: 'resume', fields: ['CurrentLeaderEpoch'], context: ['FetchOffset'] },
+      ],
+      explains: ['OffsetForLeaderEpoch'],
+    },
+    {
+      id: 'not-leader',
+      title: 'The producer finds out by failing',
+      text: 'checkout was idle and still trusts its cache, so {stale.records.value} goes to {stale.to}. That broker stores nothing and responds with {stale.response.ErrorCode:name}. Again the response says who leads now: broker {stale.response.CurrentLeader.LeaderId}.',
+      arrows: { stale: { request: 'Produce', where: SECOND, withResponse: true } },
+      bytes: [
+        {
+          of: 'stale.response',
+          fields: ['ErrorCode', 'CurrentLeader.LeaderId'],
+          context: ['CurrentLeader.LeaderEpoch'],
+        },
+      ],
+      explains: ['NOT_LEADER_OR_FOLLOWER', 'stale-leader'],
+    },
+    {
+      id: 'retry',
+      title: 'It retries at the new leader',
+      text: 'The named epoch is newer than the cached one, so checkout sends the record straight to {resend.to}, and refreshes its metadata on the side. The record gets offset {resend.response.BaseOffset} and reaches the consumer. Neither application has seen an error.',
+      arrows: {
+        refresh: { request: 'Metadata', from: 'checkout', withResponse: true },
+        resend: { request: 'Produce', where: SECOND, partner: { ErrorCode: 0 }, withResponse: true },
+        delivered: { response: 'Fetch', to: 'shipping', where: SECOND },
+      },
+      bytes: [
+        { of: 'refresh.response', fields: ['LeaderId', 'LeaderEpoch'] },
+        { of: 'resend.response', fields: ['BaseOffset'], context: ['ErrorCode'] },
+      ],
+    },
+  ],
+  ending: {
+    text: [
+      'A client finds the new leader by asking the old one and being refused. The error names the successor, and the leader epoch shows which information is newer. A few of these errors during a restart are routine.',
+      'A leader that has crashed cannot respond at all. The client then loses its connection, and asks other brokers for Metadata until the controller has noticed and chosen a successor. Older clients and brokers, which lack the hint in the error, also rely on Metadata.',
+    ],
+    settings: [
+      ['metadata.max.age.ms', 'How often a client refreshes its cache without an error. The default is 5 minutes.'],
+      ['retry.backoff.ms', 'The pause before a retry, unless the error names a new leader. The default is 100 ms.'],
+      [
+        'broker.session.timeout.ms',
+        'How long the controller waits for a silent broker before it moves its partitions. The default is 9 seconds.',
+      ],
+    ],
+  },
+}
+
+export default {
+  id: 'leader-change',
+  title: 'The leader changes',
+  question: 'How does a client find the new leader?',
+  variants: [leaderChange],
+} satisfies Story

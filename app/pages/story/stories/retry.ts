@@ -1,0 +1,203 @@
+/** A lost Produce response, with and without idempotence. */
+import type { Story, StoryStep, Variant } from '../story.ts'
+
+const FIRST = { 'records.value': 'order-1001' }
+const SECOND = { 'records.value': 'order-1002' }
+
+const SCENE = {
+  lanes: [
+    ['checkout', 'producer'],
+    ['Proxy', 'faulty network'],
+    ['Broker 1', 'leads orders'],
+    ['shipping', 'consumer'],
+  ],
+  cells: 'value',
+} as const
+
+const PROBLEM =
+  'A producer sends a record to a broker, the server that stores the partition, and the connection breaks before the response arrives. Was the record stored? The producer cannot know. If it gives up, it may lose the record; if it sends it again, it may store it twice.'
+
+const SEND: StoryStep['arrows'] = {
+  send: { request: 'Produce', from: 'checkout', where: FIRST },
+  forward: { request: 'Produce', from: 'Proxy', where: FIRST },
+}
+const RESEND: StoryStep['arrows'] = {
+  resend: { request: 'Produce', from: 'checkout', where: FIRST },
+  forwardAgain: { request: 'Produce', from: 'Proxy', where: FIRST },
+}
+const SECOND_RESPONSE: StoryStep['arrows'] = {
+  storedAgain: { responseTo: 'forwardAgain' },
+  told: { responseTo: 'resend' },
+}
+const NEXT: StoryStep['arrows'] = {
+  next: { request: 'Produce', from: 'checkout', where: SECOND, withResponse: true },
+  forwardNext: { request: 'Produce', from: 'Proxy', where: SECOND, withResponse: true },
+}
+const READ: StoryStep['arrows'] = { read: { request: 'Fetch', from: 'shipping', partner: FIRST, withResponse: true } }
+
+const LOST: StoryStep = {
+  id: 'lost',
+  title: 'The response is lost',
+  text: 'The proxy closes the connection instead of passing the response on. To checkout this looks exactly like a request that never arrived. A timeout, or a broker that crashes at the wrong moment, leaves the same doubt.',
+  arrows: { cut: { close: true, from: 'Proxy', to: 'checkout' } },
+  bytes: [{ of: 'stored', fields: ['ErrorCode', 'BaseOffset'] }],
+}
+
+const idempotent: Variant = {
+  ...SCENE,
+  id: 'idempotent',
+  label: 'With idempotence',
+  recording: 'retry-idempotent',
+  state: ['partition:orders-0', 'producer:checkout'],
+  intro: [
+    PROBLEM,
+    'An idempotent producer can safely send it again, because the broker recognises the repeat. To show how, we put a proxy between the two that loses one response.',
+  ],
+  steps: [
+    {
+      id: 'producer-id',
+      title: 'The producer gets an id',
+      text: 'Before its first record, checkout sends [InitProducerId](/api/InitProducerId/) and becomes producer {init.response.ProducerId}. The id belongs to this running producer, not to a connection, so it survives a reconnect. It comes with an epoch, a counter that rises if the producer ever has to restart its numbering.',
+      arrows: {
+        init: { request: 'InitProducerId', from: 'checkout', partner: { ErrorCode: 0 }, withResponse: true },
+        forwardInit: { request: 'InitProducerId', from: 'Proxy', partner: { ErrorCode: 0 }, withResponse: true },
+      },
+      bytes: [{ of: 'init.response', fields: ['ProducerId', 'ProducerEpoch'] }],
+      explains: ['InitProducerId', 'producer-churn'],
+    },
+    {
+      id: 'sequence',
+      title: 'It numbers its records',
+      text: 'A [Produce](/api/Produce/) request carries records in a batch, here just {send.records.value}. The producer counts the records that it sends to each partition. The batch has the producer’s id and epoch, and the sequence number of its first record: {send.baseSequence}.',
+      arrows: SEND,
+      bytes: [{ of: 'send', fields: ['producerId', 'producerEpoch', 'baseSequence'], context: ['records.value'] }],
+    },
+    {
+      id: 'stored',
+      title: 'The broker stores the batch',
+      text: 'The record gets offset {stored.BaseOffset}, its position in the partition. For each producer of a partition, the broker also remembers the sequence numbers and offsets of the last five batches.',
+      arrows: { stored: { responseTo: 'forward' } },
+      bytes: [{ of: 'stored', fields: ['BaseOffset'], context: ['ErrorCode'] }],
+    },
+    { ...LOST, explains: ['closed-by-broker', 'NETWORK_EXCEPTION'] },
+    {
+      id: 'resend',
+      title: 'The producer sends the same batch again',
+      text: 'checkout reconnects and retries by itself, without the application noticing. The batch is unchanged: producer {resend.producerId}, epoch {resend.producerEpoch}, sequence {resend.baseSequence}.',
+      arrows: RESEND,
+      bytes: [{ of: 'resend', fields: ['producerId', 'producerEpoch', 'baseSequence'], context: ['records.value'] }],
+      explains: ['retries'],
+    },
+    {
+      id: 'recognised',
+      title: 'The broker recognises it',
+      text: 'These numbers match a batch that the broker remembers, so it appends nothing. It responds with no error and with the offset of the first attempt, {told.BaseOffset}. The producer gets the response that it had missed.',
+      arrows: SECOND_RESPONSE,
+      bytes: [{ of: 'told', fields: ['ErrorCode', 'BaseOffset'] }],
+    },
+    {
+      id: 'next',
+      title: 'The next record continues the count',
+      text: '{next.records.value} has sequence {next.baseSequence}, the one that the broker expects, and gets offset {next.response.BaseOffset}. A batch that skipped a number would be refused with [OUT_OF_ORDER_SEQUENCE_NUMBER](errors/#OUT_OF_ORDER_SEQUENCE_NUMBER). So retries cannot reorder records either.',
+      arrows: NEXT,
+      bytes: [{ of: 'next', fields: ['baseSequence'], context: ['producerId', 'records.value'] }],
+      explains: ['OUT_OF_ORDER_SEQUENCE_NUMBER'],
+    },
+    {
+      id: 'read',
+      title: 'The consumer reads each order once',
+      text: 'shipping fetches the partition from its beginning and gets {read.response.records.value:list}. Three Produce requests reached the broker, and it stored two records.',
+      arrows: READ,
+      bytes: [{ of: 'read.response', fields: ['records.value'], context: ['baseOffset'] }],
+    },
+  ],
+  ending: {
+    text: [
+      'A retried record is stored once because its batch carries a producer id and a sequence number, and the broker remembers the latest ones. They are stored with the batch, so a replica that takes over knows them too. [Without idempotence](/learn/retry/duplicate/), the same fault stores the order twice.',
+      'This covers only the producer’s own retries. If the application sends a record again, that is a new record with a new sequence number, and a restarted producer gets a new id.',
+    ],
+    settings: [
+      ['enable.idempotence', 'On by default in the Java producer. It needs `acks=all`.'],
+      [
+        'max.in.flight.requests.per.connection',
+        'At most 5 with idempotence, because the broker remembers five batches. The default is 5.',
+      ],
+      ['delivery.timeout.ms', 'How long the producer keeps retrying a record. The default is 2 minutes.'],
+    ],
+  },
+}
+
+const duplicate: Variant = {
+  ...SCENE,
+  id: 'duplicate',
+  label: 'Without idempotence',
+  recording: 'retry-duplicate',
+  state: ['partition:orders-0'],
+  intro: [
+    PROBLEM,
+    'This producer runs with `enable.idempotence=false`, so nothing helps the broker to recognise a repeat. We put a proxy between the two that loses one response.',
+  ],
+  steps: [
+    {
+      id: 'send',
+      title: 'The batch is anonymous',
+      text: 'A [Produce](/api/Produce/) request carries records in a batch, here just {send.records.value}. The batch has fields that could say which producer sent it, and how many records it had sent before. Without idempotence they are all {send.producerId}.',
+      arrows: SEND,
+      bytes: [{ of: 'send', fields: ['producerId', 'producerEpoch', 'baseSequence'], context: ['records.value'] }],
+    },
+    {
+      id: 'stored',
+      title: 'The broker stores it',
+      text: 'The record gets offset {stored.BaseOffset}, its position in the partition. For the broker, the matter is finished.',
+      arrows: { stored: { responseTo: 'forward' } },
+      bytes: [{ of: 'stored', fields: ['BaseOffset'], context: ['ErrorCode'] }],
+    },
+    LOST,
+    {
+      id: 'resend',
+      title: 'The producer sends the same batch again',
+      text: 'checkout reconnects and retries by itself, without the application noticing. The batch is the same, down to its checksum. But a broker does not compare contents, because an application may well send two equal records.',
+      arrows: RESEND,
+      bytes: [{ of: 'resend', fields: ['producerId', 'baseSequence'], context: ['crc', 'records.value'] }],
+    },
+    {
+      id: 'stored-twice',
+      title: 'The broker stores it again',
+      text: 'The repeat is appended like any other batch, at offset {told.BaseOffset}. The producer sees one success, and never learns of the copy at offset {stored.BaseOffset}.',
+      arrows: SECOND_RESPONSE,
+      bytes: [{ of: 'told', fields: ['BaseOffset'], context: ['ErrorCode'] }],
+      explains: ['duplicate-records'],
+    },
+    {
+      id: 'next',
+      title: 'Nothing looks wrong',
+      text: 'The second order, {next.records.value}, gets offset {next.response.BaseOffset}. No response has had an error code, and the application was told that both of its records are stored.',
+      arrows: NEXT,
+      bytes: [{ of: 'next.response', fields: ['BaseOffset'], context: ['ErrorCode'] }],
+    },
+    {
+      id: 'read',
+      title: 'The consumer reads an order twice',
+      text: 'shipping fetches the partition from its beginning and gets {read.response.records.value:list}. The copies have different offsets, so Kafka treats them as different records. Unless the application checks the order number, it ships the first order twice.',
+      arrows: READ,
+      bytes: [{ of: 'read.response', fields: ['records.value'], context: ['baseOffset'] }],
+    },
+  ],
+  ending: {
+    text: [
+      'Without idempotence, a retry after a lost response stores the record twice. Turning retries off only trades duplicates for lost records. [With idempotence](/learn/retry/), the batch carries a producer id and a sequence number, and the broker stores it once.',
+    ],
+    settings: [
+      ['enable.idempotence', 'On by default in the Java producer. Check it in other clients.'],
+      ['acks', 'Any value but `all` silently turns the Java producer’s default idempotence off.'],
+      ['retries', 'With 0, nothing is duplicated, but the record of a failed request may be lost.'],
+    ],
+  },
+}
+
+export default {
+  id: 'retry',
+  title: 'A response is lost',
+  question: 'Why is a retried record stored once?',
+  variants: [idempotent, duplicate],
+} satisfies Story

@@ -1,0 +1,175 @@
+/** Three transactions on one partition: committed, aborted, and fenced. It shows version 2 of the protocol (KIP-890). */
+import type { Story, Variant } from '../story.ts'
+
+const FETCHED = 'body.Responses[0].Partitions[0].Records'
+
+const transaction: Variant = {
+  id: 'transaction',
+  label: 'Transaction',
+  recording: 'transaction',
+  lanes: [
+    ['teller-1', 'producer'],
+    ['teller-2', 'its successor'],
+    ['{init.to}', 'coordinator'],
+    ['{write.to}', 'leads payments'],
+    ['ledger', 'consumer'],
+  ],
+  state: ['partition:payments-0', 'transaction:teller'],
+  cells: 'value',
+  intro: [
+    'A transfer is two records, a debit and a credit, and no reader may see one without the other. A transaction makes a group of writes count together or not at all, even across partitions. But a partition is a log: each record is appended at the next position, its offset, and cannot be taken back.',
+    'So Kafka stores the records first and the verdict later. Here teller-1 runs three transactions: one commits, one aborts, and one is left open. The consumer, ledger, reads with `isolation.level=read_committed`.',
+  ],
+  steps: [
+    {
+      id: 'init',
+      title: 'The producer registers its name',
+      text: 'A transactional producer has a name that outlives its process, the transactional id: here “{init.TransactionalId}”. One of the brokers, the servers of the cluster, is its coordinator and tracks its transactions. [InitProducerId](/api/InitProducerId/) returns a producer id and epoch {init.response.ProducerEpoch}, a counter that will tell current writes from outdated ones.',
+      arrows: { init: { request: 'InitProducerId', from: 'teller-1', partner: { ErrorCode: 0 }, withResponse: true } },
+      bytes: [
+        { of: 'init', fields: ['TransactionalId'], context: ['TransactionTimeoutMs'] },
+        { of: 'init.response', fields: ['ProducerId', 'ProducerEpoch'] },
+      ],
+    },
+    {
+      id: 'write',
+      title: 'The first write opens the transaction',
+      text: 'teller-1 sends both records to the partition’s leader, the broker that stores it. With [AddPartitionsToTxn](/api/AddPartitionsToTxn/) the leader tells the coordinator that this partition takes part; before Kafka 4.0 the producer did that itself. Then the records are appended, from offset {write.response.BaseOffset}.',
+      arrows: {
+        write: { request: 'Produce', from: 'teller-1', withResponse: true },
+        add: { request: 'AddPartitionsToTxn', withResponse: true },
+      },
+      bytes: [{ of: 'write', fields: ['TransactionalId'], context: ['records.value'] }],
+      explains: ['AddPartitionsToTxn'],
+    },
+    {
+      id: 'wait',
+      title: 'The consumer has to wait',
+      text: 'The high watermark, the end of the safely stored records, is {held.HighWatermark}, yet ledger’s [Fetch](/api/Fetch/) returns nothing. A `read_committed` consumer may read only up to the last stable offset, where the oldest open transaction begins: {held.LastStableOffset}. Every later record waits too, even those of other producers.',
+      arrows: { held: { response: 'Fetch', to: 'ledger', where: { HighWatermark: 2, LastStableOffset: 0 } } },
+      bytes: [{ of: 'held', fields: ['LastStableOffset'], context: ['HighWatermark'] }],
+      explains: ['open-transaction'],
+    },
+    {
+      id: 'commit',
+      title: 'The producer commits',
+      text: 'teller-1 sends [EndTxn](/api/EndTxn/). The coordinator logs the decision, which makes it final, and returns epoch {commit.response.ProducerEpoch} for the next transaction. With [WriteTxnMarkers](/api/WriteTxnMarkers/) it then has a commit marker appended to every partition that took part.',
+      arrows: {
+        commit: { request: 'EndTxn', where: { Committed: true }, partner: { ErrorCode: 0 }, withResponse: true },
+        commitMarker: { request: 'WriteTxnMarkers' },
+      },
+      bytes: [
+        { of: 'commit', fields: ['Committed'], context: ['ProducerEpoch'] },
+        { of: 'commitMarker', fields: ['TransactionResult'], context: ['Name', 'PartitionIndexes'] },
+      ],
+      explains: ['EndTxn', 'WriteTxnMarkers'],
+    },
+    {
+      id: 'marker',
+      title: 'The marker takes an offset',
+      text: 'The last stable offset jumps to {released.LastStableOffset}, and ledger gets both records at once. The marker comes with them, as a control record at offset {released.batch[1].baseOffset}. The client library hides it from the application, which is the first reason why offsets skip.',
+      arrows: { released: { response: 'Fetch', to: 'ledger', where: { 'records.value': 'credit bob 30' } } },
+      bytes: [
+        {
+          of: 'released',
+          fields: ['batch[1].baseOffset', `${FETCHED}.batch[1].attributes`],
+          context: ['LastStableOffset'],
+        },
+      ],
+    },
+    {
+      id: 'abort',
+      title: 'The second transaction aborts',
+      text: 'teller-1 writes “{mistake.records.value}”, then changes its mind and sends EndTxn with `Committed` false. Nothing is erased. The record stays at offset {mistake.response.BaseOffset}, and an abort marker follows it.',
+      arrows: {
+        mistake: { request: 'Produce', partner: { ErrorCode: 0 }, withResponse: true },
+        abort: { request: 'EndTxn', where: { Committed: false }, partner: { ErrorCode: 0 }, withResponse: true },
+        abortMarker: { request: 'WriteTxnMarkers' },
+      },
+      bytes: [{ of: 'abort', fields: ['Committed'], context: ['ProducerEpoch'] }],
+    },
+    {
+      id: 'aborted-records',
+      title: 'The consumer drops the aborted record',
+      text: 'The broker sends the aborted record like any other, with a list of aborted transactions. This entry says to ignore producer {dropped.AbortedTransactions.ProducerId} from offset {dropped.FirstOffset} up to its marker. The client library does so, which is the second reason why offsets skip.',
+      arrows: { dropped: { response: 'Fetch', to: 'ledger', where: { AbortedTransactions: 1 } } },
+      bytes: [
+        {
+          of: 'dropped',
+          fields: ['AbortedTransactions.ProducerId', 'FirstOffset'],
+          context: ['batch[0].records.value'],
+        },
+      ],
+    },
+    {
+      id: 'stall',
+      title: 'The third transaction is left open',
+      text: 'teller-1 writes “{half.records.value}” and stalls before the credit, as a process does in a long pause. The last stable offset stays at {stuck.LastStableOffset}, and ledger is stuck. Left alone, the coordinator would abort the transaction after its timeout of {timeoutSeconds} seconds.',
+      arrows: {
+        half: { request: 'Produce', partner: { ErrorCode: 0 }, withResponse: true },
+        stuck: { response: 'Fetch', to: 'ledger', where: { HighWatermark: 6, LastStableOffset: 5 } },
+      },
+      bytes: [{ of: 'stuck', fields: ['LastStableOffset'], context: ['HighWatermark'] }],
+    },
+    {
+      id: 'takeover',
+      title: 'A successor takes the name',
+      text: 'teller-2 starts with the same transactional id. The coordinator first aborts the open transaction, and responds with {claim.response.ErrorCode:name}, which means “try again shortly”. The retry gets the same producer id with a higher epoch, {claimed.response.ProducerEpoch}.',
+      arrows: {
+        claim: { request: 'InitProducerId', from: 'teller-2', withResponse: true },
+        fenceMarker: { request: 'WriteTxnMarkers' },
+        claimed: { request: 'InitProducerId', from: 'teller-2', partner: { ErrorCode: 0 }, withResponse: true },
+      },
+      bytes: [{ of: 'claimed.response', fields: ['ProducerEpoch'], context: ['ProducerId'] }],
+      explains: ['CONCURRENT_TRANSACTIONS'],
+    },
+    {
+      id: 'fenced',
+      title: 'The old producer is fenced',
+      text: 'teller-1 wakes up and sends its credit, still with epoch {zombie.producerEpoch}. The leader refuses it with {zombie.response.ErrorCode:name}, and the coordinator refuses its EndTxn with {refused.response.ErrorCode:name}. Shutting out an older epoch is called fencing: all that teller-1 can do now is close.',
+      arrows: {
+        zombie: { request: 'Produce', from: 'teller-1', withResponse: true },
+        refused: { request: 'EndTxn', from: 'teller-1', withResponse: true },
+      },
+      bytes: [
+        { of: 'zombie', fields: ['producerEpoch'], context: ['records.value'] },
+        { of: 'refused.response', fields: ['ErrorCode'] },
+      ],
+      explains: ['producer-fenced', 'PRODUCER_FENCED', 'INVALID_PRODUCER_EPOCH'],
+    },
+    {
+      id: 'redo',
+      title: 'The successor redoes the transfer',
+      text: 'teller-2 writes both records again, from offset {redo.response.BaseOffset}, and commits. The partition now has {last.HighWatermark:word} offsets, but ledger’s application has seen only four records. The others are four markers and two aborted records.',
+      arrows: {
+        redo: { request: 'Produce', from: 'teller-2', partner: { ErrorCode: 0 }, withResponse: true },
+        finish: { request: 'EndTxn', from: 'teller-2', partner: { ErrorCode: 0 }, withResponse: true },
+        lastMarker: { request: 'WriteTxnMarkers' },
+        last: { response: 'Fetch', to: 'ledger', where: { 'records.value': 'credit dave 50' } },
+      },
+      bytes: [{ of: 'last', fields: ['baseOffset'], context: ['LastStableOffset', 'batch[0].records.value'] }],
+    },
+  ],
+  values: { timeoutSeconds: (arrow) => Number(arrow('init').get('TransactionTimeoutMs')) / 1000 },
+  ending: {
+    text: [
+      'A `read_committed` consumer waits because it may not read past the start of an open transaction. Offsets skip because markers and aborted records have offsets too, but never reach the application. A gap is no sign of lost data, and subtracting offsets does not count records.',
+      'The consumer has to ask for this protection. With the default isolation level, ledger would have got every record at once, including “{mistake.records.value}”.',
+    ],
+    settings: [
+      ['isolation.level', 'Set it to `read_committed` in consumers. The Java default is `read_uncommitted`.'],
+      ['transactional.id', 'The same across restarts, and different for producers that run at the same time.'],
+      [
+        'transaction.timeout.ms',
+        'How long a transaction may stay open and hold up consumers. The default is 1 minute.',
+      ],
+    ],
+  },
+}
+
+export default {
+  id: 'transaction',
+  title: 'A transaction commits or aborts',
+  question: 'Why does a consumer wait, and why do offsets skip?',
+  variants: [transaction],
+} satisfies Story
