@@ -18,4 +18,5 @@ export type {
   SourceInput,
 } from './released.ts'
 export type { ConnectionClose } from '../net/byte-stream.ts'
+export type { Decompressor, Decompressors } from '../records/decompress.ts'
 export type { ConversationFormat, WriterOptions } from '../output/conversation-writer.ts'
