@@ -198,3 +198,4 @@ export type { QuorumView, StateOptions, StateSection, ModelState } from './analy
 export { sectionAfter, stateAfter } from './analysis/state/state.ts'
 export type { Known, Source, StateValue } from './analysis/state/step.ts'
 export type { BatchPlace, OffsetRange, StripCell } from './analysis/state/strip-cells.ts'
+export { CLIENT_FAMILIES, SETTINGS as SETTING_NAMES } from './analysis/findings/settings.ts'

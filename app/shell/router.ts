@@ -153,6 +153,9 @@ export function replaceAddress(visit: Visit, search: string, hash: string): void
   if (visit === current) replaceUrl({ search: withPresent(search, readPresent()), hash })
 }
 
+/** The value of `present` for each frame of a page. The second is the response, except in a comparison. */
+export const PRESENTED_FRAMES = ['', 'response']
+
 /** The value of `present`, which opens a frame in full screen; null if the URL has none. */
 export const readPresent = (): string | null => new URLSearchParams(currentUrl().search).get('present')
 

@@ -2,14 +2,16 @@
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { SETTINGS_BY_OWNER } from '../../app/text/reference/settings.ts'
 import { hasSetting, type Setting, settingOf, SETTINGS } from '../../codec/analysis/findings/settings.ts'
 import { javaArguments } from './installed.mjs'
 
 const run = (program: string, args: string[]): string => execFileSync(program, args, { encoding: 'utf8' })
 
-const [producer = [], consumer = [], broker = [], topic = []] = run('java', javaArguments('SettingNames.java'))
+const lists = run('java', javaArguments('SettingNames.java'))
   .split('\n')
   .map((line) => line.split(' '))
+const [producer = [], consumer = [], broker = [], topic = [], admin = [], , features = []] = lists
 // The second column says who has the property: P, C, or * for both.
 const properties = [...run('kcat', ['-X', 'list']).matchAll(/^([a-z]\S+) +\| +([PC*]) /gm)]
 const propertiesOf = (role: string): string[] =>
@@ -63,4 +65,24 @@ it('names only settings that exist in the sentences of findings', () => {
   expect([...named]).toContain('min.insync.replicas')
   const known = new Set([...broker, ...topic, ...producer, ...consumer])
   expect([...named].filter((name) => !known.has(name))).toEqual([])
+})
+
+it.each([
+  ['Producer', producer],
+  ['Consumer', consumer],
+  ['Client', producer.filter((name) => consumer.includes(name))],
+  ['Admin client', admin],
+  ['Topic', topic],
+  ['Broker', broker],
+  // Kafka keeps this one apart from the other features.
+  ['Cluster feature', [...features, 'metadata.version']],
+  // librdkafka hides this one from its list.
+  ['librdkafka', [...properties.map(([, name]) => name!), 'test.mock.num.brokers']],
+] as const)('the reference lists only real settings under %s', (owner, names) => {
+  expect(Object.keys(SETTINGS_BY_OWNER[owner]).filter((name) => !names.includes(name))).toEqual([])
+})
+
+it('the names that the unit tests know are those of this Kafka', async () => {
+  const names = [...new Set(lists.flat())].filter((name) => name !== '').sort()
+  await expect(`${names.join('\n')}\n`).toMatchFileSnapshot('../../codec/testdata/setting-names.txt')
 })

@@ -13,8 +13,15 @@ import { useVerdicts, type JudgedFrame, type PaneFrame } from '../../viewer/diag
 import type { NextStep } from '../../viewer/diagnosis/verdict.ts'
 import { FramePane } from '../../shell/pane/frame-pane.tsx'
 import { useExchange, useExchangeState, type Exchange } from './exchange.ts'
+import type { MenuItem } from '../../ui/menu-content.tsx'
+import { createPresentItem } from '../../shell/pane/pane-tools.tsx'
 import { SchemaPanel } from './schema/schema-panel.tsx'
 import { useValueItems, ValuesMenu } from './values-menu.tsx'
+
+function usePageItems(isPhone: boolean): readonly MenuItem[] {
+  const isResponse = useExchangeState(({ shownSide }) => shownSide === 'response')
+  return [...useValueItems(isPhone), createPresentItem(Number(isResponse))]
+}
 
 /** The name of a side, as headings and tabs write it. */
 export const SIDE_WORDS: Readonly<Record<Side, string>> = { request: 'Request', response: 'Response' }
@@ -91,7 +98,7 @@ export function ExchangePane({ frames }: { readonly frames: readonly JudgedFrame
       split={SPLIT}
       send={{ request: exchange.request, onSend: () => void sendExchange(exchange) }}
       tools={<ValuesMenu />}
-      usePageItems={useValueItems}
+      usePageItems={usePageItems}
       renderSchema={(index, onClose) => <SchemaPanel side={SIDES[index]!} onClose={onClose} />}
     />
   )

@@ -18,6 +18,7 @@ import { Button } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import { createPresentItem } from '../../shell/pane/pane-tools.tsx'
 import { FramePane, type FramePaneProps } from '../../shell/pane/frame-pane.tsx'
 import { PaneView } from '../../shell/pane/pane-view.ts'
 import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
@@ -65,6 +66,7 @@ export function FramesPane({ frames, shown, isListed = false, placeInspector, on
   const usePageItems = (isPhone: boolean): MenuItem[] => [
     ...(isPhone && canOpen ? [{ label: 'Open in editor', onSelect: open }] : []),
     { label: 'Share…', movesFocus: true, onSelect: () => openDialog('share') },
+    createPresentItem(judged.indexOf(current)),
   ]
   const request = shown[0]!.document
   const canSend = first.name === 'Request' && first.foreign === undefined

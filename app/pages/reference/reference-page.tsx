@@ -1,21 +1,21 @@
 /** The protocol reference. */
 import type { ComponentType } from 'react'
-import { getApi, listApis, listClientSettings } from '../../../codec/index.ts'
+import { getApi, listApis } from '../../../codec/index.ts'
 import { Article, ArticleIndex } from '../../shell/article/article.tsx'
-import { defaultVersion } from '../../shell/route-of.ts'
 import { apiHref, RELEASES_HREF, type Visit } from '../../shell/router.ts'
 import { exampleHref } from '../../shell/search/ideas.ts'
 import { KIPS } from '../../shell/search/kips.ts'
 import { loadIndex, type SearchIndex } from '../../shell/search/search-index.ts'
 import { linkKips } from '../../text/kip-links.tsx'
 import { REFERENCE, type ArticleInfo } from '../../text/reference/articles.ts'
-import { GLOSSARY, INDIRECT_SETTINGS, termId } from '../../text/reference/glossary.ts'
+import { GLOSSARY, termId } from '../../text/reference/glossary.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
 import './reference-page.css'
 import { ApiIndex, ApiReference } from './apis/api-reference.tsx'
 import { Calculator } from './calculator.tsx'
 import { Entry, Table } from './entry.tsx'
 import { ErrorCodes } from './error-codes.tsx'
+import { Settings } from './settings.tsx'
 import { Headers, RecordBatch } from './structures.tsx'
 
 const CONTENTS: Readonly<Record<(typeof REFERENCE)[number]['id'], ComponentType<SearchIndex>>> = {
@@ -25,12 +25,7 @@ const CONTENTS: Readonly<Record<(typeof REFERENCE)[number]['id'], ComponentType<
   headers: Headers,
   'record-batch': RecordBatch,
   errors: ErrorCodes,
-  settings: (index) => (
-    <>
-      <Settings {...index} />
-      <IndirectSettings />
-    </>
-  ),
+  settings: Settings,
   kips: Kips,
   glossary: Glossary,
 }
@@ -99,43 +94,6 @@ function WireTypes() {
       ))}
     </>
   )
-}
-
-/** Settings that fill no field of a request's body, so the catalog has no description for them. */
-const OTHER_SETTINGS: Readonly<Record<string, string>> = {
-  'client.id': 'Names the client in logs and quotas.',
-  'compression.type': 'Bits 0–2 hold the codec: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.',
-}
-
-function Settings({ words }: SearchIndex) {
-  const settings = listClientSettings()
-  return [...new Set(settings.map(({ config }) => config))].sort().map((name) => (
-    <Entry key={name} page="settings" id={name}>
-      {settings
-        .filter(({ config }) => config === name)
-        .map(({ api, path }) => {
-          const [part, ...names] = path.replaceAll('[0]', '').split('.')
-          return (
-            <p key={api}>
-              <a href={exampleHref({ api, path, version: defaultVersion(getApi(api)!) })}>
-                {part === 'header' ? 'Every request header' : api}: {names.slice(-2).join('.')}
-              </a>{' '}
-              <span className="reference-note">
-                {linkKips(OTHER_SETTINGS[name] ?? words.field(`${api}Request`, names))}
-              </span>
-            </p>
-          )
-        })}
-    </Entry>
-  ))
-}
-
-function IndirectSettings() {
-  return Object.entries(INDIRECT_SETTINGS).map(([name, about]) => (
-    <Entry key={name} page="settings" id={name}>
-      <p>Not sent itself. {about}</p>
-    </Entry>
-  ))
 }
 
 function Kips({ words }: SearchIndex) {

@@ -14,7 +14,7 @@ import { Prose } from '../../shell/article/prose.tsx'
 import { OpenLink } from '../../shell/open-link.tsx'
 import { lessonHref } from '../../shell/router.ts'
 import { StateSectionView } from '../../shell/state/state-view.tsx'
-import { INDIRECT_SETTINGS } from '../../text/reference/glossary.ts'
+import { listDescribedSettings } from '../../text/reference/settings.ts'
 import { STORIES, type StoryInfo, type VariantInfo } from '../../text/stories.ts'
 import { Excerpt } from '../../viewer/fields/figure.tsx'
 import type { ResolvedFrame, ResolvedStep, ResolvedVariant } from './resolved.ts'
@@ -146,7 +146,8 @@ interface EndProps extends Shown {
 }
 
 const hasEntry = (name: string): boolean =>
-  name in INDIRECT_SETTINGS || listClientSettings().some(({ config }) => config === name)
+  listDescribedSettings().some((setting) => setting.name === name) ||
+  listClientSettings().some(({ config }) => config === name)
 
 export function EndPanel({ story, info, variant: { ending }, captureHref, isCurrent }: EndProps) {
   const next = story.variants[story.variants.indexOf(info) + 1] ?? STORIES[STORIES.indexOf(story) + 1]?.variants[0]

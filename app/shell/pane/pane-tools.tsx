@@ -14,9 +14,10 @@ import { Menu, MenuContent, type MenuWords } from '../../ui/menu.tsx'
 import { announce } from '../../ui/messages.ts'
 import { Awaited } from '../../ui/overlay.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
-import { useView } from '../../ui/view-store.ts'
+import { useView, viewStore } from '../../ui/view-store.ts'
 import { CopyMenu, useCopyGroups } from '../../viewer/copy/copy-menu.tsx'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import { PRESENTED_FRAMES, writePresent } from '../router.ts'
 import type { FramePaneProps } from './frame-pane.tsx'
 import type { SideHandle } from './frame-side.tsx'
 
@@ -81,6 +82,17 @@ export function PaneTools(props: PaneToolsProps) {
     </div>
   )
 }
+
+/** For the pages that have the share dialog, of which Present is a mode. `frame` is an index into the pane's frames. */
+export const createPresentItem = (frame: number): MenuItem => ({
+  label: 'Present',
+  hint: 'full screen',
+  movesFocus: true,
+  onSelect: () => {
+    writePresent(PRESENTED_FRAMES[frame] ?? '')
+    viewStore.getState().openDialog('share')
+  },
+})
 
 const useNoItems = (): readonly MenuItem[] => []
 

@@ -189,6 +189,15 @@ export const IDEAS: readonly Idea[] = [
     side: 'response',
     path: 'body.ThrottleTimeMs',
   },
+  {
+    name: 'ISR',
+    terms: 'in-sync replicas',
+    about: 'The in-sync replicas: a partition’s leader and the followers that keep up with it.',
+    api: 'Metadata',
+    version: 12,
+    side: 'response',
+    path: 'body.Topics[0].Partitions[0].IsrNodes',
+  },
 ]
 
 /** The example of an API with the field at `path` selected. */

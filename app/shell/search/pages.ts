@@ -1,7 +1,6 @@
 /** The pages and reference entries that the search finds. */
-import { listClientSettings } from '../../../codec/index.ts'
 import { articleHref, REFERENCE } from '../../text/reference/articles.ts'
-import { GLOSSARY, INDIRECT_SETTINGS, termId } from '../../text/reference/glossary.ts'
+import { GLOSSARY, termId } from '../../text/reference/glossary.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
 import { COMPARE_HREF, RELEASES_HREF } from '../router.ts'
 
@@ -9,13 +8,6 @@ export const SEARCHED_PAGES: readonly (readonly [name: string, href: string, abo
   ...REFERENCE.map(({ id, title, about }) => [title, articleHref('reference', id), about] as const),
   ...WIRE_TYPES.map(({ name, about }) => [name, `reference/types/#${name}`, about] as const),
   ...Object.entries(GLOSSARY).map(([term, about]) => [term, `reference/glossary/#${termId(term)}`, about] as const),
-  ...listClientSettings()
-    .filter(({ config }, i, all) => all.findIndex((other) => other.config === config) === i)
-    .map(
-      ({ config, api, path }) =>
-        [config, `reference/settings/#${config}`, `Client setting for ${path.split('.').at(-1)!} in ${api}.`] as const,
-    ),
-  ...Object.entries(INDIRECT_SETTINGS).map(([name, about]) => [name, `reference/settings/#${name}`, about] as const),
   ['Big-endian', 'reference/types/#big-endian', 'The byte order of fixed-width numbers; little-endian is the reverse.'],
   ['Signed integers', 'reference/types/#big-endian', "Negative numbers use two's complement."],
   [
@@ -35,7 +27,7 @@ export const SEARCHED_PAGES: readonly (readonly [name: string, href: string, abo
     'reference/record-batch/#record',
     'timestampDelta, offsetDelta, keyLength, valueLength, headerCount.',
   ],
-  ['TLS captures', 'manual/tls/', 'Decrypt SSL traffic with a key log.'],
+  ['TLS captures', 'manual/tls/', 'Decrypt SSL traffic with a key log (keylog, SSLKEYLOGFILE).'],
   ['Exercises', 'exercises/', 'Practice on real requests.'],
   ['Write a broker', 'exercises/broker/', 'Build your own Kafka in seven stages, and check its responses.'],
   ['Zigzag exercise', 'exercises/zigzag/', 'Write a negative varint by hand.'],
@@ -65,5 +57,6 @@ export const SEARCHED_PAGES: readonly (readonly [name: string, href: string, abo
   ['Hosting', 'manual/hosting/', 'Serve the site from your own web server.'],
   ['Compatibility', 'manual/compatibility/', 'What is supported, and what stays stable.'],
   ['Performance', 'manual/performance/', 'Measured speed and size.'],
+  ['Present', 'api/Produce/?values=example&present', 'The presentation mode: a frame in full screen, editable.'],
   ['Slides', 'manual/site/#slides', 'Pictures, embeds and the presentation mode.'],
 ]

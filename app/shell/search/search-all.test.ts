@@ -52,6 +52,11 @@ describe('the search', () => {
     ['__consumer_offsets', 'page __consumer_offsets'],
     ['tls', 'page TLS captures'],
     ['KIP-534', 'page Batch attributes'],
+    ['keylog', 'page TLS captures'],
+    ['isr', 'idea ISR'],
+    ['LeaderAndIsr', 'api LeaderAndIsr'],
+    ['present', 'page Present'],
+    ['fetch grammar', 'page Fetch reference'],
     ['pcap', 'page Input formats'],
     ['compare', 'page Compare'],
     ['0x4b', 'api DescribeTopicPartitions'],
@@ -87,6 +92,22 @@ describe('the search', () => {
     expect(has('35', 'error', 'UNSUPPORTED_VERSION')).toBe(true)
     expect(has('35', 'kip', 'KIP-35')).toBe(true)
     expect(has('-1', 'error', 'UNKNOWN_SERVER_ERROR')).toBe(true)
+  })
+
+  it.each([
+    ['Fetch', 'Fetch/'],
+    ['api versions', 'ApiVersions/'],
+    ['JoinGroupRequest v5', 'JoinGroup/#v5'],
+    ['fetch v99 grammar', 'Fetch/#versions'],
+    ['Produce errors', 'Produce/#errors'],
+  ])('leads from %s to the reference page %s', (query, page) => {
+    expect(find(query).map(({ href }) => href)).toContain(`reference/apis/${page}`)
+  })
+
+  it('lists retired APIs and their fields after current ones', () => {
+    expect(find('isr').find(({ kind }) => kind === 'field')?.about).not.toMatch(/LeaderAndIsr|UpdateMetadata/)
+    const apis = find('meta').filter(({ kind }) => kind === 'api')
+    expect(apis.at(-1)?.name).toBe('UpdateMetadata')
   })
 
   it('finds headers of requests, responses and records', () => {

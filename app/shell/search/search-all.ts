@@ -1,6 +1,7 @@
 /** Everything that the search finds: APIs, fields, error codes, types and ideas, and Kafka Improvement Proposals. */
-import { formatVersions, hexEncode, listApis, plural, type ApiInfo } from '../../../codec/index.ts'
+import { formatVersions, getApi, hexEncode, listApis, plural, type ApiInfo } from '../../../codec/index.ts'
 import { CONNECTION_HREF, LESSONS, STORY } from '../../text/lessons.ts'
+import { apiReferenceHref } from '../../text/reference/articles.ts'
 import { STORIES, STORY_STEPS } from '../../text/stories.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 import { apiHref, lessonHref, PASTE_HREF } from '../router.ts'
@@ -10,6 +11,7 @@ import { SEARCHED_PAGES } from './pages.ts'
 import { RECORD_IDEAS } from './record-ideas.ts'
 import { fitName, searchApis } from './search-apis.ts'
 import type { SearchIndex } from './search-index.ts'
+import { searchSettings } from './search-settings.ts'
 
 export interface Match {
   readonly kind: 'api' | 'error' | 'idea' | 'lesson' | 'field' | 'kip' | 'page' | 'bytes'
@@ -47,6 +49,9 @@ const MOST: Readonly<Record<Match['kind'], number>> = {
   bytes: 1,
 }
 
+/** Ranks a retired API, or a field of one, behind all that is current. */
+const RETIRED_PENALTY = 10
+
 /**
  * Everything that fits, the kind with the best match first. Without an index only APIs are found. Where nothing fits, what fits
  * the name that was probably meant.
@@ -77,7 +82,8 @@ function matchesFor(typed: string, index: SearchIndex | null): Match[] {
     letters,
     about: api.brokerVersions ? `v${String(api.versions.hi)}` : 'retired',
     href: apiHref(api.name, search(api)),
-    rank,
+    // A retired API comes first only for its whole name or key.
+    rank: api.brokerVersions || rank === 0 ? rank : rank + RETIRED_PENALTY,
   }))
   if (query.trim() === '' || index === null) return apis
   const kinds: readonly (readonly Ranked[])[] = [
@@ -87,7 +93,7 @@ function matchesFor(typed: string, index: SearchIndex | null): Match[] {
     lessonsAbout(query),
     fieldsFor(query, index),
     kipsFor(query, index),
-    pagesFor(query),
+    [...pagesFor(query), ...settingsFor(query), ...referencesFor(query)],
     bytesFor(query),
   ]
   return kinds
@@ -193,6 +199,34 @@ function pagesFor(query: string): Ranked[] {
   })
 }
 
+const settingsFor = (query: string): Ranked[] =>
+  searchSettings(query).map((setting) => ({ kind: 'page', href: `reference/settings/#${setting.name}`, ...setting }))
+
+/** The words that ask for an API's reference, and the section that each leads to. */
+const REFERENCE_WORDS: Readonly<Record<string, string | undefined>> = {
+  reference: undefined,
+  fields: 'request',
+  grammar: 'versions',
+  versions: 'versions',
+  errors: 'errors',
+}
+
+/** The reference page of an API that the query names in full: `Fetch`, `Fetch v12 grammar`. */
+function referencesFor(query: string): Ranked[] {
+  const [, name = '', version, word = ''] =
+    /^(.*?)(?: v(\d+))?(?: (reference|fields|grammar|versions|errors))?$/.exec(query.trim().toLowerCase()) ?? []
+  const whole = getApi(squeezed(query))
+  const api = whole ?? getApi(squeezed(name))
+  if (!api) return []
+  const hasVersion = Number(version) >= api.versions.lo && Number(version) <= api.versions.hi
+  const href = apiReferenceHref(
+    api.name,
+    whole ? undefined : hasVersion ? `v${Number(version)}` : REFERENCE_WORDS[word],
+  )
+  const about = 'Fields by version, errors, settings and grammar.'
+  return [{ kind: 'page', name: `${api.name} reference`, about, href, letters: [], rank: whole || word === '' ? 2 : 0 }]
+}
+
 /** Shorter hex is more likely a number or a word. */
 const MIN_PASTED_BYTES = 4
 
@@ -247,7 +281,8 @@ function fieldsFor(query: string, { fields }: SearchIndex): Ranked[] {
     seen.add(key)
     const search = `?v=${String(version)}&values=example&side=${side}&at=${path}`
     const about = `${type.replace('[]', 'array of ')} in ${api.name} ${side}`
-    return [{ kind: 'field', name, about, href: apiHref(api.name, search), ...fit }]
+    const rank = api.brokerVersions ? fit.rank : fit.rank + RETIRED_PENALTY
+    return [{ kind: 'field', name, about, href: apiHref(api.name, search), ...fit, rank }]
   })
 }
 

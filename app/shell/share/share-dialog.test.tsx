@@ -60,3 +60,13 @@ test.each([
   await renderApp(url)
   await waitFor(() => expect(document.querySelector('main')?.textContent).toContain(text))
 })
+
+test.each([
+  ['api/Heartbeat/?side=response&tab=response', /^Heartbeat v\d+ response/, 'present=response'],
+  [`?paste#hex=${HEX}`, /^ApiVersions v0 request/, 'present'],
+])('the menu of %s presents the frame that is shown', async (url, title, parameter) => {
+  const user = await renderApp(url)
+  await choose(user, await screen.findByLabelText('More actions'), 'Present')
+  await screen.findByRole('dialog', { name: title })
+  await waitFor(() => expect(location.search.split(/[?&]/)).toContain(parameter))
+})

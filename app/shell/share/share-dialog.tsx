@@ -4,7 +4,7 @@ import { documentHasSecrets, SECRET_CHOICES } from '../../document/secret-conten
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { readPresent, writePresent } from '../router.ts'
+import { PRESENTED_FRAMES, readPresent, writePresent } from '../router.ts'
 import { EmbedPanel } from './embed-panel.tsx'
 import { LinkPanel, type SharedLink } from './link-panel.tsx'
 import { PicturePanel } from './picture-panel.tsx'
@@ -24,9 +24,6 @@ const WAYS = [
   { value: 'picture', label: 'Picture' },
   { value: 'present', label: 'Present' },
 ] as const
-
-/** The second frame is the response, except in a comparison. */
-const PRESENTED_FRAMES = ['', 'response']
 
 /** Open as long as it is mounted. If the URL has `present`, it is the presentation. */
 export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {

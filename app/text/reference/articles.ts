@@ -44,8 +44,9 @@ export const REFERENCE = [
   },
   {
     id: 'settings',
-    title: 'Client settings',
-    about: 'The request fields that the Java client fills from its configs.',
+    title: 'Settings',
+    about:
+      'The request fields that the Java client fills from its configs, and every other setting that this site names.',
   },
   { id: 'kips', title: 'KIPs', about: 'Kafka Improvement Proposals that added an API or changed a message.' },
   { id: 'glossary', title: 'Glossary', about: 'Kafka’s terms, from broker to high watermark.' },

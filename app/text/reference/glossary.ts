@@ -38,16 +38,3 @@ export const GLOSSARY: Readonly<Record<string, string>> = {
   __consumer_offsets: 'The internal topic in which group coordinators store committed offsets and group state.',
   __transaction_state: 'The internal topic in which transaction coordinators store the state of transactions.',
 }
-
-/** Well-known client configs that fill no field, and how they show on the wire. */
-export const INDIRECT_SETTINGS: Readonly<Record<string, string>> = {
-  'batch.size': 'The producer closes a record batch at about this many bytes; see batchLength.',
-  'enable.auto.commit': 'The consumer sends OffsetCommit every auto.commit.interval.ms.',
-  'enable.idempotence':
-    'The producer sends InitProducerId, then fills producerId, producerEpoch and baseSequence in each batch.',
-  'heartbeat.interval.ms': 'The time between the Heartbeat requests of a member of a classic group.',
-  'linger.ms': 'How long the producer waits for more records before it sends a batch; see recordCount.',
-  'max.in.flight.requests.per.connection': 'How many requests a producer sends before it waits for a response.',
-  'max.poll.records': 'Limits what one poll() returns from the consumer’s buffer, not the size of a Fetch.',
-  'max.request.size': 'The producer keeps a Produce request to about this many bytes.',
-}

@@ -1,0 +1,58 @@
+/** Finds Kafka's settings: by name, as a line of a config file, as an environment variable, or as another client calls them. */
+import { CLIENT_FAMILIES, listClientSettings, SETTING_NAMES } from '../../../codec/index.ts'
+import { listDescribedSettings } from '../../text/reference/settings.ts'
+
+export interface SettingMatch {
+  readonly name: string
+  readonly about: string
+  /** 0 is the setting itself, and more is further away. */
+  readonly rank: number
+  readonly letters: readonly number[]
+}
+
+/** What the other client libraries call a setting of the Java client, where findings give a different name. */
+export function listOtherNames(name: string): (readonly [client: string, name: string])[] {
+  return Object.values(SETTING_NAMES).flatMap(([, java, ...others]) =>
+    others.flatMap((other, i) => {
+      // Some are phrases that end with the name: "the limit given to PollRecords".
+      const word = other?.split(' ').at(-1)
+      return java === name && word !== undefined && word !== name ? [[CLIENT_FAMILIES[i + 1]!, word] as const] : []
+    }),
+  )
+}
+
+function listSettings(): Pick<SettingMatch, 'name' | 'about'>[] {
+  const sent = listClientSettings()
+    .filter(({ config }, i, all) => all.findIndex((other) => other.config === config) === i)
+    .map(({ config, api, path }) => ({
+      name: config,
+      about: `Client setting for ${path.split('.').at(-1)!} in ${api}.`,
+    }))
+  return [...sent, ...listDescribedSettings()]
+}
+
+/** The names that Kafka's logs use. */
+const LOGGED_NAMES: Readonly<Record<string, string>> = { 'min.insync.replicas': 'min.isr' }
+
+const squeeze = (name: string): string => name.replace(/[\s._-]+/g, '').toLowerCase()
+
+/** Those that the query names as a whole, then those that have it as a part of their name. */
+export function searchSettings(query: string): SettingMatch[] {
+  const typed = query.trim().replace(/^KAFKA_(?:CFG_)?|\s*=.*/g, '')
+  const wanted = squeeze(typed)
+  if (!/[a-z]{3}/.test(wanted)) return []
+  return listSettings().flatMap(({ name, about }): SettingMatch[] => {
+    const places = Array.from(name.matchAll(/[^.]/g), ({ index }) => index)
+    const at = squeeze(name).indexOf(wanted)
+    const letters = at < 0 ? [] : places.slice(at, at + wanted.length)
+    // Without its dots it is more likely a field or a concept: `group id`, `ClientId`.
+    if (squeeze(name) === wanted) return [{ name, about, letters, rank: /^[a-z.]+$|^[A-Z_]+$/.test(typed) ? 0 : 1 }]
+    if (LOGGED_NAMES[name] === typed) return [{ name, about, letters, rank: 0 }]
+    const other = listOtherNames(name).find(([, word]) => squeeze(word) === wanted)
+    if (other) return [{ name, about: `${other[1]} in ${other[0]}. ${about}`, letters, rank: 5 }]
+    if (at === 0) return [{ name, about, letters, rank: 7 }]
+    const isPart = at > 0 && name[letters[0]! - 1] === '.'
+    const hasWords = typed.split(/[\s.]+/).every((word) => name.split('.').includes(word.toLowerCase()))
+    return isPart || hasWords ? [{ name, about, letters, rank: 11 }] : []
+  })
+}
