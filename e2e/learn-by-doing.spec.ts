@@ -156,6 +156,11 @@ test('each stage of the broker track gives hints in steps, and its answer surviv
     await expect(result).not.toContainText('solution')
     await page.keyboard.press('Enter')
     await expect(result).toContainText('One correct solution')
+    if (i > 0) {
+      await submit(Uint8Array.of(...solution, 0).with(3, solution[3]! + 1))
+      await expect(result).toContainText(/^Not yet\. (?!The correlation id|The size)/)
+      await expect(result).not.toContainText('0x')
+    }
     await submit(solution)
     await expect(result).toContainText('Correct.')
   }

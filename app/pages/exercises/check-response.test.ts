@@ -17,6 +17,7 @@ import {
   type RecordBatch,
   type Value,
 } from '../../../codec/index.ts'
+import { someOf } from '../../../codec/testdata/runs.ts'
 import { BATCH_BYTES, int32Hex } from './batch.ts'
 import { findResponseMistake, readResponse } from './check-response.ts'
 import { STAGES, type Stage } from './stages.ts'
@@ -94,6 +95,14 @@ describe.each(STAGES)('$title', (stage) => {
       expect(mistake?.cause).not.toMatch(/Insert|Write|\b[\da-f]{2} [\da-f]{2}\b/)
     }
   })
+
+  it('names no place and no bytes in the cause, whichever byte is wrong', async () => {
+    for (let offset = 0; offset < solution.length; offset++)
+      for (const byte of someOf([0x00, 0x7f, 0xff])) {
+        const { cause = '' } = (await findResponseMistake(stage, solution.with(offset, byte))) ?? {}
+        expect(cause, `${byte} at ${offset}`).not.toMatch(/0x|body\.|\b[\da-f]{2} [\da-f]{2}\b/)
+      }
+  })
 })
 
 it('says what it could not read', () => {
@@ -115,6 +124,9 @@ it.each([
   ['api-versions', '0000 03 004b 0000 0000 00 0012 0003 0004 00 00000064 00', undefined],
   ['api-versions', '00 0000 02 0012 0000 0004 00 00000000 00', /tag buffer in the header/],
   ['api-versions', '0000 02 0012 0000 0003 00 00000000 00', /leaves out the version/],
+  ['unsupported-version', '2300 00000001 1200 0000 0400', /little-endian/],
+  ['api-versions', '0000 02 1200 0000 0400 00 00000000 00', /little-endian/],
+  ['api-versions', '0000 03 0012 0000 0004 00 ffff 0000 0000 00 00000000 00', /cannot be negative/],
   ['api-versions', '0000 02 0012 0004 0000 00 00000000 00', /lowest version/],
   ['api-versions', '0000 03 0012 0000 0004 00 0012 0000 0004 00 00000000 00', /twice/],
 ])('%s with the body %s', async (name, body, cause) => {
@@ -126,13 +138,33 @@ const LED = 'Topics[1].Partitions[0]'
 const PRODUCED = 'Responses[0].PartitionResponses[0]'
 const FETCHED = 'Responses[0].Partitions[0]'
 
-it.each<[string, Record<string, Value>, RegExp?]>([
+type Edit = [stage: string, values: Record<string, Value>, cause?: RegExp]
+
+it.each<Edit>([
   ['metadata', { 'Brokers[0].Host': 'kafka', 'Brokers[0].Port': 1, ControllerId: -1 }],
   [
     'metadata',
-    { 'Brokers[0].NodeId': 0, [`${LED}.LeaderId`]: 0, [`${LED}.ReplicaNodes[0]`]: 0, [`${LED}.IsrNodes[0]`]: 0 },
+    {
+      ControllerId: 0,
+      'Brokers[0].NodeId': 0,
+      [`${LED}.LeaderId`]: 0,
+      [`${LED}.ReplicaNodes[0]`]: 0,
+      [`${LED}.IsrNodes[0]`]: 0,
+    },
   ],
   ['metadata', { 'Brokers[0].NodeId': 2 }, /not among the brokers/],
+  ...['::1', '[fe80::1%eth0]', '10.0.0.7', 'kafka_1.example.'].map((host): Edit => [
+    'metadata',
+    { 'Brokers[0].Host': host },
+  ]),
+  ...['', 'localhost:9092', 'PLAINTEXT://kafka', 'kafka\0'].map((host): Edit => [
+    'metadata',
+    { 'Brokers[0].Host': host },
+    /this host/,
+  ]),
+  ['metadata', { ControllerId: 2 }, /controller/],
+  ['metadata', { 'Topics[0].TopicId': '3Rprz7eSSfWZMA2bdIxRZg' }, /no topic id/],
+  ['metadata', { [`${LED}.LeaderEpoch`]: -2 }, /epoch/],
   ['metadata', { 'Brokers[0].Port': 0 }, /port/],
   ['metadata', { 'Topics[0].ErrorCode': 0 }, /unknown topic/],
   ['metadata', { 'Topics[1].Name': 'order' }, /leaves it out/],
@@ -150,6 +182,10 @@ it.each<[string, Record<string, Value>, RegExp?]>([
   ['fetch', { [`${FETCHED}.HighWatermark`]: 5n }],
   ['fetch', { [`${FETCHED}.HighWatermark`]: 0n }, /next offset/],
   ['fetch', { [`${FETCHED}.PreferredReadReplica`]: 0 }, /read replica/],
+  ['produce', { [`${PRODUCED}.LogAppendTimeMs`]: 1_767_225_600n }, /milliseconds/],
+  ['produce', { [`${PRODUCED}.LogStartOffset`]: -2n }, /negative/],
+  ['fetch', { [`${FETCHED}.LastStableOffset`]: -1n, [`${FETCHED}.LogStartOffset`]: -1n }],
+  ['fetch', { [`${FETCHED}.LastStableOffset`]: 0n }, /no transaction/],
   ['fetch', { SessionId: 1 }, /session/],
 ])('%s after edit %#', async (name, values, cause) => {
   expect((await checkEdited(name, values))?.cause).toEqual(cause && expect.stringMatching(cause))
@@ -173,6 +209,8 @@ it.each<[string, readonly (RecordBatch | Uint8Array)[], RegExp?]>([
   ['a compressed batch', [{ attributes: 1, records }]],
   ['two batches', [BATCH_BYTES, { baseOffset: 1n, records }]],
   ['a truncated last batch', [BATCH_BYTES, BATCH_BYTES.with(7, 1).subarray(0, 40)]],
+  ['a batch length that is too large', [BATCH_BYTES.with(11, 70)], /complete batch/],
+  ['a stray byte at the end of the log', [BATCH_BYTES, { baseOffset: 1n, records }, Uint8Array.of(1)], /Bytes follow/],
   ['no batch', [], /complete batch/],
   ['two batches at offset 0', [BATCH_BYTES, BATCH_BYTES], /share an offset/],
   ['a batch at offset 1', [{ baseOffset: 1n, records }], /not at the offset/],

@@ -9,6 +9,7 @@ import {
   parseInput,
   plural,
   sameBytes,
+  type Layout,
 } from '../../../codec/index.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 import { describeField, describePlace, explainDiagnosis, explainProblem, listFaults, type Mistake } from './mistake.ts'
@@ -120,5 +121,26 @@ export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Prom
   const [inner] = layouts.flatMap(listFaults)
   if (inner) return explainProblem(inner)
   const [fault] = stage.rules(new Fields(layouts))
-  return fault && { cause: fault[1], place: describeField(layout, fault[0]) }
+  if (!fault) return undefined
+  const place = describeField(layout, fault[0])
+  if (passesByteSwapped(stage, layout))
+    return { cause: 'Likely cause: little-endian numbers. Kafka is big-endian.', place }
+  return { cause: fault[1], place }
+}
+
+/** An encoder writes all numbers, or those of one type, in the wrong order. Flexible versions then still decode. */
+function passesByteSwapped({ spec, rules }: Stage, layout: Layout): boolean {
+  return [/^int16$/, /^int32$/, /^int64$/, /^int(?:16|32|64)$/].some((type) => {
+    const bytes = Uint8Array.from(layout.bytes)
+    const rows = [...Array(layout.rowCount).keys()].filter(
+      (row) => layout.shape(row).region === 'response' && type.test(layout.shape(row).code),
+    )
+    for (const row of rows) bytes.subarray(layout.start(row), layout.end(row)).reverse()
+    const swapped = decodeAs(bytes, spec)
+    if (listFaults(swapped).length > 0 || rows.some((row) => swapped.row(layout.path(row)) < 0)) return false
+    // Swapping makes a right number huge, and that can satisfy a rule too.
+    const sizeIn = (one: Layout, row: number): number => Math.abs(Number(one.value(one.row(layout.path(row)))))
+    const shrunk = rows.reduce((sum, row) => sum + Math.sign(sizeIn(layout, row) - sizeIn(swapped, row)), 0)
+    return shrunk > 0 && rules!(new Fields([swapped])).next().done === true
+  })
 }

@@ -1,6 +1,6 @@
 /** The exercise pages: the lists, and an exercise with its task, frame pane and verdict. */
 import { useEffect, useMemo, useState, type SyntheticEvent } from 'react'
-import { hexDigits, sameBytes } from '../../../codec/index.ts'
+import { getApi, hexDigits, sameBytes } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
@@ -8,7 +8,7 @@ import { Article, ArticleIndex } from '../../shell/article/article.tsx'
 import { Prose } from '../../shell/article/prose.tsx'
 import { usePageCommands } from '../../shell/page-commands.ts'
 import { lessonHref, type Visit } from '../../shell/router.ts'
-import type { ArticleInfo } from '../../text/reference/articles.ts'
+import { apiReferenceHref, type ArticleInfo } from '../../text/reference/articles.ts'
 import { HEX_HINT } from '../../text/typed-hex.ts'
 import { CopiedLine } from '../../ui/copied-line.tsx'
 import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
@@ -75,6 +75,7 @@ function Task({ page }: { readonly page: Exercise | Stage }) {
             <Prose text={text} />
           </p>
         ))}
+        {'request' in page && page.rules && <GrammarLink stage={page} />}
       </div>
       <details className="exercise-hint">
         <summary>Hint</summary>
@@ -83,6 +84,16 @@ function Task({ page }: { readonly page: Exercise | Stage }) {
       {isHydrated && ('request' in page ? <StageAttempt stage={page} /> : <Attempt original={page} />)}
       <noscript>The exercises need JavaScript to check your solution.</noscript>
     </>
+  )
+}
+
+function GrammarLink({ stage: { spec } }: { readonly stage: Stage }) {
+  const { name } = getApi(spec.apiKey!)!
+  return (
+    <p>
+      The reference has the{' '}
+      <a href={apiReferenceHref(name, `v${spec.version!}`)}>{`grammar of ${name} v${spec.version!}`}</a>.
+    </p>
   )
 }
 

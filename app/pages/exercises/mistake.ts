@@ -19,11 +19,23 @@ export interface Mistake {
   readonly fix?: string
 }
 
-/** The codec's sentences for these name the right value. */
+/** The codec's sentences name the place, and often the right value, so they are the last step. */
 const CAUSES: Partial<Record<ProblemCode, string>> = {
   truncated: 'The bytes end before the last field does.',
   'length-exceeds': 'A length is larger than the bytes that are left.',
   'count-exceeds': 'An array declares more elements than the bytes can hold.',
+  'negative-length': 'A length is negative. A field before it may be missing, or have the wrong size.',
+  'null-not-allowed': 'A field that cannot be null is null. A field before it may be missing, or have the wrong size.',
+  'bad-null-marker': 'The byte before a nullable struct says neither that it is null nor that it follows.',
+  'varint-too-long': 'A varint has too many bytes.',
+  'unknown-api': 'No API has this key.',
+  'unknown-version': 'The API has no such version.',
+  'newer-version': 'The API has no such version.',
+  'duplicate-tag': 'A tag buffer has the same tag twice.',
+  'tags-out-of-order': 'The tags of a tag buffer are not in ascending order.',
+  'partial-batch': 'A record batch is shorter than its length says.',
+  'unknown-magic': 'The records do not start with a batch of a known format.',
+  'zero-padding': 'Zeros are where a record batch should start.',
   'trailing-bytes': 'Bytes are left over after the last field.',
   'size-mismatch': 'The size is not the number of bytes that follow it.',
   'inner-length-mismatch': 'A length does not match its content.',
@@ -44,10 +56,11 @@ export const listFaults = ({ problems }: Pick<Layout, 'problems'>): Problem[] =>
   problems.filter(({ severity, code }) => isBroken(severity) || (severity === 'warning' && code !== 'long-varint'))
 
 export function explainProblem(problem: Problem): Mistake {
-  const text = withRowLabels(formatProblem(problem))
-  const cause = CAUSES[problem.code]
-  const place = describePlace(problem.path, problem.start)
-  return cause === undefined ? { cause: text, place } : { cause, place, fix: text }
+  return {
+    cause: CAUSES[problem.code] ?? 'A field is not encoded as Kafka expects.',
+    place: describePlace(problem.path, problem.start),
+    fix: withRowLabels(formatProblem(problem)),
+  }
 }
 
 /** `problem` is the first fault of the diagnosis. */

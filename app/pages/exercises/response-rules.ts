@@ -1,10 +1,20 @@
-/** What each stage asks of a response that decodes. A rule rejects only what the task or a client would; the rest is free. */
+/**
+ * What each stage asks of a response that decodes. A rule rejects what the task or a client would, and what
+ * contradicts the rest of the response. Everything else is free.
+ */
 import { API, ERROR, utf8Decode, type Layout, type Value } from '../../../codec/index.ts'
 import { RECORD } from './batch.ts'
 
 export const TOPIC = 'orders'
 export const UNKNOWN_TOPIC = 'missing'
 const ZERO_UUID = 'AAAAAAAAAAAAAAAAAAAAAA'
+/** A name or an IP address, without a scheme or a port. Only IPv6 has colons, and then at least two. */
+const HOST = /^(?:[\p{L}\p{N}._-]+|\[?[\da-f]*:[\da-f]*:[\da-f:.]*(?:%\w+)?\]?)$/iu
+/** From 2001 to 2286, in seconds. In milliseconds, these are a few months of 1970. */
+const UNIX_SECONDS = { min: 1e9, max: 1e10 }
+/** The base offset and the batch length, which does not count them. */
+const LOG_OVERHEAD = 12
+const CONTROL_BIT = 0x20
 
 /** The fields of a response by path, also inside compressed batches. */
 export class Fields {
@@ -17,6 +27,11 @@ export class Fields {
   }
   number(path: string): number {
     return Number(this.value(path))
+  }
+  /** Where a field of the frame itself starts and ends. */
+  range(path: string): readonly [start: number, end: number] {
+    const layout = this.layouts[0]!
+    return [layout.start(layout.row(path)), layout.end(layout.row(path))]
   }
   /** The paths of an array's elements. */
   elements(path: string): string[] {
@@ -44,10 +59,15 @@ function* checkThrottle(fields: Fields): Faults {
   if (fields.number('body.ThrottleTimeMs') < 0) yield ['body.ThrottleTimeMs', 'A throttle time cannot be negative.']
 }
 
+function* checkKnownOrUnknown(fields: Fields, path: string, subject: string): Faults {
+  if (fields.number(path) < -1) yield [path, `${subject} cannot be negative, except for the value that means unknown.`]
+}
+
 function* checkApiKeys(fields: Fields, checkOwn: (path: string) => Faults): Faults {
   const apis = fields.elements('body.ApiKeys')
   const keys = fields.numbers('body.ApiKeys', '.ApiKey')
   for (const api of apis) {
+    if (fields.number(`${api}.ApiKey`) < 0) yield [`${api}.ApiKey`, 'An API key cannot be negative.']
     const min = fields.number(`${api}.MinVersion`)
     if (min < 0 || min > fields.number(`${api}.MaxVersion`))
       yield [`${api}.MinVersion`, 'A version range starts at 0 or above, and its lowest version comes first.']
@@ -91,6 +111,11 @@ function* checkPartition(fields: Fields, path: string, brokers?: readonly number
   if (hasDuplicates(replicas)) yield [`${path}.ReplicaNodes`, 'A replica is listed twice.']
   if (!inSync.includes(leader)) yield [`${path}.IsrNodes`, 'The leader is always in sync.']
   if (inSync.some((id) => !replicas.includes(id))) yield [`${path}.IsrNodes`, 'Only a replica can be in sync.']
+  if (hasDuplicates(inSync)) yield [`${path}.IsrNodes`, 'An in-sync replica is listed twice.']
+  if (replicas.some((id) => id < 0)) yield [`${path}.ReplicaNodes`, 'A node id cannot be negative.']
+  if (fields.numbers(`${path}.OfflineReplicas`).some((id) => id === leader || !replicas.includes(id)))
+    yield [`${path}.OfflineReplicas`, 'Only a replica other than the leader can be offline.']
+  yield* checkKnownOrUnknown(fields, `${path}.LeaderEpoch`, 'A leader epoch')
 }
 
 function* checkTopics(fields: Fields, brokers?: readonly number[]): Faults {
@@ -104,10 +129,13 @@ function* checkTopics(fields: Fields, brokers?: readonly number[]): Faults {
     yield [`${unknown}.ErrorCode`, `“${UNKNOWN_TOPIC}” needs the error for an unknown topic name.`]
   if (fields.elements(`${unknown}.Partitions`).length > 0)
     yield [`${unknown}.Partitions`, 'A topic that does not exist has no partitions.']
+  if (fields.value(`${unknown}.TopicId`) !== ZERO_UUID)
+    yield [`${unknown}.TopicId`, 'A topic that does not exist has no topic id.']
   const topic = topics[names.indexOf(TOPIC)]!
   yield* checkSuccess(fields, topic, `“${TOPIC}” exists`)
-  if (fields.value(`${topic}.IsInternal`) === true)
-    yield [`${topic}.IsInternal`, 'Only Kafka’s own topics are internal.']
+  for (const path of topics)
+    if (fields.value(`${path}.IsInternal`) === true)
+      yield [`${path}.IsInternal`, 'Only Kafka’s own topics are internal.']
   const indexes = fields.numbers(`${topic}.Partitions`, '.PartitionIndex')
   if (indexes.length === 0) yield [`${topic}.Partitions`, `“${TOPIC}” needs at least one partition.`]
   if (indexes.some((_, i) => !indexes.includes(i)))
@@ -122,10 +150,17 @@ export function* checkMetadata(fields: Fields): Faults {
   if (hasDuplicates(ids)) yield ['body.Brokers', 'Two brokers have the same node id.']
   for (const broker of fields.elements('body.Brokers')) {
     const port = fields.number(`${broker}.Port`)
-    if (fields.value(`${broker}.Host`) === '') yield [`${broker}.Host`, 'A client cannot connect to an empty host.']
+    if (fields.number(`${broker}.NodeId`) < 0) yield [`${broker}.NodeId`, 'A node id cannot be negative.']
+    if (!HOST.test(fields.value(`${broker}.Host`) as string))
+      yield [`${broker}.Host`, 'A client cannot connect to this host. It is a name or an IP address, and nothing else.']
     if (port < 1 || port > 0xffff) yield [`${broker}.Port`, 'A client cannot connect to this port.']
   }
   yield* checkTopics(fields, ids)
+  if (![-1, ...ids].includes(fields.number('body.ControllerId')))
+    yield [
+      'body.ControllerId',
+      'Admin clients send requests to the controller, so it is one of the brokers, or unknown.',
+    ]
 }
 
 export function* checkDescribeTopicPartitions(fields: Fields): Faults {
@@ -163,6 +198,9 @@ export function* checkProduce(fields: Fields): Faults {
       at('LogAppendTimeMs'),
       'The producer would take the append time as its record’s timestamp, and it is no real time.',
     ]
+  if (time >= UNIX_SECONDS.min && time < UNIX_SECONDS.max)
+    yield [at('LogAppendTimeMs'), 'The append time looks like seconds. Kafka’s timestamps are in milliseconds.']
+  yield* checkKnownOrUnknown(fields, at('LogStartOffset'), 'An offset')
   if (fields.number(at('LogStartOffset')) > offset)
     yield [at('LogStartOffset'), 'The log cannot start after the batch that was just appended.']
   if (fields.elements(at('RecordErrors')).length > 0)
@@ -176,17 +214,22 @@ export function* checkFetch(fields: Fields): Faults {
   yield* checkOnlyPartition(fields, 'Topic', 'Partitions', 'PartitionIndex')
   const at = (name: string): string => `body.Responses[0].Partitions[0].${name}`
   const first = at('Records.batch[0].records[0]')
-  if (fields.value(`${first}.offsetDelta`) === undefined)
+  // A consumer drops a batch that is shorter than its length says, even if its records are there.
+  const batches = fields.elements(at('Records.batch')).filter((batch) => {
+    const [start, end] = fields.range(batch)
+    return end - start === LOG_OVERHEAD + fields.number(`${batch}.batchLength`)
+  })
+  if (batches.length === 0 || fields.value(`${first}.offsetDelta`) === undefined)
     yield [at('Records'), 'The response does not start with a complete batch that has the record.']
   if (fields.number(at('Records.batch[0].baseOffset')) + fields.number(`${first}.offsetDelta`) !== 0)
     yield [at('Records.batch[0].baseOffset'), 'The first record is not at the offset that the request asks for.']
   for (const part of ['key', 'value'] as const)
     if (fields.value(`${first}.${part}`) !== RECORD[part])
       yield [`${first}.${part}`, `The first record does not have the ${part} that was produced.`]
+  if (fields.number(at('Records.batch[0].attributes')) & CONTROL_BIT)
+    yield [at('Records.batch[0].attributes'), 'The batch is marked as a control batch, so a consumer skips it.']
   let next = 0
-  for (const batch of fields.elements(at('Records.batch'))) {
-    // The last batch may be truncated.
-    if (fields.value(`${batch}.lastOffsetDelta`) === undefined) break
+  for (const batch of batches) {
     const base = fields.number(`${batch}.baseOffset`)
     if (base < next) yield [`${batch}.baseOffset`, 'Two batches share an offset. Set the base offset when you append.']
     next = base + fields.number(`${batch}.lastOffsetDelta`) + 1
@@ -196,6 +239,19 @@ export function* checkFetch(fields: Fields): Faults {
     yield [
       at('HighWatermark'),
       'Consumers get only records below the high watermark: it is the next offset, not the last.',
+    ]
+  // Only a batch below the high watermark may follow in part.
+  if (watermark === next && fields.range(batches.at(-1)!)[1] < fields.range(at('Records'))[1])
+    yield [at('Records'), 'Bytes follow the last batch, but the high watermark says that the log ends there.']
+  for (const name of ['LastStableOffset', 'LogStartOffset']) yield* checkKnownOrUnknown(fields, at(name), 'An offset')
+  if (fields.number(at('LastStableOffset')) === 0)
+    yield [at('LastStableOffset'), 'The record is in no transaction, so the last stable offset is past it.']
+  if (fields.numbers(at('AbortedTransactions'), '.FirstOffset').some((offset) => offset <= 0))
+    yield [at('AbortedTransactions'), 'The first record is in no transaction, so no aborted one can start with it.']
+  if (fields.number(at('DivergingEpoch.Epoch')) >= 0)
+    yield [
+      at('DivergingEpoch'),
+      'A diverging epoch tells a replica to truncate its log, but this request names no epoch.',
     ]
   if (fields.number(at('LastStableOffset')) > watermark)
     yield [at('LastStableOffset'), 'The last stable offset cannot be above the high watermark.']

@@ -40,6 +40,7 @@ const squeeze = (name: string): string => name.replace(/[\s._-]+/g, '').toLowerC
 export function searchSettings(query: string): SettingMatch[] {
   const typed = query.trim().replace(/^KAFKA_(?:CFG_)?|\s*=.*/g, '')
   const wanted = squeeze(typed)
+  const isDotted = typed.includes('.')
   if (!/[a-z]{3}/.test(wanted)) return []
   return listSettings().flatMap(({ name, about }): SettingMatch[] => {
     const places = Array.from(name.matchAll(/[^.]/g), ({ index }) => index)
@@ -50,9 +51,9 @@ export function searchSettings(query: string): SettingMatch[] {
     if (LOGGED_NAMES[name] === typed) return [{ name, about, letters, rank: 0 }]
     const other = listOtherNames(name).find(([, word]) => squeeze(word) === wanted)
     if (other) return [{ name, about: `${other[1]} in ${other[0]}. ${about}`, letters, rank: 5 }]
-    if (at === 0) return [{ name, about, letters, rank: 7 }]
+    if (at === 0) return [{ name, about, letters, rank: isDotted ? 1 : 7 }]
     const isPart = at > 0 && name[letters[0]! - 1] === '.'
     const hasWords = typed.split(/[\s.]+/).every((word) => name.split('.').includes(word.toLowerCase()))
-    return isPart || hasWords ? [{ name, about, letters, rank: 11 }] : []
+    return isPart || hasWords ? [{ name, about, letters, rank: isDotted ? 2 : 11 }] : []
   })
 }

@@ -1,0 +1,67 @@
+/** The track "Write a broker" against a real one: given the topic that the stages ask for, each of its responses passes. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { findResponseMistake, readResponse } from '../../app/pages/exercises/check-response.ts'
+import { TOPIC } from '../../app/pages/exercises/response-rules.ts'
+import { STAGES, type Stage } from '../../app/pages/exercises/stages.ts'
+import { decodeFrame, encodeFrame, getApi, type Value } from '../../codec/index.ts'
+import { askBroker } from './ask.ts'
+import { startKafka } from './brokers.mjs'
+
+const TIMEOUT_MS = 300_000
+
+const SETUPS = [
+  { name: 'one partition', numPartitions: 1, configs: [] },
+  {
+    name: 'three partitions that the broker compresses and stamps',
+    numPartitions: 3,
+    configs: [
+      { name: 'compression.type', value: 'zstd' },
+      { name: 'message.timestamp.type', value: 'LogAppendTime' },
+    ],
+  },
+]
+
+let kafka: Awaited<ReturnType<typeof startKafka>>
+beforeAll(async () => void (kafka = await startKafka()), TIMEOUT_MS)
+afterAll(() => kafka.stop())
+
+const findStage = (name: string): Stage => STAGES.find(({ id }) => id === `broker-${name}`)!
+
+async function findCause(stage: Stage): Promise<string | undefined> {
+  const response = await askBroker(kafka.addresses[0]!, stage.request, stage.title)
+  return (await findResponseMistake(stage, readResponse(stage, response.toString('hex')).bytes))?.cause
+}
+
+async function administer(api: string, version: number, body: Value, result: string) {
+  const { apiKey } = getApi(api)!
+  const response = await askBroker(kafka.addresses[0]!, encodeFrame({ side: 'request', apiKey, version, body }), api)
+  const layout = decodeFrame(response, { side: 'response', apiKey, version })
+  expect(layout.value(layout.row(`body.${result}[0].ErrorCode`))).toBe(0)
+}
+
+it('without the topic, only the stages that do not need it pass', async () => {
+  const passed: boolean[] = []
+  for (const stage of STAGES) passed.push((await findCause(stage)) === undefined)
+  expect(passed).toEqual([true, true, true, false, false, false, false])
+})
+
+it.each(SETUPS)(
+  'with $name, all stages pass, also a second time',
+  { timeout: TIMEOUT_MS },
+  async ({ numPartitions, configs }) => {
+    // The batch of the track has a fixed timestamp, which retention would soon delete.
+    const topic = {
+      name: TOPIC,
+      numPartitions,
+      replicationFactor: 1,
+      configs: [...configs, { name: 'retention.ms', value: '-1' }],
+    }
+    await administer('CreateTopics', 7, { topics: [topic], timeoutMs: 60_000 }, 'Topics')
+    await expect.poll(() => findCause(findStage('metadata'))).toBeUndefined()
+    // An empty log: the broker leads the partition, but has no record yet.
+    await expect.poll(() => findCause(findStage('fetch'))).toMatch(/complete batch/)
+    for (const stage of [...STAGES, ...STAGES]) expect(await findCause(stage), stage.title).toBeUndefined()
+    await administer('DeleteTopics', 5, { topicNames: [TOPIC], timeoutMs: 60_000 }, 'Responses')
+    await expect.poll(() => findCause(findStage('metadata'))).toMatch(/exists, but/)
+  },
+)
