@@ -27,6 +27,7 @@ interface QuorumFields {
       readonly voteGranted?: boolean
       readonly leaderId?: number
       readonly leaderEpoch?: number
+      readonly currentVoters?: readonly { readonly replicaId: number }[]
     }[]
   }[]
 }
@@ -75,10 +76,11 @@ export class Quorum {
   /** `node` is the one that responds, if known. */
   takeResponse(frame: SeenFrame, node: number | undefined): void {
     const sent: Partial<QuorumFields> | undefined = frame.asked?.body
-    const { errorCode, voteGranted, leaderId = NO_LEADER, leaderEpoch = -1 } = rowOf(bodyOf(frame))
+    const { errorCode, voteGranted, leaderId = NO_LEADER, leaderEpoch = -1, currentVoters = [] } = rowOf(bodyOf(frame))
     const { replicaId = -1, replicaEpoch, preVote } = rowOf(sent)
     if (leaderEpoch < 0 || (frame.apiKey === API.DescribeQuorum && errorCode !== 0)) return
     this.#takeLeader(frame, leaderEpoch, leaderId, 'LeaderEpoch')
+    for (const voter of currentVoters) this.#voterOf(voter.replicaId)
     const id = (sent?.voterId ?? -1) >= 0 ? sent!.voterId : node
     if (id === undefined || frame.apiKey === API.DescribeQuorum) return
     // Without a leader, a voter can be in any of several roles.

@@ -1,8 +1,9 @@
 /** A group after a step: its state, who owns what, and its committed offsets. */
 import type { AssignedTopic, Group, GroupProtocol, GroupState, Member } from '../model/members.ts'
 import type { ClusterModel } from '../model/model.ts'
+import type { Sighting } from '../model/observed.ts'
 import type { Partition } from '../model/partitions.ts'
-import { type Known, mapTimeline, type StateValue, type Step } from './step.ts'
+import { type Known, mapTimeline, type StateValue, type Step, type Timeline } from './step.ts'
 
 export interface MemberView {
   readonly id: string
@@ -99,10 +100,29 @@ function describeMember(model: ClusterModel, step: Step, group: Group, member: M
     isLeader: group.leader.at(step.last)?.value === id,
     status: step.read(member.status),
     epoch: step.read(member.epoch),
-    assignment: step.read(mapTimeline(member.assignment, named)),
+    assignment: step.read(mapTimeline(withEagerRevokes(group, member), named)),
     owned: step.read(mapTimeline(member.owned, named)),
   }
 }
+
+const EAGER_ASSIGNORS: ReadonlySet<unknown> = new Set(['range', 'roundrobin', 'sticky'])
+
+function findLast<Value>(timeline: Timeline<Value>, frame: number, value: Value): Sighting<Value> | undefined {
+  let seen = timeline.at(frame)
+  while (seen && seen.value !== value) seen = timeline.at(seen.frame - 1)
+  return seen
+}
+
+/** With an eager assignor, a member has given up all its partitions when it sends JoinGroup (KIP-429). */
+const withEagerRevokes = (group: Group, { assignment, status }: Member): Timeline<readonly AssignedTopic[]> => ({
+  at(frame) {
+    const assigned = assignment.at(frame)
+    if (group.protocol !== 'classic' || !EAGER_ASSIGNORS.has(group.assignor.at(frame)?.value)) return assigned
+    const join = findLast(status, frame, 'joining')
+    const settled = Math.max(assigned?.frame ?? -1, findLast(group.state, frame, 'Stable')?.frame ?? -1)
+    return join && join.frame > settled ? { ...join, value: [] } : assigned
+  },
+})
 
 function listTopics({ topics }: ClusterModel, members: readonly MemberView[]): GroupView['topics'] {
   const counts = new Map<string, number>()

@@ -83,9 +83,10 @@ it('shows a resend after a lost response as a second attempt with the first offs
 it('takes one generation for an eager rebalance', () => {
   expect(changes('group', 'group:eager', 44, 47)).toMatchInlineSnapshot(`
     [
-      "JoinGroup> *PreparingRebalance 1; eager-a 1 pairs: 0-1; eager-b ? ?",
-      "JoinGroup< *CompletingRebalance *2; eager-a *2 pairs: 0-1; eager-b ? ?",
-      "JoinGroup< CompletingRebalance 2; eager-a 2 pairs: 0-1; eager-b *2 ?",
+      "JoinGroup> *PreparingRebalance 1; eager-a 1 pairs: 0-1; eager-b ? *no partitions",
+      "JoinGroup> PreparingRebalance 1; eager-a 1 *no partitions; eager-b ? no partitions",
+      "JoinGroup< *CompletingRebalance *2; eager-a *2 no partitions; eager-b ? no partitions",
+      "JoinGroup< CompletingRebalance 2; eager-a 2 no partitions; eager-b *2 no partitions",
       "SyncGroup< *Stable 2; eager-a 2 *pairs: 0; eager-b 2 *pairs: 1",
     ]
   `)
