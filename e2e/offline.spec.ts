@@ -41,6 +41,9 @@ test('after the first visit every page works without a network', async ({ page, 
     await page.goto(path)
     await expect(page.getByRole('heading', { name: text })).toBeVisible()
   }
+  await page.goto('learn/group/#end')
+  await page.getByRole('link', { name: 'Open this capture' }).click()
+  await expect(page.locator('.step-label', { hasText: 'SyncGroup' }).first()).toBeVisible()
   await page.goto('api/Fetch/?v=4')
   await expect(page.getByRole('button', { name: 'Version: v4' })).toBeVisible()
   await showSide(page, 'response')

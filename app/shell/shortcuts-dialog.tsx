@@ -11,7 +11,7 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
   { keys: ['[', ']'], does: 'Previous or next field' },
   { keys: ['u'], does: 'Parent field' },
   { keys: ['M'], does: 'Show one side, or both' },
-  { keys: ['J', 'K'], does: 'In a capture and in the lesson: next or previous exchange or step' },
+  { keys: ['J', 'K'], does: 'In a capture, a story and the lesson: next or previous exchange or step' },
   { keys: ['F'], does: 'In a capture: filter the exchanges' },
   { keys: ['='], does: 'In the tree of a capture: filter by this value' },
   { keys: ['P'], does: 'In live traffic: pause or resume' },

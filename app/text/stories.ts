@@ -14,7 +14,8 @@ export interface VariantInfo {
   /** The story's, with the label if there are several. */
   readonly title: string
   readonly href: string
-  readonly settings: readonly string[]
+  /** More words for the search. */
+  readonly terms: string
   readonly steps: readonly {
     readonly id: string
     readonly title: string

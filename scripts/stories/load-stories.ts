@@ -53,7 +53,9 @@ export const indexStories = (): Promise<StoryInfo[]> =>
           label: variant.label,
           title: variants.length > 1 ? `${title}: ${variant.label}` : title,
           href: i === 0 ? `learn/${id}/` : `learn/${id}/${variant.id}/`,
-          settings: variant.ending.settings.map(([name]) => name),
+          terms: [...variant.ending.settings.map(([name]) => name), ...new Set(variant.intro.flatMap(termsOf))].join(
+            ' ',
+          ),
           steps: (await resolveStory(`${id}/${variant.id}`)).steps.map((step, n) => ({
             id: step.id,
             title: step.title,

@@ -72,8 +72,8 @@ const CLAIMS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<st
     },
   },
   compression: { 'twenty times': { [`${PRODUCED}.recordCount`]: '20' } },
-  group: { 'a group with one member': { 'body.Assignments.length': '1 element (stored as N+1)' } },
-  transaction: {
+  assignment: { 'a group with one member': { 'body.Assignments.length': '1 element (stored as N+1)' } },
+  marker: {
     'takes an offset': { [`${FETCHED}.batch[0].baseOffset`]: '23', [`${FETCHED}.batch[1].baseOffset`]: '24' },
     'was committed': { [`${FETCHED}.batch[1].records[0].key.Type`]: '1, COMMIT' },
   },

@@ -88,11 +88,13 @@ export const StepPanel = ({ step: { id, title, text, rows, state, frames }, numb
     {state.length > 0 && (
       <div className="story-state">
         {state.map((section, i) => (
-          <StateSectionView key={i} section={section} note={i === 0 ? 'after this step' : ''} />
+          <StateSectionView
+            key={i}
+            section={section}
+            note={i === 0 ? 'after this step; italics are inferred' : ''}
+            isBrief
+          />
         ))}
-        <p className="state-note">
-          Values in <i>italics</i> are inferred from the frames.
-        </p>
       </div>
     )}
     {frames.map((frame, i) => (

@@ -7,8 +7,7 @@ import { STORY_IDS } from '../../text/story-ids.ts'
 
 const ERROR_NAMES = Array.from({ length: 200 }, (_, code) => errorName(code))
 
-it('gives each story a folder that the router knows', () =>
-  expect(STORY_IDS).toEqual(expect.arrayContaining(STORIES.map(({ id }) => id))))
+it('gives each story a folder that the router knows', () => expect(STORIES.map(({ id }) => id)).toEqual(STORY_IDS))
 
 describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id}/${one.id}`, one] as const)))(
   '%s',

@@ -1,6 +1,6 @@
 /** The arrows of all steps of a story, with the current step banded and later ones dimmed. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
-import type { SequenceRow } from '../../../codec/index.ts'
+import { type Label, type LabelPart, labelText, type SequenceRow } from '../../../codec/index.ts'
 import { spreadLanes } from '../../viewer/sequence/geometry.ts'
 import { LaneRoles } from '../../viewer/sequence/lane-heads.tsx'
 import { RowPicture, SequenceLegend } from '../../viewer/sequence/row-picture.tsx'
@@ -23,18 +23,41 @@ interface StoryDiagramProps {
   readonly captureHref: string
 }
 
-/** A response directly below its request need not name the API again. */
-const withoutRepeats = (rows: readonly SequenceRow[]): SequenceRow[] =>
-  rows.map((row, i) => {
-    const before = rows[i - 1]
-    const isNamed = row.kind === 'response' && before?.kind === 'request' && before.exchange === row.exchange
-    return isNamed ? { ...row, title: '' } : row
-  })
+const isPartition = ({ kind, text, path }: LabelPart): boolean =>
+  kind === 'text' && path !== undefined && /-\d+$/.test(text)
+
+function withoutPartition(label: Label | undefined): Label | undefined {
+  const at = label?.parts.findIndex(isPartition) ?? -1
+  if (!label || at < 0) return label
+  const isLast = at === label.parts.length - 1
+  if (!isLast && label.parts[at + 1]!.text !== ', ') return label
+  return { ...label, parts: label.parts.toSpliced(isLast ? Math.max(0, at - 1) : at, 2) }
+}
+
+/** Labels need not name the only partition of a story, nor a response the API of the request directly above it. */
+function shortenRows(steps: ResolvedVariant['steps']): SequenceRow[][] {
+  const labels = steps.flatMap(({ rows }) =>
+    rows.flatMap((row) => (row.kind === 'fold' ? [] : [row.request, row.response])),
+  )
+  const partitions = new Set(labels.flatMap((label) => label?.parts.filter(isPartition).map(({ text }) => text) ?? []))
+  const hasOne = partitions.size === 1 && !steps.some(({ state }) => state.some(({ kind }) => kind === 'group'))
+  return steps.map(({ rows }) =>
+    rows.map((row, i) => {
+      if (row.kind === 'fold') return row
+      const before = rows[i - 1]
+      const short = hasOne
+        ? { ...row, request: withoutPartition(row.request), response: withoutPartition(row.response) }
+        : row
+      const isNamed = row.kind === 'response' && before?.kind === 'request' && before.exchange === row.exchange
+      return isNamed && labelText(short.response) !== '' ? { ...short, title: '' } : short
+    }),
+  )
+}
 
 export function StoryDiagram({ variant: { lanes, steps }, at, go, linkTo, captureHref }: StoryDiagramProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const [{ width, height }, setRoom] = useState(DEFAULT_ROOM)
-  const rows = useMemo(() => steps.map((step) => withoutRepeats(step.rows)), [steps])
+  const rows = useMemo(() => shortenRows(steps), [steps])
   const geometry = useMemo(() => spreadLanes(lanes, rows.flat(), width), [lanes, rows, width])
   const fitting = (height - geometry.headHeight - 4) / (rows.flat().length + STEP_GAP * steps.length)
   const rowHeight = geometry.isNarrow

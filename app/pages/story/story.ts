@@ -105,7 +105,7 @@ interface Drawn {
   readonly label?: string
   /** Selectors and the label see only this partition of the frame: `orders-0`. A frame without it does not match. */
   readonly partition?: string
-  /** For a request: draws a bar up to its response, even if that comes within 20 ms. */
+  /** For a request: draws a bar up to its response, even if that comes quickly. */
   readonly isHeld?: true
 }
 

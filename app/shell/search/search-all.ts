@@ -249,8 +249,8 @@ const TAUGHT: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
     return { name: title, about, href, terms: 'tutorial lesson learn', behind: 0 }
   }),
   ...STORIES.flatMap(({ id, question, variants }) =>
-    variants.map(({ title, href, settings }) => {
-      const terms = `story stories learn ${id} ${question} ${settings.join(' ')}`
+    variants.map(({ title, href, terms: own }) => {
+      const terms = `story stories learn ${id} ${question} ${own}`
       return { name: title, about: question, href, terms, behind: 1 }
     }),
   ),

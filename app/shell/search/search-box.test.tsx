@@ -71,6 +71,6 @@ test.each([
 
 test('a lesson is found by its topic', async () => {
   const user = await search('rebalance')
-  await user.click(await findOption(/consumer group and its rebalance/))
-  await expectHeading('A consumer group and its rebalance')
+  await user.click(await findOption(/^A second consumer joins: Eager(?!,)/))
+  await expectHeading('A second consumer joins')
 })

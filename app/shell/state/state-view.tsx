@@ -94,8 +94,8 @@ export function StateView({ state: { time, sections, partitions }, onShow, onPar
 export function StateSectionView({
   section,
   note,
-  onRange,
-}: { readonly section: StateSection; readonly note: string } & Pick<StripViewProps, 'onRange'>) {
+  ...stripProps
+}: { readonly section: StateSection; readonly note: string } & Omit<StripViewProps, 'strip'>) {
   switch (section.kind) {
     case 'group':
       return <GroupPart group={section} note={section.isSubject ? note : undefined} />
@@ -108,7 +108,7 @@ export function StateSectionView({
     case 'strip':
       return (
         <Part title={`Partition ${visibleText(section.name)}`} note={note}>
-          <StripView strip={section} onRange={onRange} />
+          <StripView strip={section} {...stripProps} />
         </Part>
       )
   }
@@ -133,7 +133,7 @@ function ProducerPart(producer: ProducerView & { readonly note: string }) {
         }}
       />
       {sequences.length > 0 && (
-        <Table heads={['Partition', 'Sequence', 'Response']}>
+        <Table heads={['Partition', 'Sequence', 'Broker’s response']}>
           {sequences.map((row) => (
             <tr key={row.partition}>
               <th scope="row">{visibleText(row.partition)}</th>

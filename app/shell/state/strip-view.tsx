@@ -37,9 +37,12 @@ const WORDS: Readonly<Partial<Record<StripCell['kind'], string>>> = {
 }
 const COUNTED: readonly RunKind[] = ['commit', 'abort', 'control']
 
+const TRANSACTIONAL: readonly StripCell['kind'][] = ['committed', 'aborted', 'open', 'undecided', 'commit', 'abort']
+
 const LABEL_WIDTH = 72
 const MIN_CELL_WIDTH = 39
 const MAX_CELLS = 24
+const MAX_LINE_LETTERS = 7
 /** How many cells fit a strip that is this wide, in pixels. */
 export const countCells = (width: number): number =>
   Math.min(MAX_CELLS, Math.floor((width - LABEL_WIDTH) / (width > 700 ? 60 : MIN_CELL_WIDTH)))
@@ -84,11 +87,13 @@ const toBits = (number: number): string =>
 
 export interface StripViewProps {
   readonly strip: OffsetStrip
+  /** Leaves out what says nothing new: unknown offsets, the leader of a lone replica, an LSO without transactions. */
+  readonly isBrief?: boolean | undefined
   /** Opens a fold; without a range, goes back to what was shown before. */
   readonly onRange?: ((range?: OffsetRange) => void) | undefined
 }
 
-export function StripView({ strip, onRange }: StripViewProps) {
+export function StripView({ strip, onRange, isBrief = false }: StripViewProps) {
   const { cells, leader, followers, consumers, isInFiles, range } = strip
   const root = useRef<HTMLDivElement>(null)
   const hasMoved = useRef(false)
@@ -102,20 +107,27 @@ export function StripView({ strip, onRange }: StripViewProps) {
     if (hasMoved.current) root.current?.querySelector<HTMLElement>('.strip-cells')?.focus()
     hasMoved.current = false
   }, [shown])
+  const hasTransactions = cells.some(({ kind }) => TRANSACTIONAL.includes(kind))
+  const isStable = !hasTransactions && strip.lastStableOffset?.value === strip.highWatermark?.value
+  const isAlone = strip.isr?.value.length === 1 && followers.length === 0 && strip.leader?.before === undefined
+  // The metadata log is replicated among controllers too.
+  const formatNode = (node: number): string =>
+    strip.topic === '__cluster_metadata' && node >= 0 ? `Node ${node}` : formatLeader(node)
   const bounds = [
     [isInFiles ? 'end of these files' : 'log end offset', strip.logEndOffset],
     [isInFiles ? 'checkpointed high watermark' : 'high watermark', strip.highWatermark],
-    ['last stable offset', strip.lastStableOffset],
+    ['last stable offset', isBrief && isStable ? undefined : strip.lastStableOffset],
   ] as const
   const pins = bounds.flatMap(([name, known]) => (known ? { name, known, at: locate(cells, known.value) } : []))
   // Near the left edge a label goes to the right of its line, and must pass above the others.
-  const minLabelCells = isInFiles ? 2.5 : 1.5
+  const minLabelCells = isInFiles || cells.length <= 2 ? 2.5 : 1.5
   const drawn = [
     ...pins.filter(({ at = Infinity }) => at < minLabelCells).reverse(),
     ...pins.filter(({ at = -1 }) => at >= minLabelCells),
   ]
-  const unknown = isInFiles ? [] : bounds.filter(([, known]) => !known).map(([name]) => name)
+  const unknown = isInFiles || isBrief ? [] : bounds.filter(([, known]) => !known).map(([name]) => name)
   const kinds = new Set(cells.flatMap(({ kind }) => (kind === 'fold' ? [] : kind)))
+  if (isBrief && kinds.size === 1) kinds.delete('data')
   const thinned = cells.filter(({ kind, holds }) => kind !== 'fold' && kind !== 'removed' && holds.removed)
   const hasManyThinned = thinned.length > MAX_THINNED_NOTES
   const folds = range ? [] : cells.filter((cell) => cell.kind === 'fold' || (!hasManyThinned && thinned.includes(cell)))
@@ -123,10 +135,10 @@ export function StripView({ strip, onRange }: StripViewProps) {
     kind === 'open' && isInFiles ? 'open at the end of these files' : MEANINGS[kind]
   return (
     <div ref={root} className="strip" data-number={toBits(Math.max(1, cells.length))}>
-      {(!isInFiles || leader || drawn.length < pins.length) && (
+      {((isBrief ? !isAlone : !isInFiles || leader) || drawn.length < pins.length) && (
         <Figures
           figures={{
-            Leader: (!isInFiles || leader) && <StateValue of={leader} format={formatLeader} />,
+            Leader: (!isInFiles || leader) && <StateValue of={leader} format={formatNode} />,
             Epoch: strip.leaderEpoch && <StateValue of={strip.leaderEpoch} />,
             ISR: strip.isr && <StateValue of={strip.isr} format={formatList} />,
             'Log start': (strip.logStartOffset?.value ?? 0) > 0 && <StateValue of={strip.logStartOffset} />,
@@ -157,7 +169,7 @@ export function StripView({ strip, onRange }: StripViewProps) {
       {cells.length > 0 && (
         <div className="strip-row strip-log">
           <b>
-            {leader && leader.value >= 0 ? formatLeader(leader.value) : 'Log'}{' '}
+            {leader && leader.value >= 0 ? formatNode(leader.value) : 'Log'}{' '}
             {leader && leader.value >= 0 && <small>leader</small>}
           </b>
           <ol className="strip-cells" aria-label={`Offsets of ${visibleText(strip.name)}`} tabIndex={-1}>
@@ -169,7 +181,7 @@ export function StripView({ strip, onRange }: StripViewProps) {
       )}
       {followers.map(({ node, logEndOffset, highWatermark }) => (
         <div key={node} className="strip-row strip-follower">
-          <b>Broker {node}</b>
+          <b>{formatNode(node)}</b>
           <div>
             <div className="strip-cells" aria-hidden>
               {cells.map(({ first, end, kind }) => (
@@ -240,7 +252,15 @@ function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<StripViewPr
     'aria-label': `${text}${isChanged ? ', changed' : ''}${kind === 'fold' && unfold ? '. Unfold' : ''}`,
     children: (
       <>
-        {label === undefined ? kind === 'fold' ? '…' : (WORDS[kind] ?? kind) : <span>{visibleText(label)}</span>}
+        {label === undefined ? (
+          kind === 'fold' ? (
+            '…'
+          ) : (
+            (WORDS[kind] ?? kind)
+          )
+        ) : (
+          <RecordLabel text={visibleText(label)} />
+        )}
         {end - first > 1 && <small>×{COMPACT.format(count)}</small>}
       </>
     ),
@@ -256,6 +276,12 @@ function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<StripViewPr
   )
 }
 
+/** In at most two lines, which break after the first word or key. */
+function RecordLabel({ text }: { readonly text: string }) {
+  const at = text.length > MAX_LINE_LETTERS ? text.search(/[ =@-]/) + 1 : 0
+  return [text.slice(0, at), text.slice(at)].map((line, i) => line !== '' && <span key={i}>{line}</span>)
+}
+
 interface PositionProps {
   readonly name: string
   readonly known: NonNullable<Known<number>>
@@ -264,7 +290,7 @@ interface PositionProps {
 
 function Position({ name, known, cells }: PositionProps) {
   const at = locate(cells, known.value)
-  const isLeft = at !== undefined && at > cells.length / 2
+  const isLeft = at !== undefined && at > Math.max(1.5, cells.length / 2)
   return (
     <div className={`strip-position ${at === undefined ? 'is-outside' : ''}`} data-number={toBits(8 * (at ?? 0))}>
       <span className={isLeft ? 'is-left' : undefined}>

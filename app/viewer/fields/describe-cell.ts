@@ -10,7 +10,7 @@ import {
 } from '../../../codec/index.ts'
 import { editKind, type EditKind } from '../editors/edit-kind.ts'
 import { listPath } from '../tree/growth.ts'
-import { rangeOf, type Line } from './field-lines.ts'
+import { namingRows, rangeOf, type Line } from './field-lines.ts'
 
 export interface Cell extends Range {
   readonly layout: Layout
@@ -69,7 +69,10 @@ function describeValue(line: Line, row: number, path: string, showsSecrets: bool
   if (role === 'checksum') return [meaning.endsWith(', matches') ? 'matches' : text, '']
   const date = DATE.exec(meaning)
   if (date) return [`${date[1]!} ${date[2]!}`, '']
-  const note = meaning.length > MAX_NOTE_LENGTH ? (/^[A-Z_]{3,}/.exec(meaning)?.[0] ?? '') : meaning
+  const note =
+    meaning.length > MAX_NOTE_LENGTH * (line.marked?.has(row) === true ? 2 : 1)
+      ? (/^[A-Z_]{3,}/.exec(meaning)?.[0] ?? '')
+      : meaning
   return [text, text.includes(note) ? '' : note.replace(', create time', '')]
 }
 
@@ -120,12 +123,6 @@ function hasBracket(layout: Layout, row: number): boolean {
   return !(role === 'group' && name === '') && !/(?:array|records)$/i.test(code)
 }
 
-function hasSiblings(layout: Layout, row: number): boolean {
-  const { role } = layout.shape(row)
-  if (!['element', 'batch', 'record'].includes(role)) return false
-  return layout.children(layout.parent(row)).some((other) => other !== row && layout.shape(other).role === role)
-}
-
 /** The brackets around a row, from the outermost. */
 export const bracketsAround = (layout: Layout, row: number): number[] =>
   layout
@@ -145,10 +142,10 @@ export function bracketsOf(
     region: layout.shape(outer).region,
   })
   if (line?.marked) {
-    // Among scattered fields, a bracket tells the elements of a list apart, and spans those fields that are shown.
+    // Among scattered fields, a bracket spans those that are shown.
     const shown = [...line.parts!.keys()]
     const [before = -1, after = Infinity] = [shown.findLast((one) => one < row), shown.find((one) => one > row)]
-    const elements = around.filter((outer) => hasSiblings(layout, outer))
+    const elements = namingRows(layout, row)
     return {
       opens: elements.filter((outer) => before < outer).map(describe),
       closes: elements

@@ -89,6 +89,37 @@ export function frameLines({ layout, opened }: Pick<DocumentState, 'layout' | 'o
 export const excerptLines = (layout: Layout, parts: readonly FramePart[], selected?: string): Line[] =>
   splitLines(layout, selected, new Map(parts.map((part) => [part.row, part])))
 
+/** These say nothing about the fields inside them. */
+const PLAIN_STRUCTS = /^(?:Topics?|Partitions?|Responses?|Groups|body|header)(?:Data|Responses)?$/
+
+/** The rows around a field that it needs beside its own name: elements of lists with several, or else its struct. */
+export function namingRows(layout: Layout, row: number): number[] {
+  const roleOf = (one: number): string => layout.shape(one).role
+  const around = layout.lineage(row).slice(1, -1)
+  const elements = around.filter(
+    (outer) =>
+      (ELEMENTS.has(roleOf(outer)) || RECORDS.has(roleOf(outer))) &&
+      layout.children(layout.parent(outer)).some((other) => other !== outer && roleOf(other) === roleOf(outer)),
+  )
+  const struct = around.findLast((outer) => !/array$/i.test(layout.shape(outer).code))
+  if (elements.length > 0 || struct === undefined || !['element', 'field'].includes(roleOf(struct))) return elements
+  const named = roleOf(struct) === 'element' ? layout.parent(struct) : struct
+  return PLAIN_STRUCTS.test(layout.shape(named).name) ? [] : [struct]
+}
+
+/** Fields from all over a frame, with a line for each bracket. */
+export function scatteredLines(layout: Layout, parts: readonly FramePart[], marked: ReadonlySet<number>): Line[] {
+  const all = excerptLines(layout, parts)
+  const lines: (Line & { readonly rows: number[]; readonly outer: number | undefined })[] = []
+  for (const row of all.flatMap(({ rows }) => rows)) {
+    const outer = namingRows(layout, row).at(-1)
+    const last = lines.at(-1)
+    if (last && last.outer === outer) last.rows.push(row)
+    else lines.push({ layout, rows: [row], parts: all[0]!.parts, marked, outer })
+  }
+  return lines
+}
+
 /** The bytes that a cell stands for. */
 export const rangeOf = ({ layout, parts }: Line, row: number): Range =>
   parts?.get(row) ?? { start: layout.start(row), end: layout.end(row) }

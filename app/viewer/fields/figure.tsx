@@ -4,7 +4,7 @@ import { sameBytes, type FramePart, type FrameSpec, type Layout } from '../../..
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { NodeDetails } from '../readout/node-details.tsx'
-import { excerptLines, locate } from './field-lines.ts'
+import { excerptLines, locate, scatteredLines } from './field-lines.ts'
 import { FieldsView, type FieldSelection } from './fields-view.tsx'
 import '../readout/readout.css'
 import './figure.css'
@@ -40,7 +40,7 @@ interface ExcerptProps extends FieldSelection {
 export function Excerpt({ layout, parts, marked, ...view }: ExcerptProps) {
   const { selected } = view
   const lines = useMemo(
-    () => excerptLines(layout, parts, selected).map((line) => ({ ...line, marked })),
+    () => (marked ? scatteredLines(layout, parts, marked) : excerptLines(layout, parts, selected)),
     [layout, parts, selected, marked],
   )
   const row = selected !== undefined && locate(lines, selected) ? layout.row(selected) : -1

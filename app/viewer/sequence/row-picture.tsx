@@ -27,6 +27,7 @@ const ARROW_BOTTOM = 8
 const BAR_GAP = 2
 const TIP = 8
 const LOOP = 22
+const MAX_SHIFT = 110
 
 /** Seconds, to the millisecond while that fits. */
 export const stepTime = (micros: number): string => (micros / 1e6).toFixed(micros < 1e9 ? 3 : micros < 1e11 ? 1 : 0)
@@ -194,6 +195,10 @@ function startOnArrow(row: ArrowRow, { x, barPitch, labelStart, labelEnd }: Geom
   const left = Math.min(row.from, row.to)
   const slots = Math.max(0, ...row.bars.map(({ lane, slot }) => (lane === left ? slot : 0)))
   const [start, width] = [x[left]! + 16 + slots * barPitch, labelWidthOf(row)]
+  const nextBar = Math.min(...row.bars.map(({ lane }) => (lane > left ? x[lane]! - 6 : Infinity)))
+  // Rather over an idle lane than over a bar, if it then stays near its arrow.
+  if (start + width > nextBar && nextBar - width >= Math.max(labelStart, start - MAX_SHIFT))
+    return Math.round(nextBar - width)
   if (start + width <= labelEnd) return start
   return Math.round(Math.max(labelStart, row.from === row.to ? x[left]! - LOOP - 10 - width : labelEnd - width))
 }

@@ -24,7 +24,7 @@ export interface SequenceOptions extends LaneOptions {
   readonly splitsAll?: boolean
   /** Draws only these frames, each as an arrow of its own, and only the ends of these connections if any are given. */
   readonly only?: { readonly frames: ReadonlySet<number>; readonly ends?: ReadonlySet<number> }
-  /** Requests that get a bar however quick their responses are. */
+  /** The requests that get a bar, in place of those that take long. */
   readonly held?: ReadonlySet<number>
   /** For a frame with several partitions: the one that its label is about. */
   readonly partitionOf?: (frame: number) => string | undefined
@@ -224,8 +224,9 @@ export class Sequence {
 
   /** With acks=all, the point is what followers do meanwhile, however quick they are. */
   #isHeld(request: number, response: number): boolean {
-    const { list, lanes } = this
-    if (list.time(response) - list.time(request) > HELD_AFTER || this.options.held?.has(request) === true) return true
+    const { list, lanes, options } = this
+    if (options.held) return options.held.has(request)
+    if (list.time(response) - list.time(request) > HELD_AFTER) return true
     const isFetch = list.apiKey(request) === API.Fetch
     if (!isFetch && list.apiKey(request) !== API.Produce) return false
     for (let frame = request + 1; frame < Math.min(response, request + MAX_LOOKAHEAD); frame++) {

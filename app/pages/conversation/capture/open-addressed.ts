@@ -9,6 +9,7 @@ import type { Visit } from '../../../shell/router.ts'
 import { loadSchemaLibrary, returnBorrowedSchemas } from '../../../shell/schemas/start-schemas.ts'
 import { EMPTY_SET, parseSchemaSet } from '../../../shell/schemas/stored-schemas.ts'
 import { loadCode } from '../../../ui/load-code.ts'
+import { decompressFileInWorker } from '../../../workers/run-job.ts'
 import { connect, isLiveAddress } from '../live/connect.ts'
 
 /** Resolves to whether the file is there. */
@@ -53,6 +54,11 @@ async function loadSample(name: string): Promise<readonly File[] | undefined> {
     const answer = await fetch(new URL(path, rootUrl))
     if (answer.status === 404 && !sampleCalled(name)) return undefined
     if (!answer.ok) throw new Error(`The sample ${name} could not be loaded.`)
-    return [new File([await answer.blob()], `${name}.pcap`)]
+    const stored = await answer.blob()
+    // Some hosts decompress it, and then it passes unchanged.
+    const { content = stored } = path.endsWith('.gz')
+      ? await decompressFileInWorker(stored, new AbortController().signal, () => undefined)
+      : {}
+    return [new File([content], `${name}.pcap`)]
   }, 'The sample')
 }

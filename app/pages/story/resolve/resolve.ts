@@ -13,10 +13,11 @@ import {
 import type { ResolvedFrame, ResolvedStep, ResolvedVariant } from '../resolved.ts'
 import type { BytesQuery, Variant } from '../story.ts'
 import { ArrowFinder, type FoundArrow } from './find-arrows.ts'
-import { plainValue, type Recording } from './recording.ts'
+import { plainValue, type RecordedArrow, type Recording } from './recording.ts'
 
 /** As many as fit beside the diagram. */
-const MAX_CELLS = 9
+const MAX_CELLS = 10
+const [SHORT_WAIT_SECONDS, LONG_WAIT_SECONDS] = [0.05, 0.25]
 
 export function resolveVariant(variant: Variant, recording: Recording): ResolvedVariant {
   const finder = new ArrowFinder(recording, variant.values)
@@ -75,6 +76,19 @@ function findLanes(variant: Variant, recording: Recording, fill: (text: string) 
   return [...lanes.values()]
 }
 
+/** A broker that has just started is slow, so a short latency alone does not mean that it has waited for something. */
+function seemsHeld(request: RecordedArrow, found: readonly FoundArrow[]): boolean {
+  const response = request.row.kind === 'request' ? request.partner : undefined
+  if (!response) return false
+  const isBetween = ({ arrow }: FoundArrow): boolean =>
+    arrow.row.index > request.row.index && arrow.row.index < response.row.index
+  const isCaused = found.some(
+    (one) => isBetween(one) && one.arrow.row.kind === 'request' && one.arrow.from === request.to,
+  )
+  const latency = response.time - request.time
+  return isCaused || latency > LONG_WAIT_SECONDS || (latency > SHORT_WAIT_SECONDS && found.some(isBetween))
+}
+
 function drawRows(
   recording: Recording,
   found: readonly FoundArrow[],
@@ -84,7 +98,7 @@ function drawRows(
   const { list } = recording.analysis
   const frames = new Map(found.flatMap(({ arrow }) => (arrow.frame < 0 ? [] : [[arrow.frame, arrow.partition]])))
   const ends = new Set(found.map(({ arrow }) => arrow.connection))
-  const held = new Set(found.flatMap(({ arrow, isHeld }) => (isHeld ? arrow.frame : [])))
+  const held = new Set(found.flatMap(({ arrow, isHeld }) => (isHeld || seemsHeld(arrow, found) ? arrow.frame : [])))
   const exchanges = new Set([...frames.keys()].map((frame) => (isFirst(list, frame) ? frame : list.partner(frame))))
   const drawn = recording.draw(
     { only: { frames: new Set(frames.keys()), ends }, held, partitionOf: (frame) => frames.get(frame) },

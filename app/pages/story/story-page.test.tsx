@@ -1,0 +1,55 @@
+import { screen, waitFor, within } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { searchAll } from '../../shell/search/search-all.ts'
+import { loadIndex } from '../../shell/search/search-index.ts'
+import { inspector, renderApp, type } from '../../testing/render-app.tsx'
+import { stepsExplaining, STORIES, STORY_STEPS } from '../../text/stories.ts'
+
+const { steps } = STORIES.find(({ id }) => id === 'group')!.variants[0]!
+const shown = (): string | undefined => document.querySelector('.story-panel.is-current')?.id
+
+test('keys step through a story and stop at its ends', async () => {
+  const user = await renderApp('learn/group/')
+  await user.keyboard('k')
+  expect([shown(), location.hash]).toEqual(['intro', ''])
+  await user.keyboard('jj{ArrowLeft}')
+  expect([shown(), location.hash]).toEqual([steps[0]!.id, `#${steps[0]!.id}`])
+  expect(document.title).toContain(steps[0]!.title)
+  await user.keyboard('j'.repeat(steps.length + 2))
+  expect(shown()).toBe('end')
+})
+
+test('the diagram dims the steps after the current one, and a number goes to its step', async () => {
+  const user = await renderApp(`learn/group/#${steps[1]!.id}`)
+  const diagram = screen.getByRole('region', { name: 'Sequence diagram' })
+  expect(diagram.querySelectorAll('.is-later')).toHaveLength(steps.length - 2)
+  await user.click(within(diagram).getByRole('link', { name: /^Step 4:/ }))
+  expect(shown()).toBe(steps[3]!.id)
+})
+
+test.each(['group/#nowhere', 'group/#50%', 'group/nowhere/'])('learn/%s shows the introduction', async (path) => {
+  await renderApp(`learn/${path}`)
+  expect(shown()).toBe('intro')
+})
+
+test('the search finds every story by its question, and every step by its title', async () => {
+  const index = await loadIndex()
+  const found = (query: string): string[] => searchAll(query, index).map(({ href }) => href)
+  for (const { question, variants } of STORIES) expect(found(question)).toContain(variants[0]!.href)
+  for (const { title, href } of STORY_STEPS) expect(found(title)).toContain(href)
+})
+
+test.each([
+  ['reference/apis/SyncGroup/', 'SyncGroup'],
+  ['reference/errors/', 'REBALANCE_IN_PROGRESS'],
+])('%s links to the step that explains %s', async (path, name) => {
+  await renderApp(path)
+  await waitFor(() => expect(document.querySelector(`a[href="${stepsExplaining(name)[0]!.href}"]`)).not.toBeNull())
+})
+
+test('the inspector links an error code to the step that explains it', async () => {
+  const user = await renderApp('api/Heartbeat/?side=response')
+  await type(user, 'response', 'body.ErrorCode', '27')
+  const link = await within(inspector()).findByRole('link', { name: /, step \d+$/ })
+  expect(link.getAttribute('href')).toBe(stepsExplaining('REBALANCE_IN_PROGRESS')[0]!.href)
+})

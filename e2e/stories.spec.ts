@@ -1,0 +1,139 @@
+/** Every variant of every story, step by step, and the ways into and out of a story. */
+import { expect, type Page } from '@playwright/test'
+import type { Story } from '../app/pages/story/story.ts'
+import { STORY_IDS } from '../app/text/story-ids.ts'
+import { someOf } from '../codec/testdata/runs.ts'
+import { findings } from './support/axe.ts'
+import { freshTest, test } from './support/shared-tab.ts'
+
+// Each test goes through up to twelve steps.
+test.describe.configure({ timeout: 300_000 })
+
+const STORIES = await Promise.all(
+  STORY_IDS.map(async (id) => ((await import(`../app/pages/story/stories/${id}.ts`)) as { default: Story }).default),
+)
+const VARIANTS = STORIES.flatMap((story) =>
+  story.variants.map(({ id, steps, recording }, i) => ({
+    path: i === 0 ? `learn/${story.id}/` : `learn/${story.id}/${id}/`,
+    question: story.question,
+    anchors: steps.map((step) => step.id),
+    recording,
+  })),
+)
+
+const heading = (page: Page) => page.getByRole('heading', { level: 2 })
+const next = (page: Page) => page.getByRole('navigation', { name: 'Steps' }).getByRole('link', { name: 'Next' })
+
+async function open(page: Page, path: string): Promise<void> {
+  await page.goto(path)
+  await expect(page.locator('.story-page.is-live')).toBeVisible()
+}
+
+/** The labels of the current arrows that are truncated. */
+const truncatedLabels = (page: Page): Promise<string[]> =>
+  page
+    .locator('.story-rows .is-current .step-label > span')
+    .evaluateAll((spans) => spans.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.textContent))
+
+for (const { path, question, anchors, recording } of VARIANTS) {
+  test(`${path} steps by keyboard to its capture`, async ({ page }) => {
+    await open(page, path)
+    await expect(heading(page)).toHaveText(question)
+    for (const [i, anchor] of anchors.entries()) {
+      await page.keyboard.press(i % 2 === 0 ? 'j' : 'ArrowRight')
+      await expect(page).toHaveURL(new RegExp(`${path}#${anchor}$`))
+      await expect(page.locator('.story-panel:visible')).toHaveId(anchor)
+      await expect(page.locator('[aria-current="step"]')).toHaveText(String(i + 1))
+      await expect(page.locator('[aria-current="step"]')).toBeInViewport()
+      await expect(page.locator(`#${anchor} .field.is-marked`).first()).toBeVisible()
+      expect(await truncatedLabels(page), anchor).toEqual([])
+    }
+    await next(page).click()
+    await page.getByRole('link', { name: 'Open this capture' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toContainText(recording)
+    await expect(page.getByRole('tab', { name: 'Sequence' })).toHaveAttribute('aria-selected', 'true')
+    await expect(page.locator('svg.sequence .step-label').first()).toBeVisible()
+  })
+
+  test(`${path} fits a phone`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 })
+    await open(page, path)
+    for (const anchor of [...anchors, 'end']) {
+      await next(page).click()
+      await expect(page.locator(`#${anchor} h2`)).toBeInViewport()
+      await expect(next(page)).toBeInViewport()
+      expect(await page.evaluate(() => document.documentElement.scrollWidth), anchor).toBeLessThanOrEqual(390)
+    }
+  })
+}
+
+for (const { path, anchors } of someOf(VARIANTS))
+  test(`axe finds nothing in ${path}`, async ({ page }) => {
+    await open(page, path)
+    for (const anchor of ['intro', ...anchors, 'end']) {
+      await expect(page.locator(`#${anchor}`)).toBeVisible()
+      if (['intro', anchors[2], anchors.at(-1), 'end'].includes(anchor))
+        expect(await findings(page), anchor).toEqual([])
+      await page.keyboard.press('j')
+    }
+    await open(page, `${path}#${anchors[2]!}`)
+    await page.emulateMedia({ colorScheme: 'dark' })
+    expect(await findings(page, ['color-contrast'])).toEqual([])
+  })
+
+test('the contents lead to a story, whose steps have URLs', { tag: '@main' }, async ({ page }) => {
+  await page.goto('learn/')
+  await page.getByRole('link', { name: 'What happens when a second consumer joins?' }).click()
+  await expect(heading(page)).toHaveText('What happens when a second consumer joins?')
+  const titles = await page.locator('.story-steps a').allTextContents()
+  await next(page).click()
+  await next(page).click()
+  await expect(heading(page)).toContainText(titles[1]!)
+  await page.reload()
+  await expect(heading(page)).toContainText(titles[1]!)
+  await page.goBack()
+  await expect(heading(page)).toContainText(titles[0]!)
+  await page.getByRole('link', { name: 'Open the whole frame' }).first().click()
+  await expect(page).toHaveURL(/api\/\w+\//)
+  await page.goBack()
+  await expect(heading(page)).toContainText(titles[0]!)
+})
+
+test('a presentation has a URL, and Escape ends it', async ({ page }) => {
+  const { path, anchors } = VARIANTS[0]!
+  await open(page, path)
+  await page.getByRole('button', { name: 'Present' }).click()
+  await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true)
+  await page.keyboard.press('PageDown')
+  await expect(page).toHaveURL(new RegExp(`\\?present#${anchors[0]!}$`))
+  await page.reload()
+  await expect(page.getByRole('button', { name: 'Exit' })).toBeVisible()
+  await expect(page.getByRole('banner')).toBeHidden()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('banner')).toBeVisible()
+  await expect(page).toHaveURL(new RegExp(`/#${anchors[0]!}$`))
+})
+
+for (const [from, to, anchor] of [
+  ['group', 'assignment', '#frame/request/body.GroupId'],
+  ['transaction', 'marker', '#frame'],
+] as const)
+  test(`an anchor of the former chapter learn/${from}/ leads to that chapter`, async ({ page }) => {
+    await page.goto(`learn/${from}/${anchor}`)
+    await expect(page).toHaveURL(new RegExp(`learn/${to}/${anchor}$`))
+    await expect(page.locator('#frame')).toBeInViewport()
+  })
+
+test.describe('without JavaScript', () => {
+  freshTest.use({ javaScriptEnabled: false })
+  freshTest('every story is complete, and the contents link to each variant', async ({ page }) => {
+    await page.goto('learn/')
+    for (const { path } of VARIANTS) await expect(page.locator(`a[href="${path}"]`).first()).toBeVisible()
+    for (const { path, anchors } of VARIANTS) {
+      await page.goto(path)
+      await expect(page.locator('.story-panel:visible')).toHaveCount(anchors.length + 2)
+      await expect(page.locator('.story-panel:has(.field.is-marked:visible)')).toHaveCount(anchors.length)
+      await expect(page.locator('.story-rows li:visible')).toHaveCount(anchors.length)
+    }
+  })
+})
