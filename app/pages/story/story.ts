@@ -53,6 +53,8 @@ export interface Variant {
   readonly state: readonly StateSubject[]
   /** What the cells of a partition say of their records: by default the key, or the value if there is none. */
   readonly cells?: 'key' | 'value' | 'key=value'
+  /** Arrows leave out the clauses of their labels that begin so, because the story is not about them: `sequence`, `orders-0`. */
+  readonly omit?: readonly string[]
   /** Values that are not in one field, for placeholders. */
   readonly values?: Readonly<Record<string, (arrow: ArrowLookup) => string | number>>
   /** The problem, in paragraphs. */

@@ -2,6 +2,7 @@
 import {
   base64Encode,
   isFirst,
+  type Label,
   type LabelPart,
   type Lane,
   sectionAfter,
@@ -31,7 +32,7 @@ export function resolveVariant(variant: Variant, recording: Recording): Resolved
   }
   const found = variant.steps.map(({ id, arrows }) => at(id, () => finder.findStep(arrows)))
   const lanes = at('lanes', () => findLanes(variant, recording, fill))
-  const rows = at('labels', () => drawRows(recording, found.flat(), lanes, fill))
+  const rows = at('labels', () => drawRows(recording, found.flat(), lanes, fill, variant.omit))
   let last = found.flat()[0]!.arrow.row.stateFrame - 1
   const steps = variant.steps.map((step, i) =>
     at(step.id, (): ResolvedStep => {
@@ -94,6 +95,7 @@ function drawRows(
   found: readonly FoundArrow[],
   lanes: readonly Lane[],
   fill: (text: string) => string,
+  omit: readonly string[] = [],
 ): SequenceRow[] {
   const { list } = recording.analysis
   const frames = new Map(found.flatMap(({ arrow }) => (arrow.frame < 0 ? [] : [[arrow.frame, arrow.partition]])))
@@ -118,9 +120,24 @@ function drawRows(
       from: laneOf(row.from),
       to: laneOf(row.to),
       bars: row.bars.map((bar) => ({ ...bar, lane: laneOf(bar.lane) })),
+      request: row.request && withoutClauses(row.request, omit),
+      response: row.response && withoutClauses(row.response, omit),
       ...(label !== undefined && { [side]: { frame: arrow.frame, parts: parseLabel(fill(label), row.isFailed) } }),
     }
   })
+}
+
+function withoutClauses({ frame, parts }: Label, omit: readonly string[]): Label {
+  const comma: LabelPart = { kind: 'text', text: ', ' }
+  const clauses: LabelPart[][] = [[]]
+  for (const part of parts)
+    if (part.text === comma.text) clauses.push([])
+    else clauses.at(-1)!.push(part)
+  const kept = clauses.filter((clause) => {
+    const words = clause.map(({ text }) => text).join('')
+    return !omit.some((start) => words.startsWith(start))
+  })
+  return { frame, parts: kept.flatMap((clause, i) => (i === 0 ? clause : [comma, ...clause])) }
 }
 
 const parseLabel = (label: string, isFailed: boolean): LabelPart[] =>

@@ -103,8 +103,8 @@ describe('group', () => {
 
 describe('transaction', () => {
   pin('transaction', {
-    write: ['Broker 1 to Broker 2: AddPartitionsToTxn', '0 open, 1 open', 'Ongoing'],
-    wait: ['Fetch response payments-0, HighWatermark 2, LastStableOffset 0', 'ledger at 0'],
+    write: ['Broker 1 to Broker 2: AddPartitionsToTxn', '0 open, 1 open'],
+    wait: ['Fetch response LastStableOffset 0', 'hw 2 lso 0', 'ledger at 0'],
     commit: ['EndTxn response epoch 1', 'WriteTxnMarkers commit'],
     marker: ['2 records, commit marker', 'lso 3; 0 committed, 1 committed, 2 commit;'],
     abort: ['WriteTxnMarkers abort', '3 aborted'],
@@ -125,9 +125,9 @@ describe('leader change', () => {
   pin('leader-change', {
     metadata: ['LeaderId = 1\n', 'LeaderEpoch = 0\n'],
     fetch: ['CurrentLeaderEpoch = 0\n'],
-    fenced: ['FENCED_LEADER_EPOCH, orders-0, LeaderId 2, LeaderEpoch 1', 'leader 2', 'NodeEndpoints[0].Port'],
-    validate: ['EndOffset = 1\n', 'shipping to Broker 2: Fetch orders-0, FetchOffset 1', 'CurrentLeaderEpoch = 1\n'],
-    'not-leader': ['Broker 1 to checkout: Produce response NOT_LEADER_OR_FOLLOWER, orders-0, LeaderId 2', 'end 1 '],
+    fenced: ['FENCED_LEADER_EPOCH, LeaderId 2, LeaderEpoch 1', 'leader 2', 'NodeEndpoints[0].Port'],
+    validate: ['EndOffset = 1\n', 'shipping to Broker 2: Fetch FetchOffset 1', 'CurrentLeaderEpoch = 1\n'],
+    'not-leader': ['Broker 1 to checkout: Produce response NOT_LEADER_OR_FOLLOWER, LeaderId 2', 'end 1 '],
     retry: ['checkout to Broker 2: Produce', '; records order-1001 order-1002\n'],
   })
 })
@@ -138,7 +138,7 @@ describe('KRaft', () => {
     resign: ['leader -1', 'Resigned'],
     'pre-vote': ['Prospective'],
     vote: ['Candidate'],
-    begin: ['to Broker 4: Fetch response __cluster_metadata-0, LeaderChangeMessage'],
+    begin: ['to Broker 4: Fetch response LeaderChangeMessage'],
     create: ['Broker 4 to Controller'],
     records: ['value.Leader = 4\n'],
     apply: ['CreateTopics response no error'],

@@ -16,6 +16,7 @@ const compaction: Variant = {
   ],
   state: ['partition:prices-0'],
   cells: 'key=value',
+  omit: ['prices-0', 'epoch', 'sequence', 'Acks', 'HighWatermark'],
   intro: [
     'In the topic prices, each record has a product as its key and a price as its value. A new reader needs only the latest price of each product. Keeping every change would fill the disk, but deleting by age would lose the prices that rarely change.',
     'Compaction keeps the latest record of each key. The log cleaner does the work, in the background of the broker that stores the partition. It sends nothing over the network, so we read the same partition three times and compare.',

@@ -18,6 +18,7 @@ const kraft: Variant = {
     ['{begin.to}', 'voter'],
   ],
   state: ['quorum'],
+  omit: ['__cluster_metadata'],
   intro: [
     'The brokers, the servers that store partitions, must agree on which topics exist and where each partition lives. One node, the active controller, decides that and writes each decision to a log, the metadata log. But that node can fail too, and there must never be two that both decide.',
     'So several controllers keep copies of the log and elect one of them to lead, with a protocol called KRaft. This cluster has three controllers and one broker. We shut down the leader, and then create a topic.',
@@ -123,7 +124,7 @@ const kraft: Variant = {
         observed: { response: 'Fetch', to: BROKER, ...TOPIC_RECORDS },
       },
       bytes: [{ of: 'observed', fields: ['value.Name', 'value.Leader'], context: ['HighWatermark', 'baseOffset'] }],
-      state: ['partition:__cluster_metadata-0', 'quorum'],
+      state: ['partition:__cluster_metadata-0'],
     },
     {
       id: 'majority',
@@ -137,7 +138,7 @@ const kraft: Variant = {
         },
       },
       bytes: [{ of: 'stored', fields: ['FetchOffset'], context: ['ReplicaId'] }],
-      state: ['partition:__cluster_metadata-0', 'quorum'],
+      state: ['partition:__cluster_metadata-0'],
     },
     {
       id: 'apply',
@@ -152,7 +153,7 @@ const kraft: Variant = {
         { of: 'committed', fields: ['HighWatermark'] },
         { of: 'created', fields: ['TopicId'], context: ['Topics[0].ErrorCode'] },
       ],
-      state: ['partition:__cluster_metadata-0', 'quorum'],
+      state: ['partition:__cluster_metadata-0'],
     },
     {
       id: 'describe',

@@ -18,6 +18,7 @@ const leaderChange: Variant = {
   ],
   state: ['partition:orders-0'],
   cells: 'value',
+  omit: ['orders-0', 'epoch', 'sequence', 'Acks', 'HighWatermark'],
   intro: [
     'A partition is copied to several brokers, the servers of a cluster, but only one of them takes its writes: the leader. Clients connect to the leader directly, because no other broker would forward their records.',
     'Leadership moves whenever a broker restarts or fails, and nobody notifies the clients. Here an operator moves it from broker {metadata.response.LeaderId} to broker {fenced.CurrentLeader.LeaderId}, while a producer and a consumer are at work.',

@@ -17,6 +17,7 @@ const replication: Variant = {
   ],
   state: ['partition:orders-0'],
   cells: 'value',
+  omit: ['orders-0', 'epoch', 'sequence'],
   intro: [
     'A broker is one server of a Kafka cluster, and any server can fail. So a partition is kept on several brokers, as replicas. One replica, the leader, takes all writes. The others, the followers, copy them a moment later.',
     'That moment is the problem: if the leader fails before the copies exist, the record is gone. When may the leader tell the producer that a record is safe, and when may a consumer see it? Here the topic orders has one partition on three brokers. We slowed the followers down, so that you can see who waits for whom.',
@@ -77,7 +78,7 @@ const replication: Variant = {
     {
       id: 'last-follower',
       title: 'The slowest follower sets the pace',
-      text: '{ack3.from} fetches from offset {ack3.FetchOffset} too. Now every in-sync replica has the record, and the leader raises the high watermark. A follower that had stalled for good would hold up every write until the leader dropped it from the ISR.',
+      text: '{ack3.from} fetches from offset {ack3.FetchOffset} too. Now every in-sync replica has the record, and the leader raises the high watermark, as its next responses will show. A follower that had stalled for good would hold up every write until the leader dropped it from the ISR.',
       arrows: { ack3: { request: 'Fetch', from: 'Broker 3', where: { FetchOffset: 1 } } },
       bytes: [{ of: 'ack3', fields: ['FetchOffset'], context: ['ReplicaId'] }],
       explains: ['slow-replication'],

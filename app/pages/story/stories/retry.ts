@@ -12,6 +12,7 @@ const SCENE = {
     ['shipping', 'consumer'],
   ],
   cells: 'value',
+  omit: ['orders-0', 'epoch', 'Acks', 'HighWatermark'],
 } as const
 
 const PROBLEM =

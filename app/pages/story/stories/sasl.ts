@@ -8,6 +8,7 @@ const SCENE = {
     ['billing', 'wrong password'],
   ],
   state: [],
+  omit: ['orders-0', 'Acks'],
 } as const
 
 const PROBLEM =

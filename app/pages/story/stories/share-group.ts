@@ -17,6 +17,7 @@ const shareGroup: Variant = {
   ],
   state: ['share:mailers', 'partition:emails-0'],
   cells: 'value',
+  omit: ['emails-0', 'epoch', 'sequence', 'Acks', 'ShareSessionEpoch'],
   intro: [
     'In an ordinary [consumer group](/learn/group/), each partition has one reader, and its progress is a single position. That suits ordered events, but not a queue of jobs: one slow job holds up all behind it, and a second worker has nothing to do.',
     'In a share group, several consumers read the same partition, and the broker, the server that stores it, tracks each record separately. Here two mailers work through a topic with one partition, in which each record is an email to send.',

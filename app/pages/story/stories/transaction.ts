@@ -1,6 +1,7 @@
 /** Three transactions on one partition: committed, aborted, and fenced. It shows version 2 of the protocol (KIP-890). */
 import type { Story, Variant } from '../story.ts'
 
+const TRANSACTION = ['transaction:teller'] as const
 const FETCHED = 'body.Responses[0].Partitions[0].Records'
 
 const transaction: Variant = {
@@ -14,8 +15,9 @@ const transaction: Variant = {
     ['{write.to}', 'leads payments'],
     ['ledger', 'consumer'],
   ],
-  state: ['partition:payments-0', 'transaction:teller'],
+  state: ['partition:payments-0'],
   cells: 'value',
+  omit: ['payments', 'sequence', 'Acks', 'HighWatermark'],
   intro: [
     'A transfer is two records, a debit and a credit, and no reader may see one without the other. A transaction makes a group of writes count together or not at all, even across partitions. But a partition is a log: each record is appended at the next position, its offset, and cannot be taken back.',
     'So Kafka stores the records first and the verdict later. Here teller-1 runs three transactions: one commits, one aborts, and one is left open. The consumer, ledger, reads with `isolation.level=read_committed`.',
@@ -23,6 +25,7 @@ const transaction: Variant = {
   steps: [
     {
       id: 'init',
+      state: TRANSACTION,
       title: 'The producer registers its name',
       text: 'A transactional producer has a name that outlives its process, the transactional id: here “{init.TransactionalId}”. One of the brokers, the servers of the cluster, is its coordinator and tracks its transactions. [InitProducerId](/api/InitProducerId/) returns a producer id and epoch {init.response.ProducerEpoch}, a counter that will tell current writes from outdated ones.',
       arrows: { init: { request: 'InitProducerId', from: 'teller-1', partner: { ErrorCode: 0 }, withResponse: true } },
@@ -52,6 +55,7 @@ const transaction: Variant = {
     },
     {
       id: 'commit',
+      state: TRANSACTION,
       title: 'The producer commits',
       text: 'teller-1 sends [EndTxn](/api/EndTxn/). The coordinator logs the decision, which makes it final, and returns epoch {commit.response.ProducerEpoch} for the next transaction. With [WriteTxnMarkers](/api/WriteTxnMarkers/) it then has a commit marker appended to every partition that took part.',
       arrows: {
@@ -113,6 +117,7 @@ const transaction: Variant = {
     },
     {
       id: 'takeover',
+      state: ['partition:payments-0', ...TRANSACTION],
       title: 'A successor takes the name',
       text: 'teller-2 starts with the same transactional id. The coordinator first aborts the open transaction, and responds with {claim.response.ErrorCode:name}, which means “try again shortly”. The retry gets the same producer id with a higher epoch, {claimed.response.ProducerEpoch}.',
       arrows: {
@@ -125,6 +130,7 @@ const transaction: Variant = {
     },
     {
       id: 'fenced',
+      state: TRANSACTION,
       title: 'The old producer is fenced',
       text: 'teller-1 wakes up and sends its credit, still with epoch {zombie.producerEpoch}. The leader refuses it with {zombie.response.ErrorCode:name}, and the coordinator refuses its EndTxn with {refused.response.ErrorCode:name}. Shutting out an older epoch is called fencing: all that teller-1 can do now is close.',
       arrows: {
