@@ -120,6 +120,8 @@ interface Search extends Drawn {
   readonly notTo?: string | readonly string[]
   /** Searches after this arrow too. */
   readonly after?: string
+  /** Searches from this arrow of the step before, for a race with the rest of that step. A match that early is drawn there. */
+  readonly since?: string
   /** Takes the last match before this arrow, which must be named earlier. */
   readonly before?: string
 }

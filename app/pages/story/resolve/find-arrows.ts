@@ -20,34 +20,40 @@ export class ArrowFinder {
   readonly #taken = new Set<number>()
   /** The index of the last arrow of the steps so far. */
   #last = -1
+  #previous: FoundArrow[] = []
 
   constructor(
     private readonly recording: Recording,
     private readonly values: Variant['values'],
   ) {}
 
-  /** The arrows of the next step, in the order of the recording. */
+  /** The arrows of the next step, in the order of the recording. A query with `since` can add to those of the step before. */
   findStep(queries: Readonly<Record<string, ArrowQuery>>): FoundArrow[] {
     const found: FoundArrow[] = []
-    const add = (name: string, arrow: RecordedArrow, label: string | undefined, isHeld = false): void => {
-      const { index } = arrow.row
+    const add = (name: string, one: FoundArrow, mayBeEarly: boolean): void => {
+      const { index } = one.arrow.row
+      const isEarly = index < this.#last
       if (this.#taken.has(index)) throw new RangeError(`${name} is drawn twice.`)
-      if (index < this.#last)
-        throw new RangeError(`${name} at ${arrow.time} s comes before the end of the step before.`)
+      if (isEarly && !mayBeEarly)
+        throw new RangeError(`${name} at ${one.arrow.time} s comes before the end of the step before.`)
       this.#taken.add(index)
-      found.push({ arrow, label, isHeld })
+      const arrows = isEarly ? this.#previous : found
+      arrows.push(one)
+      arrows.sort((a, b) => a.arrow.row.index - b.arrow.row.index)
     }
     for (const [name, query] of Object.entries(queries)) {
       if (this.#named.has(name)) throw new RangeError(`Two arrows have the name ${name}.`)
       const arrow = this.#find(query)
       if (!arrow) throw new RangeError(`No arrow matches ${name}: ${JSON.stringify(query)}`)
       this.#named.set(name, arrow)
-      add(name, arrow, query.label, query.isHeld)
+      const mayBeEarly = 'since' in query
+      add(name, { arrow, label: query.label, isHeld: query.isHeld ?? false }, mayBeEarly)
       const { withResponse = false } = 'request' in query ? query : {}
-      if (withResponse !== false)
-        add(`${name}.response`, this.lookUp(`${name}.response`), withResponse === true ? undefined : withResponse)
+      if (withResponse === false) continue
+      const label = withResponse === true ? undefined : withResponse
+      add(`${name}.response`, { arrow: this.lookUp(`${name}.response`), label, isHeld: false }, mayBeEarly)
     }
-    found.sort((a, b) => a.arrow.row.index - b.arrow.row.index)
+    this.#previous = found
     this.#last = found.at(-1)?.arrow.row.index ?? this.#last
     return found
   }
@@ -74,11 +80,11 @@ export class ArrowFinder {
     const partition = query.partition === undefined ? undefined : this.fill(query.partition)
     if ('responseTo' in query) return this.lookUp(`${query.responseTo}.response`).within(partition)
     if ('requestOf' in query) return this.lookUp(`${query.requestOf}.request`).within(partition)
-    const [after, before] = [query.after, query.before].map((name) =>
+    const [after, before, since] = [query.after, query.before, query.since].map((name) =>
       name === undefined ? undefined : this.lookUp(name).row.index,
     )
     const candidates = this.recording.arrows
-      .slice(Math.max(this.#last, after ?? -1) + 1, before)
+      .slice(Math.max(since ?? this.#last, after ?? -1) + 1, before)
       .map((arrow) => arrow.within(partition))
     const isMatch = (arrow: RecordedArrow): boolean => !this.#taken.has(arrow.row.index) && this.#isMatch(arrow, query)
     return before === undefined ? candidates.find(isMatch) : candidates.findLast(isMatch)

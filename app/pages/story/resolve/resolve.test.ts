@@ -35,6 +35,15 @@ it('searches after the step before, and reads both sides of an exchange', () => 
   expect(step!.rows.map(({ kind }) => kind)).toEqual(['request'])
 })
 
+it('draws an arrow that wins a race in the step before', () => {
+  const [first, second] = resolve(
+    { arrows: { ...BEAT, sync: { request: 'SyncGroup', after: 'beat' } } },
+    { arrows: { commit: { request: 'OffsetCommit', since: 'beat' }, offsets: { request: 'OffsetFetch' } } },
+  )
+  expect(first!.rows.map(({ title }) => title)).toEqual(['Heartbeat', 'OffsetCommit', 'SyncGroup'])
+  expect(second!.rows.map(({ title }) => title)).toEqual(['OffsetFetch'])
+})
+
 it('marks as changed what differs from the step before, even if its frames are not drawn', () => {
   const [, step] = resolve({ arrows: BEAT }, { arrows: { fetch: { request: 'OffsetFetch' } } })
   expect(step!.state).toMatchObject([{ generation: { value: 2, before: 1, isChanged: true } }])

@@ -181,7 +181,7 @@ describe('share group', () => {
 })
 
 describe('SASL', () => {
-  const REFUSED = ['SASL_AUTHENTICATION_FAILED', 'Closed by the broker']
+  const REFUSED = ['SASL_AUTHENTICATION_FAILED', 'Closed by']
   pin('sasl/plain', {
     password: ['"alice"', '"throwaway"'],
     again: ['"throwaway"'],

@@ -16,6 +16,8 @@ const PROBLEM =
 const COORDINATOR = 'They talk to the group’s coordinator, which is one of the brokers, the servers of the cluster.'
 
 const REBALANCING = { ErrorCode: 'REBALANCE_IN_PROGRESS' }
+const LEADER_SYNC = { request: 'SyncGroup', from: 'shipping-1', withResponse: true }
+const MEMBER_SYNC = { request: 'SyncGroup', from: 'shipping-2', label: 'no assignments', withResponse: true }
 const isPositive = (value: unknown): boolean => Number(value) > 0
 
 const RESUME: StoryStep = {
@@ -98,8 +100,8 @@ const eager: Variant = {
       title: 'The leader hands out the partitions',
       text: 'The broker does not choose the assignment. The leader, {sync.from}, computes it and sends it in [SyncGroup](/api/SyncGroup/); the coordinator returns to each member only its own share.',
       arrows: {
-        sync: { request: 'SyncGroup', from: 'shipping-1', withResponse: true },
-        ask: { request: 'SyncGroup', from: 'shipping-2', label: 'no assignments', withResponse: true },
+        sync: { ...LEADER_SYNC, since: 'rejoin' },
+        ask: { ...MEMBER_SYNC, since: 'rejoin' },
       },
       bytes: [{ of: 'sync', fields: ['AssignedPartitions.Partitions'], context: ['Assignments.MemberId'] }],
       explains: ['SyncGroup'],
@@ -162,8 +164,8 @@ const cooperative: Variant = {
       title: 'The first round only takes away',
       text: 'The leader wants to move partition {handed.response.AssignedPartitions.Partitions:list}, but may not give away a partition that still has an owner. So its [SyncGroup](/api/SyncGroup/) leaves that one out. shipping-1 gets {sync.response.AssignedPartitions.Partitions:list}, and shipping-2 gets nothing yet.',
       arrows: {
-        sync: { request: 'SyncGroup', from: 'shipping-1', withResponse: true },
-        ask: { request: 'SyncGroup', from: 'shipping-2', label: 'no assignments', withResponse: true },
+        sync: { ...LEADER_SYNC, since: 'rejoin' },
+        ask: { ...MEMBER_SYNC, since: 'rejoin' },
       },
       bytes: [
         { of: 'sync.response', fields: ['AssignedPartitions.Partitions'] },
@@ -200,8 +202,8 @@ const cooperative: Variant = {
       title: 'The free partition is handed out',
       text: 'Nobody owns partition {handed.response.AssignedPartitions.Partitions:list} any more, so the leader assigns it to shipping-2. The assignor is sticky: it moves as few partitions as it can, and shipping-1 keeps the rest.',
       arrows: {
-        secondSync: { request: 'SyncGroup', from: 'shipping-1', withResponse: true },
-        handed: { request: 'SyncGroup', from: 'shipping-2', label: 'no assignments', withResponse: true },
+        secondSync: { ...LEADER_SYNC, since: 'secondJoin' },
+        handed: { ...MEMBER_SYNC, since: 'secondJoin' },
       },
       bytes: [{ of: 'secondSync', fields: ['AssignedPartitions.Partitions'], context: ['Assignments.MemberId'] }],
     },

@@ -44,7 +44,8 @@ const REFUSAL: StoryStep['arrows'] = {
     partner: { ErrorCode: 'SASL_AUTHENTICATION_FAILED' },
     withResponse: true,
   },
-  closed: { close: true, to: 'billing' },
+  // Both sides close, and either can be first.
+  closed: { close: true, after: 'wrong.response' },
 }
 
 const SECURITY_PROTOCOL = [
