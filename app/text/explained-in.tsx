@@ -18,7 +18,7 @@ export function ExplainedIn({ name, isBrief = false }: ExplainedInProps) {
       {steps.map(({ href, story, number, title }, i) => (
         <Fragment key={href}>
           {i > 0 && '; '}
-          <a href={href} title={title}>
+          <a href={href} title={isBrief ? undefined : title}>
             {story}, step {number}
           </a>
         </Fragment>

@@ -154,7 +154,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
         for (const [i, { id: variant, href: path, title }] of variants.entries()) {
           const page = pageFrom(template, {
             title: `${title} · Wirescope`,
-            description: `${question} Explained step by step on a real recording of Apache Kafka.`,
+            description: `${question} ${title}, step by step on a real recording of Apache Kafka.`,
             path,
             base: path.replaceAll(/[^/]+/g, '..'),
             styles: story.styles,

@@ -40,7 +40,7 @@ function ErrorEntries({ errors, fields }: SearchIndex) {
       <Entry key={code} page="errors" id={name} title={`${code} ${name}`}>
         <p>
           {linkKips(`${about ?? ''} `)}
-          {code !== 0 && <b>{retriable ? 'Retriable.' : 'Not retriable.'}</b>} <ExplainedIn name={name} />
+          {code !== 0 && <b>{retriable ? 'Retriable.' : 'Not retriable.'}</b>} <ExplainedIn name={name} isBrief />
         </p>
         {cause !== undefined && <p>{linkKips(cause)}</p>}
         <ErrorRules error={name} />

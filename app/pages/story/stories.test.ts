@@ -1,10 +1,12 @@
 /** What holds for every story. stories/claims.test.ts pins what their texts say. */
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { RULES } from '../../../codec/analysis/findings/rules.ts'
 import { errorName, getApi } from '../../../codec/index.ts'
 import { resolveStory, STORIES } from '../../../scripts/stories/load-stories.ts'
 import { STORY_IDS } from '../../text/story-ids.ts'
 
+/** It names the code of every finding. */
+const FINDINGS = readFileSync('docs/findings.md', 'utf8')
 const ERROR_NAMES = Array.from({ length: 200 }, (_, code) => errorName(code))
 
 it('gives each story a folder that the router knows', () => expect(STORIES.map(({ id }) => id)).toEqual(STORY_IDS))
@@ -32,9 +34,11 @@ describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id
 
     it('explains only APIs, errors and findings that exist', () => {
       const names = variant.steps.flatMap(({ explains = [] }) => explains)
-      expect(names.filter((one) => getApi(one)?.name !== one && !ERROR_NAMES.includes(one) && !(one in RULES))).toEqual(
-        [],
-      )
+      expect(
+        names.filter(
+          (one) => getApi(one)?.name !== one && !ERROR_NAMES.includes(one) && !FINDINGS.includes(`\`${one}\``),
+        ),
+      ).toEqual([])
     })
   },
 )

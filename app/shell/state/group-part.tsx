@@ -169,7 +169,7 @@ function MemberNote({ group, member, topic }: MemberProps & { readonly group: Gr
   const revoking = assignment ? has!.filter((i) => !now!.includes(i)) : []
   if (revoking.length > 0) return <SourceLink source={assignment!}>must revoke {formatRanges(revoking)}</SourceLink>
   if (assignment?.isChanged === true && before!.join() !== now!.join())
-    return before!.length > 0 ? `had ${formatRanges(before!)}` : 'new'
+    return before!.length > 0 ? `had ${formatRanges(before!)}` : `gets ${formatRanges(now!)}`
   if (owned?.isChanged === true && has!.length > 0)
     return <StateValue of={owned} name="owns" format={(topics) => formatRanges(within(topics, topic))} hidesBefore />
   return group.protocol === 'consumer' && group.state?.value === 'Reconciling' && assignment?.value.length === 0

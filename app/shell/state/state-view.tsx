@@ -100,7 +100,7 @@ export function StateSectionView({
     case 'group':
       return <GroupPart group={section} note={section.isSubject ? note : undefined} />
     case 'producer':
-      return <ProducerPart {...section} note={note} />
+      return <ProducerPart {...section} note={note} isBrief={stripProps.isBrief} />
     case 'quorum':
       return <QuorumPart {...section} note={note} />
     case 'share':
@@ -114,9 +114,11 @@ export function StateSectionView({
   }
 }
 
-function ProducerPart(producer: ProducerView & { readonly note: string }) {
+function ProducerPart(producer: ProducerView & { readonly note: string } & Pick<StripViewProps, 'isBrief'>) {
   const { client, transactionalId, producerId, epoch, state, partitions, sequences, note } = producer
   const isTransactional = transactionalId !== undefined
+  const hasError = sequences.some(({ outcome }) => typeof outcome?.value === 'number' && outcome.value !== 0)
+  const isRoutine = producer.isBrief === true && isTransactional && !hasError
   return (
     <Part
       title={visibleText(isTransactional ? `Transaction ${transactionalId}` : `Producer ${client ?? ''}`)}
@@ -132,7 +134,7 @@ function ProducerPart(producer: ProducerView & { readonly note: string }) {
           ),
         }}
       />
-      {sequences.length > 0 && (
+      {sequences.length > 0 && !isRoutine && (
         <Table heads={['Partition', 'Sequence', 'Broker’s response']}>
           {sequences.map((row) => (
             <tr key={row.partition}>

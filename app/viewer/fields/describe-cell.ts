@@ -144,14 +144,13 @@ export function bracketsOf(
   if (line?.marked) {
     // Among scattered fields, a bracket spans those that are shown.
     const shown = [...line.parts!.keys()]
-    const [before = -1, after = Infinity] = [shown.findLast((one) => one < row), shown.find((one) => one > row)]
-    const elements = namingRows(layout, row)
-    return {
-      opens: elements.filter((outer) => before < outer).map(describe),
-      closes: elements
-        .filter((outer) => after >= layout.subtreeEnd(outer))
+    const notAround = (other: number | undefined): Bracket[] =>
+      namingRows(layout, row)
+        .filter((outer) => other === undefined || !namingRows(layout, other).includes(outer))
         .map(describe)
-        .reverse(),
+    return {
+      opens: notAround(shown.findLast((one) => one < row)),
+      closes: notAround(shown.find((one) => one > row)).reverse(),
     }
   }
   const isFirst = (outer: number): boolean => row - outer === layout.depth(row) - layout.depth(outer)

@@ -92,7 +92,7 @@ export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
 export function labelWidthOf({ title, request, response }: ArrowRow): number {
   const code = [request, response].flatMap((label) => label?.parts.filter(({ kind }) => kind !== 'text') ?? [])
   const letters = code.reduce((count, { text }) => count + text.length, 0)
-  return 7 * (title.length + letters) + 6.1 * ((labelText(request) + labelText(response)).length - letters) + 14
+  return 7 * (title.length + letters) + 5.7 * ((labelText(request) + labelText(response)).length - letters) + 14
 }
 
 /** For a few lanes: neighbours stand as far apart as the labels between them need. */

@@ -41,7 +41,7 @@ export class Recording {
       name: 'recording',
       size: bytes.length,
       read: (start, end) => Promise.resolve(bytes.slice(start, end)),
-      chunks: () => new Blob([bytes.slice()]).stream() as unknown as AsyncIterable<Uint8Array>,
+      chunks: () => new Blob([bytes.slice()]).stream(),
     })
     const analysis = new ConversationAnalysis(stored.list)
     const frames: Uint8Array[] = []

@@ -72,9 +72,12 @@ describe('group', () => {
     find: ['Stable 1; shipping-1 1 orders: 0-2\n'],
     'member-id': ['MEMBER_ID_REQUIRED', 'Stable 1; shipping-1 1 orders: 0-2\n'],
     join: ['PreparingRebalance 1', '"range"'],
-    commit: ['OffsetCommit orders [0, 1, 2] at 1'],
-    generation: [
+    commit: [
+      'OffsetCommit orders [0, 1, 2] at 1',
       'shipping-1 to Broker 2: JoinGroup owns []',
+      'shipping-1 1 no partitions',
+    ],
+    generation: [
       'to shipping-1: JoinGroup response GenerationId 2, leader, 2 members',
       'to shipping-2: JoinGroup response GenerationId 2\n',
       'CompletingRebalance 2',

@@ -80,7 +80,10 @@ const eager: Variant = {
       id: 'commit',
       title: 'It gives up all its partitions',
       text: 'shipping-1 stops reading all three partitions, since it cannot know which it will keep. First it saves its progress with [OffsetCommit](/api/OffsetCommit/). An offset is a record’s position in a partition, and the committed one is the next to read: {commit.CommittedOffset}, after one record.',
-      arrows: { commit: { request: 'OffsetCommit', withResponse: true } },
+      arrows: {
+        commit: { request: 'OffsetCommit', withResponse: true },
+        rejoin: { request: 'JoinGroup', from: 'shipping-1' },
+      },
       bytes: [{ of: 'commit', fields: ['CommittedOffset'], context: ['PartitionIndex'] }],
       explains: ['OffsetCommit', 'rebalance-loop'],
     },
@@ -89,7 +92,7 @@ const eager: Variant = {
       title: 'A new generation begins',
       text: 'Once shipping-1 has joined again, the coordinator responds to both. It numbers each round: this is generation {joined.GenerationId}, and commits from an older one are now refused. One member is named the group’s leader, and only it gets the list of members.',
       arrows: {
-        rejoin: { request: 'JoinGroup', from: 'shipping-1', withResponse: true },
+        rejoined: { responseTo: 'rejoin' },
         joined: { responseTo: 'join' },
       },
       bytes: [{ of: 'rejoin.response', fields: ['body.GenerationId', 'Leader'], context: ['Members.MemberId'] }],
