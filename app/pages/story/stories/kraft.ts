@@ -69,7 +69,7 @@ const kraft: Variant = {
     {
       id: 'pre-vote',
       title: 'A voter asks whether it could win',
-      text: '{preVote.from} sends the others a [Vote](/api/Vote/) request with `PreVote` set, still in epoch {preVote.ReplicaEpoch}. This trial binds nobody, and keeps a node with a bad connection from unseating a healthy leader. {preVote.to} agrees, and with the asker’s own vote that makes two of three.',
+      text: '{preVote.from} sends the others a [Vote](/api/Vote/) request with `PreVote` set, still in epoch {preVote.ReplicaEpoch}. This trial binds nobody, and keeps a node with a bad connection from unseating a healthy leader. {preVote.to} is the first to agree, and with the asker’s own vote that makes two of three.',
       arrows: {
         preVoted: { response: 'Vote', where: GRANTED, partner: { PreVote: true }, label: 'granted' },
         preVote: { requestOf: 'preVoted' },

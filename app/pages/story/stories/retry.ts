@@ -190,7 +190,7 @@ const duplicate: Variant = {
     ],
     settings: [
       ['enable.idempotence', 'On by default in the Java producer. Check it in other clients.'],
-      ['acks', 'Any value but `all` silently turns the Java producer’s default idempotence off.'],
+      ['acks', 'Any value but `all` turns the Java producer’s default idempotence off.'],
       ['retries', 'With 0, nothing is duplicated, but the record of a failed request may be lost.'],
     ],
   },

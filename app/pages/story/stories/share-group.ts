@@ -119,6 +119,7 @@ const shareGroup: Variant = {
         'share.acknowledgement.mode',
         '`explicit`, as here, lets the consumer judge each record. With the default, `implicit`, the next poll accepts them all.',
       ],
+      ['share.auto.offset.reset', 'On the group: where it starts. The default is `latest`; here it is `earliest`.'],
       ['group.share.record.lock.duration.ms', 'On the broker: how long a lock lasts. The default is 30 seconds.'],
       ['group.share.delivery.count.limit', 'On the broker: how often a record is delivered. The default is 5.'],
     ],
