@@ -1,3 +1,4 @@
+import java.time.Duration;
 import java.util.*;
 import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
@@ -237,12 +238,10 @@ public class Scenes extends Stage {
     return consumer;
   }
 
-  static List<ConsumerRecord<String, String>> acquire(KafkaShareConsumer<String, String> consumer) throws Exception {
+  static List<ConsumerRecord<String, String>> acquire(KafkaShareConsumer<String, String> consumer) {
     var records = new ArrayList<ConsumerRecord<String, String>>();
-    until("records", () -> {
-      consumer.poll(POLL).forEach(records::add);
-      return !records.isEmpty();
-    });
+    // One long poll: between short ones, a further ShareFetch can slip out and take the other member's record.
+    consumer.poll(Duration.ofMillis(TIMEOUT_MS)).forEach(records::add);
     return records;
   }
 
