@@ -123,3 +123,24 @@ it.each([
   expect(buildFrame(widened, hex)).toEqual(frame)
   expect(widened.around && hex).toBe(gap)
 })
+
+it.each([
+  ['od -tx1', '0000000 00 05 63 61 66 c3 a9\n0000007\n'],
+  ['od -Ax -tx1', '000000 00 05 63 61 66 c3 a9\n000007\n'],
+  ['hexdump', '0000000 0500 6163 c366 00a9                    \n0000007\n'],
+])('reads the output of %s', async (_, text) => {
+  expect(await check('string', text)).toBeUndefined()
+})
+
+it.each([
+  ['a wrong length, without blaming the given bytes', 'compact-string', '06 66656564', /no longer fits/],
+  [
+    'bytes that turn the given ones into a tagged field',
+    'compact-string',
+    '05 66656564 00 01 00 00 01 00 05',
+    /no longer fits/,
+  ],
+  ['another API, before its missing body', 'api-versions', '0000000a 0003 0000 00000001 ffff', /key of Metadata/],
+])('refuses %s', async (_, id, text, cause) => {
+  expect((await check(id, text))?.cause).toMatch(cause)
+})

@@ -1,7 +1,9 @@
 /** Checks a solution by decoding it. */
 import {
+  decodeAs,
   diagnose,
   encodeScalar,
+  getApi,
   hexDigits,
   hexEncode,
   isInputProblem,
@@ -27,10 +29,16 @@ const SOFTWARE = /^[a-z\d]([a-z\d.-]*[a-z\d])?$/i
 /** Mistyped hex also fits these forms, but would turn into other bytes. */
 const AMBIGUOUS_FORM = /^base64|^decimal|text$/
 
+/** od and hexdump print only hex digits, but start with the offset zero and end with the length, in the same width. */
+function isBareDump(text: string): boolean {
+  const [, first = '', last] = /^\s*(0{6,7}) .*\n([\da-f]+)\s*$/is.exec(text) ?? []
+  return first.length === last?.length
+}
+
 /** Hex with optional comments, or a dump or literal as the learner's own program prints it. */
 function parseSolution(text: string): Uint8Array | null {
   const hex = parseTypedHex(text.replace(/(#|\/\/).*/g, ''))
-  if (hex || /^[\da-f\s]*$/i.test(text)) return hex
+  if (!isBareDump(text) && (hex || /^[\da-f\s]*$/i.test(text))) return hex
   const input = parseInput(text)
   if (isInputProblem(input) || AMBIGUOUS_FORM.test(input.form) || input.chunks.length !== 1) return null
   return input.skipped.some(({ why }) => why !== 'comment' && why !== 'code') ? null : input.chunks[0]!.bytes
@@ -86,12 +94,25 @@ export async function findMistake(
     if (selected === undefined || layout.row(selected) < 0) return { cause: 'Select a byte first.' }
     return { cause: describeSelection(layout, selected), place: describeField(layout, field) }
   }
-  const mistake = await checkFrame(exercise, diagnosis)
+  const mistake = (await checkFrame(exercise, diagnosis)) ?? checkGap(exercise, layout)
   if (!mistake) return undefined
-  const cause = slips.find(([pattern]) => pattern.test(typed))?.[1] ?? mistake.cause
+  const slip = slips.find(([pattern]) => pattern.test(typed))?.[1]
+  const gapEnd = around ? findGapOffset(around[0]) + typed.length / 2 : Infinity
+  // The diagnosis cannot know that the given bytes are right.
+  const blamesGiven = diagnosis.rootCause !== undefined && diagnosis.rootCause.offset > gapEnd
+  const cause = slip ?? (blamesGiven ? MISALIGNED : mistake.cause)
   // Only the gap can be wrong, wherever decoding stops, and the size around it follows by itself.
   if (around) return { cause, place: exercise.place ?? describeDifference(exercise, frame) }
   return { ...mistake, cause }
+}
+
+const MISALIGNED = 'The rest of the frame no longer fits: a length is wrong, or you wrote too few or too many bytes.'
+
+/** Surplus bytes can make the given ones decode as something else, such as the data of a tagged field. */
+function checkGap(exercise: Exercise, layout: Layout): Mistake | undefined {
+  if (!exercise.around) return undefined
+  const { rowCount } = decodeAs(buildFrame(exercise, exercise.solution!)!, SPEC)
+  return layout.rowCount === rowCount ? undefined : { cause: MISALIGNED }
 }
 
 /** The first typed byte that differs from the solution. */
@@ -106,6 +127,17 @@ function describeDifference(exercise: Exercise, frame: Uint8Array): string {
 async function checkFrame({ values = {} }: Exercise, diagnosis: Diagnosis): Promise<Mistake | undefined> {
   const { layout } = diagnosis
   const faults = listFaults(diagnosis)
+  // In a well-framed request for another API, what its body lacks is beside the point.
+  const wantedKey = values['header.apiKey']
+  if (
+    wantedKey !== undefined &&
+    layout.row('header.apiKey') >= 0 &&
+    layout.value(layout.row('size')) === layout.bytes.length - SIZE_BYTES
+  ) {
+    const key = Number(layout.value(layout.row('header.apiKey')))
+    if (key !== wantedKey && getApi(key))
+      return { cause: `That is the API key of ${getApi(key)!.name}.`, place: describeField(layout, 'header.apiKey') }
+  }
   // A wrong value in a batch breaks its CRC too, so values come first.
   const problem = faults.find(({ code }) => code !== 'crc-mismatch')
   if (problem) return explainDiagnosis(diagnosis, problem)
