@@ -28,8 +28,8 @@ for (const [width, colorScheme] of [
   test(`the reference is accessible and fits ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 })
     await page.emulateMedia({ colorScheme })
-    for (const path of ['', 'Produce/#v3', 'AlterPartitionReassignments/']) {
-      await page.goto(`reference/apis/${path}`)
+    for (const path of ['apis/', 'apis/Produce/#v3', 'apis/AlterPartitionReassignments/', 'settings/#acks']) {
+      await page.goto(`reference/${path}`)
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
       expect(await findings(page), path).toEqual([])
       expect(await fitsWindow(page), path).toBe(true)

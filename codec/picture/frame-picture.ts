@@ -98,6 +98,8 @@ function drawContent(parts: readonly ShownPart[], colours: Colours, title: strin
   return { width, height: Math.ceil(bottom + MARGIN - 2), shapes }
 }
 
+const LEGEND_LINE = 2
+
 /** Returns where the legend ends. */
 function drawLegend(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: Shape[]): number {
   let [x, y] = [area.left, area.top]
@@ -105,7 +107,17 @@ function drawLegend(parts: readonly ShownPart[], colours: Colours, area: Area, s
     const text = REGION_NAMES[region]
     const width = textWidth(text, CAPTION) + 8
     if (x + width > area.left + area.width) [x, y] = [area.left, y + CAPTION_LINE + 4]
-    shapes.push({ x, y, width, height: CAPTION_LINE, fill: colours.regions[region].tint })
+    // With a highlight, the other regions have only a line, and so has their entry.
+    if (parts.some((part) => part.region === region && part.isHighlighted !== false))
+      shapes.push({ x, y, width, height: CAPTION_LINE, fill: colours.regions[region].tint })
+    else
+      shapes.push({
+        x,
+        y: y + CAPTION_LINE - LEGEND_LINE,
+        width,
+        height: LEGEND_LINE,
+        fill: colours.regions[region].prefix,
+      })
     shapes.push({ text, ...CAPTION, x: x + width / 2, y: y + 15, fill: colours.ink, isCentred: true })
     x += width + 6
   }

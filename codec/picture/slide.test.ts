@@ -60,3 +60,11 @@ it('labels a timestamp delta with the number that its bytes hold', () => {
   const delta = frameParts(layout).find(({ path }) => path.endsWith('records[1].timestampDelta'))!
   expect(delta.value).toBe('12 (zigzag), 09:30:00.012')
 })
+
+it('has no fill in its legend that the highlight has removed from the fields', () => {
+  const { regions } = COLOURS.light
+  const shown = fills({ slide: true, highlight: { start: 8, end: 12 } })
+  expect(Object.entries(regions).flatMap(([region, { tint }]) => (shown.includes(tint) ? region : []))).toEqual([
+    'header',
+  ])
+})

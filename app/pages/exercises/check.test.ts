@@ -140,7 +140,7 @@ it.each([
     '05 66656564 00 01 00 00 01 00 05',
     /no longer fits/,
   ],
-  ['another API, before its missing body', 'api-versions', '0000000a 0003 0000 00000001 ffff', /key of Metadata/],
+  ['another API, before its missing body', 'api-versions', '0000000a 0003 0000 00000001 ffff', /that of Metadata/],
 ])('refuses %s', async (_, id, text, cause) => {
   expect((await check(id, text))?.cause).toMatch(cause)
 })

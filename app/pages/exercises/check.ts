@@ -136,7 +136,10 @@ async function checkFrame({ values = {} }: Exercise, diagnosis: Diagnosis): Prom
   ) {
     const key = Number(layout.value(layout.row('header.apiKey')))
     if (key !== wantedKey && getApi(key))
-      return { cause: `That is the API key of ${getApi(key)!.name}.`, place: describeField(layout, 'header.apiKey') }
+      return {
+        cause: `The API key is ${key}, that of ${getApi(key)!.name}, not ${wantedKey}.`,
+        place: describeField(layout, 'header.apiKey'),
+      }
   }
   // A wrong value in a batch breaks its CRC too, so values come first.
   const problem = faults.find(({ code }) => code !== 'crc-mismatch')
