@@ -5,20 +5,21 @@ import { stepsExplaining } from './stories.ts'
 interface ExplainedInProps {
   /** An API's or error's name, or a finding's code. */
   readonly name: string
-  /** Where there is little room: only the first story, without the step's title. */
+  /** Where there is little room: one short link, to the first story. */
   readonly isBrief?: boolean
 }
 
 export function ExplainedIn({ name, isBrief = false }: ExplainedInProps) {
-  const steps = stepsExplaining(name).slice(0, isBrief ? 1 : undefined)
+  const steps = stepsExplaining(name)
   if (steps.length === 0) return null
+  if (isBrief) return <a href={steps[0]!.href}>See it in a story.</a>
   return (
     <span>
       See it happen:{' '}
       {steps.map(({ href, story, number, title }, i) => (
         <Fragment key={href}>
           {i > 0 && '; '}
-          <a href={href} title={isBrief ? undefined : title}>
+          <a href={href} title={title}>
             {story}, step {number}
           </a>
         </Fragment>

@@ -12,7 +12,7 @@ import './story-diagram.css'
 const DEFAULT_ROOM = { width: 760, height: 0 }
 /** Above the first arrow of a step, as a share of a row. */
 const STEP_GAP = 0.3
-const [MIN_ROW_HEIGHT, MAX_ROW_HEIGHT] = [26, 40]
+const [MIN_ROW_HEIGHT, MAX_ROW_HEIGHT] = [27, 40]
 
 interface StoryDiagramProps {
   readonly variant: ResolvedVariant

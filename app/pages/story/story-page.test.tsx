@@ -50,6 +50,6 @@ test.each([
 test('the inspector links an error code to the step that explains it', async () => {
   const user = await renderApp('api/Heartbeat/?side=response')
   await type(user, 'response', 'body.ErrorCode', '27')
-  const link = await within(inspector()).findByRole('link', { name: /, step \d+$/ })
+  const link = await within(inspector()).findByRole('link', { name: 'See it in a story.' })
   expect(link.getAttribute('href')).toBe(stepsExplaining('REBALANCE_IN_PROGRESS')[0]!.href)
 })

@@ -1,5 +1,5 @@
 /** Where the reader is in a story and whether it is presented. Both are in the URL, and keys change them. */
-import { type MouseEvent, useEffect, useEffectEvent, useState } from 'react'
+import { type MouseEvent, useEffectEvent, useLayoutEffect, useState } from 'react'
 import { currentEntry, currentUrl, pushUrl } from '../../shell/browser-history.ts'
 import { readPresent, writePresent } from '../../shell/router.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
@@ -16,11 +16,12 @@ export type LinkTo = (index: number) => { readonly href: string; readonly onClic
 export function useStepping(href: string, anchors: readonly string[], onStep: (index: number) => void) {
   const isTakenOver = useIsTakenOver()
   // Back and Forward begin a new visit, which reads the URL again.
-  const [chosen, setChosen] = useState(() => Math.max(0, anchors.indexOf(currentUrl().hash.slice(1))))
+  const readPlace = (): number => Math.max(0, anchors.indexOf(currentUrl().hash.slice(1)))
+  const [chosen, setChosen] = useState(readPlace)
   const [isPresenting, setIsPresenting] = useState(() => readPresent() !== null)
 
   const go = (index: number): void => {
-    if (index === chosen || anchors[index] === undefined) return
+    if (index === readPlace() || anchors[index] === undefined) return
     pushUrl(new URL(`#${anchors[index]}`, currentUrl().href).href, { ...currentEntry(), scrollY: 0 })
     setChosen(index)
     onStep(index)
@@ -49,12 +50,14 @@ export function useStepping(href: string, anchors: readonly string[], onStep: (i
     const by = (isPresenting ? PRESENTER_STEPS : STEPS)[key.length === 1 ? key.toLowerCase() : key]
     if (by === undefined) return
     event.preventDefault()
-    go(chosen + by)
+    // Not `chosen`: several keys can come before the next render.
+    go(readPlace() + by)
   })
   const onFullscreen = useEffectEvent((): void => {
     if (!document.fullscreenElement) present(false)
   })
-  useEffect(() => {
+  // Before the keys that were pressed in the prerendered HTML are repeated.
+  useLayoutEffect(() => {
     const stop = new AbortController()
     document.addEventListener('keydown', (event) => onKey(event), { signal: stop.signal })
     document.addEventListener('fullscreenchange', () => onFullscreen(), { signal: stop.signal })

@@ -167,7 +167,12 @@ function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
         <path className="tip" d={`M${end} ${y}l${-way * TIP} -3.5v7z`} />
       )}
       {!isResponse && <circle className="tip" cx={start} cy={isLoop ? y - 9 : y} r={2.5} />}
-      <foreignObject x={labelStart} y={isNarrow ? 1 : y - 19} width={labelWidth} height={isNarrow ? 35 : 17}>
+      <foreignObject
+        x={labelStart}
+        y={isNarrow ? 1 : y - (isSpread ? 20.5 : 19)}
+        width={labelWidth}
+        height={isNarrow ? 35 : 17}
+      >
         <p
           className={isNarrow ? 'step-label is-narrow' : 'step-label'}
           title={[client, title, labelText(request), labelText(response)].filter(Boolean).join(' · ')}
