@@ -99,6 +99,8 @@ export class RecordReader {
 
   /** Learns how transactions end. Takes any frame of the conversation, also a second time. */
   learn(frame: RecordFrame): void {
+    // Only brokers write markers.
+    if (isProduced(frame)) return
     const scanned = this.#scan(frame)
     if (scanned) this.#transactions.learn(frame.index, scanned)
   }
