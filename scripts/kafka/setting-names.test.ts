@@ -11,7 +11,7 @@ const run = (program: string, args: string[]): string => execFileSync(program, a
 const lists = run('java', javaArguments('SettingNames.java'))
   .split('\n')
   .map((line) => line.split(' '))
-const [producer = [], consumer = [], broker = [], topic = [], admin = [], , features = []] = lists
+const [producer = [], consumer = [], broker = [], topic = [], admin = [], group = [], features = []] = lists
 // The second column says who has the property: P, C, or * for both.
 const properties = [...run('kcat', ['-X', 'list']).matchAll(/^([a-z]\S+) +\| +([PC*]) /gm)]
 const propertiesOf = (role: string): string[] =>
@@ -73,6 +73,7 @@ it.each([
   ['Client', producer.filter((name) => consumer.includes(name))],
   ['Admin client', admin],
   ['Topic', topic],
+  ['Group', group],
   ['Broker', broker],
   // Kafka keeps this one apart from the other features.
   ['Cluster feature', [...features, 'metadata.version']],

@@ -67,6 +67,11 @@ const TOPIC = {
   'unclean.leader.election.enable': 'Lets a replica outside the ISR become the leader, which can lose records.',
 }
 
+const GROUP = {
+  'share.auto.offset.reset':
+    'Where a share group starts in a partition that it has not read yet; by default, at the end.',
+}
+
 const BROKER = {
   'advertised.listeners': 'The hosts and ports that Metadata gives to clients. They must be reachable from there.',
   'alter.config.policy.class.name': 'A plug-in that can refuse config changes with POLICY_VIOLATION.',
@@ -173,6 +178,7 @@ export const SETTINGS_BY_OWNER = {
   Client: CLIENT,
   'Admin client': ADMIN,
   Topic: TOPIC,
+  Group: GROUP,
   Broker: BROKER,
   'Cluster feature': FEATURE,
   librdkafka: LIBRDKAFKA,
