@@ -4,6 +4,7 @@ import { placesOf } from '../../shell/search/error-places.ts'
 import type { SearchIndex } from '../../shell/search/search-index.ts'
 import { ExplainedIn } from '../../text/explained-in.tsx'
 import { linkKips } from '../../text/kip-links.tsx'
+import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
 import { Entry } from './entry.tsx'
 import { describeCause } from './error-causes.ts'
 import { ErrorRules } from './error-rules.tsx'
@@ -17,11 +18,13 @@ const exceptionOf = ({ name, exception }: MeaningValue): string =>
     .replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase())}Exception`
 
 export function ErrorCodes(index: SearchIndex) {
+  // This is the largest page, so its HTML leaves the tooltips to the script.
+  const isHydrated = useIsTakenOver()
   return (
     <>
       <nav className="reference-codes" aria-label="Error codes by number">
         {index.errors.map(([code, { name }]) => (
-          <a key={code} href={`reference/errors/#${name}`} title={name}>
+          <a key={code} href={`reference/errors/#${name}`} title={isHydrated ? name : undefined}>
             {code}
           </a>
         ))}
