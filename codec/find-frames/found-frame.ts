@@ -13,7 +13,7 @@ import type {
 import type { FrameSpec } from '../inside/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
-import type { Schemas } from '../values/types.ts'
+import type { Schemas } from '../nested/values/types.ts'
 
 /** One frame, or another piece of the input. Without `layout` it is plain data that can be sent to another thread. */
 export interface FoundFrame extends InputContext {

@@ -6,8 +6,8 @@ import type { FrameSpec } from '../inside/frame-spec.ts'
 import { formatNamed, opened } from '../inside/nested-formats.ts'
 import { worstOf } from '../layout/problem.ts'
 import { hasSecrets } from '../layout/secrets.ts'
-import { topicFormats } from '../payloads/carriers.ts'
-import { RECORD_VALUE } from '../values/value-rows.ts'
+import { topicFormats } from '../nested/carriers.ts'
+import { RECORD_VALUE } from '../nested/values/value-rows.ts'
 import type { FoundFrame } from './found-frame.ts'
 
 /** The topics of Kafka and MirrorMaker have their own formats. */

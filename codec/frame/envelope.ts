@@ -1,6 +1,6 @@
 /** The request inside an Envelope (KIP-590): a frame without its size, which a broker forwards to the controller. */
 import { getApi } from '../catalog/apis.ts'
-import type { NestedFormat } from '../payloads/nested-format.ts'
+import type { NestedFormat } from '../nested/nested-format.ts'
 import { readFrame } from './decode-frame.ts'
 
 /** The nested format of a request without its size. */

@@ -1,8 +1,8 @@
 /** Lists the nested formats, and opens bytes in a format that somebody chose. */
 import { quotedText } from '../bytes/visible-text.ts'
 import type { Layout } from '../layout/layout.ts'
-import { SECRET_FORMAT } from '../payloads/echoed-secrets.ts'
-import type { NestedFormat } from '../payloads/nested-format.ts'
+import { SECRET_FORMAT } from '../nested/secrets/echoed-secrets.ts'
+import type { NestedFormat } from '../nested/nested-format.ts'
 import { allFormats, openedLike, formatNamed } from './nested-formats.ts'
 
 /** What a menu needs to know of a nested format. */

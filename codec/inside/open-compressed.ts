@@ -1,8 +1,8 @@
 /** Opens the compressed content of batches, wrapper messages and telemetry. */
 import type { Layout } from '../layout/layout.ts'
-import { compressedField, isCompressed } from '../payloads/compressed-field.ts'
-import { openCompressedField } from '../payloads/open-field.ts'
-import { TELEMETRY } from '../payloads/telemetry.ts'
+import { compressedField, isCompressed } from '../nested/compressed-field.ts'
+import { openCompressedField } from '../nested/open-field.ts'
+import { TELEMETRY } from '../nested/protobuf/telemetry.ts'
 import { openCompressedRecords, type OpenOptions } from '../records/open-compressed.ts'
 import { openedLike } from './nested-formats.ts'
 

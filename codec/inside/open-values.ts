@@ -9,16 +9,16 @@ import { Layout } from '../layout/layout.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
 import { childRows } from '../message/value.ts'
-import { decodeNested } from '../payloads/decode-value.ts'
-import { findNumberHeader } from '../payloads/plain-formats.ts'
-import { chosenTopic, surroundings } from '../payloads/topic-around.ts'
+import { decodeNested } from '../nested/decode-value.ts'
+import { findNumberHeader } from '../nested/plain-formats.ts'
+import { chosenTopic, surroundings } from '../nested/topic-around.ts'
 import type { RecordHeader } from '../records/value.ts'
-import { isAvroContainer } from '../values/avro/container.ts'
-import { isSchemaHeader, readPrefix } from '../values/framing.ts'
-import { startsLikeMsgpackMap } from '../values/msgpack.ts'
-import { type ResolvedValue, resolveValue, type ValueContext } from '../values/resolve.ts'
-import { findStoreKeyType } from '../values/self-describing.ts'
-import { NO_SCHEMAS, type RecordPart, type Schemas } from '../values/types.ts'
+import { isAvroContainer } from '../nested/avro/container.ts'
+import { isSchemaHeader, readPrefix } from '../nested/registry/framing.ts'
+import { startsLikeMsgpackMap } from '../nested/values/msgpack.ts'
+import { type ResolvedValue, resolveValue, type ValueContext } from '../nested/values/resolve.ts'
+import { findStoreKeyType } from '../nested/values/self-describing.ts'
+import { NO_SCHEMAS, type RecordPart, type Schemas } from '../nested/values/types.ts'
 import {
   addHeaderRows,
   addValueRows,
@@ -27,7 +27,7 @@ import {
   noteValueProblem,
   type PrintedContext,
   RECORD_VALUE,
-} from '../values/value-rows.ts'
+} from '../nested/values/value-rows.ts'
 import { opened } from './nested-formats.ts'
 
 export interface ValueOptions {

@@ -10,7 +10,7 @@ import { describePartProblem } from '../analysis/records/record-notes.ts'
 import type { RecordOrigin } from '../analysis/records/record-scan.ts'
 import { controlTypeOf } from '../analysis/records/transactions.ts'
 import type { Long } from '../records/walk-records.ts'
-import type { RecordPart } from '../values/types.ts'
+import type { RecordPart } from '../nested/values/types.ts'
 
 export const RECORD_FORMATS = ['text', 'jsonl', 'csv'] as const
 export type RecordFormat = (typeof RECORD_FORMATS)[number]

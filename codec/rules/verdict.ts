@@ -2,7 +2,7 @@
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
 import { getApi } from '../catalog/apis.ts'
-import { isValueProblem } from '../values/resolve.ts'
+import { isValueProblem } from '../nested/values/resolve.ts'
 import { VERSION_CODES } from './frame-rules.ts'
 import { findMalformedReaction, isInRecords, type MalformedReaction } from './malformed.ts'
 import { findViolations, type Violation } from './violations.ts'

@@ -1,5 +1,5 @@
 /** Reads a schema file, however it is compressed or encoded. */
-import { MAX_SCHEMA_BYTES, type SchemaFile } from '../values/types.ts'
+import { MAX_SCHEMA_BYTES, type SchemaFile } from '../nested/values/types.ts'
 import { decompressedName, decompressFile, InputError, openContent } from './read-file.ts'
 
 /** Throws InputError, with the name of the file. */

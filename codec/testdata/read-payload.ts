@@ -4,7 +4,7 @@ import { expect } from 'vitest'
 import { spliceEdit } from '../edit/edit.ts'
 import { Layout } from '../layout/layout.ts'
 import { Tape } from '../layout/tape.ts'
-import type { NestedFormat } from '../payloads/nested-format.ts'
+import type { NestedFormat } from '../nested/nested-format.ts'
 import type { Value } from '../schema/types.ts'
 import { layoutFault } from './layout-fault.ts'
 

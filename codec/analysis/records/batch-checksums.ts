@@ -1,6 +1,6 @@
 /** Finds the batches whose CRC is wrong, without reading their records. */
 import { ASTERISK } from '../../layout/secrets.ts'
-import { isSecretTopic } from '../../payloads/secret-records.ts'
+import { isSecretTopic } from '../../nested/secrets/secret-records.ts'
 import { type Batch, hasRightChecksum, listBatches } from '../../records/walk-records.ts'
 import type { RecordSet } from '../facts/frame-details.ts'
 

@@ -1,7 +1,7 @@
 /** Counts what a list or a search of records could not read, and says so. */
 import { visibleText } from '../../bytes/visible-text.ts'
 import { describeProblem } from '../../layout/format-problem.ts'
-import type { RecordPart } from '../../values/types.ts'
+import type { RecordPart } from '../../nested/values/types.ts'
 import type { Caveat, CaveatCounts } from '../../conversation/coverage.ts'
 import type { TopicIndex } from '../facts/topic-index.ts'
 import type { Filter } from '../filter/filter.ts'

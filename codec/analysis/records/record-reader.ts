@@ -2,8 +2,8 @@
 import { API } from '../../catalog/api-keys.ts'
 import type { PrintedRecord } from '../../input/parsed-input.ts'
 import type { FrameSpec } from '../../inside/frame-spec.ts'
-import { recordFormats, topicFormats } from '../../payloads/carriers.ts'
-import { isSecretTopic, RECORD_MESSAGES } from '../../payloads/secret-records.ts'
+import { recordFormats, topicFormats } from '../../nested/carriers.ts'
+import { isSecretTopic, RECORD_MESSAGES } from '../../nested/secrets/secret-records.ts'
 import type { Decompressors } from '../../records/decompress.ts'
 import {
   addToLong,
@@ -13,7 +13,7 @@ import {
   listRecords,
   type Long,
 } from '../../records/walk-records.ts'
-import { NO_SCHEMAS, type RecordPart, type Schemas } from '../../values/types.ts'
+import { NO_SCHEMAS, type RecordPart, type Schemas } from '../../nested/values/types.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Caveat } from '../../conversation/coverage.ts'
 import { lacksSize, partitionOfFile, specOf } from '../../conversation/frame-spec-of.ts'

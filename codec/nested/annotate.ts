@@ -1,0 +1,289 @@
+/** Opens nested formats: adds their rows below the bytes field, key or value that holds them. */
+import { Graft, shapeIndex } from '../layout/graft.ts'
+import { Layout } from '../layout/layout.ts'
+import { messageOf } from '../layout/message-of.ts'
+import { rowOf } from '../layout/path.ts'
+import { readValue } from '../layout/read-value.ts'
+import { BYTES, type NodeShape } from '../layout/shape.ts'
+import type { Tape } from '../layout/tape.ts'
+import { layOut } from '../records/later-records.ts'
+import type { FieldFormats, RecordFormats } from './carriers.ts'
+import { recordFormats, REMEMBERED, topicOf } from './carriers.ts'
+import { contentOf, hasContent, leadOf } from './carrying-rows.ts'
+import { SECRET_FORMAT } from './secrets/echoed-secrets.ts'
+import { markSecrets } from './secrets/mark-secrets.ts'
+import { readsToEnd } from './payload-rows.ts'
+import { isSecretTopic } from './secrets/secret-records.ts'
+import type { ShownTopic } from './shown-topic.ts'
+import { shownTopic } from './shown-topic.ts'
+import { isControl, TOPIC, topicAround } from './topic-around.ts'
+import type { NestedFormat, ReadAs, Surroundings } from './nested-format.ts'
+
+/** The nested formats. They are an argument, because one of them needs frames, which are a layer above this one. */
+export interface Readers {
+  readonly fields: FieldFormats
+  readonly byName: (name: string) => NestedFormat | undefined
+}
+
+/**
+ * Nested formats chosen by hand, by path. `bytes` leaves a field as it is; `topic:<name>` gives the topic of the
+ * records at a path; `secret` marks an error message that repeats a secret.
+ */
+export type ChosenFormats = ReadonlyMap<string, string>
+
+/** The most levels of nested formats inside nested formats. */
+const MOST_DEEP = 8
+const NONE: ChosenFormats = new Map()
+
+/** The layout of a decoder, with its nested formats opened and its secrets marked. */
+export function annotate(plain: Layout, readers: Readers, chosen: ChosenFormats = NONE): Layout {
+  let tape = plain.tape
+  const shown: ShownTopics = new Map()
+  for (let depth = 0; depth < MOST_DEEP; depth++) {
+    const next = new Pass(tape, plain, readers, chosen, shown).run()
+    if (!next) break
+    tape = next
+  }
+  const { subject, origin } = plain
+  const topics = [...shown.values()].filter((one) => one !== undefined)
+  const found = topics.find(({ sure }) => sure) ?? topics[0]
+  const inSecretTopic =
+    origin?.layout.shape(origin.row).secret === true ||
+    (found?.sure === true && isSecretTopic(found.name)) ||
+    [...chosen.values()].some((name) => name.startsWith(TOPIC) && isSecretTopic(name.slice(TOPIC.length)))
+  const echoes = [...chosen].flatMap(([path, name]) => (name === SECRET_FORMAT ? rowOf(tape, path) : []))
+  return new Layout(
+    markSecrets(tape, { isRecords: subject.kind === 'records', inSecretTopic, echoes }),
+    {
+      ...subject,
+      read: (bytes, rowsAtOnce) => annotate(subject.read(bytes, rowsAtOnce), readers, chosen),
+      readPlain: subject.read,
+      formats: chosen,
+      readings: chosen,
+      ...(found && { [found.sure ? 'topic' : 'possibleTopic']: found.name }),
+    },
+    plain.origin,
+  )
+}
+
+/** The topics that records show, by the offset of their record set; undefined for those that show none. */
+type ShownTopics = Map<number, ShownTopic | undefined>
+
+type Kind = 'plain' | 'remembered' | 'carrier' | 'batch' | 'later' | 'key' | 'value'
+
+function kindOf(shape: NodeShape, lastNames: ReadonlySet<string>): Kind {
+  const { role, code, words, field, name } = shape
+  if (words === 'opaque.later') return 'later'
+  if (role === 'batch' || role === 'message') return 'batch'
+  if (role === 'field' && BYTES.has(code)) {
+    if (words === 'record.key' || words === 'message.key') return 'key'
+    if (words === 'record.value' || words === 'message.value') return 'value'
+    return field && lastNames.has(name) ? 'carrier' : 'plain'
+  }
+  if (words === 'record.key' && role === 'nullContent') return 'key'
+  return role === 'field' && field && REMEMBERED.has(name) ? 'remembered' : 'plain'
+}
+
+const lastNamesOf = new WeakMap<FieldFormats, Set<string>>()
+
+/** One pass over the rows. It opens every nested format that it finds; the next pass opens the formats inside those. */
+class Pass {
+  #graft: Graft | undefined
+  readonly #kinds: Kind[]
+  readonly #latest = new Map<string, number>()
+  readonly #chosenAt = new Map<number, string>()
+  /** The last row at each depth. The entries above a row's depth are its ancestors. */
+  readonly #line: number[] = []
+  readonly #shapes = new Map<NodeShape, Map<string, NodeShape>>()
+  /** The formats of the current records, and the row where these records end. */
+  #records: RecordFormats | undefined
+  #recordsEnd = 0
+  #keyType = -1
+  #key: Uint8Array | null = null
+  #surroundings: Surroundings | undefined
+  #topic: string | undefined
+  #topicEnd = 0
+
+  constructor(
+    readonly tape: Tape,
+    readonly layout: Layout,
+    readonly readers: Readers,
+    chosen: ChosenFormats,
+    readonly shown: ShownTopics,
+  ) {
+    let lastNames = lastNamesOf.get(readers.fields)
+    if (!lastNames) {
+      lastNames = new Set(Object.keys(readers.fields).map((path) => path.slice(path.lastIndexOf('.') + 1)))
+      lastNamesOf.set(readers.fields, lastNames)
+    }
+    const names = lastNames
+    this.#kinds = tape.shapes.map((shape) => kindOf(shape, names))
+    for (const [path, name] of chosen) {
+      const row = rowOf(tape, path)
+      if (row >= 0) this.#chosenAt.set(row, name)
+    }
+  }
+
+  run(): Tape | undefined {
+    const { tape } = this
+    const kinds = this.#kinds
+    this.#enterOpened()
+    const telling = kinds.some((kind) => kind === 'carrier' || kind === 'batch')
+    if (!telling && !this.#records && this.#chosenAt.size === 0) return undefined
+    for (let row = 0; row < tape.length;) {
+      const kind = kinds[shapeIndex(tape, row)]!
+      this.#line[tape.depthOf(row)] = row
+      const chosen = this.#chosenAt.size > 0 ? this.#chosenAt.get(row) : undefined
+      if (chosen?.startsWith(TOPIC) === true) {
+        this.#topic = chosen.slice(TOPIC.length)
+        this.#topicEnd = tape.subtreeEnd(row)
+      }
+      if (chosen !== undefined && tape.subtreeEnd(row) === row + 1 && !chosen.startsWith(TOPIC))
+        this.#openChosen(row, chosen)
+      else if (kind === 'remembered') {
+        this.#latest.set(tape.shape(row).name, row)
+        this.#surroundings = undefined
+      } else if (kind === 'carrier') this.#openCarrier(row)
+      else if (kind === 'batch' && !this.#enterBatch(row)) {
+        row = tape.subtreeEnd(row)
+        continue
+      } else if (kind === 'later') layOut((this.#graft ??= new Graft(tape)), row)
+      else if (kind === 'key') this.#openKey(row)
+      else if (kind === 'value') this.#openValue(row)
+      row++
+    }
+    return this.#graft?.finish()
+  }
+
+  /** For decompressed bytes: their batch says which formats the records have. */
+  #enterOpened(): void {
+    const { origin } = this.layout
+    if (!origin) return
+    const batch = origin.layout.parent(origin.row)
+    const place = isControl(origin.layout.tape, batch)
+      ? 'control'
+      : topicAround(origin.layout, batch, () => this.#shownIn(0))
+    this.#records = place === undefined ? undefined : recordFormats(place)
+    this.#recordsEnd = this.tape.length
+  }
+
+  /** Finds the formats of a batch's records. Returns whether anything in it can be opened. */
+  #enterBatch(row: number): boolean {
+    const { tape } = this
+    const end = tape.subtreeEnd(row)
+    if (row < this.#recordsEnd) return true
+    const place = isControl(tape, row) ? 'control' : row < this.#topicEnd ? this.#topic : this.#topicOf(row)
+    this.#records = place === undefined ? undefined : recordFormats(place)
+    this.#recordsEnd = this.#records ? end : row
+    if (this.#records) return true
+    for (const at of this.#chosenAt.keys()) if (at > row && at < end) return true
+    return false
+  }
+
+  #topicOf(batch: number): string | undefined {
+    const { subject, origin } = this.layout
+    return subject.kind === 'records' && !origin
+      ? this.#shownIn(this.#line[this.tape.depthOf(batch) - 1]!)
+      : topicOf(this.#around())
+  }
+
+  /** The topic that the records below a row show. */
+  #shownIn(set: number): string | undefined {
+    const { tape, shown } = this
+    const start = tape.start(set)
+    if (!shown.has(start)) shown.set(start, shownTopic(tape, set, tape.subtreeEnd(set)))
+    const found = shown.get(start)
+    return found?.sure === true ? found.name : undefined
+  }
+
+  #openKey(row: number): void {
+    this.#keyType = -1
+    this.#key = null
+    if (row >= this.#recordsEnd || !this.#records) return
+    const { tape } = this
+    const start = tape.start(row)
+    const end = tape.end(row)
+    if (tape.shape(row).role === 'nullContent') return
+    // The first int16 is the type; in a control key the version comes before it.
+    const at = this.#records.key?.name === 'ControlRecordTypeSchema' ? start + 2 : start
+    if (end - at >= 2) this.#keyType = ((tape.bytes[at]! << 24) >> 16) | tape.bytes[at + 1]!
+    this.#key = tape.bytes.subarray(start, end)
+    this.#open(row, this.#records.key, this.#records.isGuess !== true)
+  }
+
+  #openValue(row: number): void {
+    if (row >= this.#recordsEnd || !this.#records) return
+    this.#open(row, this.#records.value(this.#keyType, this.#key), this.#records.isGuess !== true)
+  }
+
+  #openCarrier(row: number): void {
+    const path = this.#schemaPath(row)
+    const choose = path === undefined ? undefined : this.readers.fields[path]
+    const carried = [choose?.(this.#around()) ?? []]
+      .flat()
+      .find(({ sure, format }) => sure || this.#parses(row, format))
+    if (carried) this.#open(row, carried.format, carried.certain === true && hasContent(this.tape, row))
+  }
+
+  #openChosen(row: number, name: string): void {
+    const format = name === 'bytes' ? undefined : this.readers.byName(name)
+    const { code, carries } = this.tape.shape(row)
+    if (format && BYTES.has(code) && carries === undefined) this.#put(row, format)
+  }
+
+  /** `always`: also open empty or wrong bytes, because no other format is possible here. */
+  #open(row: number, format: NestedFormat | undefined, always: boolean): void {
+    if (!format || this.tape.subtreeEnd(row) !== row + 1 || this.tape.shape(row).carries !== undefined) return
+    const content = contentOf(this.tape, row)
+    if (content < 0) return
+    const end = this.tape.end(row)
+    if (!always && (content === end || !format.fits(this.tape.bytes.subarray(content, end)))) return
+    this.#put(row, format)
+  }
+
+  /** Whether the content can be read to its end without an error. */
+  #parses(row: number, format: NestedFormat): boolean {
+    const content = contentOf(this.tape, row)
+    return content >= 0 && readsToEnd(format, this.tape.bytes.subarray(content, this.tape.end(row)))
+  }
+
+  #put(row: number, format: NestedFormat): void {
+    const { tape } = this
+    const content = contentOf(tape, row)
+    if (content < 0) return
+    const shape = tape.shape(row)
+    this.#graft ??= new Graft(tape)
+    this.#graft.leaf(row, (into) => {
+      const start = tape.start(row)
+      const lead = leadOf(shape)
+      if (lead) into.leaf(into.use([lead]), start, content)
+      const found = format.read(into, content, tape.end(row), shape.region, this.#around())
+      return this.#carrying(shape, format.name, found)
+    })
+  }
+
+  #carrying(shape: NodeShape, format: string, { label, struct }: ReadAs): NodeShape {
+    let byLabel = this.#shapes.get(shape)
+    if (!byLabel) this.#shapes.set(shape, (byLabel = new Map<string, NodeShape>()))
+    let made = byLabel.get(label)
+    if (!made) byLabel.set(label, (made = { ...shape, carries: label, format, ...(struct ? { struct } : {}) }))
+    return made
+  }
+
+  /** The path of a field in its schema: `JoinGroupRequest.Protocols.Metadata`. */
+  #schemaPath(row: number): string | undefined {
+    const { tape } = this
+    let path = tape.shape(row).name
+    for (let depth = tape.depthOf(row) - 1; depth >= 0; depth--) {
+      const shape = tape.shape(this.#line[depth]!)
+      const message = messageOf(shape)
+      if (message) return `${message.schema.name}.${path}`
+      if (shape.role === 'field') path = `${shape.name}.${path}`
+    }
+    return undefined
+  }
+
+  #around(): Surroundings {
+    return (this.#surroundings ??= new Map([...this.#latest].map(([name, row]) => [name, readValue(this.tape, row)])))
+  }
+}

@@ -1,0 +1,165 @@
+/**
+ * An Avro schema as steps that only find where each field ends, for the index of guesses. They throw nothing and build
+ * nothing. They accept all that the decoder accepts, and may accept more.
+ */
+import { isUtf8 } from '../../bytes/utf8.ts'
+import { MAX_VALUE_DEPTH, type Skip, type Step } from '../values/types.ts'
+import { FREE_ITEMS, ITEMS_PER_BYTE } from './cursor.ts'
+import type { AvroType } from './types.ts'
+
+/** Records are spelled out up to this many steps. Repeated names could make a schema huge. */
+const MAX_STEPS = 1000
+
+/** The varint that `readLong` has just read. */
+let value = 0
+/** As in AvroCursor, items without bytes are limited. */
+let itemsLeft = 0
+
+function readLong(bytes: Uint8Array, start: number): number {
+  let at = start
+  if (at >= bytes.length) return -1
+  let byte = bytes[at++]!
+  const isNegative = (byte & 1) === 1
+  let magnitude = (byte & 0x7f) >> 1
+  for (let weight = 64; byte >= 0x80; weight *= 128) {
+    if (at >= bytes.length) return -1
+    byte = bytes[at++]!
+    if (at - start === 10 && byte > 1) return -1
+    magnitude += (byte & 0x7f) * weight
+  }
+  value = isNegative ? -magnitude - 1 : magnitude
+  return at
+}
+
+const skipFixed =
+  (size: number): Skip =>
+  (bytes, at) =>
+    at + size <= bytes.length ? at + size : -1
+
+const skipInt: Skip = (bytes, at) => {
+  const end = readLong(bytes, at)
+  return (value | 0) === value ? end : -1
+}
+
+const skipBytes: Skip = (bytes, at) => {
+  const content = readLong(bytes, at)
+  return content >= 0 && value >= 0 && value <= bytes.length - content ? content + value : -1
+}
+
+const skipString: Skip = (bytes, at, depth) => {
+  const end = skipBytes(bytes, at, depth)
+  return end >= 0 && isUtf8(bytes, end - value, end) ? end : -1
+}
+
+const SKIPS: Partial<Record<AvroType['kind'], Skip>> = {
+  null: (_, at) => at,
+  boolean: (bytes, at) => (at < bytes.length && bytes[at]! <= 1 ? at + 1 : -1),
+  int: skipInt,
+  long: readLong,
+  float: skipFixed(4),
+  double: skipFixed(8),
+  bytes: skipBytes,
+  string: skipString,
+}
+
+const skipBlocks =
+  (skipItem: Skip): Skip =>
+  (bytes, start, depth) => {
+    for (let at = readLong(bytes, start); at >= 0; at = readLong(bytes, at)) {
+      if (value === 0) return at
+      let count = Math.abs(value)
+      if ((itemsLeft -= count) < 0) return -1
+      if (value < 0) at = readLong(bytes, at)
+      while (count-- > 0 && at >= 0) at = skipItem(bytes, at, depth)
+      if (at < 0) break
+    }
+    return -1
+  }
+
+function compileSkip(type: AvroType, records: Map<AvroType, Skip>): Skip {
+  if (type.kind === 'fixed') return skipFixed(type.size)
+  if (type.kind === 'enum')
+    return (bytes, at) => {
+      const end = readLong(bytes, at)
+      return value >= 0 && value < type.symbols.length ? end : -1
+    }
+  if (type.kind === 'union') {
+    const branches = type.branches.map((branch) => compileSkip(branch, records))
+    return (bytes, at, depth) => {
+      const end = readLong(bytes, at)
+      return end >= 0 && value >= 0 && value < branches.length ? branches[value]!(bytes, end, depth) : -1
+    }
+  }
+  if (type.kind === 'array') return skipBlocks(compileSkip(type.items, records))
+  if (type.kind === 'map') {
+    const skipValue = compileSkip(type.items, records)
+    return skipBlocks((bytes, at, depth) => {
+      const end = skipString(bytes, at, depth)
+      return end < 0 ? end : skipValue(bytes, end, depth)
+    })
+  }
+  if (type.kind !== 'record') return SKIPS[type.kind]!
+  let fields: Skip[] | undefined
+  const skipRecord: Skip = (bytes, start, depth) => {
+    // On first use, because a record can contain itself.
+    fields ??= type.fields.map((field) => compileSkip(field.type, records))
+    let at = depth > MAX_VALUE_DEPTH || (itemsLeft -= fields.length) < 0 ? -1 : start
+    for (let i = 0; i < fields.length && at >= 0; i++) at = fields[i]!(bytes, at, depth + 1)
+    return at
+  }
+  if (!records.has(type)) records.set(type, skipRecord)
+  return records.get(type)!
+}
+
+/** The same for types with the same encoding, whatever their names. */
+function keyOf(type: AvroType, records: Map<AvroType, number>): string {
+  const list = (types: readonly AvroType[]): string => types.map((one) => keyOf(one, records)).join()
+  if (type.kind === 'fixed') return `fixed ${type.size}`
+  if (type.kind === 'enum') return `enum ${type.symbols.length}`
+  if (type.kind === 'union') return `[${list(type.branches)}]`
+  if (type.kind === 'array' || type.kind === 'map') return `${type.kind}(${keyOf(type.items, records)})`
+  if (type.kind !== 'record') return type.kind
+  if (records.has(type)) return `#${records.get(type)!}`
+  records.set(type, records.size)
+  return `{${list(type.fields.map((field) => field.type))}}`
+}
+
+/** A varint can be padded to 10 bytes. */
+const VARINT_SIZES = [1, 10] as const
+const SIZES: Partial<Record<AvroType['kind'], Step['sizes']>> = {
+  null: [0, 0],
+  boolean: [1, 1],
+  int: VARINT_SIZES,
+  long: VARINT_SIZES,
+  enum: VARINT_SIZES,
+  float: [4, 4],
+  double: [8, 8],
+  record: [0, Infinity],
+}
+
+function sizesOf(type: AvroType): Step['sizes'] {
+  if (type.kind === 'fixed') return [type.size, type.size]
+  if (type.kind !== 'union') return SIZES[type.kind] ?? [1, Infinity]
+  return [1, type.branches.reduce((most, branch) => Math.max(most, sizesOf(branch)[1]), 0) + VARINT_SIZES[1]]
+}
+
+export function listSteps(root: AvroType): Step[] {
+  const steps: Step[] = []
+  const records = new Map<AvroType, Skip>()
+  let count = 0
+  const add = (type: AvroType): void => {
+    if (type.kind === 'record' && (count += type.fields.length) < MAX_STEPS) {
+      for (const field of type.fields) add(field.type)
+      return
+    }
+    const isNested = (type.kind === 'union' ? type.branches : [type]).some((one) => 'items' in one || 'fields' in one)
+    const inner = compileSkip(type, records)
+    const skip: Skip = (bytes, at) => {
+      itemsLeft = FREE_ITEMS + ITEMS_PER_BYTE * bytes.length
+      return inner(bytes, at, 0)
+    }
+    steps.push({ key: keyOf(type, new Map()), skip: isNested ? skip : inner, sizes: sizesOf(type) })
+  }
+  add(root)
+  return steps
+}

@@ -1,0 +1,81 @@
+/** The text of one schema, its JSON with positions, and errors that name a line. */
+import { type Node, type ParseError, parseTree, printParseErrorCode, visit } from 'jsonc-parser'
+import type { SchemaFile, SchemaKind, SchemaProblem } from '../values/types.ts'
+
+export interface SchemaDocument extends SchemaFile {
+  readonly kind: SchemaKind
+  /** Of an Avro schema. */
+  readonly tree?: Node
+  /** What the file's name or the registry binds it to. */
+  readonly targets: readonly string[]
+  /** Whether it was fetched only because another schema refers to it. */
+  readonly isReference?: boolean
+  /** `subject/version` in a registry. */
+  readonly version?: string
+  /** The `version` of other documents, by the name under which they are imported. */
+  readonly references?: ReadonlyMap<string, string>
+  /** Why the registry may have supplied another schema than the one that was meant. */
+  readonly doubt?: string | undefined
+  /** Whether it is JSON in a folder that is skipped unless it compiles. */
+  readonly mayBeData?: boolean
+  /** Of a file that could not be read. It stays a candidate, so that another file is not taken for it. */
+  readonly error?: InvalidSchema
+}
+
+export class InvalidSchema extends Error {
+  readonly problem: SchemaProblem
+
+  constructor(file: string, line: number | undefined, message: string) {
+    super(message)
+    this.problem = { file, message, severity: 'error', ...(line !== undefined && { line }) }
+  }
+}
+
+export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length
+
+export function failAt({ name, text }: SchemaFile, { offset }: { readonly offset: number }, message: string): never {
+  throw new InvalidSchema(name, lineAt(text, offset), message)
+}
+
+export const baseName = (path: string): string => path.split(/[/\\]/).at(-1)!
+
+/** The parser is recursive. */
+const MAX_JSON_DEPTH = 500
+
+function describeJsonError(text: string, code: string, offset: number): string {
+  const column = offset - text.slice(0, offset).lastIndexOf('\n')
+  if (code !== 'InvalidSymbol') return `${code.replace(/\B[A-Z]/g, ' $&').toLowerCase()} at column ${column}`
+  const point = text.codePointAt(offset)!
+  const character = String.fromCodePoint(point)
+  const advice = /['`\p{Pi}\p{Pf}„]/u.test(character) ? '. Use straight double quotes' : ''
+  return `unexpected ${character} (U+${point.toString(16).toUpperCase().padStart(4, '0')}) at column ${column}${advice}`
+}
+
+/** Comments are allowed, as in Avro's Java parser. Throws InvalidSchema. */
+export function parseJson(file: SchemaFile): Node {
+  let depth = 0
+  const enter = (offset: number): void => {
+    if (++depth > MAX_JSON_DEPTH)
+      failAt(file, { offset }, `The JSON is nested more than ${MAX_JSON_DEPTH} levels deep.`)
+  }
+  const leave = (): number => depth--
+  const onError = (code: ParseError['error'], offset: number): never =>
+    failAt(file, { offset }, `Invalid JSON: ${describeJsonError(file.text, printParseErrorCode(code), offset)}.`)
+  visit(file.text, { onObjectBegin: enter, onArrayBegin: enter, onObjectEnd: leave, onArrayEnd: leave, onError })
+  return parseTree(file.text)!
+}
+
+export const member = (node: Node, key: string): Node | undefined =>
+  node.type === 'object'
+    ? node.children!.findLast(({ children }) => children![0]!.value === key)?.children![1]
+    : undefined
+
+export function stringOf(node: Node, key: string): string | undefined {
+  const value: unknown = member(node, key)?.value
+  return typeof value === 'string' ? value : undefined
+}
+
+export function integerOf(node: Node, key: string): number | undefined {
+  const value: unknown = member(node, key)?.value
+  return Number.isSafeInteger(value) ? (value as number) : undefined
+}

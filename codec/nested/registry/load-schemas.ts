@@ -1,0 +1,38 @@
+/** The entry to users' schemas. Parsers and readers are loaded when the first schema is. */
+import { visibleText } from '../../bytes/visible-text.ts'
+import { NO_SCHEMAS, type SchemaFile, type SchemaProblem, type Schemas, type SchemaSources } from '../values/types.ts'
+
+/** Never rejects because of the files: see `problems`. */
+export const loadSchemas = async (sources: SchemaSources): Promise<Schemas> =>
+  sources.files.length === 0 ? NO_SCHEMAS : (await import('./compile.ts')).compileSchemas(sources)
+
+/** `order.avsc, line 3: "fields" is missing.` */
+export const formatSchemaProblem = ({ file, line, message }: SchemaProblem): string =>
+  visibleText(`${file}${line === undefined ? '' : `, line ${line}`}: ${message}`)
+
+const MAX_NAMED = 5
+
+/** One line for each problem, but only one for all files that were skipped for the same reason. */
+export function formatSchemaProblems(problems: readonly SchemaProblem[]): string[] {
+  const skipped = [...new Set(problems.flatMap(({ skipReason }) => skipReason ?? []))].map((reason) => {
+    const files = problems.filter(({ skipReason }) => skipReason === reason).map(({ file }) => file)
+    const more = files.length > MAX_NAMED ? ` and ${files.length - MAX_NAMED} more` : ''
+    const count = `${files.length} ${files.length === 1 ? 'file' : 'files'}`
+    return visibleText(`Skipped ${count} (${reason}): ${files.slice(0, MAX_NAMED).join(', ')}${more}.`)
+  })
+  return [...problems.filter(({ skipReason }) => skipReason === undefined).map(formatSchemaProblem), ...skipped]
+}
+
+/** For `measureCoverage`. */
+export const countSkippedFiles = ({ problems }: Schemas): { 'schema-file': number } => ({
+  'schema-file': problems.filter(({ skipReason }) => skipReason !== undefined).length,
+})
+
+/** The files without the content of those that were skipped, which may be large or private. */
+export function emptySkipped(files: readonly SchemaFile[], { problems }: Schemas): SchemaFile[] {
+  const reasons = new Map(problems.map(({ file, skipReason }) => [file, skipReason]))
+  return files.map((file) => {
+    const skipReason = reasons.get(file.name)
+    return skipReason === undefined ? file : { name: file.name, text: '', isInFolder: true, skipReason }
+  })
+}

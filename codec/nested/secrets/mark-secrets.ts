@@ -1,0 +1,101 @@
+/** Marks the rows that hold a password, a token or a key, and those that may hold one because the bytes are broken. */
+import { utf8Decode } from '../../bytes/utf8.ts'
+import { Graft, shapeIndex } from '../../layout/graft.ts'
+import { messageOf } from '../../layout/message-of.ts'
+import { readContent } from '../../layout/read-value.ts'
+import type { NodeShape } from '../../layout/shape.ts'
+import type { Tape } from '../../layout/tape.ts'
+import { findNamedSecrets, isErrorMessage } from './echoed-secrets.ts'
+import { loginRows } from './login-bytes.ts'
+import { isPlainText } from '../payload-rows.ts'
+import { secretConfigs } from './secret-configs.ts'
+import { CONFIG_MESSAGES, SECRET_FIELDS, SECRET_WORD } from './secret-fields.ts'
+import { findSecretRecords, RECORD_MESSAGES } from './secret-records.ts'
+
+/** What the bytes themselves do not show. */
+interface RecordContext {
+  readonly isRecords: boolean
+  readonly inSecretTopic: boolean
+  /** Rows that repeat a secret of another frame. */
+  readonly echoes: readonly number[]
+}
+
+/** The same tape if it has no secrets, otherwise a copy in which their rows are marked. Nothing else decides what is secret. */
+export function markSecrets(tape: Tape, { isRecords, inSecretTopic, echoes }: RecordContext): Tape {
+  const messages = new Set(tape.shapes.map(nameOf))
+  const hasConfigs = CONFIG_MESSAGES.some((name) => messages.has(name))
+  const isBroken = tape.problems.length > 0
+  const mayHold =
+    Object.keys(SECRET_FIELDS).some((name) => messages.has(name)) ||
+    (hasConfigs && isBroken && SECRET_WORD.test(utf8Decode(tape.bytes)))
+  const login = loginRows(
+    tape,
+    LOGINS.some((name) => messages.has(name)),
+  )
+  const hasRecords = isRecords || RECORD_MESSAGES.some((name) => messages.has(name))
+  const records = hasRecords ? findSecretRecords(tape, inSecretTopic) : undefined
+  const hasMessages = tape.shapes.some(isErrorMessage)
+  if (!mayHold && !hasConfigs && !isBroken && !login && !hasMessages && (records?.size ?? 0) === 0) return tape
+  const configs = hasConfigs ? secretConfigs(tape) : undefined
+  const tests = tape.shapes.map((shape) => testFor(shape, mayHold))
+  const rows = echoes.filter((row) => row >= 0)
+  for (let row = 0; row < tape.length; row++) {
+    if (tape.subtreeEnd(row) > row + 1) continue
+    const test = configs?.has(row) === true ? always : tests[shapeIndex(tape, row)]
+    const content = test ? readContent(tape, row) : undefined
+    if (
+      records?.has(row) === true ||
+      login?.(tape.shape(row), tape.start(row)) === true ||
+      (content && content.length > 0 && test?.(content) === true)
+    )
+      rows.push(row)
+  }
+  return rows.length === 0 ? tape : marked(tape, rows)
+}
+
+/** The message that a row is or belongs to. If its version is not known, only its label says which one it is. */
+const nameOf = (shape: NodeShape): string | undefined => messageOf(shape)?.schema.name ?? shape.label
+
+function marked(tape: Tape, rows: readonly number[]): Tape {
+  const copy = new Graft(tape).finish()
+  const shapes = new Map<NodeShape, NodeShape>()
+  for (const row of rows) {
+    const shape = copy.shape(row)
+    const secret = shapes.get(shape) ?? { ...shape, secret: true }
+    shapes.set(shape, secret)
+    copy.reshape(row, secret)
+  }
+  return copy
+}
+
+/** Messages with the token of a login. */
+const LOGINS = ['SaslAuthenticateRequest', 'SaslAuthenticateResponse']
+
+/** Says whether content is a secret. */
+type Test = (content: Uint8Array) => boolean
+
+const FIELDS: ReadonlySet<string> = new Set(Object.values(SECRET_FIELDS).flat())
+const always: Test = () => true
+
+/** The test for the rows of a shape; undefined if they hold no secrets. `mayHold`: the message has fields for them. */
+function testFor(shape: NodeShape, mayHold: boolean): Test | undefined {
+  const { role, code, name, field, secret } = shape
+  if (secret === true) return undefined
+  if (isErrorMessage(shape))
+    return (content) => findNamedSecrets(content).length > 0 || (mayHold && hasControls(content))
+  if (role === 'undecoded') return mayHold ? always : endsWithToken
+  if (!mayHold) return undefined
+  if (role === 'tagData' || (field && FIELDS.has(name))) return always
+  // After a wrong length, a client id can contain the token behind it.
+  return code === 'string' || code === 'compactString' ? hasControls : undefined
+}
+
+const hasControls: Test = (content) => !isPlainText(content)
+
+/** A token of PLAIN up to the end, or one of OAUTHBEARER: for requests whose API key is broken. */
+const TOKEN = /\0\P{Cc}+\0\P{Cc}+\0?$|\p{Cc}auth=/u
+
+/** No token is longer. */
+const LONGEST = 65536
+
+const endsWithToken: Test = (content) => TOKEN.test(utf8Decode(content.subarray(-LONGEST)))

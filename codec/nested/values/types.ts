@@ -1,0 +1,155 @@
+/** Users' schemas for keys and values. They bring their readers with them, so that both are loaded on demand. */
+import type { Region } from '../../layout/shape.ts'
+import type { Tape } from '../../layout/tape.ts'
+
+export type SchemaKind = 'avro' | 'protobuf' | 'json'
+/** The others need no schema. */
+export type ValueKind = SchemaKind | 'msgpack' | 'streams'
+export type RecordPart = 'key' | 'value'
+
+export const KIND_NAMES = {
+  avro: 'Avro',
+  protobuf: 'Protobuf',
+  json: 'JSON',
+  msgpack: 'MessagePack',
+  streams: 'Streams',
+} as const
+
+/** Levels of nesting in a value. A tape has 255 levels, and the frame and unions need some of them. */
+export const MAX_VALUE_DEPTH = 100
+
+export const MAX_SCHEMA_BYTES = 4 << 20
+export const MAX_SCHEMA_FILES = 5000
+
+/** Why bytes are not a value of some type. The message completes "does not fit: ". */
+export class ValueError extends Error {
+  constructor(
+    readonly offset: number,
+    reason: string,
+  ) {
+    super(reason)
+  }
+}
+
+export interface Decoded {
+  /** The value as JSON text, which unlike objects keeps long numbers and any key. */
+  readonly json: string
+  /** Where the value ends. */
+  readonly end: number
+  /** Protobuf fields that the schema lacks, or declares with another wire type. */
+  readonly unknownFields?: readonly number[]
+}
+
+/** The offset after a value that starts at `at`, or -1. */
+export type Skip = (bytes: Uint8Array, at: number, depth: number) => number
+
+/** One field of an Avro schema. Steps with the same key read alike. */
+export interface Step {
+  readonly key: string
+  readonly skip: Skip
+  /** The fewest and the most bytes that it can have. */
+  readonly sizes: readonly [min: number, max: number]
+}
+
+/** The fields of a Protobuf value, without their content. */
+export interface Outline {
+  readonly key: string
+  readonly fields: readonly FieldOutline[]
+}
+
+export interface FieldOutline {
+  readonly number: number
+  readonly wireType: number
+  /** What its content can be: a string, packed varints, a message. */
+  readonly isText: boolean
+  readonly endsVarint: boolean
+  readonly inner: Outline | undefined
+}
+
+/** An Avro schema, a Protobuf message, or a format without a schema. */
+export interface ValueType {
+  readonly kind: ValueKind
+  readonly name: string
+  /** The file that defines it, then those that it refers to. */
+  readonly files: readonly string[]
+  /** Throws ValueError. */
+  readonly decode: (bytes: Uint8Array, start: number) => Decoded
+  /** Of a Protobuf message: the fields that it lacks, counted up to `most`; Infinity if `decode` would throw. */
+  readonly countUnknown?: (outline: Outline, most: number) => number
+  /** Adds rows over exactly `[start, end)` below the open row. Never throws on bytes. */
+  readonly addRows: (tape: Tape, start: number, end: number, region: Region) => void
+}
+
+/** How a prefix names one message of a .proto file. */
+export interface MessageSelector {
+  /** Confluent: the position at each level of nesting. */
+  readonly indexes?: readonly number[]
+  /** Apicurio. */
+  readonly name?: string
+  /** AWS Glue: the position among all messages, sorted by full name. */
+  readonly sortedIndex?: number
+  /** Whether Confluent's serializer wrote the value. */
+  readonly isConfluent?: boolean
+}
+
+export interface ValueSchema {
+  readonly kind: SchemaKind
+  readonly file: string
+  /** The same for two schemas that decode alike. */
+  readonly signature: string
+  /** Why it may not be the schema that was meant: `schema id 12 differs between a.avsc and b.avsc`. */
+  readonly doubt?: string | undefined
+  /** Other schemas with the same id or topic. */
+  readonly rivals?: readonly ValueSchema[]
+  /** Of an Avro schema that can be guessed. */
+  readonly steps?: () => readonly Step[]
+  /** The types that a value can have, the most likely first. */
+  readonly select: (selector: MessageSelector) => readonly ValueType[]
+}
+
+export interface SchemaFile {
+  readonly name: string
+  readonly text: string
+  /** Whether the user gave its folder, which can hold other JSON too. */
+  readonly isInFolder?: boolean
+  /** Why it was not read. Its name still counts, so that another file is not taken for it. */
+  readonly skipReason?: string
+}
+
+/** A user's choice of a schema. */
+export interface SchemaBinding {
+  /** `id:12`, `key:orders` or `value:orders`. */
+  readonly target: string
+  readonly file: string
+  /** The full name of a Protobuf message, for values whose prefix names none. */
+  readonly message?: string
+  /** In a link, which carries only the candidate that its sender saw. */
+  readonly isGuess?: boolean
+}
+
+/** What schemas are compiled from: plain data, which can be stored and sent to a worker. */
+export interface SchemaSources {
+  readonly files: readonly SchemaFile[]
+  readonly bindings?: readonly SchemaBinding[]
+}
+
+export interface SchemaProblem {
+  readonly file: string
+  readonly line?: number
+  readonly message: string
+  /** After a warning, the schema is still used. */
+  readonly severity: 'error' | 'warning'
+  /** Set if the whole file is left out, although that is no error. */
+  readonly skipReason?: string
+}
+
+export interface Schemas {
+  readonly all: readonly ValueSchema[]
+  /** Those without an id. They are tried on values whose id is unknown. */
+  readonly unbound: readonly ValueSchema[]
+  /** By target, as in SchemaBinding. */
+  readonly bound: ReadonlyMap<string, ValueSchema>
+  readonly problems: readonly SchemaProblem[]
+}
+
+export const NO_SCHEMAS: Schemas = { all: [], unbound: [], bound: new Map(), problems: [] }

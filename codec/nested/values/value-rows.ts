@@ -1,0 +1,242 @@
+/** The rows of a key or value: its prefix, and its data by the schema. */
+import { EncodeError } from '../../bytes/encode-error.ts'
+import { describe } from '../../bytes/scalars.ts'
+import { varintEnd } from '../../bytes/varint.ts'
+import type { NodeShape } from '../../layout/shape.ts'
+import type { Tape } from '../../layout/tape.ts'
+import type { NestedFormat } from '../nested-format.ts'
+import { isPlainText, note, shapeOn } from '../payload-rows.ts'
+import { TEXT } from '../plain-formats.ts'
+import { isProtobuf, readProtobuf } from '../protobuf/wire-format.ts'
+import { addIndexRows } from '../registry/prefix-format.ts'
+import { isSecretValue } from '../secrets/secret-records.ts'
+import {
+  detectPrefix,
+  formatGuid,
+  type Framing,
+  FRAMING_NAMES,
+  listMessagePrefixes,
+  type MessagePrefix,
+  readIndexes,
+} from '../registry/framing.ts'
+import { JSON_TYPE } from './json.ts'
+import {
+  describeType,
+  remark,
+  type ResolvedValue,
+  resolvePayload,
+  resolveValue,
+  type ValueContext,
+  type ValueProblem,
+} from './resolve.ts'
+import { addLeaf, addSuffixRows, field, type Sized } from './suffix-rows.ts'
+import type { Schemas } from './types.ts'
+
+const region = 'record'
+
+function fixedBytes(name: string, size: number, words: string, more?: Partial<NodeShape>): Sized {
+  const encode: NodeShape['encode'] = (value) => {
+    if (value instanceof Uint8Array && value.length === size) return value
+    throw new EncodeError(name, `${size} bytes`, describe(value))
+  }
+  return [field(name, 'rawBytes', words, { encode, ...more }), size]
+}
+
+const magic = (name: Framing['name']): Sized => [
+  field('magic', 'int8', 'framing.magic', { meaning: () => FRAMING_NAMES[name] }),
+  1,
+]
+const ID: Sized = [field('schemaId', 'int32', 'registry.schemaId'), 4]
+const GUID = fixedBytes('schemaId', 16, 'framing.guid', { meaning: (value) => formatGuid(value as Uint8Array) })
+const COMPRESSION = field('compression', 'int8', 'framing.compression', { names: { 0: 'none', 5: 'zlib' } })
+
+const PREFIXES: Partial<Record<Framing['name'], readonly Sized[]>> = {
+  confluent: [magic('confluent'), ID],
+  'confluent-guid': [magic('confluent-guid'), GUID],
+  'apicurio-2': [magic('apicurio-2'), [field('schemaId', 'int64', 'registry.schemaId'), 8]],
+  'apicurio-3': [magic('apicurio-3'), ID],
+  glue: [magic('glue'), [COMPRESSION, 1], GUID],
+  'avro-single-object': [
+    fixedBytes('magic', 2, 'framing.magic', { meaning: () => FRAMING_NAMES['avro-single-object'] }),
+    fixedBytes('fingerprint', 8, 'framing.fingerprint'),
+  ],
+}
+const PAYLOAD = field('payload', 'rawBytes', 'registry.payload')
+const SECRET_VALUE = field('text', 'rawText', 'registry.payload', { type: 'text', secret: true })
+const SORTED_INDEX = field('messageIndex', 'uvarint', 'framing.sortedIndex')
+const TYPE_NAME = field('messageType', 'none', 'framing.typeName', { type: 'Ref' })
+const TYPE_NAME_LENGTH = field('length', 'uvarint', 'protobuf.length', { role: 'measure' })
+const FAULTY_INDEXES = field('messageIndexes', 'rawBytes', 'framing.faultyIndexes')
+const TYPE_NAME_FIELDS = { 1: { name: 'name', kind: 'string', repeated: false } } as const
+
+function addPrefixRows(tape: Tape, start: number, { name }: Framing): void {
+  let at = start
+  for (const [shape, size] of PREFIXES[name] ?? []) addLeaf(tape, shape, at, (at += size))
+}
+
+/** The offsets of `prefix` count from `base`. */
+function addMessagePrefixRows(tape: Tape, base: number, start: number, prefix: MessagePrefix): void {
+  if (prefix.sortedIndex !== undefined) addLeaf(tape, SORTED_INDEX, start, base + prefix.end)
+  if (prefix.fault === 'unsigned' || prefix.fault === 'uncounted')
+    addLeaf(tape, FAULTY_INDEXES, start, base + prefix.end)
+  const ends = [prefix.indexesEnd, prefix.nameEnd].filter((end) => end !== undefined).sort((a, b) => a - b)
+  let at = start
+  for (const end of ends) {
+    if (end === prefix.indexesEnd) addIndexRows(tape, at, base + end, region)
+    else {
+      const row = tape.open(0, at)
+      const content = varintEnd(tape.bytes, at, base + end, 2)
+      tape.reshape(row, TYPE_NAME)
+      addLeaf(tape, TYPE_NAME_LENGTH, at, content)
+      readProtobuf(tape, content, base + end, region, TYPE_NAME_FIELDS)
+      tape.close(row, base + end)
+    }
+    at = base + end
+  }
+}
+
+/** The rows of a header that holds a prefix. */
+export function addHeaderRows(tape: Tape, start: number, end: number, framing: Framing): void {
+  addPrefixRows(tape, start, framing)
+  const at = start + framing.length
+  if (readIndexes(tape.bytes.subarray(at, end), 0)?.end === end - at) addIndexRows(tape, at, end, region)
+  else if (at < end) addLeaf(tape, PAYLOAD, at, end)
+}
+
+/** `Avro shop.Order, schema id 12`, `fits Avro shop.Order`. */
+export function describeValue({ format, framing, type, match, problem }: ResolvedValue): string {
+  const verb = problem?.code === 'wrong-schema' ? 'not ' : match === 'fits' ? 'fits ' : ''
+  const parts = [
+    type ? verb + describeType(type) : format === 'json' ? 'JSON' : framing ? undefined : format,
+    framing && `schema id ${framing.id}${framing.length === 0 ? ' (header)' : ''}`,
+  ]
+  return parts.filter((part) => part !== undefined).join(', ')
+}
+
+export function noteValueProblem(tape: Tape, start: number, end: number, problem: ValueProblem | undefined): void {
+  if (!problem) return
+  const { code, expected, actual, severity } = problem
+  note(tape, code, Math.min(end, start + problem.start), end, expected, actual, severity)
+}
+
+/** Adds rows over exactly `[start, end)` below the open row. */
+export function addValueRows(
+  tape: Tape,
+  start: number,
+  end: number,
+  value: ResolvedValue,
+  context: ValueContext,
+): void {
+  const { framing } = value
+  if (framing) addPrefixRows(tape, start, framing)
+  const payload = start + (framing?.length ?? 0)
+  if (framing?.isCompressed !== true) return addPayloadRows(tape, start, payload, end, value, context)
+  const readInflated = (inner: Tape): void => {
+    const content = resolvePayload(inner.bytes, 0, framing, context)
+    noteValueProblem(inner, 0, inner.bytes.length, content.problem)
+    addPayloadRows(inner, 0, 0, inner.bytes.length, content, context)
+  }
+  addLeaf(
+    tape,
+    { ...PAYLOAD, type: 'zlib', role: 'opaque', meaning: () => 'zlib', readInflated, codec: 'zlib' },
+    payload,
+    end,
+  )
+}
+
+function addPayloadRows(
+  tape: Tape,
+  base: number,
+  start: number,
+  end: number,
+  value: ResolvedValue,
+  context: ValueContext,
+): void {
+  const { suffix } = value
+  addDataRows(tape, base, start, suffix ? base + suffix.start : end, value, context)
+  if (suffix) addSuffixRows(tape, base, end, suffix)
+}
+
+function addDataRows(
+  tape: Tape,
+  base: number,
+  start: number,
+  end: number,
+  value: ResolvedValue,
+  context: ValueContext,
+): void {
+  const type = value.type ?? (value.format === 'json' ? JSON_TYPE : undefined)
+  const bytes = tape.bytes.subarray(base, end)
+  // Protobuf shows its structure even without a schema.
+  const prefix = type
+    ? (value.prefix ?? { end: start - base })
+    : value.suffix
+      ? undefined
+      : listMessagePrefixes(bytes, start - base, value.framing).find((one) => isProtobuf(bytes.subarray(one.end)))
+  const target = value.framing ? `id:${value.framing.id}` : `${context.part}:${context.topic ?? ''}`
+  const carries = type ? describeType(type) : prefix && 'fits Protobuf'
+  const createShape = (): NodeShape => ({
+    ...PAYLOAD,
+    // Top-level Avro bytes have no rows below them, and are edited as they are.
+    ...(carries !== undefined && type?.name !== 'bytes' && { carries, format: RECORD_VALUE }),
+    schemaUse: {
+      target,
+      files: type?.files ?? [],
+      message: type?.kind === 'protobuf' ? type.name : undefined,
+      isChosen: context.schemas.bound.has(target),
+      ...(context.schemas.bound.get(target)?.doubt !== undefined && { isGuess: true }),
+    },
+  })
+  const shape = shapeOn(tape, `payload ${target} ${carries ?? ''}`, createShape, type)
+  if (!prefix) return void tape.leaf(shape, start, end)
+  addMessagePrefixRows(tape, base, start, prefix)
+  const row = tape.open(shape, base + prefix.end)
+  ;(type?.addRows ?? readProtobuf)(tape, base + prefix.end, end, region)
+  tape.close(row, end)
+}
+
+export const RECORD_VALUE = 'record-value'
+
+/** What a tool printed around a key or value. */
+export interface PrintedContext {
+  readonly part: ValueContext['part']
+  readonly record: Pick<ValueContext, 'headers'> & { readonly topic: string | null }
+}
+
+/** A key or value without its record. */
+export const createValueFormat = (schemas: Schemas, printed?: PrintedContext): NestedFormat => ({
+  name: RECORD_VALUE,
+  label: 'Record key or value',
+  group: 'registry',
+  fits: (bytes) => detectPrefix(bytes, schemas) !== undefined,
+  read: (tape, start, end) => {
+    const { part = 'value', record } = printed ?? {}
+    const bytes = tape.bytes.subarray(start, end)
+    if (isSecretValue(bytes)) {
+      addLeaf(tape, SECRET_VALUE, start, end)
+      return { label: 'JSON' }
+    }
+    // A tool's output also has keys and texts that nobody has trouble with.
+    const isAlone = !printed || (part === 'value' && !isPlainText(bytes))
+    const context: ValueContext = {
+      schemas,
+      part,
+      topic: record?.topic ?? undefined,
+      headers: record?.headers,
+      isAlone,
+    }
+    const value = resolveValue(bytes, context)
+    const { framing, problem } = value
+    // Decompressed content reports its own problems.
+    if (framing?.isCompressed !== true || problem?.code === 'wrong-form') noteValueProblem(tape, start, end, problem)
+    // The bytes are sound, so if a consumer rejects them, it expects another prefix or none.
+    if (framing?.name === 'apicurio-2') noteValueProblem(tape, start, start + 9, remark('id-width', 4, 8, 1))
+    if (framing && framing.length > 0 && !problem && !printed) {
+      const length = framing.isCompressed === true ? framing.length : (value.prefix?.end ?? framing.length)
+      noteValueProblem(tape, start, start + length, remark('prefix-not-skipped', length, framing.id))
+    }
+    if (value.format === 'text') TEXT.read(tape, start, end, region, new Map())
+    else addValueRows(tape, start, end, value, context)
+    return { label: describeValue(value) }
+  },
+})
