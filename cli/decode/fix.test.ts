@@ -1,7 +1,7 @@
 /** Applies the `fix` of the JSON as in docs/json-output.md: `hex` replaces the bytes from `start` to `end`. */
 import { describe, expect, it } from 'vitest'
 import { encodeFrame, encodeRecords, getMessage, hexEncode, isBroken, sampleValue } from '../../codec/index.ts'
-import { decodePlain } from '../../codec/inside/decode.ts'
+import { decodePlain } from '../../codec/frame/decode.ts'
 import { bytesOf } from '../../codec/testdata/fixtures.ts'
 import { MISTAKES, mutatedSubjects } from '../../codec/testdata/mutated-vectors.ts'
 import { runWith } from '../fake-io.ts'

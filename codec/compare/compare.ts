@@ -1,8 +1,8 @@
 /** The differences between two frames as data. */
 import type { Range } from '../bytes/range.ts'
-import { decodeAs } from '../inside/decode.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
-import { openAllCompressed } from '../inside/open-compressed.ts'
+import { decodeAs } from '../frame/decode.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
+import { openAllCompressed } from '../frame/open-compressed.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isIndexed } from '../layout/path.ts'
 import { findSecrets, overlaps } from '../layout/secrets.ts'

@@ -1,6 +1,6 @@
 /** How the bytes of a frame in the list are read. */
 import { API } from '../catalog/api-keys.ts'
-import type { Format, FrameSpec } from '../inside/frame-spec.ts'
+import type { Format, FrameSpec } from '../frame/frame-spec.ts'
 import { int32At, uint16At } from '../bytes/numbers.ts'
 import { specOfPrinted } from '../find-frames/printed-frames.ts'
 import type { FrameKind, FrameList } from './frame-list.ts'

@@ -1,6 +1,6 @@
 /** Decodes single frames of a list, for the few whose facts are not enough. */
 import { sameBytes } from '../bytes/byte-arrays.ts'
-import { decodePlain } from '../inside/decode.ts'
+import { decodePlain } from '../frame/decode.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
 import { maskBytes } from '../layout/secrets.ts'

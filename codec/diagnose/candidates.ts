@@ -25,10 +25,10 @@ import {
 } from './possible-specs.ts'
 import { findRepairable, scoreRepaired } from './repaired-specs.ts'
 import { LARGEST_FRAME } from '../layout/problem.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
-import { decodePlain } from '../inside/decode.ts'
-import { formatNamed } from '../inside/nested-formats.ts'
-import { hasHeader, hasSize, headerStart, isFrame, sameSpec } from '../inside/frame-spec.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
+import { decodePlain } from '../frame/decode.ts'
+import { formatNamed } from '../frame/nested-formats.ts'
+import { hasHeader, hasSize, headerStart, isFrame, sameSpec } from '../frame/frame-spec.ts'
 
 /** One way to read the bytes. */
 export interface Candidate {

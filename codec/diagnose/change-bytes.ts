@@ -2,8 +2,8 @@
 import type { Splice } from '../bytes/byte-arrays.ts'
 import type { Range } from '../bytes/range.ts'
 import type { Fix } from './diagnosis.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
-import { hasSize } from '../inside/frame-spec.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
+import { hasSize } from '../frame/frame-spec.ts'
 
 /** Longer changes are given as the range that differs. */
 const MOST_TOLD = 16

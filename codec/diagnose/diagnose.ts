@@ -24,8 +24,8 @@ import { identify, partsOf } from './identify.ts'
 import { Meter } from './meter.ts'
 import type { Hypothesis } from './probe.ts'
 import { Probe } from './probe.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
-import { decodePlain } from '../inside/decode.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
+import { decodePlain } from '../frame/decode.ts'
 import {
   bareSpec,
   hasHeader,
@@ -34,7 +34,7 @@ import {
   sameSpec,
   UNRECOGNISED_FORMAT,
   usualHeaderVersion,
-} from '../inside/frame-spec.ts'
+} from '../frame/frame-spec.ts'
 import type { Remark } from './remarks.ts'
 import { remarksOn } from './remarks.ts'
 import type { Recognised } from './recognise.ts'

@@ -1,7 +1,7 @@
 /** A place is called the mistake only where no other place explains the bytes as well. */
 import { expect, it } from 'vitest'
 import { spliced } from '../bytes/byte-arrays.ts'
-import { decodePlain } from '../inside/decode.ts'
+import { decodePlain } from '../frame/decode.ts'
 import { hexEncode, listApis } from '../index.ts'
 import type { FrameSpec } from '../index.ts'
 import { bytesOf, messageVectors, nameOf } from '../testdata/fixtures.ts'

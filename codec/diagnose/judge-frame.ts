@@ -1,7 +1,7 @@
 /** The library's verdict on bytes: `judgeLayout` with the cause and fix of a diagnosis. */
-import type { FrameSpec } from '../inside/frame-spec.ts'
-import { hasHeader } from '../inside/frame-spec.ts'
-import { openAllCompressed } from '../inside/open-compressed.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
+import { hasHeader } from '../frame/frame-spec.ts'
+import { openAllCompressed } from '../frame/open-compressed.ts'
 import { formatProblem } from '../layout/format-problem.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'

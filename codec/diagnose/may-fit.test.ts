@@ -1,7 +1,7 @@
 import { int32At } from '../bytes/numbers.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { decodePlain } from '../inside/decode.ts'
+import { decodePlain } from '../frame/decode.ts'
 import { listApis } from '../index.ts'
 import { bytesOf, messageVectors } from '../testdata/fixtures.ts'
 import { runs } from '../testdata/runs.ts'

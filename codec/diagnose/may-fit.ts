@@ -1,8 +1,8 @@
 /** A quick look whether bytes can be a message. Most layouts that are tried fail in their first fields, and need no rows then. */
 import { getApi } from '../catalog/apis.ts'
 import { headerVersionOf, messageOf, resolveHeader } from '../frame/header.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
-import { hasHeader, headerStart } from '../inside/frame-spec.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
+import { hasHeader, headerStart } from '../frame/frame-spec.ts'
 import { Skimmer, TRUNCATED } from '../message/skim.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 

@@ -6,9 +6,9 @@ import type { Side } from '../frame/header.ts'
 import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET } from '../records/value.ts'
 import { inRange } from '../schema/versions.ts'
 import { type Form, FORMS, writtenAt } from '../bytes/written-length.ts'
-import type { Format, FrameSpec } from '../inside/frame-spec.ts'
-import { hasHeader, headerStart } from '../inside/frame-spec.ts'
-import { allFormats } from '../inside/nested-formats.ts'
+import type { Format, FrameSpec } from '../frame/frame-spec.ts'
+import { hasHeader, headerStart } from '../frame/frame-spec.ts'
+import { allFormats } from '../frame/nested-formats.ts'
 import { LARGEST_FRAME } from '../layout/problem.ts'
 
 /** What the user knows or chose; every field is optional. */

@@ -5,10 +5,10 @@ import type { Cause, Facts, Place, ExplanationCode } from './diagnosis.ts'
 import { lacksOnlyItsEnd } from './grave.ts'
 import { hasSwappedSize } from './possible-specs.ts'
 import type { Meter } from './meter.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
-import { decodePlain } from '../inside/decode.ts'
-import { opened } from '../inside/nested-formats.ts'
-import { hasHeader, hasSize, headerStart } from '../inside/frame-spec.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
+import { decodePlain } from '../frame/decode.ts'
+import { opened } from '../frame/nested-formats.ts'
+import { hasHeader, hasSize, headerStart } from '../frame/frame-spec.ts'
 
 /** One explanation to try. */
 export interface Attempt {

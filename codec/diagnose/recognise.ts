@@ -12,8 +12,8 @@ import { foreignProtocol } from './foreign.ts'
 import { isOfUnknownApi, mayBeBrokenRequest, mayBeKeyAndVersion, requestAt } from './possible-specs.ts'
 import { oddSizeOf, withRightSize } from './hypotheses/size.ts'
 import type { Meter } from './meter.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
-import { hasSize, isFrame, UNRECOGNISED_FORMAT } from '../inside/frame-spec.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
+import { hasSize, isFrame, UNRECOGNISED_FORMAT } from '../frame/frame-spec.ts'
 import { isValueSpec, PROVEN_VALUE } from './value-reading.ts'
 
 /** Below this score a candidate is not used. Records and values are recognised by how they begin, so they may contain an error. */

@@ -1,6 +1,6 @@
 /** Scores a way to read broken bytes by what they are after their best fix. */
-import { decodePlain } from '../inside/decode.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
+import { decodePlain } from '../frame/decode.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
 import { wrongEncoding } from './hypotheses/encoding.ts'
 import { wrongSize } from './hypotheses/size.ts'
 import { valueVersion } from './hypotheses/value-version.ts'

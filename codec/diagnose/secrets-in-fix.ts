@@ -1,6 +1,6 @@
 /** Says which of the new bytes of a fix are a password or a token: some fixes write a whole body again. */
 import { spliced } from '../bytes/byte-arrays.ts'
-import { decodeAs } from '../inside/decode.ts'
+import { decodeAs } from '../frame/decode.ts'
 import { secretsIn } from '../layout/secrets.ts'
 import type { Explanation } from './diagnosis.ts'
 

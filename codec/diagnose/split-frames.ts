@@ -1,8 +1,8 @@
 /** Splits bytes into frames by the sizes before them, where each size leads to the next. */
 import { int32At } from '../bytes/numbers.ts'
 import { isBroken, LARGEST_FRAME } from '../layout/problem.ts'
-import { decodePlain } from '../inside/decode.ts'
-import { type FrameSpec, hasSize } from '../inside/frame-spec.ts'
+import { decodePlain } from '../frame/decode.ts'
+import { type FrameSpec, hasSize } from '../frame/frame-spec.ts'
 import { SASL_FRAME } from '../nested/sasl/frame.ts'
 import { countNewlineBytes } from '../nested/values/damage.ts'
 import { type Candidate, candidatesFor, OFF, worth } from './candidates.ts'

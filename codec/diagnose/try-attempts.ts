@@ -18,8 +18,8 @@ import { sizeCause } from './hypotheses/size.ts'
 import { plausibility } from './plausibility.ts'
 import type { Attempt, Hypothesis } from './probe.ts'
 import { placeOf, Probe } from './probe.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
-import { hasHeader, hasSize, usualHeaderVersion } from '../inside/frame-spec.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
+import { hasHeader, hasSize, usualHeaderVersion } from '../frame/frame-spec.ts'
 
 /** How unlikely each mistake is, in the points of `plausibility`. Those of `repair/` bring their own cost. */
 const COSTS: Partial<Record<ExplanationCode, number>> = {

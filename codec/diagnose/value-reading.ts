@@ -1,7 +1,7 @@
 /** Scores bytes as a record's key or value, so that this reading is ranked with frames and batches. */
 import { int32At } from '../bytes/numbers.ts'
 import type { Range } from '../bytes/range.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
 import { isProtobuf } from '../nested/protobuf/wire-format.ts'
 import { type Framing, listMessagePrefixes } from '../nested/registry/framing.ts'
 import { type ResolvedValue, resolveValue } from '../nested/values/resolve.ts'

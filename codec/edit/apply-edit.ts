@@ -1,7 +1,7 @@
 /** Makes an edit at any path: in plain bytes, in the compressed content of a batch, or in the format of a batch itself. */
 import { EncodeError } from '../bytes/encode-error.ts'
-import { openCompressed } from '../inside/open-compressed.ts'
-import { withRecords } from '../inside/with-records.ts'
+import { openCompressed } from '../frame/open-compressed.ts'
+import { withRecords } from '../frame/with-records.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { CompressedField } from '../nested/compressed-field.ts'
 import { compressedField } from '../nested/compressed-field.ts'

@@ -2,7 +2,7 @@
 import { crc32c } from '../bytes/crc32c.ts'
 import { EncodeError } from '../bytes/encode-error.ts'
 import { Writer } from '../bytes/writer.ts'
-import { openedLike } from '../inside/nested-formats.ts'
+import { openedLike } from '../frame/nested-formats.ts'
 import type { Layout } from '../layout/layout.ts'
 import { topicAround } from '../nested/topic-around.ts'
 import type { Codec } from '../records/compression/codecs.ts'

@@ -10,7 +10,7 @@ import type {
   ParsedInput,
   PrintedPart,
 } from '../input/parsed-input.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
 import type { Schemas } from '../nested/values/types.ts'

@@ -1,7 +1,7 @@
 /** The result of `parseInput`: the bytes that a pasted text holds, or why it holds none. Only types. */
 import type { Range } from '../bytes/range.ts'
 import type { Side } from '../frame/header.ts'
-import type { Format } from '../inside/frame-spec.ts'
+import type { Format } from '../frame/frame-spec.ts'
 import type { ConnectionClose } from '../net/byte-stream.ts'
 import type { RecordHeader } from '../records/value.ts'
 

@@ -1,7 +1,7 @@
 /** What a frame is called, by how its bytes are read. */
 import { getApi } from '../catalog/apis.ts'
-import { listFormats } from '../inside/choose-format.ts'
-import type { Format, FrameSpec } from '../inside/frame-spec.ts'
+import { listFormats } from '../frame/choose-format.ts'
+import type { Format, FrameSpec } from '../frame/frame-spec.ts'
 
 const LAYOUTS: Partial<Record<Format, string>> = {
   'size+header+body': 'Frame',

@@ -1,7 +1,7 @@
 /** Draws a frame, or a part of it, for a slide, a paper or a README. */
 import type { Range } from '../bytes/range.ts'
 import { visibleText } from '../bytes/visible-text.ts'
-import type { FrameSpec } from '../inside/frame-spec.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import { REGION_NAMES } from '../layout/shape.ts'
 import { plural } from '../output/format-value.ts'

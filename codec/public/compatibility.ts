@@ -3,7 +3,7 @@ import { getApi } from '../catalog/apis.ts'
 import { MEANINGS, type Meanings } from '../catalog/meaning-tables.ts'
 import { addMessages } from '../catalog/message-facts.ts'
 import { decodePlainFrame as decodePlain } from '../frame/decode-frame.ts'
-import { openedAs } from '../inside/choose-format.ts'
+import { openedAs } from '../frame/choose-format.ts'
 import * as codec from './released.ts'
 
 /** @deprecated All schemas are always there. Use `getApi` to see whether an API exists. */

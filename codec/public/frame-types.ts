@@ -1,7 +1,7 @@
 /** Tells users' compilers what the value of a frame is. The functions themselves are unchanged. */
 import type { FrameContext } from '../frame/decode-frame.ts'
 import { valueOf as untypedValueOf } from '../frame/value-of.ts'
-import { decodeFrame as untypedDecodeFrame } from '../inside/decode.ts'
+import { decodeFrame as untypedDecodeFrame } from '../frame/decode.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Value } from '../schema/types.ts'
 

@@ -17,7 +17,7 @@ import {
 } from '../index.ts'
 import { concat } from '../bytes/byte-arrays.ts'
 import { writeBytes } from '../edit/write-bytes.ts'
-import { opened } from '../inside/nested-formats.ts'
+import { opened } from '../frame/nested-formats.ts'
 import { anyBatch } from '../testdata/arbitrary.ts'
 import { layoutFault } from '../testdata/layout-fault.ts'
 import { randomRecordEdit } from '../testdata/random-record-edit.ts'

@@ -1,5 +1,5 @@
 /** What `wirescope serve --broker` tells the page about a cluster and about a request that it sent. Only types. */
-import type { FrameSpec } from '../inside/frame-spec.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
 
 export interface ClusterNode {
   readonly nodeId: number

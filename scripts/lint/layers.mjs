@@ -16,7 +16,6 @@ export const CODEC_LAYERS = [
   'records',
   'nested',
   'frame',
-  'inside',
   'edit',
   'net',
   'tls',

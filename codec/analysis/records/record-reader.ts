@@ -1,7 +1,7 @@
 /** Lists the records of frames, with what other frames say about them: topic names, offsets, aborted transactions. */
 import { API } from '../../catalog/api-keys.ts'
 import type { PrintedRecord } from '../../input/parsed-input.ts'
-import type { FrameSpec } from '../../inside/frame-spec.ts'
+import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { recordFormats, topicFormats } from '../../nested/carriers.ts'
 import { isSecretTopic, RECORD_MESSAGES } from '../../nested/secrets/secret-records.ts'
 import type { Decompressors } from '../../records/decompress.ts'

@@ -2,7 +2,7 @@
 import { sameBytes } from '../../bytes/byte-arrays.ts'
 import type { ApiInfo } from '../../catalog/apis.ts'
 import { getMessage } from '../../catalog/message-facts.ts'
-import { decodeFrame } from '../../inside/decode.ts'
+import { decodeFrame } from '../../frame/decode.ts'
 import { encodeFrame } from '../../frame/encode-frame.ts'
 import type { Side } from '../../frame/header.ts'
 import { valueOf } from '../../frame/value-of.ts'

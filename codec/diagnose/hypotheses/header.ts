@@ -1,7 +1,7 @@
 /** Hypothesis: the header has another version than the API's version needs, with one tag buffer too many or too few. */
 import { int32Bytes } from '../change-bytes.ts'
 import type { Attempt, Hypothesis, Probe } from '../probe.ts'
-import { hasHeader, usualHeaderVersion } from '../../inside/frame-spec.ts'
+import { hasHeader, usualHeaderVersion } from '../../frame/frame-spec.ts'
 import type { Side } from '../../frame/header.ts'
 import { planHeader } from '../../frame/header.ts'
 

@@ -1,6 +1,6 @@
 /** Hypothesis: the encoding is right, and the only mistake is null in fields that are not nullable. */
 import { hexEncode } from '../../bytes/hex.ts'
-import { isFrame } from '../../inside/frame-spec.ts'
+import { isFrame } from '../../frame/frame-spec.ts'
 import { graveOf } from '../grave.ts'
 import type { Attempt, Probe } from '../probe.ts'
 import { withoutLead } from '../sites.ts'

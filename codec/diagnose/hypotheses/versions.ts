@@ -6,7 +6,7 @@ import { plainSample } from '../../message/sample.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import { int16Bytes } from '../change-bytes.ts'
 import type { Attempt, Probe } from '../probe.ts'
-import { hasHeader, isFrame } from '../../inside/frame-spec.ts'
+import { hasHeader, isFrame } from '../../frame/frame-spec.ts'
 import { identified } from './header.ts'
 
 /** UNSUPPORTED_VERSION. */

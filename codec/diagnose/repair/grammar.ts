@@ -1,7 +1,7 @@
 /** A frame's schema as a graph of slots. A slot holds one number: a value, a length, a count or a marker. */
 import { getApi } from '../../catalog/apis.ts'
 import { messageOf, resolveHeader } from '../../frame/header.ts'
-import { type FrameSpec, hasHeader, usualHeaderVersion } from '../../inside/frame-spec.ts'
+import { type FrameSpec, hasHeader, usualHeaderVersion } from '../../frame/frame-spec.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { ResolvedField, ResolvedStruct, ResolvedType } from '../../schema/types.ts'
 

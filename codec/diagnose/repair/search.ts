@@ -1,5 +1,5 @@
 /** Searches for one mistake, or two, with which bytes fit their schema. */
-import { type FrameSpec, headerStart } from '../../inside/frame-spec.ts'
+import { type FrameSpec, headerStart } from '../../frame/frame-spec.ts'
 import { hasSwappedSize } from '../possible-specs.ts'
 import { grammarOf, type Slot } from './grammar.ts'
 import { type Mistake, mistakesIn, SYSTEMATIC } from './mistakes.ts'

@@ -1,6 +1,6 @@
 /** Reads bytes by a grammar as if their encoder had made certain mistakes. A walk can be resumed from any slot it has passed. */
 import { unzigzag32, uvarintAt, uvarintSize, varintEnd } from '../../bytes/varint.ts'
-import type { FrameSpec } from '../../inside/frame-spec.ts'
+import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { scoreBool, scoreInteger, scoreText, scoreUuid, UNKNOWN_TAG } from '../value-scores.ts'
 import type { Encoding, Slot } from './grammar.ts'
 import { lengthOfBatches, type Mistake } from './mistakes.ts'

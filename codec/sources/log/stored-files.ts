@@ -1,7 +1,7 @@
 /** Knows the files that a broker stores by their names: what is in them, and their order in the folder of a partition. */
 import type { FrameKind } from '../../conversation/frame-list.ts'
 import { KIND_FORMATS, topicOfFile } from '../../conversation/frame-spec-of.ts'
-import type { Format } from '../../inside/frame-spec.ts'
+import type { Format } from '../../frame/frame-spec.ts'
 
 /** What follows the name while a file is replaced or deleted. */
 const ENDING = '(?:\\.(?:deleted|cleaned|swap))?$'

@@ -1,8 +1,8 @@
 /** Decodes frames, bodies, records and all other formats to layouts, and opens the nested formats in them. */
 import { quotedText } from '../bytes/visible-text.ts'
-import type { FrameContext } from '../frame/decode-frame.ts'
-import { decodePlainFrame } from '../frame/decode-frame.ts'
-import { decodePlainMessage } from '../frame/decode-message.ts'
+import type { FrameContext } from './decode-frame.ts'
+import { decodePlainFrame } from './decode-frame.ts'
+import { decodePlainMessage } from './decode-message.ts'
 import type { Layout } from '../layout/layout.ts'
 import { ROWS_AT_ONCE } from '../layout/tape.ts'
 import { decodeNested } from '../nested/decode-value.ts'

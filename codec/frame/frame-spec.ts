@@ -1,7 +1,7 @@
 /** Says how to read bytes, as plain data. */
 import { getApi } from '../catalog/apis.ts'
-import { headerVersionOf } from '../frame/header.ts'
-import type { Side } from '../frame/header.ts'
+import { headerVersionOf } from './header.ts'
+import type { Side } from './header.ts'
 
 /**
  * How bytes are read. `value:<schema>` is a structure after its int16 version, as in `__consumer_offsets`;

@@ -4,7 +4,7 @@
  */
 import { hasMessage } from '../catalog/message-facts.ts'
 import { listRecordTypes } from '../catalog/record-types.ts'
-import { REQUEST } from '../frame/envelope.ts'
+import { REQUEST } from './envelope.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { ChosenFormats, Readers } from '../nested/annotate.ts'
 import { annotate } from '../nested/annotate.ts'
