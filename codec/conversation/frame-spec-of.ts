@@ -2,7 +2,7 @@
 import { API } from '../catalog/api-keys.ts'
 import type { Format, FrameSpec } from '../frame/frame-spec.ts'
 import { int32At, uint16At } from '../bytes/numbers.ts'
-import { specOfPrinted } from '../find-frames/printed-frames.ts'
+import { specOfPrinted } from '../diagnose/find/printed-frames.ts'
 import type { FrameKind, FrameList } from './frame-list.ts'
 import { RESPONSE_HEAD } from './frame-start.ts'
 

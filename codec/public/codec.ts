@@ -34,7 +34,7 @@ export type {
   StructValue,
   Value,
 } from './released.ts'
-export type { StopSignal } from '../find-frames/found-frame.ts'
+export type { StopSignal } from '../diagnose/find/found-frame.ts'
 export { compareFrames } from '../compare/compare.ts'
 export { judgeFrame, type Verdict } from '../diagnose/judge-frame.ts'
 export type { Reaction } from '../rules/reaction.ts'

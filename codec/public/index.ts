@@ -5,4 +5,4 @@ export { allPaths, decodeAs, diagnose, diagnoseFound, formatRootCause, identifyF
 export { decodeFrame, valueOf } from './frame-types.ts'
 export type { Candidate, Diagnosis, IdentifiedFrame } from './compatibility.ts'
 export type { Meanings } from '../catalog/meaning-tables.ts'
-export type { StopSignal } from '../find-frames/found-frame.ts'
+export type { StopSignal } from '../diagnose/find/found-frame.ts'

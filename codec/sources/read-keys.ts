@@ -1,7 +1,7 @@
 /** Collects TLS secrets before captures are read: from key logs, however they are encoded, and from pcapng files. */
 import { formatCount } from '../conversation/wording.ts'
 import { FrameList } from '../conversation/frame-list.ts'
-import type { StopSignal } from '../find-frames/found-frame.ts'
+import type { StopSignal } from '../diagnose/find/found-frame.ts'
 import { isKeyLog, KEY_LOG_LINE } from '../input/key-log-line.ts'
 import { textInBytes } from '../input/text-in-bytes.ts'
 import type { KeyLog } from '../tls/key-log.ts'

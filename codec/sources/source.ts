@@ -1,7 +1,7 @@
 /** What a source of frames is: a function that reads an input of its kind and adds the frames to a list. */
 import type { Connection, FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink, Gap, Origin } from '../conversation/kafka-stream.ts'
-import type { StopSignal } from '../find-frames/found-frame.ts'
+import type { StopSignal } from '../diagnose/find/found-frame.ts'
 import type { Segment } from '../net/segment.ts'
 import type { KeyLog } from '../tls/key-log.ts'
 import type { Decryption } from '../tls/tls-stage.ts'

@@ -1,7 +1,7 @@
 /** A conversation in files: its frames are listed once, and their bytes are read again when somebody asks for them. */
 import { FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
-import type { FoundFrame, StopSignal } from '../find-frames/found-frame.ts'
+import type { FoundFrame, StopSignal } from '../diagnose/find/found-frame.ts'
 import type { Decryption } from '../tls/tls-stage.ts'
 import type { FileHead, FileSource, ReadOptions, StoredInput, StoredPart } from './source.ts'
 import { InputSequence } from './sources.ts'

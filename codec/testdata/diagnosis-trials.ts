@@ -1,5 +1,5 @@
 /** Seeded trials for the diagnosis: frames with known mistakes, and how a result is judged. For tests and benchmarks only. */
-import { exampleFrame } from '../api/samples.ts'
+import { exampleFrame } from '../edit/samples.ts'
 import { sameBytes, spliced } from '../bytes/byte-arrays.ts'
 import { hexDecode } from '../bytes/hex.ts'
 import { listApis } from '../catalog/apis.ts'

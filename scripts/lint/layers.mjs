@@ -22,7 +22,6 @@ export const CODEC_LAYERS = [
   'input',
   'rules',
   'diagnose',
-  'find-frames',
   'conversation',
   'analysis',
   'forward',
@@ -32,7 +31,6 @@ export const CODEC_LAYERS = [
   'compare',
   'releases',
   'send',
-  'api',
   'public',
   'index',
 ]

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { exampleFrame } from '../../api/samples.ts'
+import { exampleFrame } from '../../edit/samples.ts'
 import { API, describeRows, encodeFrame, listApis } from '../../index.ts'
 import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
 import { pcapFile } from '../../testdata/traffic/files.ts'

@@ -3,7 +3,7 @@ import { int32At } from '../../bytes/numbers.ts'
 import type { Connection, FrameKind, FrameList } from '../../conversation/frame-list.ts'
 import { kindOfFormat } from '../../conversation/frame-spec-of.ts'
 import { clientIdAt } from '../../conversation/frame-start.ts'
-import type { FoundFrame } from '../../find-frames/found-frame.ts'
+import type { FoundFrame } from '../../diagnose/find/found-frame.ts'
 import type { InputConnection, PrintedPart } from '../../input/parsed-input.ts'
 import type { ReadOptions } from '../source.ts'
 

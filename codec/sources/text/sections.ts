@@ -1,6 +1,6 @@
 /** Streams a long text in sections of whole lines, each of which is parsed like a paste. */
-import { FrameFinder, recogniseInput } from '../../find-frames/find-frames.ts'
-import type { FindOptions, FoundInput } from '../../find-frames/found-frame.ts'
+import { FrameFinder, recogniseInput } from '../../diagnose/find/find-frames.ts'
+import type { FindOptions, FoundInput } from '../../diagnose/find/found-frame.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from '../../input/parsed-input.ts'
 import { ENTRY_FORMS, SectionParser } from '../../input/section-parser.ts'
 import { skipSpace, Source } from '../../input/source.ts'

@@ -1,13 +1,13 @@
 /** The keys and values in a tool's output. Their place says what they are, so nothing is guessed. */
-import { uint16At } from '../bytes/numbers.ts'
-import type { InputChunk, PrintedPart } from '../input/parsed-input.ts'
-import { decodePlain } from '../frame/decode.ts'
-import type { FrameSpec } from '../frame/frame-spec.ts'
-import { formatNamed, opened } from '../frame/nested-formats.ts'
-import { worstOf } from '../layout/problem.ts'
-import { hasSecrets } from '../layout/secrets.ts'
-import { topicFormats } from '../nested/carriers.ts'
-import { RECORD_VALUE } from '../nested/values/value-rows.ts'
+import { uint16At } from '../../bytes/numbers.ts'
+import type { InputChunk, PrintedPart } from '../../input/parsed-input.ts'
+import { decodePlain } from '../../frame/decode.ts'
+import type { FrameSpec } from '../../frame/frame-spec.ts'
+import { formatNamed, opened } from '../../frame/nested-formats.ts'
+import { worstOf } from '../../layout/problem.ts'
+import { hasSecrets } from '../../layout/secrets.ts'
+import { topicFormats } from '../../nested/carriers.ts'
+import { RECORD_VALUE } from '../../nested/values/value-rows.ts'
 import type { FoundFrame } from './found-frame.ts'
 
 /** The topics of Kafka and MirrorMaker have their own formats. */

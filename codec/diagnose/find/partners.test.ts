@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { encodeFrame, findFrames, hexEncode, type Side } from '../index.ts'
+import { encodeFrame, findFrames, hexEncode, type Side } from '../../index.ts'
 
 const line = (side: Side, apiKey: number, correlationId: number) =>
   hexEncode(encodeFrame({ side, apiKey, version: 0, header: { correlationId }, body: {} }))

@@ -1,8 +1,8 @@
 /** Which bytes form a frame, and what it is: each kind of paste, with the examples of all APIs. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { int32Bytes } from '../diagnose/change-bytes.ts'
-import type { FoundFrame, FrameSpec, InputProblem, ParsedInput } from '../index.ts'
+import { int32Bytes } from '../change-bytes.ts'
+import type { FoundFrame, FrameSpec, InputProblem, ParsedInput } from '../../index.ts'
 import {
   diagnose,
   diagnoseFound,
@@ -17,9 +17,9 @@ import {
   listApis,
   parseInput,
   spliced,
-} from '../index.ts'
-import { layoutOf } from '../testdata/diagnosis-trials.ts'
-import { runs, someOf } from '../testdata/runs.ts'
+} from '../../index.ts'
+import { layoutOf } from '../../testdata/diagnosis-trials.ts'
+import { runs, someOf } from '../../testdata/runs.ts'
 
 async function framesIn(input: string | Uint8Array, spec: Partial<FrameSpec> = {}): Promise<FoundFrame[]> {
   const frames: FoundFrame[] = []

@@ -18,8 +18,8 @@ import {
   SIDES,
   spliced,
   utf8Encode,
-} from '../index.ts'
-import { schemasOf } from '../testdata/values.ts'
+} from '../../index.ts'
+import { schemasOf } from '../../testdata/values.ts'
 
 async function framesOf(input: string | Uint8Array, options?: FindOptions): Promise<FoundFrame[]> {
   const frames: FoundFrame[] = []

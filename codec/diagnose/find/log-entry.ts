@@ -1,15 +1,15 @@
 /** Turns the entries of a broker's request log into the frames that they describe. */
-import { EncodeError } from '../bytes/encode-error.ts'
-import { getApi } from '../catalog/apis.ts'
-import { encodeWithHoles } from '../frame/encode-frame.ts'
-import { messageOf } from '../frame/header.ts'
-import type { Side } from '../frame/header.ts'
-import { atVersion } from '../input/logs/at-version.ts'
-import type { InputHole, RequestLogEntry } from '../input/parsed-input.ts'
-import { fromKafkaJson } from '../message/kafka-json.ts'
-import { encodeRecords } from '../records/record-set.ts'
-import { resolveMessage } from '../schema/resolve.ts'
-import type { ResolvedField, ResolvedStruct, ResolvedType, StructValue, Value } from '../schema/types.ts'
+import { EncodeError } from '../../bytes/encode-error.ts'
+import { getApi } from '../../catalog/apis.ts'
+import { encodeWithHoles } from '../../frame/encode-frame.ts'
+import { messageOf } from '../../frame/header.ts'
+import type { Side } from '../../frame/header.ts'
+import { atVersion } from '../../input/logs/at-version.ts'
+import type { InputHole, RequestLogEntry } from '../../input/parsed-input.ts'
+import { fromKafkaJson } from '../../message/kafka-json.ts'
+import { encodeRecords } from '../../records/record-set.ts'
+import { resolveMessage } from '../../schema/resolve.ts'
+import type { ResolvedField, ResolvedStruct, ResolvedType, StructValue, Value } from '../../schema/types.ts'
 
 /** One frame of an entry. */
 export interface LoggedFrame {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { encodeLogEntry } from './log-entry.ts'
-import { decodeFrame, isInputProblem, parseInput, valueOf } from '../index.ts'
+import { decodeFrame, isInputProblem, parseInput, valueOf } from '../../index.ts'
 
 const entryOf = (text: string) => {
   const found = parseInput(text)

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import type * as decodeFrameModule from '../frame/decode-frame.ts'
-import type { FindOptions, FindProgress, FoundFrame } from '../index.ts'
+import type * as decodeFrameModule from '../../frame/decode-frame.ts'
+import type { FindOptions, FindProgress, FoundFrame } from '../../index.ts'
 import {
   diagnoseFound,
   encodeFrame,
@@ -9,12 +9,12 @@ import {
   hexEncode,
   isInputProblem,
   utf8Encode,
-} from '../index.ts'
-import { bytesOf } from '../testdata/fixtures.ts'
+} from '../../index.ts'
+import { bytesOf } from '../../testdata/fixtures.ts'
 
 /** The bytes of every frame that was decoded, in order. */
 const decoded = vi.hoisted((): Uint8Array[] => [])
-vi.mock('../frame/decode-frame.ts', async (load) => {
+vi.mock('../../frame/decode-frame.ts', async (load) => {
   const real = await load<typeof decodeFrameModule>()
   return {
     ...real,

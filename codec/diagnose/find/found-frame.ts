@@ -1,6 +1,6 @@
 /** The result of a search, whatever its source: frames in order, each with the way to read it. Only types. */
-import type { Candidate } from '../diagnose/candidates.ts'
-import type { Foreign } from '../diagnose/diagnosis.ts'
+import type { Candidate } from '../candidates.ts'
+import type { Foreign } from '../diagnosis.ts'
 import type {
   InputContext,
   InputDirection,
@@ -9,11 +9,11 @@ import type {
   InputProblem,
   ParsedInput,
   PrintedPart,
-} from '../input/parsed-input.ts'
-import type { FrameSpec } from '../frame/frame-spec.ts'
-import type { Layout } from '../layout/layout.ts'
-import type { Severity } from '../layout/problem.ts'
-import type { Schemas } from '../nested/values/types.ts'
+} from '../../input/parsed-input.ts'
+import type { FrameSpec } from '../../frame/frame-spec.ts'
+import type { Layout } from '../../layout/layout.ts'
+import type { Severity } from '../../layout/problem.ts'
+import type { Schemas } from '../../nested/values/types.ts'
 
 /** One frame, or another piece of the input. Without `layout` it is plain data that can be sent to another thread. */
 export interface FoundFrame extends InputContext {
