@@ -3,8 +3,8 @@ import type { Connection, FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink, Gap, Origin } from '../conversation/kafka-stream.ts'
 import type { StopSignal } from '../diagnose/find/found-frame.ts'
 import type { Segment } from '../net/segment.ts'
-import type { KeyLog } from '../tls/key-log.ts'
-import type { Decryption } from '../tls/tls-stage.ts'
+import type { KeyLog } from '../net/tls/key-log.ts'
+import type { Decryption } from '../net/tls/tls-stage.ts'
 
 export interface SourceInput {
   /** The name of the file: some formats are only known by it. */

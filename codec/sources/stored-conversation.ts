@@ -2,7 +2,7 @@
 import { FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
 import type { FoundFrame, StopSignal } from '../diagnose/find/found-frame.ts'
-import type { Decryption } from '../tls/tls-stage.ts'
+import type { Decryption } from '../net/tls/tls-stage.ts'
 import type { FileHead, FileSource, ReadOptions, StoredInput, StoredPart } from './source.ts'
 import { InputSequence } from './sources.ts'
 import { FrameLister } from './text/frame-lister.ts'

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { requestOf } from '../../cli/send/scripted-broker.ts'
 import { decodeFrame, exampleFrame, getApi, partOf, READ_ONLY_APIS, type StructValue } from '../../codec/index.ts'
-import { findMisrouting } from '../../codec/send/misrouting.ts'
+import { findMisrouting } from '../../codec/broker/send/misrouting.ts'
 import { askBroker } from './ask.ts'
 import { type Kafka, startKafka } from './brokers.mjs'
 

@@ -8,9 +8,9 @@ import { PacketParser } from '../../net/packet.ts'
 import { PreludeStage } from '../../net/prelude.ts'
 import { addressText, clientByPorts } from '../../net/segment.ts'
 import { type TcpConnection, TcpReassembler } from '../../net/tcp.ts'
-import { KeyLog } from '../../tls/key-log.ts'
-import { describeEncrypted } from '../../tls/remarks.ts'
-import { TlsStage } from '../../tls/tls-stage.ts'
+import { KeyLog } from '../../net/tls/key-log.ts'
+import { describeEncrypted } from '../../net/tls/remarks.ts'
+import { TlsStage } from '../../net/tls/tls-stage.ts'
 import type { PacketSink, ReadOptions, SegmentTaker } from '../source.ts'
 
 /** How far a rotated file can start before the previous one ends, in microseconds: CPUs deliver packets out of order. */

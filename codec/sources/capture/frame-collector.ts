@@ -6,8 +6,8 @@ import { type Origin, otherPeer, type Peer } from '../../net/byte-stream.ts'
 import { isOf, keyOf, peerOf, type Segment, SYN } from '../../net/segment.ts'
 import { distance, TcpFlow } from '../../net/tcp-flow.ts'
 import { payloadLength, REORDER_TIMEOUT, type TcpConnection } from '../../net/tcp.ts'
-import type { RecordIndex } from '../../tls/record-index.ts'
-import type { Decryption } from '../../tls/tls-stage.ts'
+import type { RecordIndex } from '../../net/tls/record-index.ts'
+import type { Decryption } from '../../net/tls/tls-stage.ts'
 import type { SegmentTaker } from '../source.ts'
 
 /** A range of a stream: the bytes that are there, and the gaps between them. */

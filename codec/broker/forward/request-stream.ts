@@ -1,0 +1,93 @@
+/** What a client sends on its way to a broker: remembers which requests get an answer. */
+import { int32At, uint16At } from '../../bytes/numbers.ts'
+import { API } from '../../catalog/api-keys.ts'
+import { getApi } from '../../catalog/apis.ts'
+import { headerVersionOf, messageOf, resolveHeader } from '../../frame/header.ts'
+import { resolveMessage } from '../../schema/resolve.ts'
+import type { ResolvedStruct } from '../../schema/types.ts'
+import { divided, isKnown } from './broker-plans.ts'
+import { FieldReader } from './field-reader.ts'
+import { FramePieces } from './frame-pieces.ts'
+import type { PendingRequests } from '../../frame/pairing.ts'
+
+export interface WaitingRequest {
+  readonly correlationId: number
+  readonly apiKey: number
+  readonly version: number
+}
+
+/** The size, API key, version and correlation id. */
+const HEAD = 12
+const PRODUCE = 0
+/** A version that no broker knows. */
+const UNKNOWN_VERSION = 0x7fff
+
+export class RequestStream {
+  readonly #frames = new FramePieces(HEAD)
+  readonly #waiting: PendingRequests<WaitingRequest>
+  /** Reads a Produce request up to its field Acks. */
+  #acks: FieldReader | undefined
+
+  constructor(waiting: PendingRequests<WaitingRequest>) {
+    this.#waiting = waiting
+  }
+
+  /**
+   * The bytes that can go on. They are those of `data`, which can be changed: an ApiVersions request newer than the catalog
+   * gets a version that no broker knows. So the broker names its versions in the oldest form, and the client asks again.
+   */
+  push(data: Uint8Array): Uint8Array {
+    const { bytes, pieces } = this.#frames.add(data)
+    for (const { start, end, isFirst } of pieces) {
+      let from = start
+      if (isFirst) {
+        this.#acks = undefined
+        if (end - start < HEAD) continue
+        this.#begin(bytes, start)
+        from += 4
+      }
+      if (this.#acks && !this.#acks.isDone) this.#acks.read(bytes.subarray(from, end))
+    }
+    return bytes.subarray(0, pieces.at(-1)?.end ?? 0)
+  }
+
+  /** What is left when the client sends no more. */
+  end(): Uint8Array {
+    return this.#frames.end()
+  }
+
+  #begin(bytes: Uint8Array, at: number): void {
+    const apiKey = uint16At(bytes, at + 4)
+    const version = uint16At(bytes, at + 6)
+    const request = { apiKey, version, correlationId: int32At(bytes, at + 8) }
+    this.#waiting.add(request.correlationId, request)
+    if (apiKey === API.ApiVersions && version > getApi(apiKey)!.versions.hi) {
+      bytes[at + 6] = UNKNOWN_VERSION >> 8
+      bytes[at + 7] = UNKNOWN_VERSION & 0xff
+    }
+    if (apiKey === PRODUCE && isKnown(apiKey, version)) this.#acks = this.#acksOf(request)
+  }
+
+  /** With acks=0, the broker does not answer. */
+  #acksOf(request: WaitingRequest): FieldReader {
+    return new FieldReader(upToAcks(request.version), {
+      field: ({ field, value }) => {
+        if (field.name === 'Acks' && value === 0) this.#waiting.cancel(request.correlationId, request)
+      },
+    })
+  }
+}
+
+const starts = new Map<number, readonly ResolvedStruct[]>()
+
+function upToAcks(version: number): readonly ResolvedStruct[] {
+  let start = starts.get(version)
+  if (!start) {
+    const api = getApi(PRODUCE)!
+    const message = resolveMessage(messageOf(api, 'request'), version)
+    const count = message.fields.findIndex(({ name }) => name === 'Acks') + 1
+    start = [resolveHeader('request', headerVersionOf(api, 'request', version)), divided(message, count)[0]]
+    starts.set(version, start)
+  }
+  return start
+}

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest'
+import { type ArrowRow, type Diagram, withUsedLanes } from '../../analysis/sequence/diagram.ts'
+import { sequencePicture } from './sequence-picture.ts'
+import { textWidth } from './shapes.ts'
+import { pictureToSvg } from './to-svg.ts'
+
+const lane = (name: string, kind: 'client' | 'broker') => ({
+  id: name,
+  name,
+  kind,
+  section: '',
+  detail: '',
+  parties: 1,
+})
+const label = (text: string) => ({ frame: 0, parts: [{ kind: 'text', text } as const] })
+const arrow = (own: Partial<ArrowRow>): ArrowRow => ({
+  kind: 'exchange',
+  index: 0,
+  time: 1_500_000,
+  stateFrame: 0,
+  bars: [],
+  folded: 0,
+  range: undefined,
+  exchange: 0,
+  from: 1,
+  to: 2,
+  title: 'Produce',
+  count: 1,
+  client: undefined,
+  request: undefined,
+  response: undefined,
+  isFailed: false,
+  ...own,
+})
+
+const diagram: Diagram = withUsedLanes({
+  lanes: [lane('idle', 'client'), lane('<script>&', 'client'), lane('Broker 1', 'broker')],
+  rows: [
+    arrow({ request: label('orders-2, 1 record'), response: label('BaseOffset 7') }),
+    arrow({ kind: 'request', request: label('w'.repeat(500)), bars: [{ lane: 2, slot: 0, part: 'start' }] }),
+    arrow({ kind: 'response', from: 2, to: 1, bars: [{ lane: 2, slot: 0, part: 'end' }] }),
+    arrow({ from: 2, to: 2 }),
+  ],
+})
+
+it('draws the lanes that are used, with names and values as text', () => {
+  const svg = pictureToSvg(sequencePicture(diagram, { caption: 'a < b' }))
+  expect(svg).toContain('>&lt;script&gt;&amp;</text>')
+  expect(svg).toContain('orders-2, 1 record → BaseOffset 7')
+  expect(svg).toContain('<title>a &lt; b</title>')
+  expect(svg).not.toMatch(/idle|<script|NaN/)
+})
+
+it('keeps everything within the picture', () => {
+  const { width, height, shapes } = sequencePicture(diagram)
+  for (const shape of shapes) {
+    const own =
+      'text' in shape ? textWidth(shape.text + (shape.more?.text ?? ''), { ...shape, isBold: false }) : shape.width
+    const left = 'text' in shape && shape.isCentred === true ? shape.x - own / 2 : shape.x
+    expect([left >= 0, left + own <= width, shape.y <= height]).toEqual([true, true, true])
+  }
+})

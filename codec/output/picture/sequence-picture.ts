@@ -1,0 +1,184 @@
+/** Draws a sequence diagram as the page does: clients left, brokers right, and the labels in the gap between them. */
+import { visibleText } from '../../bytes/visible-text.ts'
+import {
+  type ArrowRow,
+  arrowTitle,
+  type Diagram,
+  type FoldRow,
+  labelText,
+  type Lane,
+} from '../../analysis/sequence/diagram.ts'
+import { COLOURS, type Colours, darkColours, type Theme } from './colours.ts'
+import { type Box, fittingText, type Picture, type Shape, type Text, textLines, textWidth } from './shapes.ts'
+
+export interface SequencePictureOptions {
+  readonly theme?: Theme
+  readonly caption?: string
+}
+
+const MARGIN = 20
+const TIME_WIDTH = 52
+const HEAD_HEIGHT = 28
+const ROW_HEIGHT = 30
+/** The height of an arrow above the bottom of its row. */
+const ARROW_BOTTOM = 8
+const [MIN_PITCH, MAX_PITCH] = [64, 170]
+const [MIN_GAP, MAX_GAP] = [200, 720]
+const TIP = 8
+const LOOP = 22
+const BAR_WIDTH = 8
+const BAR_PITCH = 10
+const NAME = { font: 'sans', size: 13, isBold: true } as const
+const LABEL = { font: 'sans', size: 13 } as const
+const TIME = { font: 'mono', size: 11 } as const
+const CAPTION_LINE = 20
+
+interface Sheet {
+  readonly colours: Colours
+  /** By lane. */
+  readonly x: readonly number[]
+  readonly lanes: readonly Lane[]
+  readonly labelStart: number
+  readonly labelWidth: number
+}
+
+const clamp = (value: number, min: number, max: number): number => Math.ceil(Math.max(min, Math.min(max, value)))
+
+const titleOf = (row: ArrowRow): string =>
+  row.client === undefined ? arrowTitle(row) : `${row.client}: ${arrowTitle(row)}`
+
+/** A response that shares its request's arrow follows that after a sign. */
+function wordsOf({ kind, request, response }: ArrowRow): string {
+  const [asked, answered] = [labelText(request), labelText(response)]
+  return kind === 'response'
+    ? [answered, asked].filter(Boolean).join(', ')
+    : `${asked}${answered && ` → ${answered}`}`.trim()
+}
+
+export function sequencePicture(
+  { lanes, rows }: Diagram,
+  { theme = 'light', caption = '' }: SequencePictureOptions = {},
+): Picture {
+  const colours = COLOURS[theme === 'both' ? 'light' : theme]
+  const widths = rows.map((row) =>
+    row.kind === 'fold'
+      ? textWidth(row.title, LABEL)
+      : textWidth(titleOf(row), NAME) + textWidth(` ${wordsOf(row)}`, LABEL),
+  )
+  const labelWidth = clamp(Math.max(0, ...widths), MIN_GAP, MAX_GAP)
+  const pitches = lanes.map(({ name }) => clamp(textWidth(name, NAME) + 8, MIN_PITCH, MAX_PITCH))
+  const clients = lanes.filter(({ kind }) => kind === 'client').length
+  const left = MARGIN + (rows.some(({ time }) => time !== undefined) ? TIME_WIDTH : 0)
+  const edge = (lane: number): number => pitches.slice(0, lane).reduce((sum, pitch) => sum + pitch, left)
+  const x = pitches.map((pitch, lane) => Math.round(edge(lane) + (lane < clients ? 0 : labelWidth) + pitch / 2))
+  const sheet = { colours, x, lanes, labelStart: edge(clients), labelWidth }
+  const width = edge(lanes.length) + labelWidth + MARGIN
+  const top = MARGIN + HEAD_HEIGHT
+  const bottom = top + rows.length * ROW_HEIGHT
+  const captionLines = caption.trim() === '' ? [] : textLines(visibleText(caption), width - 2 * MARGIN, LABEL)
+  const height = bottom + captionLines.length * CAPTION_LINE + MARGIN
+  const shapes: Shape[] = [
+    { x: 0, y: 0, width, height, fill: colours.paper },
+    ...lanes.flatMap(({ name, kind }, lane): Shape[] => [
+      {
+        x: x[lane]!,
+        y: top - 6,
+        width: 1,
+        height: bottom - top + 6,
+        fill: kind === 'broker' ? colours.rule : colours.regions.frame.prefix,
+      },
+      {
+        ...NAME,
+        text: fittingText(name, pitches[lane]!, NAME),
+        x: x[lane]!,
+        y: top - 14,
+        fill: colours.ink,
+        isCentred: true,
+      },
+    ]),
+    ...rows.flatMap((row, i): Shape[] => {
+      const y = top + (i + 1) * ROW_HEIGHT - ARROW_BOTTOM
+      const bars = row.bars.map(({ lane, slot, part }): Box => {
+        const [from, to] = [part === 'start' ? y : y + ARROW_BOTTOM - ROW_HEIGHT, part === 'end' ? y : y + ARROW_BOTTOM]
+        const fill = colours.regions.request.prefix
+        return { x: x[lane]! - BAR_WIDTH / 2 + slot * BAR_PITCH, y: from, width: BAR_WIDTH, height: to - from, fill }
+      })
+      const time =
+        row.time === undefined
+          ? []
+          : [{ ...TIME, text: (row.time / 1e6).toFixed(row.time < 1e9 ? 3 : 0), x: MARGIN, y, fill: colours.dim }]
+      return [...bars, ...time, ...(row.kind === 'fold' ? drawFold(sheet, row, y) : drawArrow(sheet, row, y))]
+    }),
+    ...captionLines.map((text, i): Text => ({
+      ...LABEL,
+      text,
+      x: MARGIN,
+      y: bottom + (i + 1) * CAPTION_LINE,
+      fill: colours.ink,
+    })),
+  ]
+  const title = captionLines.join(' ') || `Sequence diagram of ${lanes.map(({ name }) => name).join(', ')}`
+  return { width, height, title, shapes, ...(theme === 'both' && { darkFills: darkColours() }) }
+}
+
+function drawFold({ colours, x, labelStart, labelWidth }: Sheet, { title, counts }: FoldRow, y: number): Shape[] {
+  return [
+    ...counts.flatMap((count, lane): Shape[] =>
+      count === 0
+        ? []
+        : [
+            { x: x[lane]! - 1, y: y - 13, width: 3, height: 17, fill: colours.paper },
+            { ...TIME, text: String(count), x: x[lane]!, y, fill: colours.dim, isCentred: true },
+          ],
+    ),
+    { ...LABEL, text: fittingText(title, labelWidth, LABEL), x: labelStart, y, fill: colours.dim },
+  ]
+}
+
+function drawArrow({ colours, x, lanes, labelStart, labelWidth }: Sheet, row: ArrowRow, y: number): Shape[] {
+  const { kind, from, to, isFailed } = row
+  const isResponse = kind === 'response'
+  const region = isFailed
+    ? colours.unread
+    : colours.regions[kind === 'close' ? 'frame' : isResponse ? 'response' : 'request']
+  const fill = region.line
+  const isLoop = from === to
+  const way = x[to]! >= x[from]! ? 1 : -1
+  const bar = row.bars.find(({ part }) => part !== 'middle')
+  const at = (lane: number, side: number): number =>
+    x[lane]! + (bar?.lane === lane ? bar.slot * BAR_PITCH + (side * BAR_WIDTH) / 2 : 0)
+  const [start, end] = isLoop ? [x[from]! - LOOP, at(to, -1)] : [at(from, way), at(to, -way)]
+  const stop = end - way * TIP
+  const [min, length] = [Math.min(start, stop), Math.abs(stop - start)]
+  const dashes = Array.from({ length: Math.ceil(length / 8) }, (_, i) => `M${min + 8 * i} ${y}h5v1h-5z`).join('')
+  const cross = `M${stop - 5} ${y - 4}l1 -1l9 10l-1 1zM${stop + 4} ${y - 5}l1 1l-9 10l-1 -1z`
+  const title = fittingText(titleOf(row), labelWidth, NAME)
+  const words = fittingText(wordsOf(row), labelWidth - textWidth(title, NAME), LABEL)
+  // An arrow between brokers is far from its label.
+  const isAmongBrokers = lanes[from]!.kind === 'broker' && lanes[to]!.kind === 'broker'
+  const leader = { x: labelStart, y, width: min - TIP - labelStart, height: 1, fill: colours.regions.frame.prefix }
+  return [
+    ...(isAmongBrokers ? [leader] : []),
+    { x: min, y, width: length, height: 1, fill, ...(isResponse && { path: dashes }) },
+    ...(isLoop
+      ? [{ x: start, y: y - 9, width: LOOP, height: 9, fill, path: `M${start} ${y}v-9h${LOOP}v1h${1 - LOOP}v8z` }]
+      : []),
+    {
+      x: Math.min(stop, end),
+      y: y - 4,
+      width: TIP,
+      height: 9,
+      fill,
+      path: kind === 'close' ? cross : `M${end} ${y + 0.5}L${stop} ${y - 3.5}v8z`,
+    },
+    {
+      ...NAME,
+      text: title,
+      x: labelStart,
+      y: y - 5,
+      fill: isResponse ? colours.dim : colours.ink,
+      isBold: !isResponse,
+      ...(words !== '' && { more: { text: words, fill: region.text } }),
+    },
+  ]
+}

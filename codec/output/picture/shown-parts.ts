@@ -1,0 +1,38 @@
+/** The fields that a picture has room for. */
+import type { Range } from '../../bytes/range.ts'
+import type { Layout } from '../../layout/layout.ts'
+import { hexPairs, secretsIn } from '../../layout/secrets.ts'
+import type { Region } from '../../layout/shape.ts'
+import { plural } from '../format-value.ts'
+import { frameParts, type FramePart } from './frame-parts.ts'
+
+/** Fields of a picture; the rest is one part. */
+const MOST_PARTS = 120
+
+export interface ShownPart extends FramePart {
+  /** Two characters for each byte in a range of the frame. */
+  readonly pairs: (start: number, end: number) => readonly string[]
+  /** Set on all parts of a picture that has a highlight. */
+  readonly isHighlighted?: boolean
+  /** The structures that begin and end with this part, from left to right. */
+  readonly brackets?: { readonly label: string; readonly opens: readonly Region[]; readonly closes: readonly Region[] }
+}
+
+/** The parts in a range. */
+export function shownParts(
+  layout: Layout,
+  range: Range,
+  showSecrets: boolean,
+  secrets: readonly Range[] = secretsIn(layout),
+): ShownPart[] {
+  const pairs = (start: number, end: number): string[] => hexPairs(layout.bytes, showSecrets ? [] : secrets, start, end)
+  const parts = frameParts(layout, range, showSecrets).map((part) => ({ ...part, pairs }))
+  const next = parts[MOST_PARTS]
+  if (!next) return parts
+  const [count, end] = [parts.length - MOST_PARTS, parts.at(-1)!.end]
+  const value = plural(end - next.start, 'byte')
+  return [
+    ...parts.slice(0, MOST_PARTS),
+    { ...next, name: `${String(count)} more fields`, content: next.start, end, value },
+  ]
+}
