@@ -5,6 +5,7 @@ export interface StoryInfo {
   readonly id: string
   readonly title: string
   readonly question: string
+  readonly topic: string
   readonly variants: readonly VariantInfo[]
 }
 

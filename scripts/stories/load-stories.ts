@@ -43,10 +43,11 @@ const termsOf = (text: string): string[] =>
 /** What search, the table of contents and links to steps need. */
 export const indexStories = (): Promise<StoryInfo[]> =>
   Promise.all(
-    STORIES.map(async ({ id, title, question, variants }) => ({
+    STORIES.map(async ({ id, title, question, topic, variants }) => ({
       id,
       title,
       question,
+      topic,
       variants: await Promise.all(
         variants.map(async (variant, i) => ({
           id: variant.id,

@@ -32,11 +32,11 @@ export const Contents = () => (
       <h2>How Kafka works</h2>
       <p>Each story steps through a recording of real brokers and clients.</p>
       <ol>
-        {STORIES.map(({ id, title, question, variants }) => (
+        {STORIES.map(({ id, topic, question, variants }) => (
           <li key={id}>
             <a href={lessonHref(id)}>{question}</a>{' '}
             <span>
-              {title}
+              {topic}
               {variants.length > 1 &&
                 variants.map(({ label, href }, i) => [
                   i === 0 ? ': ' : ', ',

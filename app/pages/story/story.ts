@@ -37,6 +37,8 @@ export interface Story {
   readonly title: string
   /** `What happens when a second consumer joins?` */
   readonly question: string
+  /** In Kafka's terms, for the table of contents and the search. */
+  readonly topic: string
   /** The first is at `learn/ID/`, the others at `learn/ID/VARIANT/`. */
   readonly variants: readonly [Variant, ...Variant[]]
 }

@@ -248,9 +248,9 @@ const TAUGHT: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
     const href = id === undefined ? CONNECTION_HREF : lessonHref(id)
     return { name: title, about, href, terms: 'tutorial lesson learn', behind: 0 }
   }),
-  ...STORIES.flatMap(({ id, question, variants }) =>
+  ...STORIES.flatMap(({ id, question, topic, variants }) =>
     variants.map(({ title, href, terms: own }) => {
-      const terms = `story stories learn ${id} ${question} ${own}`
+      const terms = `story stories learn ${id} ${topic} ${question} ${own}`
       return { name: title, about: question, href, terms, behind: 1 }
     }),
   ),

@@ -1,7 +1,7 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import { beforeAll, expect, test } from 'vitest'
 import { PAGES } from '../../page-table.tsx'
-import { renderApp, row } from '../../testing/render-app.tsx'
+import { clickAndLoad, renderApp, row } from '../../testing/render-app.tsx'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const box = (): HTMLElement => document.getElementById('search')!
@@ -70,7 +70,7 @@ test.each([
 })
 
 test('a lesson is found by its topic', async () => {
-  const user = await search('rebalance')
-  await user.click(await findOption(/^A second consumer joins: Eager(?!,)/))
+  await search('rebalance')
+  await clickAndLoad(await findOption(/^A second consumer joins: Eager(?!,)/))
   await expectHeading('A second consumer joins')
 })

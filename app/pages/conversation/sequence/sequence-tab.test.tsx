@@ -55,7 +55,8 @@ it('shows the state after a step, and opens the field that proves a value', asyn
   await user.click(stepWith('JoinGroup response'))
   const group = within(await screen.findByRole('region', { name: 'Group shipping' }))
   await group.findByRole('button', { name: 'CompletingRebalance, inferred, was PreparingRebalance' })
-  expect(group.getByRole('row', { name: /shipping-1 leader/ }).textContent).toContain('unknown')
+  // The assignor is eager, so a member owns nothing until SyncGroup.
+  expect(group.getByRole('row', { name: /shipping-1 leader/ }).textContent).toContain('none')
   await user.click(group.getByRole('button', { name: '1, new' }))
   await waitFor(() => find('[data-path="body.GenerationId"][aria-selected=true]'))
 })

@@ -127,5 +127,6 @@ export default {
   id: 'compaction',
   title: 'A log is compacted',
   question: 'What does the cleaner leave of a batch?',
+  topic: 'Log compaction and tombstones',
   variants: [compaction],
 } satisfies Story

@@ -319,5 +319,6 @@ export default {
   id: 'group',
   title: 'A second consumer joins',
   question: 'What happens when a second consumer joins?',
+  topic: 'Consumer groups and their rebalance protocols',
   variants: [eager, cooperative, kip848],
 } satisfies Story

@@ -184,5 +184,6 @@ export default {
   id: 'kraft',
   title: 'A controller is elected',
   question: 'How is a controller elected, and how does a new topic reach the brokers?',
+  topic: 'KRaft: the quorum and the metadata log',
   variants: [kraft],
 } satisfies Story

@@ -124,5 +124,6 @@ export default {
   id: 'leader-change',
   title: 'The leader changes',
   question: 'How does a client find the new leader?',
+  topic: 'Partition leaders and leader epochs',
   variants: [leaderChange],
 } satisfies Story

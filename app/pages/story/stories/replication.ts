@@ -139,5 +139,6 @@ export default {
   id: 'replication',
   title: 'A record is replicated',
   question: 'What does acks=all wait for?',
+  topic: 'Replication, the ISR and the high watermark',
   variants: [replication],
 } satisfies Story

@@ -200,5 +200,6 @@ export default {
   id: 'retry',
   title: 'A response is lost',
   question: 'Why is a retried record stored once?',
+  topic: 'Retries and the idempotent producer',
   variants: [idempotent, duplicate],
 } satisfies Story

@@ -203,5 +203,6 @@ export default {
   id: 'sasl',
   title: 'A client logs in',
   question: 'What crosses the wire in PLAIN and SCRAM?',
+  topic: 'Authentication with SASL',
   variants: [plain, scram],
 } satisfies Story

@@ -130,5 +130,6 @@ export default {
   id: 'share-group',
   title: 'Workers share a partition',
   question: 'How is a record acquired, released and delivered again?',
+  topic: 'Share groups, Kafka’s queues',
   variants: [shareGroup],
 } satisfies Story

@@ -177,5 +177,6 @@ export default {
   id: 'transaction',
   title: 'A transaction commits or aborts',
   question: 'Why does a consumer wait, and why do offsets skip?',
+  topic: 'Transactions, markers and fencing',
   variants: [transaction],
 } satisfies Story
