@@ -1,9 +1,9 @@
 /** The input and output of the command: files, standard input, its two outputs, and whether they are terminals. */
 import {
-  createReadStream,
   accessSync,
   closeSync,
   constants,
+  createReadStream,
   fstatSync,
   openSync,
   read,
@@ -18,8 +18,26 @@ import { readBytes } from '../codec/index.ts'
 import { EXIT } from './command.ts'
 import { hexAdvice } from './arguments.ts'
 import { Interrupt, markIdle, openPipe } from './live-input.ts'
-import { openAddress } from './open-address.ts'
+import { node } from './node-modules.ts'
 import { UsageError } from './usage-error.ts'
+
+// Opens an address in the browser, with the system's own command.
+
+/** Programs and their arguments before the address. Without a shell, so nothing in an address can be a command. */
+const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
+  darwin: ['open'],
+  win32: ['rundll32', 'url.dll,FileProtocolHandler'],
+}
+
+/** Resolves to whether the command was started. */
+function openAddress(address: string): Promise<boolean> {
+  const [program, ...args] = OPENERS[process.platform] ?? ['xdg-open']
+  return new Promise((resolve) => {
+    const opener = node.childProcess.spawn(program!, [...args, address], { detached: true, stdio: 'ignore' })
+    opener.on('error', () => resolve(false)).on('spawn', () => resolve(true))
+    opener.unref()
+  })
+}
 
 export interface Io {
   /** The bytes of a file, or of standard input for `-` or without a name. */

@@ -1,19 +1,20 @@
 /** `wirescope picture`: a frame, or one field of it, as an SVG for documentation. */
-import type { Layout, Range } from '../codec/index.ts'
 import {
+  allPaths,
   captionFor,
   findSecrets,
   framePicture,
+  type Layout,
   LEAST_WIDTH,
   MAX_PICTURE_WIDTH,
   PICTURE_LOOKS,
   pictureToSvg,
+  type Range,
   THEMES,
 } from '../codec/index.ts'
 import { choiceOption, flagOption, integerOption, textOption } from './arguments.ts'
 import { painter } from './colours.ts'
-import type { Arguments, Command } from './command.ts'
-import { EXIT } from './command.ts'
+import { type Arguments, type Command, EXIT } from './command.ts'
 import { countFrame, noteCoverage } from './coverage.ts'
 import { type DecodedFrame, statusOf } from './decode/decode-frames.ts'
 import { READ_HELP } from './decode/decode-help.ts'
@@ -21,8 +22,53 @@ import { findings, heading, isRecognised } from './decode/findings.ts'
 import { frameOptions, READ_OPTIONS, type ReadFrames, readFrames } from './decode/read-frames.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
-import { placeNamed } from './place-named.ts'
 import { UsageError } from './usage-error.ts'
+
+// Finds a field or a structure of a frame by its path.
+
+interface Place {
+  readonly layout: Layout
+  readonly row: number
+}
+
+const MOST_NEAR = 3
+
+/**
+ * The row with this path in a frame or in its decompressed batches. `body.` can be left out, and letters can have any
+ * case. Throws UsageError if there is no such path, or if it has no bytes.
+ */
+function placeNamed(spaces: readonly Layout[], path: string): Place {
+  const wanted = path.toLowerCase()
+  const known = spaces.map((layout) => [...allPaths(layout)])
+  for (const name of [wanted, `body.${wanted}`])
+    for (const [i, layout] of spaces.entries()) {
+      const row = known[i]!.findIndex((one) => one.toLowerCase() === name)
+      if (row < 0) continue
+      if (layout.start(row) === layout.end(row)) throw new UsageError(`"${path}" has no bytes in this frame`)
+      return { layout, row }
+    }
+  // The tree and the pictures show names such as RequestHeader and request_api_key, which are not in the paths.
+  const shown = spaces.flatMap((layout, i) => known[i]!.filter((_, row) => layout.name(row).toLowerCase() === wanted))
+  const near = [...new Set([...shown, ...nearPaths(known.flat(), wanted)])].slice(0, MOST_NEAR)
+  throw new UsageError(
+    `there is no "${path}" in this frame${near.length === 0 ? '; "wirescope decode --format hex" prints its paths' : `. Did you mean ${near.join(' or ')}?`}`,
+  )
+}
+
+/** Paths that contain the text, then those whose last name begins with the same letters. */
+function nearPaths(paths: readonly string[], wanted: string): string[] {
+  const start = lastName(wanted).slice(0, 3)
+  if (start === '') return []
+  const containing = paths.filter((path) => path.toLowerCase().includes(wanted))
+  const alike = paths.filter((path) => lastName(path.toLowerCase()).startsWith(start))
+  return [...containing, ...alike]
+}
+
+const lastName = (path: string): string =>
+  path
+    .replace(/(?:\[\d*\]?)+$/, '')
+    .split('.')
+    .at(-1) ?? ''
 
 const HELP = `Usage: wirescope picture [OPTIONS] [FILE]
 

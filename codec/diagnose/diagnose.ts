@@ -3,13 +3,12 @@ import { plainBytes } from '../bytes/plain-bytes.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
 import { worstOf } from '../layout/problem.ts'
-import { hasSecrets } from '../layout/secrets.ts'
-import type { Candidate } from './candidates.ts'
-import type { Chosen } from './possible-specs.ts'
-import { requestAt } from './possible-specs.ts'
-import { candidatesFor, OFF } from './candidates.ts'
-import type { Diagnosis, Foreign, Explanation } from './diagnosis.ts'
-import { withDoubts } from './doubts.ts'
+import { hasSecrets, secretsIn } from '../layout/secrets.ts'
+import { type Candidate, candidatesFor, OFF } from './candidates.ts'
+import { type Chosen, requestAt } from './possible-specs.ts'
+import type { Diagnosis, Explanation, Foreign } from './diagnosis.ts'
+import { plausibility } from './plausibility.ts'
+import { type Hypothesis, Probe } from './probe.ts'
 import { decodesCleanly, graveOf, isStructural } from './grave.ts'
 import { wrongFrameVersion } from './hypotheses/frame-version.ts'
 import { otherHeaderVersion, wrongCorrelationId } from './hypotheses/header.ts'
@@ -19,15 +18,11 @@ import { batchCountsItself, littleEndianBatches, wrongChecksum } from './hypothe
 import { noSize, oddSize, oddSizeOf, surplusBytes, wrongSize } from './hypotheses/size.ts'
 import { valueVersion } from './hypotheses/value-version.ts'
 import { onlyErrorCode, otherSide, otherVersion } from './hypotheses/versions.ts'
-
 import { identify, partsOf } from './identify.ts'
 import { Meter } from './meter.ts'
-import type { Hypothesis } from './probe.ts'
-import { Probe } from './probe.ts'
-import type { FrameSpec } from '../frame/frame-spec.ts'
-import { decodePlain } from '../frame/decode.ts'
 import {
   bareSpec,
+  type FrameSpec,
   hasHeader,
   hasSize,
   isFrame,
@@ -35,14 +30,66 @@ import {
   UNRECOGNISED_FORMAT,
   usualHeaderVersion,
 } from '../frame/frame-spec.ts'
-import type { Remark } from './remarks.ts'
-import { remarksOn } from './remarks.ts'
-import type { Recognised } from './recognise.ts'
-import { isComplete, recognise } from './recognise.ts'
+import { decodeAs, decodePlain } from '../frame/decode.ts'
+import { type Remark, remarksOn } from './remarks.ts'
+import { isComplete, recognise, type Recognised } from './recognise.ts'
 import { consequencesOf, rootCauseOf } from './root-cause.ts'
-import { withSecrets } from './secrets-in-fix.ts'
+import { spliced } from '../bytes/byte-arrays.ts'
 import { strictBreaks } from './strict-break.ts'
 import { IN_BATCHES, ranked, tryHypotheses } from './try-attempts.ts'
+
+// Says which of the new bytes of a fix are a password or a token: some fixes write a whole body again.
+
+/** The explanation with the secrets in its fix, if there are any. */
+function withSecrets(bytes: Uint8Array, explanation: Explanation): Explanation {
+  const { fix, fixedSpec } = explanation
+  if (!fix || !fixedSpec) return explanation
+  const secrets = secretsIn(decodeAs(spliced(bytes, fix.changes), fixedSpec))
+  let grown = 0
+  const changes = fix.changes
+    .toSorted((a, b) => a.start - b.start)
+    .map((change) => {
+      const from = change.start + grown
+      const { length } = change.bytes
+      grown += length - (change.end - change.start)
+      const inside = secrets
+        .map(({ start, end }) => ({ start: Math.max(0, start - from), end: Math.min(length, end - from) }))
+        .filter(({ start, end }) => start < end)
+      return inside.length === 0 ? change : { ...change, secrets: inside }
+    })
+  return { ...explanation, fix: { ...fix, changes } }
+}
+
+// Marks explanations that are not certain, so that their sentences and the root cause say so.
+
+/** Two explanations are about as likely if their scores differ by less. */
+const AHEAD = 7
+/** Points against truncation where no size shows it. */
+const TRUNCATION = 9
+
+/** The explanations, best first, with the doubts about them. */
+function withDoubts(
+  { isCutOff, mayBeTruncated, layout }: Probe,
+  explanations: readonly Explanation[],
+): readonly Explanation[] {
+  const [best, ...others] = explanations
+  // A frame that only lacks its end needs no other cause than its size. Without a size, a fix must explain more.
+  const gainsNothing = mayBeTruncated && best?.fix && best.score < plausibility(layout, true) - TRUNCATION
+  if (isCutOff || gainsNothing)
+    return explanations.map((one) => (one.code.startsWith('size-') ? one : { ...one, doubt: 'cut' as const }))
+  return best && others.some((other) => isRival(other, best)) ? [{ ...best, doubt: 'others' }, ...others] : explanations
+}
+
+/** Whether another explanation is about as likely and has the mistake in another place, not one more mistake. */
+function isRival({ code, score, at, fix }: Explanation, best: Explanation): boolean {
+  // A compact null is a zero, like a tag count, so one lost tag count can look like several nulls.
+  const explainsNulls = best.code === 'null-fields' && (code === 'tags-missing' || code === 'tag-count-missing')
+  return (
+    (explainsNulls || best.score - score < AHEAD) &&
+    at.offset !== best.at.offset &&
+    !best.fix?.changes.every(({ start }) => fix?.changes.some((change) => change.start === start))
+  )
+}
 
 /** How often the bytes of one frame may be read to explain a mistake. */
 export const MOST_TRIED = 1200

@@ -1,17 +1,59 @@
 /** Decodes frames, bodies, records and all other formats to layouts, and opens the nested formats in them. */
 import { quotedText } from '../bytes/visible-text.ts'
-import type { FrameContext } from './decode-frame.ts'
-import { decodePlainFrame } from './decode-frame.ts'
-import { decodePlainMessage } from './decode-message.ts'
-import type { Layout } from '../layout/layout.ts'
-import { ROWS_AT_ONCE } from '../layout/tape.ts'
+import { decodePlainFrame, type FrameContext } from './decode-frame.ts'
+import { Layout } from '../layout/layout.ts'
+import type { NodeShape, Region } from '../layout/shape.ts'
+import { ROWS_AT_ONCE, Tape } from '../layout/tape.ts'
+import { readBody } from '../message/read-body.ts'
+import { resolveMessage } from '../schema/resolve.ts'
+import type { MessageSchema } from '../schema/types.ts'
+import { recordsReader } from './records-reader.ts'
 import { decodeNested } from '../nested/decode-value.ts'
 import { METADATA_RECORD } from '../nested/versioned.ts'
 import { decodeRecordSet } from '../records/record-set.ts'
-import type { MessageSchema } from '../schema/types.ts'
-import type { FrameSpec } from './frame-spec.ts'
-import { hasHeader, hasSize } from './frame-spec.ts'
-import { opened, formatNamed } from './nested-formats.ts'
+import { type FrameSpec, hasHeader, hasSize } from './frame-spec.ts'
+import { formatNamed, opened } from './nested-formats.ts'
+
+// Reads the body of one message, without size and header.
+
+/** Rows over the body. Does not open nested formats. Throws SchemaError for a version that the schema does not have. */
+function decodePlainMessage(
+  schema: MessageSchema,
+  version: number,
+  bytes: Uint8Array,
+  rowsAtOnce = ROWS_AT_ONCE,
+): Layout {
+  const message = resolveMessage(schema, version)
+  const region: Region = schema.type === 'response' ? 'response' : schema.type === 'header' ? 'header' : 'request'
+  const tape = new Tape(bytes, rowsAtOnce)
+  const shape: NodeShape = {
+    name: 'body',
+    label: schema.name,
+    type: `message v${String(version)}`,
+    region,
+    role: 'root',
+    code: 'none',
+    struct: message,
+    words: 'body',
+  }
+  const root = tape.open(tape.use([shape]), 0)
+  readBody(
+    tape,
+    schema,
+    version,
+    0,
+    bytes.length,
+    region,
+    recordsReader(schema.type === 'request' ? 'request' : 'response'),
+  )
+  tape.close(root, bytes.length)
+  return new Layout(tape, {
+    kind: 'message',
+    schema,
+    version,
+    read: (other, most) => decodePlainMessage(schema, version, other, most),
+  })
+}
 
 /**
  * Rows over a frame with its size: a request, if `context` does not say anything else. A response needs the API and

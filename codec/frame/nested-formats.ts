@@ -4,14 +4,14 @@
  */
 import { hasMessage } from '../catalog/message-facts.ts'
 import { listRecordTypes } from '../catalog/record-types.ts'
-import { REQUEST } from './envelope.ts'
+import { getApi } from '../catalog/apis.ts'
+import type { NestedFormat } from '../nested/nested-format.ts'
+import { readFrame } from './decode-frame.ts'
 import type { Layout } from '../layout/layout.ts'
-import type { ChosenFormats, Readers } from '../nested/annotate.ts'
-import { annotate } from '../nested/annotate.ts'
+import { annotate, type ChosenFormats, type Readers } from '../nested/annotate.ts'
 import { carriedFields, KNOWN_TOPICS, userData } from '../nested/carriers.ts'
 import { CONNECT_ASSIGNMENT, FRAMEWORK_FORMATS, STREAMS_ASSIGNMENT } from '../nested/framework-formats.ts'
 import { OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX } from '../nested/index-files.ts'
-import type { NestedFormat } from '../nested/nested-format.ts'
 import { JSON_TEXT, NUMBERS, TEXT } from '../nested/plain-formats.ts'
 import { PROTOBUF } from '../nested/protobuf/wire-format.ts'
 import { SCHEMA_REGISTRY, SCHEMA_REGISTRY_PROTOBUF } from '../nested/registry/prefix-format.ts'
@@ -22,12 +22,45 @@ import { SASL_FRAME } from '../nested/sasl/frame.ts'
 import { SASL_OAUTHBEARER } from '../nested/sasl/oauthbearer.ts'
 import { SASL_PLAIN } from '../nested/sasl/plain.ts'
 import { SASL_SCRAM } from '../nested/sasl/scram.ts'
-import { UNRECOGNISED } from '../nested/unrecognised.ts'
+import { note, undecodedShape } from '../nested/payload-rows.ts'
 import { keyFormat, METADATA_RECORD, REMOTE_LOG_RECORD, schemaFormat } from '../nested/versioned.ts'
 import { JSON_MEMBERS } from '../nested/values/json.ts'
 import { SELF_DESCRIBING } from '../nested/values/self-describing.ts'
 import { NO_SCHEMAS } from '../nested/values/types.ts'
 import { createValueFormat } from '../nested/values/value-rows.ts'
+
+/** The reading of bytes that fit nothing: one row, and a problem that names the choices. It is in no menu. */
+const UNRECOGNISED: NestedFormat = {
+  name: 'unrecognised',
+  label: 'Not recognised',
+  group: 'plain',
+  fits: () => false,
+  read: (tape, start, end, region) => {
+    note(tape, 'not-recognised', start, end, '', '')
+    if (end > start) tape.leaf(tape.use([undecodedShape(region)]), start, end)
+    return { label: 'Not recognised' }
+  },
+}
+
+// The request inside an Envelope (KIP-590): a frame without its size, which a broker forwards to the controller.
+
+/** The nested format of a request without its size. */
+const REQUEST: NestedFormat = {
+  name: 'request',
+  label: 'Request without its size',
+  group: 'frames',
+  fits: (bytes) => {
+    if (bytes.length < 8) return false
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+    const api = getApi(view.getInt16(0))
+    const version = view.getInt16(2)
+    return api !== undefined && version >= api.versions.lo && version <= api.versions.hi
+  },
+  read: (tape, start, end) => {
+    const { shape, subject } = readFrame(tape, start, end, { side: 'request', hasSize: false })
+    return { label: `${shape.label ?? 'request'} v${String(subject.version ?? '?')}` }
+  },
+}
 
 /** Formats that are not record types. */
 const GENERAL: readonly NestedFormat[] = [

@@ -1,14 +1,14 @@
 /** Turns pasted text into bytes: recognises its form, or uses the one that was chosen. The entry to this folder. */
-import { withoutMarks } from './added-marks.ts'
-import { type ChangedText, readChanged } from './changed-text.ts'
+import { changed, type ChangedText, readChanged, type TextChange } from './changed-text.ts'
+import { isWordPart, skipSpace, Source } from './source.ts'
 import { inexactRows } from './dumps/inexact-rows.ts'
-import { DETECTION_ORDER, RELATED, VALUE_READERS, readerOf } from './forms.ts'
-import { withoutLineNumbers } from './line-numbers.ts'
+import { DETECTION_ORDER, readerOf, RELATED, VALUE_READERS } from './forms.ts'
 import { withoutComments } from './literals/comments.ts'
 import { LIST_FORMS } from './literals/number-lists.ts'
 import { withoutLogPrefixes } from './log-prefixes.ts'
 import { unreadMessages } from './logs/unread-messages.ts'
-import { withoutNesting } from './nested-strings.ts'
+import { NUMBERED, withLineBreaks, withoutLineMarks, withoutOuterMarks, withStraightMarks } from './quotation-marks.ts'
+import { type Extent, quotedExtent } from './strings/read-quoted.ts'
 import { withRowsOnOwnLines, withWholeWords } from './own-lines.ts'
 import {
   type InputForm,
@@ -17,14 +17,144 @@ import {
   isInputProblem,
   type ParsedInput,
 } from './parsed-input.ts'
-import { withLineBreaks, withoutLineMarks, withoutOuterMarks, withStraightMarks } from './quotation-marks.ts'
 import { problemAt, type Recovered } from './recovery.ts'
 import { withSize } from './size-apart.ts'
-import { Source } from './source.ts'
 import { TOOL_FORMS } from './tools/shapes.ts'
 import { readToolOutput } from './tools/tool-output.ts'
 import { readAround } from './unread.ts'
 import { findApiMentions } from './words/api-mentions.ts'
+
+// Strings that hold text with a string of bytes in it, as a log of JSON does: `{"msg": "got b'\\x00\\x15'"}`.
+
+/** An escape that gives a byte by its number, with its backslash escaped again. */
+const NESTED = /\\\\(?:x[\da-f]{2}|u00|u\{|[0-3][0-7]{2}|0)/i
+/** A quotation mark that is still open at the end. */
+const OPEN = /(?:^|\W)[bB]?["'`][^"'`]{0,400}$/
+/** What is before the marks of a literal of bytes. */
+const PREFIX = /(?:^|\W)[bB]$/
+/** The first address of a dump. Backslashes in its rows are characters, also those that od -c shows before a number. */
+const FIRST_ROW = /(?:^|\W|\\[nt])(?:0x)?0{4,16}[:|│]?\s+(?:[\da-f]{2}|\\)/i
+const ESCAPES: Partial<Record<string, string>> = { n: '\n', t: '\t', r: '' }
+
+/** Undefined for a text without such strings. The escapes are resolved once, so that the inner string is left. */
+function withoutNesting({ text }: Source): ChangedText | undefined {
+  if (!NESTED.test(text)) return undefined
+  const changes: TextChange[] = []
+  const opening = /["'`]/g
+  for (let found = opening.exec(text); found; found = opening.exec(text)) {
+    const at = found.index
+    const isPrefixed = PREFIX.test(text.slice(Math.max(0, at - 2), at))
+    if (at > 0 && isWordPart(text.charCodeAt(at - 1)) && !isPrefixed) continue
+    const extent = quotedExtent(text, at)
+    const inner = text.slice(extent.innerStart, extent.innerEnd)
+    const isOfBytes = NUMBERED.test(inner.replaceAll('\\\\', ''))
+    if (isPrefixed && !isOfBytes) continue
+    if (!isOfBytes && NESTED.test(inner) && !FIRST_ROW.test(inner)) changes.push(...resolved(text, at, extent, inner))
+    opening.lastIndex = Math.max(extent.end, at + 1)
+  }
+  return changes.length === 0 ? undefined : changed(text, changes)
+}
+
+/** The changes that make a string what it says. */
+function resolved(text: string, at: number, extent: Extent, inner: string): TextChange[] {
+  const { innerStart, innerEnd, end } = extent
+  const before = inner.slice(0, NESTED.exec(inner)!.index)
+  const isQuoted = OPEN.test(before.replace(/\\[ntr]?/g, ' '))
+  // Escapes without quotation marks of their own keep the outer ones, but not around the words beside them.
+  const words = isQuoted ? 0 : before.length - (/[^\s:=]*$/.exec(before)?.[0].length ?? 0)
+  const last = inner.lastIndexOf('\\\\')
+  const length = words > 0 ? last + /^\S*/.exec(inner.slice(last))![0].length : inner.length
+  const mark = isQuoted ? '' : text[at]!
+  const escapes = Array.from(inner.matchAll(/\\([^])/g), ({ 1: char = '', index }): TextChange => {
+    const isByte = !isQuoted && index >= words && index < length
+    const by = isByte ? (char === '\\' ? '\\' : `\\${char}`) : (ESCAPES[char] ?? char)
+    return { start: innerStart + index, end: innerStart + index + 2, by }
+  })
+  return [
+    { start: at, end: innerStart, by: '' },
+    ...escapes.filter(({ start }) => start < innerStart + words),
+    { start: innerStart + words, end: innerStart + words, by: mark },
+    ...escapes.filter(({ start }) => start >= innerStart + words && start < innerStart + length),
+    { start: innerStart + length, end: innerStart + length, by: mark },
+    ...escapes.filter(({ start }) => start >= innerStart + length),
+    { start: innerEnd, end, by: '' },
+  ]
+}
+
+// Removes the numbers before the lines of a text, and before the items of a list: `1) 0x00, 0x15`. They are no bytes.
+
+/** Bytes and addresses have zeros before a small number. */
+const NUMBER = /^(0|[1-9]\d{0,8})(?:([.)])(?=\s)|[:|](?=\s)|\t)/
+/** The numbers of a table with one row are values. */
+const HAS_NUMBERS = /^[ \t]{0,20}[01](?:[:.)|]|\t.*\n\s*\S)/m
+
+/** Undefined for a text without such numbers. */
+function withoutLineNumbers(source: Source): ChangedText | undefined {
+  const { text } = source
+  if (!HAS_NUMBERS.test(text)) return undefined
+  const removed: TextChange[] = []
+  let lines = 0
+  let expected: number | undefined
+  let areItems = !text.includes('(')
+  for (let line = 0; line < source.lineCount; line++) {
+    const start = skipSpace(text, source.lineStart(line), source.lineEnd(line))
+    if (start === source.lineEnd(line)) continue
+    lines++
+    const [label = '', digits = '', sign] = NUMBER.exec(text.slice(start, start + 12)) ?? []
+    const number = Number(digits || NaN)
+    if (number !== expected && !(number <= 1 && (expected === undefined || sign !== undefined))) continue
+    removed.push({ start, end: start + label.length, by: '', why: 'line-number' })
+    areItems &&= sign !== undefined
+    expected = number + 1
+  }
+  // An item can have several lines. Other numbers at the start of only some lines can be bytes.
+  const isSure = areItems ? removed.length > 0 : removed.length === lines
+  return isSure ? { ...changed(text, removed), removed } : undefined
+}
+
+// Removes what was added to a text while it was copied: terminal colours, marks of a quoted answer, Markdown fences.
+
+const ESCAPE = '\u001b'
+/** Codes with parameters such as colours, titles, and the single letters that choose characters. */
+const TERMINAL = `${ESCAPE}(?:\\[[0-?]{0,99}[ -/]{0,9}[@-~]|\\][^\\u0007${ESCAPE}\\n]{0,999}\\u0007|[()][0-9A-Z])`
+const FENCE =
+  '^[ \\t]{0,9}(?:> ?)*(?:`{3,9}|~{3,9})[\\w+-]{0,14}[ \\t]{0,9}$|(?<![^\\s(:])`{3,9}|`{3,9}(?![^\\s).,;:!?])'
+/** Also with the initials of who wrote it, and an arrow. */
+const ANSWERED = '(?:[A-Za-z]{1,9}|[-=]{1,2})?> ?'
+const QUOTE = `^[ \\t]{0,9}(?:${ANSWERED})+`
+const WITHOUT_QUOTE = new RegExp(`^[ \\t]*(?!${ANSWERED})\\S`, 'm')
+const COMMENT = '^[ \\t]{0,9}(?:#|//) ?'
+/** PostgreSQL writes it once before all digits of a value. */
+const BYTEA = '(?<![\\w\\\\]|\\b[bB][\'"])\\\\{1,2}x(?=00(?:[\\da-fA-F]{2}){7,}(?![\\w\\\\]))'
+
+/**
+ * A quoted answer has the mark on every line, or on several below each other. Marks of both directions say who sent the
+ * bytes.
+ */
+const isQuoted = (text: string): boolean =>
+  text.includes('>') && (!WITHOUT_QUOTE.test(text) || (/^>.*\n>/m.test(text) && !/^[ \t]*</m.test(text)))
+
+/** One pattern for the marks that this text can have; undefined for most texts. */
+function marksIn(text: string): RegExp | undefined {
+  const marks = [
+    ...(text.includes(ESCAPE) ? [TERMINAL] : []),
+    ...(text.includes('```') || text.includes('~~~') ? [FENCE] : []),
+    ...(text.includes('\\x00') ? [BYTEA] : []),
+    // A program's comment has its mark on every line.
+    ...(/^\s*(?:#|\/\/)/.test(text) && !/^[ \t]*(?!#|\/\/)\S/m.test(text) ? [COMMENT] : []),
+    ...(isQuoted(text) ? [QUOTE] : []),
+  ]
+  return marks.length === 0 ? undefined : new RegExp(marks.join('|'), 'gm')
+}
+
+/** Undefined for a text without marks. */
+function withoutMarks({ text }: Source): ChangedText | undefined {
+  const marks = marksIn(text)
+  if (!marks) return undefined
+  const found = Array.from(text.matchAll(marks))
+  const changes = found.map(({ 0: mark, index }) => ({ start: index, end: index + mark.length, by: '' }))
+  return { ...changed(text, changes), removed: changes.filter((_, i) => /^\s*[A-Za-z]+>/.test(found[i]![0])) }
+}
 
 export { describeCaveats, formatInputProblem, formatSkipReason, formatUnderstood } from './format-input.ts'
 export { type InputFormInfo, listInputForms } from './forms.ts'

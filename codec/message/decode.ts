@@ -1,11 +1,32 @@
 /** The one interpreter that reads messages: it walks a plan over bytes and writes a tape. It never throws on bytes. */
 import { isUtf8 } from '../bytes/utf8.ts'
-import type { Tape } from '../layout/tape.ts'
+import type { NotedProblem, Tape } from '../layout/tape.ts'
 import { Cursor, STOP } from './cursor.ts'
-import { explicitDefault } from './explicit-default.ts'
+import { isDefault } from './equal.ts'
+import { valueOfRow } from './value.ts'
 import { readFlat } from './flat.ts'
-import type { FieldPlan, MessagePlan, StructPlan } from './plan.ts'
-import { TAG, TAG_COUNT, TAG_DATA, TAG_NUMBER, TAG_SIZE, UNDECODED } from './plan.ts'
+import {
+  type FieldPlan,
+  type MessagePlan,
+  type StructPlan,
+  TAG,
+  TAG_COUNT,
+  TAG_DATA,
+  TAG_NUMBER,
+  TAG_SIZE,
+  UNDECODED,
+} from './plan.ts'
+
+// Finds tagged fields that are sent although they hold their default; Kafka leaves them out. Runs only when somebody
+// asks for the problems.
+
+/** A problem of severity `info` if the tagged field at `row` holds its default. */
+function explicitDefault(tape: Tape, row: number): NotedProblem[] {
+  const { field } = tape.shape(row)
+  if (!field || !isDefault(field, valueOfRow(tape, row))) return []
+  const [start, end] = [tape.start(row), tape.end(row)]
+  return [{ code: 'explicit-default', severity: 'info', start, end, row, expected: 'absent', actual: 'present' }]
+}
 
 /**
  * Reads what the records field `name` holds: adds rows over exactly `[start, end)` below the open row. `cut` says that

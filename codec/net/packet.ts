@@ -1,9 +1,68 @@
 /** Parses link, tunnel, IP and TCP headers, down to the innermost TCP segment of a packet. */
 import { concat } from '../bytes/byte-arrays.ts'
 import { int32At, uint16At } from '../bytes/numbers.ts'
-import { Fragments } from './fragments.ts'
 import { hashIpv6, newSegment } from './segment.ts'
 import type { SkippedReason } from './skipped.ts'
+
+interface Fragment {
+  /** Addresses and identification. */
+  readonly key: string
+  readonly offset: number
+  readonly isLast: boolean
+  readonly data: Uint8Array
+  /** Where its packet is in the input. */
+  readonly place: number
+}
+
+interface Reassembled {
+  readonly payload: Uint8Array
+  /** Of the fragment that came first. */
+  readonly place: number
+  readonly count: number
+}
+
+interface Incomplete {
+  readonly place: number
+  /** By offset. */
+  readonly fragments: Fragment[]
+  length: number | undefined
+}
+
+const MAX_INCOMPLETE = 1000
+/** 64 KiB in fragments of 8 bytes. */
+const MAX_FRAGMENTS = 8192
+
+/** Reassembles fragmented IPv4 and IPv6 packets. */
+class Fragments {
+  readonly #incomplete = new Map<string, Incomplete>()
+  /** Fragments that have not become part of a whole packet. */
+  unused = 0
+
+  /** Undefined while fragments are missing. */
+  add(fragment: Fragment): Reassembled | undefined {
+    const { key, offset, data, place } = fragment
+    this.unused++
+    let packet = this.#incomplete.get(key)
+    if (!packet || packet.fragments.length >= MAX_FRAGMENTS) {
+      if (this.#incomplete.size >= MAX_INCOMPLETE) this.#incomplete.delete(this.#incomplete.keys().next().value!)
+      this.#incomplete.set(key, (packet = { place, fragments: [], length: undefined }))
+    }
+    const { fragments } = packet
+    fragments.splice(fragments.findLastIndex((other) => other.offset <= offset) + 1, 0, fragment)
+    if (fragment.isLast) packet.length = offset + data.length
+    const { length } = packet
+    if (length === undefined) return undefined
+    let covered = 0
+    for (const one of fragments) if (one.offset <= covered) covered = Math.max(covered, one.offset + one.data.length)
+    if (covered < length) return undefined
+    this.#incomplete.delete(key)
+    this.unused -= fragments.length
+    const payload = new Uint8Array(length)
+    for (const one of fragments)
+      if (one.offset < length) payload.set(one.data.subarray(0, length - one.offset), one.offset)
+    return { payload, place: packet.place, count: fragments.length }
+  }
+}
 
 /** Link types, as in tcpdump.org/linktypes.html. */
 export const LINK = { null: 0, ethernet: 1, raw: 101, loop: 108, sll: 113, nflog: 239, pktap: 258, sll2: 276 } as const

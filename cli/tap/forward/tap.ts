@@ -1,14 +1,48 @@
 /** The tap: listens on this machine, at one port for the first connection and one for each broker, and forwards to the brokers. */
 import { once } from 'node:events'
 import type { AddressInfo, Server, Socket } from 'node:net'
-import { type Broker, type BrokerAddress } from '../../../codec/index.ts'
+import type { Broker, BrokerAddress } from '../../../codec/index.ts'
 import type { TapWatcher } from '../tap-watcher.ts'
 import { addressText, arrivesAt, connectTo, SOCKET_OPTIONS, type TlsOptions } from './broker-link.ts'
 import { forward } from './forwarded-connection.ts'
 import type { KnownNode, NodeMemory } from './node-memory.ts'
-import { listenAtOneOf, portsFor } from './node-ports.ts'
 import { reasonOf, Remarks } from './remarks.ts'
 import { node } from '../../node-modules.ts'
+
+// Gives each broker a port of its own, the same one each time if that is free.
+
+const LOWEST = 1024
+const PORTS = 65_536 - LOWEST
+/** How many ports are tried for a broker before any free one is taken. */
+const TRIES = 20
+/** From one try to the next. A larger step seldom meets the port of another broker: most ids are close to each other. */
+const STEP = 1009
+
+/**
+ * The ports that a broker can have, best first. The broker with the id 0 comes after the first port of the tap, then the others
+ * in the order of their ids.
+ */
+const portsFor = (nodeId: number, first: number): number[] =>
+  Array.from({ length: TRIES }, (_, i) => {
+    const place = (first - LOWEST + 1 + nodeId + i * STEP) % PORTS
+    return LOWEST + (place < 0 ? place + PORTS : place)
+  })
+
+/** Starts a server at a port; at any free one for 0. Rejects if that is not possible. */
+type Listen = (port: number) => Promise<Server>
+
+/** Starts a server at the first port that is free. */
+async function listenAtOneOf(ports: readonly number[], listen: Listen): Promise<Server> {
+  for (const port of ports) {
+    try {
+      return await listen(port)
+    } catch (error) {
+      // Another program has it, or only the administrator may use it.
+      if (!['EADDRINUSE', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
+    }
+  }
+  return listen(0)
+}
 
 /**
  * How long a client stays connected that gets no broker. The tap accepts before it knows that, so clients do not wait longer

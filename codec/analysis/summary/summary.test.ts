@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { encodeRecords, formatSummary, outcomeOf, summarise } from '../../index.ts'
 import { type Body, Scene } from '../../testdata/scene.ts'
 import { ShortLived } from '../../conversation/remember.ts'
-import { Latencies } from './latencies.ts'
+import { Latencies } from './traffic.ts'
 
 /** One connection. */
 function connect(clientId?: string) {

@@ -2,13 +2,108 @@
 import { int32At } from '../../bytes/numbers.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
-import { apisNamingBrokers, brokerPlan, isKnown, responsePlan } from './broker-plans.ts'
+import { apisNamingBrokers, brokerPlan, isKnown, responsePlan, type ResponsePlan } from './broker-plans.ts'
 import { FramePieces } from './frame-pieces.ts'
-import { HeldResponse } from './held-response.ts'
-import { findBrokers, withAddresses, withAddressesInPlace, type Broker, type BrokerAddress } from './named-brokers.ts'
-import { withKnownVersions } from './offered-versions.ts'
+import { concat } from '../../bytes/byte-arrays.ts'
+import { FieldReader, type ReadField } from './field-reader.ts'
+import { type Broker, type BrokerAddress, findBrokers, withAddresses, withAddressesInPlace } from './named-brokers.ts'
 import { RequestStream, type WaitingRequest } from './request-stream.ts'
 import { PendingRequests } from '../../frame/pairing.ts'
+
+// Limits what brokers offer to versions whose brokers' addresses can be rewritten.
+
+/** UNSUPPORTED_VERSION: the answer to an ApiVersions request of a version that the broker does not know. It has the oldest form. */
+const UNSUPPORTED = 35
+
+/**
+ * The body of an ApiVersions response with known versions only, for the APIs that name brokers. Undefined if the bytes are
+ * something else.
+ */
+function withKnownVersions(body: Uint8Array, version: number): Uint8Array | undefined {
+  for (const form of [version, 0]) {
+    const limited = isKnown(API.ApiVersions, form) ? limitedIn(body, form) : undefined
+    if (limited) return limited
+  }
+  return undefined
+}
+
+function limitedIn(body: Uint8Array, version: number): Uint8Array | undefined {
+  const limited = body.slice()
+  let isRefusal = false
+  /** The last two fields. */
+  let [key, lowest]: (ReadField | undefined)[] = []
+  const reader = new FieldReader([responsePlan(API.ApiVersions, version).tail], {
+    field: (read) => {
+      if (read.field.name === 'ErrorCode') isRefusal = read.value === UNSUPPORTED
+      if (key?.field.name === 'ApiKey' && lowest && read.field.name === 'MaxVersion') {
+        // After a refusal, the client asks again with the version that it finds here.
+        const isLimited = apisNamingBrokers().has(key.value) || (isRefusal && key.value === API.ApiVersions)
+        const newest = isLimited ? (getApi(key.value)?.versions.hi ?? read.value) : read.value
+        // Where all that the broker offers is newer, its oldest version is left.
+        const offered = Math.min(read.value, Math.max(lowest.value, newest))
+        limited[read.start] = offered >> 8
+        limited[read.start + 1] = offered & 0xff
+      }
+      ;[key, lowest] = [lowest, read]
+    },
+  })
+  return reader.read(body) === body.length && reader.isDone ? limited : undefined
+}
+
+/** So much is held of a response with records. Then its records go on as they come, and its size cannot change any more. */
+const MOST_HELD = 1 << 20
+/** A longer last part is not changed. The Metadata of a million partitions fits. */
+const MOST_TAIL = 1 << 27
+const SIZE_LENGTH = 4
+
+/** A response that names brokers, held until it is known what it says of them. */
+class HeldResponse {
+  readonly #front: FieldReader
+  readonly #held: Uint8Array[] = []
+  readonly #tail: Uint8Array[] = []
+  #length = 0
+  #tailLength = 0
+  /** Whether the start of the response has gone on, with its size. */
+  #hasGone = false
+
+  constructor({ front }: ResponsePlan) {
+    this.#front = new FieldReader(front, { field: () => undefined })
+  }
+
+  get hasGone(): boolean {
+    return this.#hasGone
+  }
+
+  /** Takes the next bytes, first those with the whole size, and returns what can go on. */
+  take(piece: Uint8Array): Uint8Array[] {
+    const from = this.#length === 0 ? SIZE_LENGTH : 0
+    const tailStart = this.#front.isDone ? 0 : from + this.#front.read(piece.subarray(from))
+    if (tailStart > 0) this.#held.push(piece.subarray(0, tailStart))
+    if (tailStart < piece.length) this.#tail.push(piece.subarray(tailStart))
+    this.#length += piece.length
+    this.#tailLength += piece.length - tailStart
+    this.#hasGone ||= (!this.#front.isDone && this.#length > MOST_HELD) || this.#tailLength > MOST_TAIL
+    if (!this.#hasGone) return []
+    return [...this.#held.splice(0), ...(this.#tailLength > MOST_TAIL ? this.#tail.splice(0) : [])]
+  }
+
+  /** The last part, when all bytes are here; undefined if they are something else. */
+  tail(): Uint8Array | undefined {
+    if (!this.#front.isDone || this.#tailLength > MOST_TAIL) return undefined
+    return this.#tail.length === 1 ? this.#tail[0] : concat(this.#tail)
+  }
+
+  /** What is held, as it came or with another last part. */
+  finish(tail?: Uint8Array): Uint8Array[] {
+    if (!tail) return [...this.#held, ...this.#tail]
+    const grown = tail.length - this.#tailLength
+    const [first, ...rest] = this.#held
+    if (!first || grown === 0) return [...this.#held, tail]
+    const size = new Uint8Array(SIZE_LENGTH)
+    new DataView(size.buffer).setInt32(0, int32At(first, 0) + grown)
+    return [concat([size, first.subarray(SIZE_LENGTH)]), ...rest, tail]
+  }
+}
 
 export interface ResponseOptions {
   /** Where the client reaches a broker. */

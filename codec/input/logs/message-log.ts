@@ -7,15 +7,135 @@ import { missing } from '../../message/missing.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { Value } from '../../schema/types.ts'
 import { inRange } from '../../schema/versions.ts'
-import { readChanged } from '../changed-text.ts'
+import { changed, type ChangedText, readChanged } from '../changed-text.ts'
 import type { InputChunk, InputSkip } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../recovery.ts'
-import type { Source } from '../source.ts'
-import { asPrinted } from './as-printed.ts'
+import { isSpace, type Source } from '../source.ts'
 import { atVersion } from './at-version.ts'
 import { type LoggedValue, readLogged } from './logged-value.ts'
-import { readProduceSummary } from './produce-summary.ts'
-import { withoutLines } from './wrapped-lines.ts'
+
+// Log lines that a mail program or a terminal broke into several lines.
+
+/** What a line break replaces, by the character before it. */
+type Joint = (before: string) => string
+
+/** Mail programs break lines at spaces. */
+const AT_SPACES: Joint = () => ' '
+/** Terminals break them anywhere. A space at the end of a line can be lost; the client prints one after these marks. */
+const ANYWHERE: Joint = (before) => (before === ',' || before === ':' ? ' ' : '')
+
+/** Mail programs make no longer lines. */
+const LONGEST_IN_MAIL = 100
+
+/** The text as one line, in each way in which it can have been broken, the more likely one first. */
+function* withoutLines({ text }: Source): Generator<ChangedText> {
+  if (!text.includes('\n')) return
+  for (const joint of isFromTerminal(text) ? [ANYWHERE, AT_SPACES] : [AT_SPACES, ANYWHERE]) {
+    const breaks = Array.from(text.matchAll(/\r?\n\s*/g), ({ 0: all, index }) => {
+      const by = isSpace(text.charCodeAt(index - 1)) ? '' : /[^\r\n]$/.test(all) ? ' ' : joint(text.charAt(index - 1))
+      return { start: index, end: index + all.length, by }
+    })
+    yield changed(text, breaks)
+  }
+}
+
+/** Most lines are as wide as the terminal. */
+function isFromTerminal(text: string): boolean {
+  const widths = text
+    .trimEnd()
+    .split(/\r?\n/, 1000)
+    .map(({ length }) => length)
+  const widest = Math.max(...widths)
+  return widest > LONGEST_IN_MAIL || widths.filter((width) => width === widest).length * 2 >= widths.length
+}
+
+// Reads the only message that Kafka's client prints as a summary, because of its records: `{acks=-1,timeout=30000,partitionSizes=[...]}`.
+
+const SUMMARY = /\{acks=(-?\d+), ?timeout=(-?\d+), ?partitionSizes=\[([^\]]*)\]\}/y
+/** The topic's id since version 13, its name, the partition, and the size of its records. */
+const PARTITION = /^(?:([\w-]{22}):)?(.*)-(\d{1,10})=(\d{1,10})$/
+
+/** The fields of a ProduceRequest of any version, and where the summary ends. `before` is the line up to it. */
+function readProduceSummary(text: string, at: number, before: string): LoggedValue | undefined {
+  SUMMARY.lastIndex = at
+  const found = SUMMARY.exec(text)
+  if (!found) return undefined
+  const topics = new Map<string, { name: string; topicId?: string; partitionData: Value[] }>()
+  for (const partition of found[3] === '' ? [] : found[3]!.split(/, ?/)) {
+    const [, topicId, name = '', index, size] = PARTITION.exec(partition) ?? []
+    if (size === undefined) return undefined
+    const topic = topics.get(name) ?? { name, ...(topicId !== undefined && { topicId }), partitionData: [] }
+    topic.partitionData.push({ index: Number(index), records: missing(Number(size)) })
+    topics.set(name, topic)
+  }
+  // The client names itself at the start of its lines, with its transactional id if it has one.
+  const transactionalId = /\[Producer clientId=.*?(?:, transactionalId=(.*?))?\] /.exec(before)
+  const value = {
+    transactionalId: transactionalId ? (transactionalId[1] ?? null) : missing(),
+    acks: Number(found[1]),
+    timeoutMs: Number(found[2]),
+    topicData: [...topics.values()],
+  }
+  return { value, end: SUMMARY.lastIndex }
+}
+
+// Log lines as the client printed them: before JSON, a web page or a chat wrote their quotation marks in another way.
+
+const ENTITIES: Partial<Record<string, string>> = { quot: '"', apos: "'", amp: '&', lt: '<', gt: '>', nbsp: ' ' }
+const ESCAPES: Partial<Record<string, string>> = { n: '\n', r: '', t: '\t', b: '\b', f: '\f' }
+
+/** One way to write characters. */
+interface Writing {
+  /** What a text has only if it is written in this way. */
+  readonly sign: RegExp
+  readonly characters: RegExp
+  readonly read: (character: string) => string
+}
+
+const WRITINGS: readonly Writing[] = [
+  {
+    // HTML
+    sign: /=&(?:#0*39|#x0*27|apos|quot);/i,
+    characters: /&(?:#\d{1,6}|#x[\da-f]{1,5}|quot|apos|amp|lt|gt|nbsp);/gi,
+    read: (entity) => {
+      const name = entity.slice(1, -1).toLowerCase()
+      return ENTITIES[name] ?? fromCode(name.startsWith('#x') ? parseInt(name.slice(2), 16) : Number(name.slice(1)))
+    },
+  },
+  {
+    // A message in a JSON string
+    sign: /"\s{0,9}:\s{0,9}"(?:[^"\\\n]|\\.)*?(?:Request|Response)(?:Data|_v\d+|Header)\(/,
+    characters: /\\(?:u[\da-f]{4}|["\\/bfnrt])/gi,
+    read: (escape) =>
+      escape[1] === 'u' ? fromCode(parseInt(escape.slice(2), 16)) : (ESCAPES[escape[1]!] ?? escape[1]!),
+  },
+  {
+    // Word processors and chats
+    sign: /[=[(][‘’‚‛´]/,
+    characters: /[‘’‚‛´“”„‟]/g,
+    read: (mark) => ('“”„‟'.includes(mark) ? '"' : "'"),
+  },
+  { sign: /,[\u00a0\u202f]\w+=/, characters: /[\u00a0\u202f]/g, read: () => ' ' },
+]
+
+const fromCode = (code: number): string => (code <= 0x10ffff ? String.fromCodePoint(code) : '')
+
+/** Undefined for a text that is as it was printed. */
+function asPrinted({ text }: Source): ChangedText | undefined {
+  const writings = WRITINGS.filter(({ sign }) => sign.test(text))
+  if (writings.length === 0) return undefined
+  const changes = writings.flatMap(({ characters, read }) =>
+    Array.from(text.matchAll(characters), ({ 0: all, index }) => ({
+      start: index,
+      end: index + all.length,
+      by: read(all),
+    })),
+  )
+  return changed(
+    text,
+    changes.sort((a, b) => a.start - b.start),
+  )
+}
 
 /** The start of a printed message, and the version that kafka-python adds to its name or prints first; or of a summary. */
 const MESSAGE = /\b([A-Z]\w{2,60}?(?:Request|Response))(?:Data|_v(\d{1,3}))?(?=\((?:version=(\d{1,3})\b)?)|\{(?=acks=)/g

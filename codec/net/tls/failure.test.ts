@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { FailureDetector } from './failure.ts'
+import { FailureDetector } from './tls-stage.ts'
 
 // Sizes of encrypted records; those of the broker are negative.
 it.each([
