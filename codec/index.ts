@@ -101,7 +101,7 @@ export { summarise } from './analysis/summary/summary.ts'
 export type { BrokerLane, TimeScale, TrafficFigures, TrafficTables } from './analysis/summary/traffic.ts'
 export { intervalAt, Traffic } from './analysis/summary/traffic.ts'
 export { isRoutineError } from './analysis/usual-errors.ts'
-export { capitalise, formatCount, formatDuration, formatNames, formatSize } from './conversation/wording.ts'
+export { capitalise, formatCount, formatDuration, formatNames, formatNumber, formatSize } from './bytes/quantities.ts'
 export { endpointsOf, hostOf, portOf } from './net/byte-stream.ts'
 export type { LabelledRow, LabelledTable } from './output/summary-text.ts'
 export { FIGURE_COLUMNS, formatFigure, formatSummary, labelTables } from './output/summary-text.ts'
@@ -164,7 +164,6 @@ export {
   RECORD_FORMATS,
   type RecordFormat,
 } from './output/record-lines.ts'
-export { formatNumber } from './bytes/numbers.ts'
 export { sameBytes } from './bytes/byte-arrays.ts'
 export { sameSpec, UNRECOGNISED_FORMAT } from './frame/frame-spec.ts'
 export { findKafkaJsonFits } from './nested/values/kafka-json.ts'

@@ -4,7 +4,7 @@ import type { FrameList } from '../conversation/frame-list.ts'
 
 import type { Gap } from '../conversation/kafka-stream.ts'
 import { remember } from '../conversation/remember.ts'
-import { formatCount } from '../conversation/wording.ts'
+import { formatCount } from '../bytes/quantities.ts'
 import type { FrameDetails } from './facts/frame-details.ts'
 import type { FrameFacts } from './facts/frame-facts.ts'
 import { ClusterModel } from './model/model.ts'

@@ -1,4 +1,4 @@
-/** Big-endian numbers in bytes, and numbers in text. */
+/** Big-endian numbers in bytes. */
 
 export const uint16At = (bytes: Uint8Array, at: number): number => (bytes[at]! << 8) | bytes[at + 1]!
 
@@ -11,6 +11,3 @@ export const int64At = (bytes: Uint8Array, at: number): number =>
 
 /** Whether a number can be Unix ms in the years 2001 to 2099. */
 export const isRecentTime = (ms: number): boolean => ms >= 1e12 && ms < 4.1e12
-
-/** A whole number as `1,204,551`. `toLocaleString` takes tens of milliseconds when it is first used. */
-export const formatNumber = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')

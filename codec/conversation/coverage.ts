@@ -1,7 +1,7 @@
 /** What a result rests on: how much was read, and how much is truncated, encrypted, corrupt, guessed or skipped. */
 import { listSkipped, type SkippedCounts } from '../net/skipped.ts'
 import type { FrameList } from './frame-list.ts'
-import { formatCount } from './wording.ts'
+import { formatCount } from '../bytes/quantities.ts'
 
 /** For each reason: its kind, and the singular and plural that follow a count. Programs depend on the names. */
 const CAVEATS = {

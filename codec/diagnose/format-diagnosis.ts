@@ -1,5 +1,6 @@
 /** The sentences of diagnoses: what each explanation means, where the mistake is, and what to do. All their texts are here. */
 import { hexDigits, hexEncode } from '../bytes/hex.ts'
+import { plural } from '../bytes/quantities.ts'
 import { uvarintBytes } from '../bytes/varint.ts'
 import { visibleText } from '../bytes/visible-text.ts'
 import { formatProblem } from '../layout/format-problem.ts'
@@ -66,8 +67,6 @@ interface Told {
   readonly apiKey?: number
 }
 
-const plural = (count: string | number | undefined, noun: string): string =>
-  `${String(count)} ${noun}${Number(count) === 1 ? '' : 's'}`
 /** The bytes of an unsigned varint as hex. */
 const varintHex = (value: string | number | undefined): string => hexEncode(uvarintBytes(Number(value)), ' ')
 const elements = (facts: Facts): string => (facts.of === 'array' ? 'elements' : 'bytes')
@@ -89,7 +88,7 @@ const SENTENCES: Record<ExplanationCode, (told: Told) => string> = {
   'integer-width': ({ facts, where }) =>
     `${where} was written as ${facts.written}, but it is ${facts.own}. Write ${facts.hex}`,
   'surplus-bytes': ({ facts, at }) =>
-    `The last field ends at ${at}, with ${plural(facts.count, 'byte')} left over. Check the version, or remove the trailing bytes`,
+    `The last field ends at ${at}, with ${plural(Number(facts.count), 'byte')} left over. Check the version, or remove the trailing bytes`,
   'other-version': ({ facts, api, side }) =>
     `The bytes fit the ${side} of ${api} v${facts.version}, not v${facts.asked}. Check the version of the request, or decode them as v${facts.version}`,
   'other-api': ({ api, side }) => `The bytes fit the ${side} of ${api}. Check which request they belong to`,
@@ -101,7 +100,7 @@ const SENTENCES: Record<ExplanationCode, (told: Told) => string> = {
   'tags-missing': ({ where }) =>
     `1 byte is missing: in a flexible version every struct ends with a tag buffer, and there is none for ${where}. Insert a byte 00, which means no tagged fields`,
   'tag-count-missing': ({ facts, where, at }) =>
-    `${where} has ${plural(facts.count, 'tagged field')}, but the count is missing. Insert ${facts.hex} at ${at}`,
+    `${where} has ${plural(Number(facts.count), 'tagged field')}, but the count is missing. Insert ${facts.hex} at ${at}`,
   'tags-surplus': ({ facts, where, at }) =>
     `${where} has an extra byte 00, like a tag buffer where none belongs. Remove the byte at ${at}${elsewhere(facts)}`,
   'tags-missing-everywhere': ({ facts, where }) =>
@@ -133,7 +132,7 @@ const SENTENCES: Record<ExplanationCode, (told: Told) => string> = {
   'record-number': ({ facts, where, at }) =>
     `${where} is ${facts.number}, written as ${facts.written}${facts.plus === 1 ? ' of N+1' : ''}, but records use zigzag varints. Write ${facts.hex} at ${at}${String(facts.all).includes(',') ? `; the mistake affects ${facts.all}` : ''}. Then update the record length, the batch length and the CRC`,
   'record-length-off': ({ facts, where, at }) =>
-    `${where} is ${facts.found}, but the rest of the record has ${plural(facts.right, 'byte')}. The length does not count itself. Write ${facts.right} as ${facts.hex} at ${at}, then update the CRC`,
+    `${where} is ${facts.found}, but the rest of the record has ${plural(Number(facts.right), 'byte')}. The length does not count itself. Write ${facts.right} as ${facts.hex} at ${at}, then update the CRC`,
   'header-count-missing': ({ facts, where }) =>
     `The record ends before ${where}. Every record has a header count, even without headers. Insert ${facts.hex}, then update the record length, the batch length and the CRC`,
   'size-counts-itself': ({ facts }) =>
@@ -162,7 +161,7 @@ const SENTENCES: Record<ExplanationCode, (told: Told) => string> = {
   'batch-length': ({ facts, where, at }) =>
     `${where} is ${facts.stated}, but the rest of the batch has ${facts.right} bytes. The length counts neither itself nor baseOffset. Write ${facts.right} at ${at}`,
   'record-count': ({ facts, where }) =>
-    `${where} declares ${plural(facts.stated, 'record')} and lastOffsetDelta is ${facts.lastDelta}, but the batch has ${plural(facts.present, 'record')}. Write ${facts.present}, then update the CRC`,
+    `${where} declares ${plural(Number(facts.stated), 'record')} and lastOffsetDelta is ${facts.lastDelta}, but the batch has ${plural(Number(facts.present), 'record')}. Write ${facts.present}, then update the CRC`,
   crc: ({ facts, where }) =>
     `${where} stores ${facts.stored}, but the computed checksum is ${facts.computed}. The records can still be decoded. If they are correct, write ${facts.computed}`,
   'value-version': ({ facts, at }) =>
@@ -184,7 +183,7 @@ const NAMES: Record<ForeignProtocol, (facts: Facts) => string> = {
   postgres: (f) => `a PostgreSQL ${f.message}`,
   amqp: (f) => `the header of AMQP ${f.version}`,
   'line-breaks': (f) =>
-    `only line breaks, ${plural(f.count, 'byte')} of CR and LF, as at the end of an HTTP header or from a telnet session`,
+    `only line breaks, ${plural(Number(f.count), 'byte')} of CR and LF, as at the end of an HTTP header or from a telnet session`,
   text: (f) => `plain text (${f.line})`,
 }
 
@@ -205,7 +204,7 @@ const ADVICE: Record<ForeignProtocol, string> = {
 function sizeWords({ size, hex, spells, follow }: Facts, protocol: ForeignProtocol): string {
   if (size === undefined) return ''
   const text = spells === '' || protocol === 'tls' || protocol === 'postgres' ? '' : `, which spells "${spells}"`
-  return ` Kafka would read its first 4 bytes as the size ${size} (0x${hex})${text}, and ${plural(follow, 'byte')} ${follow === 1 ? 'follows' : 'follow'}.`
+  return ` Kafka would read its first 4 bytes as the size ${size} (0x${hex})${text}, and ${plural(Number(follow), 'byte')} ${follow === 1 ? 'follows' : 'follow'}.`
 }
 
 /** Sentences about bytes of another protocol. */
@@ -214,7 +213,7 @@ export const formatForeign = ({ protocol, facts }: Foreign): string =>
 
 /** The note on a line break after a frame. */
 export const formatNewline = (count: number): string =>
-  `A newline (${plural(count, 'byte')}) follows the frame, as echo and editors add one. It was skipped; a broker would read it as the start of the next size.`
+  `A newline (${plural(Number(count), 'byte')}) follows the frame, as echo and editors add one. It was skipped; a broker would read it as the start of the next size.`
 
 /** A few words that name an explanation. */
 export const explanationTitle = ({

@@ -1,5 +1,5 @@
 /** What an input holds besides frames: counts by reason, and their wording. */
-import { formatNumber } from '../bytes/numbers.ts'
+import { formatNumber } from '../bytes/quantities.ts'
 
 /** The singular and plural that follow a count, in the order in which they are listed. */
 const WORDING = {

@@ -6,7 +6,7 @@ import { type FrameFacts, NO_FACTS } from '../analysis/facts/frame-facts.ts'
 import { type TopicIndex, topicIndexOf } from '../analysis/facts/topic-index.ts'
 import type { Connection } from '../conversation/frame-list.ts'
 import { type Exchange, isTlsAlert, latencyOf, OUTCOME_LABELS, outcomeOf } from '../analysis/outcome.ts'
-import { formatNames, formatSize } from '../conversation/wording.ts'
+import { formatNames, formatSize } from '../bytes/quantities.ts'
 
 export type LinePaint = (ink: 'dim' | 'bold' | 'error', text: string) => string
 

@@ -1,4 +1,5 @@
 /** The value of a row as one line of text, and its kind, which decides how it looks. */
+import { plural } from '../bytes/quantities.ts'
 import { hexDigits, hexEncode } from '../bytes/hex.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 import { quotedText } from '../bytes/visible-text.ts'
@@ -57,9 +58,6 @@ function showValue({ code, role }: NodeShape, value: Value | undefined): ShownVa
   if (role === 'checksum') return { text: `0x${hexDigits(Number(value), 8)}`, look: 'plain' }
   return { text: Object.is(value, -0) ? '-0' : String(value), look: 'plain' }
 }
-
-/** `1 element`, `2 elements`. */
-export const plural = (count: number, noun: string): string => `${String(count)} ${noun}${count === 1 ? '' : 's'}`
 
 /** Text where the bytes are printable UTF-8, otherwise hex. */
 export function bytesText(bytes: Uint8Array): string {

@@ -14,7 +14,7 @@ import { formatRemark } from '../diagnose/remarks.ts'
 import { formatProblem } from '../layout/format-problem.ts'
 import { maskHex } from '../layout/secrets.ts'
 import { otherPeer } from '../net/byte-stream.ts'
-import { plural } from './format-value.ts'
+import { plural } from '../bytes/quantities.ts'
 
 /** What is named where other frames have their API. */
 const NAMES: Readonly<Record<Exclude<FrameKind, 'message'>, string>> = {

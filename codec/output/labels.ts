@@ -1,7 +1,8 @@
 /** Types and values as they are written beside their bytes, where they must not seem to contradict them. */
 import type { Layout } from '../layout/layout.ts'
 import type { NodeShape } from '../layout/shape.ts'
-import { formatValue, plural, type ShownValue } from './format-value.ts'
+import { formatValue, type ShownValue } from './format-value.ts'
+import { plural } from '../bytes/quantities.ts'
 
 /** `compact_string?`, `compact []TopicData`. A question mark means nullable. */
 export function labelType({ type, nullable, code }: Pick<NodeShape, 'type' | 'nullable'> & Partial<NodeShape>): string {

@@ -11,7 +11,7 @@ import type { Value } from '../schema/types.ts'
 import { type Codec, compressionOf } from '../records/compression/codecs.ts'
 import { CRC_START, MAGIC_OFFSET } from '../records/value.ts'
 import { isXerial, XERIAL_HEADER } from '../records/compression/xerial.ts'
-import { byteWords, dateWords, durationWords, groupedWords } from './units.ts'
+import { formatBinarySize, formatDate, formatExactDuration, formatLongNumber } from '../bytes/quantities.ts'
 import { bitsOf, entryOf, knownMeaningOf } from './value-meaning.ts'
 
 // Describes how bytes are compressed, as far as their first bytes show it.
@@ -71,7 +71,7 @@ export function meaningOfValue(layout: Layout, row: number, value: Value): strin
     case 'suffix.windowStart':
     case 'suffix.windowEnd':
     case 'message.timestamp':
-      return dateWords(value as bigint)
+      return formatDate(value as bigint)
     case 'batch.lastOffsetDelta': {
       const base = siblingValue(layout, layout.parent(row), 'baseOffset')
       return base === undefined ? undefined : `offset ${base + BigInt(value as number)}`
@@ -95,13 +95,13 @@ function tableWords(layout: Layout, row: number, value: Value): string | undefin
   if (typeof value !== 'number' && typeof value !== 'bigint') return undefined
   switch (is) {
     case 'timestamp':
-      return dateWords(BigInt(value))
+      return formatDate(BigInt(value))
     case 'duration':
-      return durationWords(BigInt(value))
+      return formatExactDuration(BigInt(value))
     case 'bytes':
-      return byteWords(BigInt(value))
+      return formatBinarySize(BigInt(value))
     case 'offset':
-      return groupedWords(BigInt(value))
+      return formatLongNumber(BigInt(value))
     case 'bits':
       return bitWords(layout, row)
     default:
@@ -129,7 +129,7 @@ const keyTypeWords = (name: string | undefined): string | undefined =>
 /** With a delete horizon (KIP-534), the base timestamp is the time after which tombstones can be removed. */
 function horizonWords(layout: Layout, row: number, stamp: bigint): string | undefined {
   const attributes = siblingValue(layout, layout.parent(row), 'attributes') ?? 0n
-  return (attributes & 64n) === 0n ? dateWords(stamp) : `delete horizon, ${dateWords(stamp) ?? stamp}`
+  return (attributes & 64n) === 0n ? formatDate(stamp) : `delete horizon, ${formatDate(stamp) ?? stamp}`
 }
 
 /**
@@ -155,8 +155,8 @@ function deltaWords(layout: Layout, row: number, delta: bigint): string | undefi
   if (stamp === undefined) return undefined
   // With log-append time, every record has the time when the broker appended the batch.
   return appended
-    ? `${dateWords(stamp) ?? stamp}, log-append time: the batch's max timestamp ${stamp}, whatever the delta`
-    : dateWords(stamp + delta)
+    ? `${formatDate(stamp) ?? stamp}, log-append time: the batch's max timestamp ${stamp}, whatever the delta`
+    : formatDate(stamp + delta)
 }
 
 /** What the header of a batch says about the deltas in its records. */

@@ -6,7 +6,7 @@ import { nestFindings } from '../analysis/findings/finding-log.ts'
 import type { PartitionFigures } from '../analysis/summary/partition-table.ts'
 import type { Summary, SummaryFinding } from '../analysis/summary/summary.ts'
 import type { TrafficFigures, TrafficTables } from '../analysis/summary/traffic.ts'
-import { formatCount, formatDuration, formatSize } from '../conversation/wording.ts'
+import { formatCount, formatDuration, formatSize } from '../bytes/quantities.ts'
 import { describeChecked, describeCoverage, isNothingRead } from '../conversation/coverage.ts'
 import { inTable } from './field-lines.ts'
 

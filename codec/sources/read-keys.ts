@@ -1,5 +1,5 @@
 /** Collects TLS secrets before captures are read: from key logs, however they are encoded, and from pcapng files. */
-import { formatCount } from '../conversation/wording.ts'
+import { formatCount } from '../bytes/quantities.ts'
 import { FrameList } from '../conversation/frame-list.ts'
 import type { StopSignal } from '../diagnose/find/found-frame.ts'
 import { isKeyLog, KEY_LOG_LINE } from '../input/key-log-line.ts'

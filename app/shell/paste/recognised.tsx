@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react'
 import {
   describeCaveats,
+  formatCount,
   formatNumber,
   formatInputProblem,
   formatNewline,
@@ -90,16 +91,14 @@ function selectText(start: number, end: number): void {
   box.setSelectionRange(start, end)
 }
 
-const plural = (count: number, noun: string): string => `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`
-
 /** `148 bytes, one frame`. */
 function amount(
   { answer, frames }: ReadText,
   bytes = frames.reduce((sum, frame) => sum + frame.bytes.length, 0),
 ): string {
-  if (frames[0]?.printed) return plural(countRecords(frames), 'record')
+  if (frames[0]?.printed) return formatCount(countRecords(frames), 'record')
   const sides = isInputProblem(answer) ? 0 : new Set(answer.chunks.map(({ direction }) => direction)).size
-  return `${plural(bytes, 'byte')}, ${plural(frames.length, 'frame')}${sides > 1 ? ', both directions' : ''}`
+  return `${formatCount(bytes, 'byte')}, ${formatCount(frames.length, 'frame')}${sides > 1 ? ', both directions' : ''}`
 }
 
 /** The form that the text is read as. Other forms that fit come first in the list. */
@@ -164,7 +163,9 @@ function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly
   const holes = all.filter(({ isReplaced }) => !isReplaced)
   const omitted = holes
     .slice(0, MAX_LISTED_HOLES)
-    .map(({ at, length }) => `${length === undefined ? 'some bytes' : plural(length, 'byte')} at 0x${hexDigits(at)}`)
+    .map(
+      ({ at, length }) => `${length === undefined ? 'some bytes' : formatCount(length, 'byte')} at 0x${hexDigits(at)}`,
+    )
   const newline = found.frames.find((frame) => frame.newline !== undefined)?.newline
   const leftOut = found.frames.reduce((sum, frame) => sum + frame.leftOut.length, 0)
   return (
@@ -177,7 +178,7 @@ function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly
       {holes.length > 0 && (
         <p className="paste-say">
           The text omits {omitted.join(', ')}
-          {holes.length > omitted.length && ` and more in ${plural(holes.length - omitted.length, 'place')}`}.{' '}
+          {holes.length > omitted.length && ` and more in ${formatCount(holes.length - omitted.length, 'place')}`}.{' '}
           {answer.form === 'strace' ? 'Run strace with -s 65536 to get whole buffers.' : 'Later offsets are shifted.'}
         </p>
       )}
@@ -190,7 +191,7 @@ function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly
         <p className="paste-say">
           The bytes were re-encoded from the logged values.
           {leftOut > 0 &&
-            ` The log omits records: ${plural(leftOut, 'place')} ${leftOut === 1 ? 'has' : 'have'} an empty batch of 61 bytes instead.`}
+            ` The log omits records: ${formatCount(leftOut, 'place')} ${leftOut === 1 ? 'has' : 'have'} an empty batch of 61 bytes instead.`}
         </p>
       )}
       {newline !== undefined && <p className="paste-say">{formatNewline(newline)}</p>}
@@ -208,7 +209,7 @@ function Skipped({ found: { answer, skippedLines = 0, hasSecrets } }: { readonly
   if (skipped.length === 0) return null
   return (
     <details className="paste-skipped">
-      <summary>{skippedLines === 0 ? 'Ignored text' : `${plural(skippedLines, 'line')} skipped`}</summary>
+      <summary>{skippedLines === 0 ? 'Ignored text' : `${formatCount(skippedLines, 'line')} skipped`}</summary>
       <ol>
         {skipped.slice(0, LISTED).map(({ start, end, line, column, text, why }) => (
           <li key={`${start} ${why}`}>

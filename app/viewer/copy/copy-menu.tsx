@@ -1,7 +1,7 @@
 /** The menu that copies a frame, or what is selected of it, in the forms that people and programs take; and saves its bytes. */
 import { save } from '../../ui/save-bytes.ts'
 import { useState } from 'react'
-import { formatNumber, literalLabel, LITERAL_LANGUAGES, overlaps } from '../../../codec/index.ts'
+import { formatCount, literalLabel, LITERAL_LANGUAGES, overlaps } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { useSelection } from '../../document/selection.ts'
 import { layoutShown, layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
@@ -14,8 +14,6 @@ import { copyOf, fileNameOf, partOfFrame, type CopyForm } from './copy-forms.ts'
 
 /** Languages that many clients are written in. The command has more. */
 const LANGUAGES = LITERAL_LANGUAGES.filter((language) => !['node', 'erlang', 'elixir'].includes(language))
-
-const plural = (count: number): string => `${formatNumber(count)} ${count === 1 ? 'byte' : 'bytes'}`
 
 export function CopyMenu(words: MenuWords) {
   const [value, onChange] = useState('frame')
@@ -74,20 +72,20 @@ export function useCopyGroups(subject: string): CopyGroups {
       items: [
         { label: 'Source code', groups: [{ items: languages }] },
         item('printf', 'printf | nc'),
-        { label: 'Download', hint: plural(part.end - part.start), onSelect: download },
+        { label: 'Download', hint: formatCount(part.end - part.start, 'byte'), onSelect: download },
       ],
     },
   ]
   const subjects = [
-    { value: 'frame', label: `${shown.title}, ${plural(state.bytes.length)}` },
+    { value: 'frame', label: `${shown.title}, ${formatCount(state.bytes.length, 'byte')}` },
     ...(selection && selectedLayout.origin
-      ? [{ value: 'content', label: `Decompressed, ${plural(selectedLayout.bytes.length)}` }]
+      ? [{ value: 'content', label: `Decompressed, ${formatCount(selectedLayout.bytes.length, 'byte')}` }]
       : []),
     ...(selection
       ? [
           {
             value: 'selection',
-            label: `${selection.name || 'Selected bytes'}, ${plural(selection.end - selection.start)}`,
+            label: `${selection.name || 'Selected bytes'}, ${formatCount(selection.end - selection.start, 'byte')}`,
           },
         ]
       : []),

@@ -1,6 +1,6 @@
 /** Brokers that are down or slow, and partitions without a leader. */
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
-import { capitalise, formatCount, formatDuration, formatNames } from '../../conversation/wording.ts'
+import { capitalise, formatCount, formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
 import { findOutages, type Outage } from '../model/outages.ts'

@@ -1,7 +1,6 @@
 /** Consumers that fall behind, read records again, skip them, or wait behind a transaction. */
-import { formatNumber } from '../../bytes/numbers.ts'
 import { ERROR } from '../../catalog/api-keys.ts'
-import { formatCount, formatDuration, formatNames } from '../../conversation/wording.ts'
+import { formatCount, formatDuration, formatNames, formatNumber } from '../../bytes/quantities.ts'
 import { fieldPath } from '../model/observed.ts'
 import type { Partition } from '../model/partitions.ts'
 import type { LagSample, LagTrend, Reader, Rewind } from '../model/readers.ts'

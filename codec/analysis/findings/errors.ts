@@ -1,7 +1,7 @@
 /** Error codes and retries that no other rule explains. Their severity comes from what follows. */
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import { append } from '../../conversation/remember.ts'
-import { formatDuration, formatNames } from '../../conversation/wording.ts'
+import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
 import type { Failure } from '../model/failures.ts'
 import type { Group } from '../model/members.ts'

@@ -1,7 +1,7 @@
 /** Members that keep their group from working. */
 import { quotedText } from '../../bytes/visible-text.ts'
 import { API } from '../../catalog/api-keys.ts'
-import { formatDuration, formatNames } from '../../conversation/wording.ts'
+import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { Group, Member } from '../model/members.ts'
 import type { Client, Session } from '../model/parties.ts'
 import type { Rebalance } from '../model/rebalances.ts'

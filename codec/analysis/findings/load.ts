@@ -1,8 +1,7 @@
 /** Clients that waste the brokers' resources. */
-import { formatNumber } from '../../bytes/numbers.ts'
 import { API, apiName } from '../../catalog/api-keys.ts'
 import { remember } from '../../conversation/remember.ts'
-import { formatCount, formatDuration } from '../../conversation/wording.ts'
+import { formatCount, formatDuration, formatNumber } from '../../bytes/quantities.ts'
 import { countDeclared } from '../facts/frame-facts.ts'
 import { fieldPath } from '../model/observed.ts'
 import type { Client } from '../model/parties.ts'

@@ -1,7 +1,7 @@
 /** Producers that lose records, store them twice, are fenced, or send them to the wrong broker. */
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import { remember } from '../../conversation/remember.ts'
-import { formatCount, formatDuration, formatNames } from '../../conversation/wording.ts'
+import { formatCount, formatDuration, formatNames } from '../../bytes/quantities.ts'
 import { countDeclared } from '../facts/frame-facts.ts'
 import type { Failure } from '../model/failures.ts'
 import { fieldPath } from '../model/observed.ts'

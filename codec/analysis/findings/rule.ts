@@ -1,5 +1,5 @@
 /** What a rule for a finding sees, how it reports, and the measures that all rules share. */
-import { formatNumber } from '../../bytes/numbers.ts'
+import { formatNumber } from '../../bytes/quantities.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { FrameError, FrameFacts } from '../facts/frame-facts.ts'
 import type { ClusterModel } from '../model/model.ts'

@@ -1,6 +1,6 @@
 /** Client and listener disagree about TLS or SASL. */
 import { utf8Decode } from '../../bytes/utf8.ts'
-import { formatDuration } from '../../conversation/wording.ts'
+import { formatDuration } from '../../bytes/quantities.ts'
 import { portOf } from '../../net/byte-stream.ts'
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'

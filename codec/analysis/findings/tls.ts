@@ -1,6 +1,6 @@
 /** TLS handshakes that fail. Up to TLS 1.2 the alert is readable; in TLS 1.3 it mostly is not. */
 import { remember } from '../../conversation/remember.ts'
-import { capitalise, formatCount, formatNames } from '../../conversation/wording.ts'
+import { capitalise, formatCount, formatNames } from '../../bytes/quantities.ts'
 import type { TlsFailure } from '../../net/byte-stream.ts'
 import type { Session } from '../model/parties.ts'
 import type { Rule } from './rule.ts'

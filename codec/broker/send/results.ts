@@ -1,5 +1,5 @@
 /** Counts the results of a response that has one for each topic, partition, group or other target. */
-import { formatNumber } from '../../bytes/numbers.ts'
+import { formatNumber } from '../../bytes/quantities.ts'
 import { apiName } from '../../catalog/api-keys.ts'
 import { errorName } from '../../analysis/facts/frame-facts.ts'
 import type { Layout } from '../../layout/layout.ts'

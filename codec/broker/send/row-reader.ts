@@ -1,5 +1,5 @@
 /** Reads the fields of a message by name, as far as they were decoded, and words them for a sentence. */
-import { formatNumber } from '../../bytes/numbers.ts'
+import { formatNumber } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { valueMeaningOf } from '../../output/value-meaning.ts'

@@ -1,6 +1,6 @@
 /** The diagram that protocols are described with: four bytes in a row, under the numbers of their 32 bits. */
 import type { Range } from '../../bytes/range.ts'
-import { plural } from '../format-value.ts'
+import { plural } from '../../bytes/quantities.ts'
 import { drawBrackets } from './brackets.ts'
 import { type Colours, coloursOf } from './colours.ts'
 import { fittingText, textWidth, type Area, type Box, type Shape } from './shapes.ts'

@@ -4,7 +4,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { isIndexed } from '../../layout/path.ts'
 import { contentStart } from '../../layout/read-value.ts'
 import type { Region } from '../../layout/shape.ts'
-import { plural } from '../format-value.ts'
+import { plural } from '../../bytes/quantities.ts'
 import { labelValue } from '../labels.ts'
 import { valueWords } from '../value-words.ts'
 

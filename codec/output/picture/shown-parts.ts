@@ -3,7 +3,7 @@ import type { Range } from '../../bytes/range.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { hexPairs, secretsIn } from '../../layout/secrets.ts'
 import type { Region } from '../../layout/shape.ts'
-import { plural } from '../format-value.ts'
+import { plural } from '../../bytes/quantities.ts'
 import { frameParts, type FramePart } from './frame-parts.ts'
 
 /** Fields of a picture; the rest is one part. */

@@ -2,7 +2,7 @@
 import { take } from '../../../shell/paste/take.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { warn } from '../../../ui/messages.ts'
-import { plural } from './row-words.ts'
+import { formatCount } from '../../../../codec/index.ts'
 
 const refuse = (): void =>
   warn('This is not a TLS key log: it has no line such as CLIENT_RANDOM or CLIENT_TRAFFIC_SECRET_0.')
@@ -11,8 +11,8 @@ export function EncryptedNote({ count }: { readonly count: number }) {
   return (
     <p className="encrypted-note">
       <span>
-        No key for {plural(count, 'TLS connection')}. Drop a key log (SSLKEYLOGFILE) here to decrypt. Keys stay in this
-        tab and are never stored.
+        No key for {formatCount(count, 'TLS connection')}. Drop a key log (SSLKEYLOGFILE) here to decrypt. Keys stay in
+        this tab and are never stored.
       </span>
       <FileButton
         look="line"

@@ -1,6 +1,6 @@
 /** The head of the list of a file: what was read, how far it is, and what was left out. */
 import { useEffect, useRef } from 'react'
-import { formatDuration, visibleText } from '../../../../codec/index.ts'
+import { formatCount, formatDuration, visibleText } from '../../../../codec/index.ts'
 import { useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { FRONT_HREF, navigate } from '../../../shell/router.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
@@ -9,7 +9,6 @@ import { focusList } from './conversation-rows.tsx'
 import { EncryptedNote } from './encrypted-note.tsx'
 import { FilterField } from './filter-field.tsx'
 import { Remarks, SaveMenu } from './head-parts.tsx'
-import { plural } from './row-words.ts'
 import { TopicNamesNote } from './topic-names-note.tsx'
 
 export function FileHead({ state }: { readonly state: ConversationState }) {
@@ -30,9 +29,9 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
         </h1>
         <span className="list-counts">
           {isReading
-            ? `${plural(exchanges, 'exchange')} so far`
+            ? `${formatCount(exchanges, 'exchange')} so far`
             : brokers > 0 &&
-              [plural(clients, 'client'), plural(brokers, 'broker'), plural(connections, 'connection')]
+              [formatCount(clients, 'client'), formatCount(brokers, 'broker'), formatCount(connections, 'connection')]
                 .concat(duration === undefined ? [] : formatDuration(duration))
                 .join(' · ')}
         </span>

@@ -1,9 +1,8 @@
 /** What the heads of lists have in common, whether they are about a file or about live traffic. */
-import { describeCoverage, visibleText } from '../../../../codec/index.ts'
+import { describeCoverage, formatCount, visibleText } from '../../../../codec/index.ts'
 import { Menu } from '../../../ui/menu.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { ExportMenu } from './export-menu.tsx'
-import { plural } from './row-words.ts'
 
 export const SaveMenu = () => <Menu label="Save" name="Save exchanges" Open={ExportMenu} />
 
@@ -16,7 +15,7 @@ export function Remarks({ state, isOpen }: { readonly state: ConversationState; 
   return (
     <details className="list-note" open={isOpen}>
       <summary>
-        {visibleText(first)} {plural(details.length, 'more note')}
+        {visibleText(first)} {formatCount(details.length, 'more note')}
       </summary>
       <ul>
         {details.map((text) => (

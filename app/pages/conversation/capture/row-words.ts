@@ -1,8 +1,4 @@
 /** Times and numbers as the list writes them. */
-import { formatNumber } from '../../../../codec/index.ts'
-
-/** `1 exchange`, `2,000 exchanges`. */
-export const plural = (count: number, noun: string): string => `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`
 
 /** Seconds since the first packet: `0.051`, `71.3`, `2:03:07`. */
 export function timeText(micros: number | undefined): string {

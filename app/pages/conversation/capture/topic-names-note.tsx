@@ -4,7 +4,7 @@ import { useConversationState } from '../../../shell/conversation/conversation-s
 import { Button } from '../../../ui/button.tsx'
 import { lazyPart } from '../../../ui/lazy-part.tsx'
 import { Awaited } from '../../../ui/overlay.ts'
-import { plural } from './row-words.ts'
+import { formatCount } from '../../../../codec/index.ts'
 
 const TopicNamesDialog = lazyPart(
   async () => (await import('./topic-names-dialog.tsx')).TopicNamesDialog,
@@ -22,8 +22,8 @@ export function TopicNamesNote({ unnamed = [] }: { readonly unnamed: readonly st
     <p className="encrypted-note">
       <span>
         {unnamed.length > 0
-          ? `No frame gives the name of ${plural(unnamed.length, 'topic id')}.`
-          : `You have named ${plural(given, 'topic id')}.`}
+          ? `No frame gives the name of ${formatCount(unnamed.length, 'topic id')}.`
+          : `You have named ${formatCount(given, 'topic id')}.`}
       </span>
       <Button look="line" aria-haspopup="dialog" onClick={() => setOpen(true)}>
         {unnamed.length > 0 ? 'Name topics' : 'Change names'}

@@ -1,6 +1,6 @@
 /** The head of the list of live traffic: where it comes from, whether it goes on, and what can be done about it. */
 import { useEffect, useRef } from 'react'
-import { formatNumber, visibleText } from '../../../../codec/index.ts'
+import { formatCount, formatNumber, visibleText } from '../../../../codec/index.ts'
 import { useBroker } from '../../../document/broker-store.ts'
 import { useConversation } from '../../../shell/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -8,7 +8,6 @@ import type { ConversationState, TapState } from '../../../workers/conversation/
 import { focusList } from '../capture/conversation-rows.tsx'
 import { FilterField } from '../capture/filter-field.tsx'
 import { Remarks, SaveMenu } from '../capture/head-parts.tsx'
-import { plural } from '../capture/row-words.ts'
 import { TopicNamesNote } from '../capture/topic-names-note.tsx'
 import { connectAgain } from './connect.ts'
 
@@ -90,7 +89,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
       )}
       {dropped > 0 && (
         <p className="list-note">
-          {plural(dropped, 'older frame')} {dropped === 1 ? 'was' : 'were'} dropped: the newest{' '}
+          {formatCount(dropped, 'older frame')} {dropped === 1 ? 'was' : 'were'} dropped: the newest{' '}
           {formatNumber(Math.round(keep / 2 ** 20))} MiB are kept.
         </p>
       )}
