@@ -1,4 +1,20 @@
-/** What unknown bytes can be read as: every format, API and version that fits, sorted by how much in the bytes supports it. */
+/**
+ * Ranks the ways to decode unknown bytes: every format, API and version that fits, by the evidence for it.
+ *
+ * A request header names its API and version, and a record batch has a checksum, so those give few candidates. A
+ * response or a bare body names nothing, so it is decoded as every version of every API, within the budget of a
+ * `Meter`. Scores are in points, roughly bits of evidence:
+ *
+ *     plausibility of the values   readable strings, known error codes, valid checksums
+ *   + prior                        how common the format and the API are; whether the size prefix matches
+ *   = score
+ *   + CLEAN_BONUS                  if decoding ends exactly at the last byte
+ *   = rank
+ *
+ * Unless one candidate is convincing, broken ones are scored again as they would be after their best fix. So a Metadata
+ * response with one mistake can beat an unrelated message that fits by chance. The best candidate is only called sure
+ * if it leads the next by more than `SURE_MARGIN`.
+ */
 import { int32At } from '../bytes/numbers.ts'
 import { spliced } from '../bytes/byte-arrays.ts'
 import { API } from '../catalog/api-keys.ts'
@@ -35,7 +51,7 @@ export interface Candidate {
   readonly spec: FrameSpec
   /** Whether it uses up all bytes without an error. */
   readonly clean: boolean
-  /** How much supports it, about in bits. */
+  /** The evidence for it, roughly in bits. */
   readonly score: number
   /** Whether it would be clean if the size were right, or if the end were there. */
   readonly nearly?: true
@@ -43,7 +59,7 @@ export interface Candidate {
   readonly named?: true
 }
 
-/** Of large inputs, every candidate reads only the start; the best of these read all bytes. */
+/** On large input, every spec decodes only this prefix, and only the best ones go on to decode all bytes. */
 const START = 2048
 const WHOLE = 32
 const MOST_CANDIDATES = 400
@@ -63,7 +79,7 @@ const OFTEN: Readonly<Record<number, number>> = {
   22: 1,
 }
 
-/** What the first four bytes are, read as a size. */
+/** How the first four bytes, read as a size, compare with the number of bytes after them. */
 export type Extent =
   | 'whole' // as many bytes follow
   | 'cut' // fewer bytes follow, but enough to recognise the frame
@@ -72,7 +88,7 @@ export type Extent =
 
 /** Largest difference between a size and the bytes after it that still counts as a wrong size. */
 export const OFF = 8
-/** The smallest part of a frame that must be there to recognise it by its size, unless a header shows what it is. */
+/** The fraction of a frame that must be present to recognise it by its size, unless a header identifies it. */
 const LEAST_PART = 1 / 16
 
 export function extentOf(bytes: Uint8Array): Extent {
@@ -100,7 +116,7 @@ function formatPrior({ format }: FrameSpec, { extent }: Context): number {
   const beside = sized ? -20 : 0
   if (format === 'header+body') return beside
   if (format === 'body') return beside - 8
-  // They fit only if all entries ascend.
+  // An index fits only if all its entries ascend, which rarely happens by chance.
   if (format.endsWith('-index')) return beside + 30
   if (OFTEN_PASTED.test(format)) return beside + 10
   const group = formatNamed(format.slice(format.indexOf(':') + 1))?.group
@@ -143,13 +159,13 @@ export function candidatesFor(
     candidates.push(...fitting(context, openSpecs(chosen, BARE), known))
   candidates.sort(byWorth)
   const ranked = repairs ? withRepaired(context, candidates, chosen).sort(byWorth) : candidates
-  // Beside a request with a client id, a response that has less to show is chance.
+  // Next to a request with a client id, a lower-ranked response is a coincidence.
   return ranked[0]?.named ? ranked.filter((one) => one.named) : ranked.slice(0, MOST_CANDIDATES)
 }
 
 /** An exact fit with this score needs no comparison with repaired responses. */
 const CONVINCING = 30
-/** Longer responses are not repaired as every API. */
+/** For longer responses, repairs are not tried with every API. */
 const MAX_GUESSED_BYTES = 4096
 const MAX_REPAIRED = 6
 
@@ -189,11 +205,11 @@ function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen)
   return [...scored, ...guesses.filter(({ spec, score }) => score > (hasFit ? prior(spec) + CLEAN : 0))]
 }
 
-/** Points against any mistake, and against one of hundreds of responses, of which some always fits after a fix. */
+/** Penalties for needing any fix, and for being one of hundreds of responses, some of which always fit after a fix. */
 const BROKEN = 2
 const GUESSED = 6
 
-/** From this score on, bytes that are not a whole frame are not compared with parts of frames. */
+/** If a frame with a size scores higher, formats without a size are not tried. */
 const FRAMED = 24
 
 /** Points for reading to the last byte. They are limited, because some formats accept nearly any bytes. */
@@ -220,14 +236,14 @@ const MIN_SURE_RESPONSE = 56
 export const mayBeOtherResponse = ({ spec, score }: Candidate): boolean =>
   spec.side === 'response' && hasHeader(spec) && score - (hasSize(spec) ? FRAMED : 0) < MIN_SURE_RESPONSE
 
-/** Whether bytes that read to their end without a size may as well be a frame that is cut off, or whose size is wrong. */
+/** Whether bytes that decode cleanly without a size could equally be a truncated frame, or one with a wrong size. */
 export const mayBeCut = ([best, ...others]: readonly Candidate[]): boolean =>
   best?.clean === true && others.some((other) => other.nearly === true && worth(best) - worth(other) <= AHEAD)
 
 /** Without a size, longer lengths are taken as misread rather than as truncated. */
 const MAX_UNSIZED = 65_536
 
-/** The specs that read the bytes to their end; or all of them, if `any`. */
+/** Candidates for the specs that decode the bytes to their end, or for all specs if `keepAll` is set. */
 function fitting(context: Context, specs: Iterable<FrameSpec>, any: boolean): Candidate[] {
   const { bytes, meter, extent } = context
   const found: Candidate[] = []
@@ -274,7 +290,6 @@ function withHeaderTags(context: Context): Candidate[] {
   })
 }
 
-/** Points against this mistake. */
 const TAGS = 4
 
 /** Whether only the end of the frame is missing: all lengths are possible in a frame of this size. */
@@ -304,13 +319,13 @@ function priorOf(context: Context, spec: FrameSpec): number {
   return formatPrior(spec, context) + often + says
 }
 
-/** An API key with one of its versions in the right place is hardly chance, but zeros may be anything. */
+/** A valid API key and version at the right offset is strong evidence, unless they are zeros. */
 const saysOf = ({ apiKey, version }: FrameSpec): number => (apiKey === 0 ? (version === 0 ? 0 : 6) : 20)
 
-/** Points against a request whose header is right and whose body is not, and the fewest that remain for the header. */
+/** The penalty for a broken body after a valid request header, and the minimum score that the header keeps. */
 const MISTAKE = 12
 const HEADER = 10
-/** Points of a body that is hardly chance. */
+/** A body with more evidence than this is unlikely to fit by chance. */
 const MUCH = 40
 
 /**
@@ -347,7 +362,7 @@ function fromHeader(context: Context, spec: FrameSpec): Candidate[] {
   return [{ spec, clean: false, score, ...(named && { named }) }]
 }
 
-/** The bytes with the newest known version that they fit. */
+/** The layout under the newest known version that the bytes fit. */
 function ofKnownVersion({ bytes, meter }: Context, spec: FrameSpec): Layout | undefined {
   const { lo, hi } = getApi(spec.apiKey ?? -1)!.versions
   const at = headerStart(spec) + 2

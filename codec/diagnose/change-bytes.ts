@@ -5,7 +5,7 @@ import type { Fix } from './diagnosis.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { hasSize } from '../frame/frame-spec.ts'
 
-/** Longer changes are given as the range that differs. */
+/** A longer change is reported as the range that differs. */
 const MOST_TOLD = 16
 
 /** The bytes of an int32. */
@@ -15,7 +15,7 @@ export const int32Bytes = (value: number): Uint8Array =>
 /** The bytes of an int16. */
 export const int16Bytes = (value: number): Uint8Array => Uint8Array.of((value >>> 8) & 0xff, value & 0xff)
 
-/** The changes, with one of the size where the format has a size that is not right already. */
+/** Adds a change of the size prefix, if the format has one and it would be wrong after the other changes. */
 export function withSize(bytes: Uint8Array, changes: readonly Splice[], spec: FrameSpec): readonly Splice[] {
   if (!hasSize(spec) || changes.some(({ start }) => start < 4) || bytes.length < 4) return changes
   const grown = changes.reduce((sum, { start, end, bytes: put }) => sum + put.length - (end - start), 0)

@@ -1,4 +1,17 @@
-/** Finds out what bytes are, what is wrong with them, where the mistake is, and what explains them. */
+/**
+ * Finds out what bytes are, what is wrong with them, and which mistake explains that.
+ *
+ * A decoder fails where the bytes stop making sense, which is often well after the mistake. So a diagnosis guesses
+ * mistakes and tests each guess:
+ *
+ *   bytes -> recognise -> decode -> hypotheses  -> verify       -> rank     -> root cause
+ *            format, API  problems  propose fixes  decode again    by score    the best one, if convincing
+ *
+ * A hypothesis (hypotheses/) yields attempts such as "insert a tag buffer at offset 0x12". An attempt becomes an
+ * explanation only if the bytes then decode cleanly (try-attempts.ts). Its score is the plausibility of the decoded
+ * values minus the cost of the mistake. Without a convincing explanation, the root cause comes from the decoder's first
+ * severe problem (root-cause.ts). A `Meter` limits the number of decodes, so that no input takes long.
+ */
 import { plainBytes } from '../bytes/plain-bytes.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
@@ -38,9 +51,7 @@ import { spliced } from '../bytes/byte-arrays.ts'
 import { strictBreaks } from './strict-break.ts'
 import { IN_BATCHES, ranked, tryHypotheses } from './try-attempts.ts'
 
-// Says which of the new bytes of a fix are a password or a token: some fixes write a whole body again.
-
-/** The explanation with the secrets in its fix, if there are any. */
+/** Marks the new bytes of a fix that are a password or a token. Some fixes rewrite a whole body. */
 function withSecrets(bytes: Uint8Array, explanation: Explanation): Explanation {
   const { fix, fixedSpec } = explanation
   if (!fix || !fixedSpec) return explanation
@@ -60,14 +71,14 @@ function withSecrets(bytes: Uint8Array, explanation: Explanation): Explanation {
   return { ...explanation, fix: { ...fix, changes } }
 }
 
-// Marks explanations that are not certain, so that their sentences and the root cause say so.
-
 /** Two explanations are about as likely if their scores differ by less. */
 const AHEAD = 7
 /** Points against truncation where no size shows it. */
 const TRUNCATION = 9
 
-/** The explanations, best first, with the doubts about them. */
+/**
+ * Marks the explanations that are uncertain, so that their text and the root cause say so. They are sorted best first.
+ */
 function withDoubts(
   { isCutOff, mayBeTruncated, layout }: Probe,
   explanations: readonly Explanation[],
@@ -80,7 +91,9 @@ function withDoubts(
   return best && others.some((other) => isRival(other, best)) ? [{ ...best, doubt: 'others' }, ...others] : explanations
 }
 
-/** Whether another explanation is about as likely and has the mistake in another place, not one more mistake. */
+/**
+ * Whether another explanation is about as likely and puts the mistake elsewhere, rather than adding a second mistake.
+ */
 function isRival({ code, score, at, fix }: Explanation, best: Explanation): boolean {
   // A compact null is a zero, like a tag count, so one lost tag count can look like several nulls.
   const explainsNulls = best.code === 'null-fields' && (code === 'tags-missing' || code === 'tag-count-missing')
@@ -91,7 +104,7 @@ function isRival({ code, score, at, fix }: Explanation, best: Explanation): bool
   )
 }
 
-/** How often the bytes of one frame may be read to explain a mistake. */
+/** How many times one frame may be decoded to explain a mistake. */
 export const MOST_TRIED = 1200
 
 const SIZE_MISSING: Remark = { code: 'size-missing', severity: 'warning', offset: 0, end: 0, path: '' }
@@ -154,7 +167,7 @@ export function diagnose(
   }
 }
 
-/** A frame that was chosen by hand can have an odd size too. Then its rows are those of the frame behind it. */
+/** Even with a format chosen by the user, the size may be no int32. Then the frame after that size is decoded. */
 function behindOddSize(spec: FrameSpec, layout: Layout, meter: Meter): { spec: FrameSpec; layout: Layout } {
   const asIs = { spec, layout }
   const odd = hasSize(spec) && spec.sizeWidth === undefined ? oddSizeOf(layout.bytes) : undefined
@@ -164,7 +177,7 @@ function behindOddSize(spec: FrameSpec, layout: Layout, meter: Meter): { spec: F
   return graveOf(other).length === 1 ? { spec: behind, layout: other } : asIs
 }
 
-/** API and version as the bytes say them. */
+/** The API and version that the frame itself states. */
 function namedBy(layout: Layout, spec: FrameSpec): Partial<FrameSpec> {
   if (!isFrame(spec)) return {}
   const { apiKey, version, headerVersion } = layout.subject
@@ -182,7 +195,7 @@ function recognised(bytes: Uint8Array, chosen: Chosen, meter: Meter): Recognised
   throw new Error('bytes without a frame')
 }
 
-/** The only mistakes to look for in a frame of which much is missing. */
+/** The only hypotheses for a frame that lacks many bytes. */
 const WRONG_START: readonly Hypothesis[] = [oddSize, wrongSize, otherHeaderVersion]
 
 function explanationsOf(
@@ -216,11 +229,11 @@ function preferStatedVersion(found: readonly Explanation[]): Explanation[] {
   )
 }
 
-/** What else the bytes could be, where they do not fit what was asked for. */
+/** What else the bytes could be, if they do not fit the requested spec. */
 function otherExplanations(probe: Probe, known: readonly Candidate[], chosen: Chosen): Explanation[] {
   const all = new Meter()
   const { side, headerVersion: _, ...rest } = chosen
-  // One of very many frames is compared only with what it was taken for.
+  // A frame with a reduced budget, as one of very many, is compared only with its known candidates.
   const open = (rest.apiKey !== undefined || rest.format !== undefined) && probe.meter.most.reads === MOST_TRIED
   const candidates = open ? candidatesFor(probe.bytes, side === undefined ? {} : { side }, all, [], false) : known
   probe.meter.add(all)
@@ -249,7 +262,7 @@ function otherExplanation({ spec, bytes }: Probe, other: FrameSpec, score: numbe
   }
 }
 
-/** A frame that seems cut off is an error if all its bytes are there. */
+/** A frame that only seems truncated is an error if a fix shows that all its bytes are there. */
 function severityOf(
   layout: Layout,
   explanations: readonly Explanation[],

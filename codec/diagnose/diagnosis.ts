@@ -68,7 +68,7 @@ export interface Fix extends Splice {
   readonly changes: readonly FixChange[]
 }
 
-/** Numbers and names for a sentence. */
+/** The numbers and names that are filled into an explanation's text. */
 export type Facts = Readonly<Record<string, string | number>>
 
 export interface Place {
@@ -93,7 +93,7 @@ export interface Explanation extends FrameSpec {
   readonly headerVersion?: number
   /** Whether the bytes fit it without changes; otherwise `fix` makes them fit. */
   readonly asIs: boolean
-  /** Where the bytes differ from what was asked for. */
+  /** Where the bytes differ from the requested spec. */
   readonly at: Place
   /** Further, independent mistakes that the fix corrects too. */
   readonly also?: readonly Cause[]
@@ -103,7 +103,9 @@ export interface Explanation extends FrameSpec {
   readonly fix?: Fix
   /** How to read the fixed bytes. */
   readonly fixedSpec?: FrameSpec
-  /** Why it is not certain: the frame may only be cut off, which is more likely, or others are about as likely. */
+  /**
+   * Why it is uncertain: the frame is more likely just truncated (`cut`), or other explanations are about as likely.
+   */
   readonly doubt?: 'cut' | 'others'
   readonly facts: Facts
   /** For sorting: how much in the bytes supports it, minus how unlikely the mistake is. */
@@ -141,13 +143,13 @@ export interface Diagnosis {
   /** The rows over the bytes. */
   readonly layout: Layout
   readonly spec: FrameSpec
-  /** Whether `spec` was asked for or is certain from the bytes; otherwise it is the best guess. */
+  /** Whether `spec` was chosen by the caller or is certain from the bytes; otherwise it is the best guess. */
   readonly sure: boolean
   /** The highest severity; `none` where there is nothing to say. */
   readonly severity: Severity | 'none'
   readonly problems: readonly Problem[]
   readonly breaksAt?: Break
-  /** The same in a records field of a message that is correct otherwise, such as a last batch that is cut off. */
+  /** Where it ends inside a records field of an otherwise correct message, for example at a truncated last batch. */
   readonly breaksInRecords?: Break
   readonly rootCause?: RootCause
   /** The indexes of the `problems` that only follow from the root cause. */

@@ -88,7 +88,7 @@ function postgres(bytes: Uint8Array): Found | undefined {
   if (message === undefined || view.getInt32(0) !== bytes.length) return undefined
   // A Metadata request v0 begins with the same code. It has a correlation id where PostgreSQL has the name of a parameter.
   if (message === 'StartupMessage' && bytes.length > 9 && bytes[8]! < 0x20) return undefined
-  // Kafka's size does not count itself, so only a frame that is cut has the number of its bytes as its size.
+  // PostgreSQL's length counts itself and Kafka's does not, so only a truncated Kafka frame could match.
   return { protocol: 'postgres', facts: { message, code: view.getInt32(4) } }
 }
 

@@ -1,9 +1,9 @@
-/** Separates the problems that break a read from remarks. */
+/** Separates severe problems, which break decoding, from warnings and notes. */
 import type { Layout } from '../layout/layout.ts'
 import type { Problem } from '../layout/problem.ts'
 import { isBroken } from '../layout/problem.ts'
 
-/** Errors, and bytes that are cut off. */
+/** Errors and truncation. */
 export const graveOf = (layout: Layout): readonly Problem[] =>
   layout.problems.filter(({ severity }) => isBroken(severity))
 
@@ -13,6 +13,6 @@ export const isStructural = ({ code }: Problem): boolean => code !== 'crc-mismat
 /** Whether a strict read uses up all bytes; checksums do not count. */
 export const decodesCleanly = (layout: Layout): boolean => !graveOf(layout).some(isStructural)
 
-/** Whether all that is there fits, if the frame goes on. */
+/** Whether truncation is the only severe problem. */
 export const lacksOnlyItsEnd = (layout: Layout): boolean =>
   graveOf(layout).every(({ severity }) => severity === 'incomplete')

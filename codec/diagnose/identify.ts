@@ -1,4 +1,8 @@
-/** Finds the frames in pasted bytes, and the API, version and side of each. */
+/**
+ * Finds the frames in pasted bytes, and the API, version and side of each. Chunks are first split by their size
+ * prefixes. A request then names its own API, a response gets it from the request with its correlation id, and whatever
+ * is left is ranked against all APIs (recognise.ts).
+ */
 import { int32At } from '../bytes/numbers.ts'
 import { plainBytes } from '../bytes/plain-bytes.ts'
 import { PendingByConnection, type PendingRequests } from '../frame/pairing.ts'
@@ -124,10 +128,10 @@ export interface Step {
   readonly found?: Identified
 }
 
-/** What earlier parts of the same input tell about later ones. */
+/** What earlier parts of the same input imply for later ones. */
 export class IdentifyState {
   readonly connections = new PendingByConnection<Request>()
-  /** The sides that send SASL messages without a header now. */
+  /** The senders that are now sending raw SASL tokens, without a header. */
   readonly logins = new Set<string>()
   /** Frames so far. */
   count = 0
@@ -164,7 +168,7 @@ export function* identify(parts: readonly Part[], chosen: Chosen = {}, state = n
     const alone: Recognised = read
       ? { spec: read.spec, sure: read.clean || !requestAt(part.bytes, 4)?.signed, candidates: [candidateOf(read)] }
       : (token ?? alike.recognise(part, side === undefined ? chosen : { ...chosen, side }, meter))
-    // A request whose correlation id occurs in no later frame can only be answered by the next one.
+    // If no later frame has a request's correlation id, only the next frame can be its response.
     const asked =
       previous?.connection === part.connection && (lastWithId.get(previous?.id ?? NaN) ?? 0) <= position
         ? previous
@@ -216,7 +220,7 @@ interface Asked {
   readonly connection: number | undefined
 }
 
-/** Points for following a request directly, and for the same where the text says that these bytes are a response. */
+/** The bonus for directly following a request, and the larger one if the input also labels the bytes as a response. */
 const FOLLOWS = 12
 const FOLLOWS_AS_RESPONSE = 30
 
@@ -237,7 +241,7 @@ function asResponseTo(
   if (!own) return undefined
   const isStated = chosen.side === 'response'
   const isWhole = int32At(bytes, 0) === bytes.length - 4
-  // Too few bytes for a header show nothing against it.
+  // Bytes too short for a header are no evidence against it.
   const isLikely =
     lacksSize ||
     bytes.length <= 8 ||
@@ -247,7 +251,7 @@ function asResponseTo(
   return isLikely ? { spec, sure: lacksSize || isStated, candidates: [own, ...(isStated ? [] : others)] } : undefined
 }
 
-/** Whether another reading shows too little against the request: it has the same API, or fits as a few numbers always do. */
+/** Whether a rival is too weak to rule out the response: it has the same API, or it may fit by chance. */
 function mayBeChance(rival: Candidate, { apiKey }: FrameSpec): boolean {
   const { spec, score } = rival
   if (!hasHeader(spec)) return score < LITTLE
@@ -267,13 +271,13 @@ function tokenIn({ bytes, sized }: Part): Recognised | undefined {
   return { spec: { format: hasSize ? 'reading:sasl-frame' : 'reading:sasl' }, sure: true, candidates: [] }
 }
 
-/** What may be read for all parts together, besides a few reads for each. */
+/** The decode budget for all parts together. Each part always gets a few reads. */
 const MOST_FOR_ALL = { reads: 12_000, bytes: 40_000_000 }
-/** Longer parts are hardly the same as others. */
+/** Longer parts are rarely repeated, so they are not cached. */
 const LONGEST_ALIKE = 256
 const MOST_SEEN = 8
 
-/** Recognises parts by themselves. What earlier parts were taken for makes it cheap for similar ones. */
+/** Recognises parts without their requests. Earlier results are cached and tried first, so similar parts are cheap. */
 class Alike {
   readonly #known = new Map<string, Recognised>()
   #seen: readonly FrameSpec[] = []
@@ -284,7 +288,7 @@ class Alike {
 
   recognise(part: Part, chosen: Chosen, meter: Meter): Recognised {
     const { bytes, alone, sized } = part
-    // All but the correlation id of a response.
+    // The cache key leaves out the correlation id of a response.
     const key =
       alone || bytes.length > LONGEST_ALIKE
         ? undefined
@@ -352,7 +356,7 @@ function readCandidate(bytes: Uint8Array, spec: FrameSpec): Read {
   return { spec, clean: decodesCleanly(layout), score: plausibility(layout), layout }
 }
 
-/** What a request header says where nothing after it can be read. */
+/** The API and version in a request header, where nothing after them can be decoded. */
 function namedIn({ bytes }: Part, spec: FrameSpec): Partial<FrameSpec> {
   const at = headerStart(spec)
   if (spec.side !== 'request' || !hasHeader(spec) || spec.apiKey !== undefined || bytes.length < at + 4) return {}

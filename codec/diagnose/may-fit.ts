@@ -1,4 +1,4 @@
-/** A quick look whether bytes can be a message. Most layouts that are tried fail in their first fields, and need no rows then. */
+/** A quick check whether bytes can be a given message. Most specs fail in their first fields, so no layout is built. */
 import { getApi } from '../catalog/apis.ts'
 import { headerVersionOf, messageOf, resolveHeader } from '../frame/header.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'

@@ -9,9 +9,9 @@ export interface Limit {
 
 /** For one frame: every API at every version, in each format. */
 const MOST: Limit = { reads: 3000, bytes: 4_000_000 }
-/** So many reads are always allowed. */
+/** This many reads are allowed even when the budget is used up. */
 const LEAST = 8
-/** The cost of a read besides its bytes. */
+/** The fixed cost of a read, in bytes. */
 const BESIDES = 64
 
 /** A search for repairs counts as one read for this many of its steps. */

@@ -1,4 +1,6 @@
-/** How much in a layout shows that it is right: readable names, known codes, correct checksums. Zeros show nothing. */
+/**
+ * Scores the evidence that a layout is the right one: readable names, known codes, valid checksums. Zeros are neutral.
+ */
 import type { Layout } from '../layout/layout.ts'
 import type { ProblemCode } from '../layout/problem.ts'
 import type { NodeShape } from '../layout/shape.ts'
@@ -19,7 +21,7 @@ const ODD: Partial<Record<ProblemCode, number>> = {
   'wrong-form': 6,
 }
 
-/** Rows to look at: more would hardly change the result. */
+/** More rows would hardly change the score. */
 const MOST_ROWS = 4000
 
 /** Problems of bytes that end too early. */
@@ -31,12 +33,14 @@ export const CUT = new Set<ProblemCode>([
   'size-mismatch',
 ])
 
-/** About in bits; positive where the bytes show more than chance. `cut`: an early end of the bytes costs nothing. */
+/**
+ * Roughly in bits; positive if the bytes fit better than chance. With `allowTruncation`, an early end costs nothing.
+ */
 export function plausibility(layout: Layout, cut = false): number {
   let score = evidence(layout)
   for (const { code, severity } of layout.problems)
     if (!cut || !CUT.has(code)) score -= ODD[code] ?? (severity === 'error' ? 30 : severity === 'incomplete' ? 20 : 0)
-  // Not for a last batch that is cut off: nothing in it is verified.
+  // A truncated last batch gets no points, because nothing in it is verified.
   if (!cut) score -= layout.problems.filter(({ code }) => code === 'partial-batch').length * batchScores(layout)[0]
   return score
 }
@@ -45,7 +49,7 @@ export function plausibility(layout: Layout, cut = false): number {
 const batchScores = ({ problems }: Layout): readonly [number, number] =>
   problems.every(({ code }) => code !== 'crc-mismatch') ? [64, 56] : [24, 16]
 
-/** What the rows show, whatever is wrong with the bytes. */
+/** The score of the decoded values alone, without penalties for problems. */
 export function evidence(layout: Layout): number {
   let score = 0
   const { bytes, tape } = layout
@@ -89,7 +93,7 @@ function leafScore(shape: NodeShape, bytes: Uint8Array, view: DataView, start: n
       return textScore(shape, bytes, start, end)
     case 'bytes':
     case 'compactBytes':
-      // Text shows as much here as in a string: its length fits. Other bytes show nothing.
+      // Text counts as in a string, because it confirms the length. Binary content is neutral.
       return Math.max(0, textScore(shape, bytes, start, end))
     case 'uuid':
       return scoreUuid(bytes, start)

@@ -1,4 +1,4 @@
-/** All specs by which bytes could be read, from how they begin or from what was chosen, before any of them is tried. */
+/** Lists the specs worth trying, from the first bytes and the user's choices, without decoding. */
 import { int32At, int64At, isRecentTime } from '../bytes/numbers.ts'
 import type { ApiInfo } from '../catalog/apis.ts'
 import { getApi, listApis } from '../catalog/apis.ts'
@@ -59,9 +59,8 @@ export interface Named {
   readonly signed: boolean
 }
 
-/** How many versions of an API can be newer than the catalog in a header that is still believed. */
+/** A header is still accepted if its version is this far ahead of the catalog. */
 const NEWER = 3
-/** Client ids are shorter. */
 const LONGEST_ID = 255
 const LEAST_ID = 3
 
@@ -77,7 +76,7 @@ export function requestAt(bytes: Uint8Array, at: number): Named | undefined {
   const isKnown = version >= api.versions.lo && version <= api.versions.hi
   if (isKnown && api.requestHeaderVersion(version) === 0) return { apiKey, version, signed: false }
   const start = at + 10
-  // The header can be cut off before its client id.
+  // The header may be truncated before its client id.
   if (bytes.length <= start) return isKnown && apiKey > 0 ? { apiKey, version, signed: false } : undefined
   const length = ((bytes[at + 8]! << 24) >> 16) | bytes[at + 9]!
   const signed = isId(bytes, start, length) || (isKnown && apiKey > 0 && hasIdInOtherForm(bytes, at + 8))
@@ -99,7 +98,7 @@ export function mayBeBrokenRequest(bytes: Uint8Array, spec: FrameSpec): boolean 
   return (apiAt(bytes, at)?.apiKey ?? 0) > 0
 }
 
-/** Versions of APIs that are not known are believed up to this. */
+/** The highest plausible version of an unknown API. */
 const MAX_VERSION = 30
 
 /** Whether a frame is a request of a newer API or a vendor's: its key is above all known ones, and a client id follows. */
@@ -122,7 +121,7 @@ function isId(bytes: Uint8Array, start: number, length: number): boolean {
   return bytes.subarray(start, start + length).every((byte) => byte >= 0x20 && byte < 0x7f)
 }
 
-/** Whether a client id is at `at` with a length of another form than int16. Only a whole one of some letters shows that. */
+/** Whether a client id at `at` has a length that is no int16. Only a complete id of a few characters proves that. */
 function hasIdInOtherForm(bytes: Uint8Array, at: number): boolean {
   return FORMS.some((form) => {
     const written = writtenAt(bytes, at, form)
@@ -193,7 +192,7 @@ export const BARE: readonly Part[] = [
   ['body', 'request'],
 ]
 
-/** What does not name its API, responses and bodies without a header, at every API and version that was not chosen. */
+/** The specs of responses and bare bodies, which do not name their API: every API and version that `chosen` allows. */
 export function* openSpecs(chosen: Chosen, parts: readonly Part[]): Iterable<FrameSpec> {
   const api = chosen.apiKey === undefined ? undefined : getApi(chosen.apiKey)
   for (const [format, side] of parts)

@@ -1,4 +1,4 @@
-/** The bytes of a diagnosis with their layout, and a way to read them by another spec. */
+/** What a hypothesis works with: the bytes, their layout, and a metered way to decode them again. */
 import type { Splice } from '../bytes/byte-arrays.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Cause, Facts, Place, ExplanationCode } from './diagnosis.ts'
@@ -69,7 +69,7 @@ export class Probe {
       : 0
   }
 
-  /** Whether all that is there fits, and the size says that more follows. */
+  /** Whether the bytes present decode without errors, and the size says that more follow. */
   get isCutOff(): boolean {
     return this.missing > 0 && lacksOnlyItsEnd(this.layout)
   }

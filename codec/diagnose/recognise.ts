@@ -20,7 +20,9 @@ import { isValueSpec, PROVEN_VALUE } from './value-reading.ts'
 const leastScore = ({ format }: FrameSpec, sized: boolean): number =>
   format === 'size+header+body' || (sized && isFrame({ format })) ? 0 : format.startsWith('reading:') ? -24 : -60
 
-/** Some body or other fits many short keys and values, so where the bytes may be one, a frame without a size needs more. */
+/**
+ * Many short keys and values fit some body by chance. If the bytes may be one, a frame without a size needs this score.
+ */
 const MIN_BESIDE_VALUE = -10
 
 export interface Recognised {
@@ -32,7 +34,7 @@ export interface Recognised {
   readonly foreign?: Foreign
 }
 
-/** What is known about bytes from those around them. */
+/** What the surrounding bytes imply. */
 export interface Around {
   /** Whether they are one of several frames, so that their size is certain. */
   readonly framed: boolean

@@ -31,16 +31,16 @@ export interface Remark extends Place {
   readonly expected?: number
 }
 
-/** Rows to look at. */
+/** How many rows are all checked. */
 const MAX_ROWS = 20_000
-/** After them, rows of this size are still entered. */
+/** Beyond that, only rows of at least this size are entered. */
 const LARGE = 20_000
 
 /** Rules that were released as remarks, and so stay in `Diagnosis.remarks` and in `frames`. The verdict has all rules. */
 const RULE_REMARKS: readonly string[] = ['offset-range', 'old-for-zstd', 'software-name', 'many-elements', 'many-tags']
 const APIS_WITH_RULE_REMARKS = /^(?:Produce|ApiVersions)Request$/
 
-/** Those that the verdict does not repeat. */
+/** The remarks that the verdict does not already report as violations. */
 export const withoutViolations = (remarks: readonly Remark[], violations: readonly { code: string }[]): Remark[] =>
   remarks.filter(({ code }) => !violations.some((violation) => violation.code === code))
 

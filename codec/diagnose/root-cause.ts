@@ -1,4 +1,4 @@
-/** Where the mistake really is: the place that the best explanation corrects, or the place that caused the first problem. */
+/** Locates the mistake: where the best explanation applies its fix, or else the field that caused the first problem. */
 import { int32At } from '../bytes/numbers.ts'
 import { areFrames } from '../input/whole-frames.ts'
 import type { Layout } from '../layout/layout.ts'
@@ -63,7 +63,7 @@ export function consequencesOf(
   return problems.flatMap((problem, i) => (follows(problem) ? [i] : []))
 }
 
-/** Mistakes in bytes that can be read all the same: in a value inside them, or in a last batch that seems to be cut off. */
+/** Mistakes that do not stop decoding, such as one in a nested value, or in a last batch that only seems truncated. */
 const READABLE = new Set<Explanation['code']>([
   'value-version',
   'batch-length',

@@ -1,4 +1,4 @@
-/** The places of lengths, counts and tag buffers in a layout, up to where the read broke. */
+/** The positions of lengths, counts and tag buffers in a layout, up to where decoding failed. */
 import type { Layout } from '../layout/layout.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { contentStart } from '../layout/read-value.ts'
@@ -22,10 +22,10 @@ export interface Site {
   readonly path: () => string
 }
 
-/** If there are more places than this, only the first and the last ones are used. */
+/** If there are more sites than this, only the first and the last ones are used. */
 const MOST_SITES = 240
 
-/** Outside of record sets, in order of offset; includes the place where the read broke. */
+/** The sites outside record sets, by offset, including the one where decoding failed. */
 export function sitesOf(layout: Layout): readonly Site[] {
   const { tape } = layout
   const sites: Site[] = []

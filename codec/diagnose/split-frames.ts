@@ -16,7 +16,7 @@ import { type Chosen, isOfUnknownApi, requestAt, startsPartialBatch } from './po
 export interface Piece {
   readonly start: number
   readonly end: number
-  /** Whether it begins with a correct size, or with one that would be correct if the frame were not cut off. */
+  /** Whether it begins with a correct size, or with one that would be correct if the frame were not truncated. */
   readonly sized: boolean
   /** The bytes of a line break after its end, as `echo` adds one. They are in no piece. */
   readonly newline?: number
@@ -148,12 +148,14 @@ function lacksSize(bytes: Uint8Array, pieces: readonly Piece[], chosen: Chosen, 
   return spec ? best.clean || !isChain : best.clean && best.score > MIN_UNSIZED_SCORE
 }
 
-/** Whether a login is going on: behind a handshake, or behind a token if more follows than its empty answer. */
+/**
+ * Whether a SASL exchange is under way: after a handshake, or after a token if more than its empty response follows.
+ */
 const isLogin = (bytes: Uint8Array, pieces: readonly Piece[], at: number): boolean =>
   pieces.some((piece) => isHandshake(bytes, piece)) ||
   (at + 4 < bytes.length && pieces.some(({ start, end }) => SASL_FRAME.fits(bytes.subarray(start, end))))
 
-/** Longer answers to a handshake would list hundreds of mechanisms. */
+/** A longer handshake response would list hundreds of mechanisms. */
 const LONGEST_HANDSHAKE = 4096
 
 function isHandshake(bytes: Uint8Array, { start, end }: Piece): boolean {
@@ -165,7 +167,7 @@ function isHandshake(bytes: Uint8Array, { start, end }: Piece): boolean {
 /** SaslHandshake v0. Messages without a header follow it (KIP-43). */
 export const HANDSHAKE = { format: 'size+header+body', apiKey: 17, version: 0 } as const
 
-/** Whether a frame is an answer that lists mechanisms. */
+/** Whether a frame is a SaslHandshake response that lists mechanisms. */
 export const answersHandshake = (frame: Uint8Array): boolean =>
   frame.length > LEAST_ANSWER && decodesCleanly(decodePlain(frame, { ...HANDSHAKE, side: 'response' }))
 /** Size, correlation id, error code, the number of mechanisms, and the length of the first one. */

@@ -65,7 +65,7 @@ function breakOf(layout: Layout, problem: Problem): Break | undefined {
   }
 }
 
-/** Whether the body leaves the bytes over, which are then within the frame's size. Bytes after that size are outside the frame. */
+/** Whether the trailing bytes are inside the frame's size, and so belong to the body. */
 function bodyBefore(layout: Layout, { path, start }: Problem): boolean {
   const { kind, hasSize = true } = layout.subject
   if (kind !== 'frame' || path !== '') return false

@@ -51,7 +51,7 @@ export const IN_BATCHES: readonly Hypothesis[] = [
   wrongRecordCount,
 ]
 
-/** Points where the size is already right after the fix: then only the fixed place was wrong. */
+/** The bonus if the stated size is right after the fix: then nothing else was wrong. */
 const SIZE_AGREES = 6
 /** The largest number of explanations with the same code. */
 const MOST_OF_A_CODE = 4

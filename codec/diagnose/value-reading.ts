@@ -16,7 +16,7 @@ export const isValueSpec = ({ format }: FrameSpec): boolean => format === VALUE_
 
 /** Points, as in `plausibility`. From this score on, more than a prefix shows that the bytes are a value. */
 export const PROVEN_VALUE = 40
-/** No bytes are like this by chance. */
+/** A score that bytes cannot reach by chance. */
 const CONCLUSIVE = 400
 /** Any bytes can be a value, so the reading is always offered. With this score it is not chosen. */
 const NO_EVIDENCE = -100
@@ -47,7 +47,7 @@ export function readAsValue(bytes: Uint8Array, schemas: Schemas): Candidate {
 /** Magic byte and schema id. */
 const PREFIX_BYTES = 5
 
-/** Each of these decodes a value. */
+/** Each failed split costs one decode of a value. */
 const MAX_FAILED_SPLITS = 20
 
 /**

@@ -1,4 +1,4 @@
-/** Finds the frames in input of any form: the page, the command and the library all use it. */
+/** Finds the frames in input of any form. The site, the CLI and the library all use it. */
 import { spliced } from '../../bytes/byte-arrays.ts'
 import { EncodeError } from '../../bytes/encode-error.ts'
 import { int32At } from '../../bytes/numbers.ts'
@@ -97,7 +97,7 @@ type ApiVersion = Pick<LoggedFrame, 'apiKey' | 'version'>
 export function diagnoseFound(frame: FoundFrame, chosen: Partial<FrameSpec> = {}): Diagnosis {
   if (frame.foreign) return diagnose(frame.bytes, chosen)
   if (frame.printed?.part === 'key') return diagnose(frame.bytes, frame.spec, frame)
-  // A request names its API and version itself; if others were asked for, the diagnosis says so.
+  // A request names its own API and version; if the caller chose others, the diagnosis says so.
   const found = diagnose(
     frame.bytes,
     { ...frame.spec, ...chosen, expectedCorrelationId: frame.expectedCorrelationId },
@@ -146,7 +146,7 @@ const itself = (bytes: Uint8Array): ParsedInput => ({
   alternatives: [],
 })
 
-/** Reads that may explain the mistakes of all frames. */
+/** The decode budget for explaining mistakes, shared by all frames of the input. */
 const MOST_READS = 60_000
 
 function framesIn(input: ParsedInput, firstChunk: number, { options, turns, state, secrets }: FrameFinder): FoundInput {
@@ -244,7 +244,7 @@ const contextOf = ({ connection, time, closed }: InputContext, isLast = true): I
   ...(closed && isLast && { closed }),
 })
 
-/** What only the nested formats and earlier frames show. */
+/** Finds the problems and secrets that show only in nested formats, or by comparison with earlier frames. */
 function lookInside(plain: Layout, known: KnownSecrets): Pick<FoundFrame, 'worst' | 'hasSecrets' | 'echoes'> {
   const layout = opened(plain)
   const echoes = known.findEchoes(layout).map(({ path }) => path)
@@ -294,7 +294,7 @@ async function* framesOfLog(
   state.count += logged.length
   for (const [index, frame] of logged.entries()) {
     const { entry, side, bytes, direction, connection, holes = [], leftOut } = frame
-    // Only a missing size is a hole before the first byte. At the end it is the rest of a line that was cut.
+    // A hole before the first byte can only be a missing size. One at the end is the rest of a truncated line.
     const format = frame.format ?? (holes[0]?.at === 0 ? 'header+body' : 'size+header+body')
     const inside = holes.filter(({ at }) => at > 0 && at < bytes.length)
     const specFor = ({ apiKey, version }: ApiVersion): FrameSpec => ({

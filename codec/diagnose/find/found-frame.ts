@@ -40,7 +40,7 @@ export interface FoundFrame extends InputContext {
   readonly foreign?: Foreign
   /** The highest severity when it is read by `spec`. */
   readonly worst: Severity | 'none'
-  /** Whether a password, a token or a key is in it. In doubt there is. */
+  /** Whether it contains a password, a token or a key. True when in doubt. */
   readonly hasSecrets: boolean
   /** Paths of the error messages that repeat a secret of an earlier frame. */
   readonly echoes?: readonly string[]
@@ -52,7 +52,7 @@ export interface FoundFrame extends InputContext {
   readonly incomplete?: { readonly size: number; readonly holes: readonly InputHole[] }
   /** Paths of records that a request log leaves out; each is an empty batch in the bytes. */
   readonly leftOut: readonly string[]
-  /** How often its bytes may be read to explain a mistake, so that a long input does not take longer than a short one. */
+  /** How many times it may be decoded to explain a mistake. This bounds the total time for a long input. */
   readonly reads?: number
   /** The rows over `bytes` by `spec`, without nested formats. */
   readonly layout: Layout
@@ -96,7 +96,7 @@ export interface FindOptions {
   readonly form?: InputForm
   /** Whether the chunks of a text say where each of their bytes is in it. */
   readonly spans?: boolean
-  /** They help to tell a key or value from a frame. */
+  /** Schemas help to distinguish a record key or value from a frame. */
   readonly schemas?: Schemas | undefined
   /** What is known of every frame. */
   readonly spec?: Partial<FrameSpec>

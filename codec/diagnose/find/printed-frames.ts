@@ -1,4 +1,6 @@
-/** The keys and values in a tool's output. Their place says what they are, so nothing is guessed. */
+/**
+ * Turns the keys and values in a tool's output into frames. Their position says what they are, so nothing is guessed.
+ */
 import { uint16At } from '../../bytes/numbers.ts'
 import type { InputChunk, PrintedPart } from '../../input/parsed-input.ts'
 import { decodePlain } from '../../frame/decode.ts'

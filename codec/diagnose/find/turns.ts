@@ -1,7 +1,7 @@
-/** Divides long work into turns, so that between them a page can draw, a click can cancel and output can be written. */
+/** Divides long work into time slices. Between them a page can draw, a click can cancel and output can be written. */
 import type { StopSignal } from './found-frame.ts'
 
-/** Cost of one turn, counted as in `Layout.steps`: about ten milliseconds. */
+/** The work in one slice, counted as in `Layout.steps`: about ten milliseconds. */
 const STEPS_A_TURN = 500_000
 
 export class Turns {
@@ -9,14 +9,14 @@ export class Turns {
 
   constructor(readonly signal: StopSignal | undefined) {}
 
-  /** Counts work, and ends the turn when there was enough. Rejects if the signal is aborted. */
+  /** Counts work, and yields when the slice is used up. Rejects if the signal is aborted. */
   async after(steps: number): Promise<void> {
     this.#steps += steps
     if (this.#steps >= STEPS_A_TURN) await this.next()
     else this.signal?.throwIfAborted()
   }
 
-  /** Ends the turn: everything that waits in the event loop runs first. */
+  /** Ends the slice: everything that waits in the event loop runs first. */
   async next(): Promise<void> {
     this.signal?.throwIfAborted()
     this.#steps = 0

@@ -54,7 +54,7 @@ export const wrongCorrelationId =
     return [{ code: 'correlation-id', spec, changes, at, facts: { found: probe.int32(start), right } }]
   }
 
-/** The spec with API and version from the bytes, for a request. */
+/** The spec, with the API and version that a request header states. */
 export function identified({ spec, layout }: Probe): Probe['spec'] {
   const { apiKey = spec.apiKey, version = spec.version } = layout.subject
   return { ...spec, apiKey, version }

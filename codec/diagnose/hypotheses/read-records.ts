@@ -18,7 +18,7 @@ export type RecordNumber =
   | 'headers.keyLength'
   | 'headers.valueLength'
 
-/** How a writer put certain numbers of a record into bytes: all in the same form, in one record or in all. */
+/** How a producer encoded certain numbers of a record: all in the same form, in one record or in all. */
 export interface Dialect {
   readonly numbers: readonly RecordNumber[]
   /** `absent`: not written at all. `any`: a record length of another value than the record has. */
@@ -26,7 +26,7 @@ export interface Dialect {
   readonly plus: number
 }
 
-/** A number that was written in the other form. */
+/** A number that was written in the dialect's form instead of a zigzag varint. */
 export interface Odd extends Written {
   readonly name: RecordNumber
   /** Its path in the batch. */
@@ -56,13 +56,13 @@ export interface RecordsPart {
 /** -1 as an unsigned varint of 32 bits. */
 const MINUS_ONE = 0xffffffff
 
-/** Bytes of a key or value that are looked at. */
+/** How much of a key or value is checked for control characters. */
 const LOOKED = 64
 
 /** Ends the read where the bytes do not fit. */
 const UNFIT = new Error('unfit')
 
-/** The first records, up to one that is not as it should be. They are the same in every dialect, so they are read once. */
+/** The records before the first suspicious one. They are the same in every dialect, so they are read once. */
 export function soundRecords(bytes: Uint8Array, { start, end, count }: RecordsPart): readonly ReadRecord[] {
   const found: ReadRecord[] = []
   while (found.length < count) {

@@ -25,7 +25,7 @@ const LENGTHS: readonly RecordNumber[] = ['length', ...CONTENT, 'headerCount', .
 
 const EVERY: readonly RecordNumber[] = [...LENGTHS, ...DELTAS]
 
-/** The numbers that a writer puts into the same form, the likeliest first. */
+/** Sets of numbers that a producer may encode in the same wrong form, the likeliest first. */
 const TOGETHER: readonly (readonly RecordNumber[])[] = [
   EVERY,
   ...LENGTHS.map((name) => [name]),
@@ -57,7 +57,7 @@ interface Batch extends RecordsPart {
   readonly from: number
 }
 
-/** The same mistake is in all batches that cannot be read. */
+/** Assumes that all unreadable batches have the same mistake. */
 export function* recordNumbers(probe: Probe): Iterable<Attempt> {
   const batches = brokenBatches(probe)
   const [first] = batches
@@ -116,7 +116,7 @@ function rewritten(batch: Uint8Array, records: readonly RecordValue[]): Uint8Arr
   return withCrc(bytes)
 }
 
-/** The lengths of the record sets around batches of another size. */
+/** Corrects the lengths of the record sets whose batches changed in size. */
 function grownSets({ layout, bytes }: Probe, batches: readonly Splice[]): readonly Splice[] {
   const sets = sitesOf(layout).filter(({ of }) => of === 'records')
   const grown = new Map<Site, number>()
@@ -129,7 +129,7 @@ function grownSets({ layout, bytes }: Probe, batches: readonly Splice[]): readon
     .map(([lead, more]) => withLength(lead, statedLength(bytes, lead) + more))
 }
 
-/** What is said about the first number with the mistake. */
+/** Describes the mistake by the first number that has it. */
 function told(
   batch: string,
   { form, numbers, plus }: Dialect,

@@ -16,7 +16,7 @@ import type { Site } from '../sites.ts'
 import { statesEntry } from '../strict-break.ts'
 import { identified } from './header.ts'
 
-/** Where a batch has its last offset delta and its record count. */
+/** The offsets of lastOffsetDelta and recordCount in a batch. */
 export const LAST_DELTA = 23
 export const COUNT = BATCH_HEADER - 4
 
@@ -55,7 +55,7 @@ export function* littleEndianBatches(probe: Probe): Iterable<Attempt> {
   }
 }
 
-/** A batch goes to the end of its set, whatever its length says. */
+/** A batch's length is wrong: the batch really ends with its record set, or its length includes the 12-byte prefix. */
 export function* wrongBatchLength(probe: Probe): Iterable<Attempt> {
   const { layout, bytes } = probe
   for (const problem of graveOf(layout)) {
@@ -72,8 +72,8 @@ export function* wrongBatchLength(probe: Probe): Iterable<Attempt> {
 }
 
 /**
- * The last batch of a set can be cut off, as in a Fetch response. It is not if its length counts the 12 bytes before it: then
- * the checksum of the bytes that are there is right.
+ * A last batch may be truncated, as in a Fetch response. It only seems so if its length includes the 12-byte prefix;
+ * then the checksum of the bytes present is valid.
  */
 export function* batchCountsItself(probe: Probe): Iterable<Attempt> {
   const { bytes, layout } = probe
@@ -88,7 +88,7 @@ export function* batchCountsItself(probe: Probe): Iterable<Attempt> {
   }
 }
 
-/** Another length of the batch that begins at `start`. */
+/** The attempt that corrects the length of the batch at `start`. */
 const lengthOf = (probe: Probe, start: number, stated: number, right: number): Attempt => ({
   code: 'batch-length',
   spec: identified(probe),

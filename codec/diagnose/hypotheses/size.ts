@@ -21,7 +21,7 @@ export function* wrongSize(probe: Probe): Iterable<Attempt> {
   if (bytes.length > 4 && probe.int32(0) === bytes.length - 4 && spec.side === 'request') return
   if (bytes.length >= 4 && probe.int32(0) !== bytes.length - 4)
     yield { ...sizeCause(bytes), spec, changes: [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 4) }] }
-  // What the size says agrees with the rest.
+  // If the frame is plainly truncated, its size is a real one.
   if (!probe.isCutOff) yield sizeMissing(probe)
 }
 
@@ -91,7 +91,7 @@ export function* oddSize({ spec, bytes }: Probe): Iterable<Attempt> {
 
 const NOTHING = new Uint8Array(0)
 
-/** A size that is no int32. */
+/** A size prefix that is not a single int32. */
 export interface OddSize {
   readonly width: number
   /** How it was written; undefined if it was written twice. */

@@ -31,7 +31,7 @@ function* alone(probe: Probe): Iterable<Attempt> {
     yield { code: 'value-version', spec: { ...spec, version }, fixedSpec: spec, ...told(layout, [fitting]) }
 }
 
-/** Values in fields and records, all in one fix, because a writer marks all of them alike. */
+/** Corrects nested values in one fix, because a producer gives all of them the same version. */
 function* insideOthers(probe: Probe): Iterable<Attempt> {
   const { opened, spec, bytes } = probe
   const found: Fitting[] = []
@@ -60,7 +60,7 @@ function bestVersion(probe: Probe, row: number, likely?: number): Fitting | unde
   return [...fittingVersions(probe, value)].sort((a, b) => plausibility(b.layout) - plausibility(a.layout))[0]
 }
 
-/** The rows of values in which something does not fit, and of all others with the same version: not every problem is noted. */
+/** The rows of values with a problem, and of all others of the same shape, because not every problem is recorded. */
 function brokenValues(opened: Layout): readonly number[] {
   const { tape } = opened
   const shapes = new Set<NodeShape>()

@@ -126,8 +126,8 @@ class Search {
 }
 
 /**
- * A mistake in a single slot is a local one. Values read in any byte order, so they show a wrong one only together with the
- * size, a length or the API.
+ * Whether the walk really shows a systematic mistake; in a single slot it would be a local one. Integers decode in
+ * either byte order, so they count only together with the size, a length or the API.
  */
 function isShownBy({ corrections, subject }: Walk, mistake: Mistake): boolean {
   let structural = Number(mistake.code.includes('little-endian') && hasSwappedSize(subject.bytes))
