@@ -14,10 +14,10 @@ import {
   valueOf,
 } from './index.ts'
 import { hasSecrets } from './layout/secrets.ts'
-import { WORLD } from './message/world.ts'
+import { EXAMPLE_CLUSTER } from './message/world.ts'
 
 const NAMES = new Map<string, string>(
-  WORLD.topic.flatMap(({ topic, id }) => [[id, topic] as const, [topic, topic] as const]),
+  EXAMPLE_CLUSTER.topic.flatMap(({ topic, id }) => [[id, topic] as const, [topic, topic] as const]),
 )
 
 interface Example {

@@ -25,7 +25,7 @@ export interface MeaningTable {
 }
 
 /** Neighbouring bits of a number that form one value. */
-export interface BitGroup {
+export interface MeaningBitGroup {
   /** Position of the lowest bit. */
   readonly bit: number
   readonly width: number
@@ -38,7 +38,7 @@ export interface BitGroup {
 /** The meaning of the bits of a number. */
 export interface BitTable {
   readonly about: string
-  readonly groups: readonly BitGroup[]
+  readonly groups: readonly MeaningBitGroup[]
   /** A value that means that there are no bits. */
   readonly unset?: { readonly value: string; readonly name: string }
 }
@@ -72,7 +72,7 @@ export interface MeaningData {
 
 interface GeneratedBits {
   readonly about: string
-  readonly groups?: readonly BitGroup[]
+  readonly groups?: readonly MeaningBitGroup[]
   /** Instead of groups: bit n means entry n of this table, for the bits `from` to `to`. */
   readonly each?: string
   readonly from?: number
@@ -84,8 +84,8 @@ interface GeneratedBits {
 /** All tables and rules. */
 export class Meanings {
   readonly #byPath = new Map<string, FieldMeaning>()
-  readonly #byName = new Map<string, Rule>()
-  readonly #byEnding: { readonly ending: string; readonly rule: Rule }[] = []
+  readonly #byName = new Map<string, MeaningRule>()
+  readonly #byEnding: { readonly ending: string; readonly rule: MeaningRule }[] = []
   /** The last names of all paths. For fields with other names, no path has to be computed. */
   readonly #lastNames = new Set<string>()
   #apiKeys: MeaningTable | undefined
@@ -109,8 +109,8 @@ export class Meanings {
     const own = this.#lastNames.has(name) ? this.#byPath.get(path().join('.')) : undefined
     if (own) return own
     const named = this.#byName.get(name)
-    if (named && fits(named, type)) return named
-    return this.#byEnding.find(({ ending, rule }) => name.endsWith(ending) && fits(rule, type))?.rule
+    if (named && appliesTo(named, type)) return named
+    return this.#byEnding.find(({ ending, rule }) => name.endsWith(ending) && appliesTo(rule, type))?.rule
   }
 
   /** The meaning of the values of a part that is not a schema field: `batch.attributes`. */
@@ -138,7 +138,7 @@ export class Meanings {
     return this.data.recordTypes.find(({ values }) => Object.values(values).some(({ name }) => name === message))
   }
 
-  #bitPerValue({ each = '', from = 0, to = 31 }: GeneratedBits): BitGroup[] {
+  #bitPerValue({ each = '', from = 0, to = 31 }: GeneratedBits): MeaningBitGroup[] {
     return Object.entries(this.table(each)?.values ?? {})
       .map(([bit, { name, about }]) => ({
         bit: Number(bit),
@@ -150,9 +150,10 @@ export class Meanings {
   }
 }
 
-type Rule = FieldMeaning & { readonly types?: readonly string[] }
+type MeaningRule = FieldMeaning & { readonly types?: readonly string[] }
 
-const fits = ({ types }: Rule, type: string): boolean => (types ? types.includes(type) : /^u?int/.test(type))
+const appliesTo = ({ types }: MeaningRule, type: string): boolean =>
+  types ? types.includes(type) : /^u?int/.test(type)
 
 const apiKeyTable = (): MeaningTable => ({
   about: 'The key of an API.',

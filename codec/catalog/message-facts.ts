@@ -1,7 +1,7 @@
 /** Gives the schema of each message, parsed at the first call. */
 import type { MessageSchema } from '../schema/types.ts'
 import { MESSAGES } from './generated/facts.ts'
-import { readMessage } from './read-facts.ts'
+import { readSchemaLine } from './read-facts.ts'
 
 const schemas = new Map<string, MessageSchema>()
 const lines = new Map(byName(MESSAGES))
@@ -26,7 +26,7 @@ export function getMessage(name: string): MessageSchema {
   if (!schema) {
     const line = lines.get(name)
     if (line === undefined) throw new RangeError(`There is no message "${name}"`)
-    schemas.set(name, (schema = readMessage(line)))
+    schemas.set(name, (schema = readSchemaLine(line)))
   }
   return schema
 }

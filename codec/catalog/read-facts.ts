@@ -54,7 +54,7 @@ export function readHead(line: string): MessageHead {
 }
 
 /** Reads the whole line. Throws if the generated facts are broken; input cannot cause this. */
-export function readMessage(line: string): MessageSchema {
+export function readSchemaLine(line: string): MessageSchema {
   const { apiKey, ...head } = readHead(line)
   const [deprecated = '', listeners = '', fields = '', structs = ''] = line.split('\t').slice(5)
   const names = listeners.replace('!', '')
@@ -64,20 +64,20 @@ export function readMessage(line: string): MessageSchema {
     ...(deprecated === '' ? {} : { deprecatedVersions: parseVersions(deprecated) }),
     ...(names === '' ? {} : { listeners: names.split(',') }),
     ...(listeners.endsWith('!') ? { latestVersionUnstable: true } : {}),
-    fields: new FactsReader(fields).fields(parseVersions('0+')),
-    commonStructs: new FactsReader(structs).structs(),
+    fields: new SchemaLineReader(fields).fields(parseVersions('0+')),
+    commonStructs: new SchemaLineReader(structs).structs(),
   }
 }
 
-class FactsReader {
+class SchemaLineReader {
   #at = 0
 
   constructor(readonly text: string) {}
 
-  fields(around: VersionRange): FieldSchema[] {
+  fields(parentVersions: VersionRange): FieldSchema[] {
     const fields: FieldSchema[] = []
     while (this.#at < this.text.length && this.text[this.#at] !== ')') {
-      fields.push(this.#field(around))
+      fields.push(this.#field(parentVersions))
       if (this.text[this.#at] === ',') this.#at++
     }
     return fields
@@ -93,11 +93,11 @@ class FactsReader {
     return structs
   }
 
-  #field(around: VersionRange): FieldSchema {
+  #field(parentVersions: VersionRange): FieldSchema {
     const match = this.#match(FIELD)
     const [, arrays = '', letter = '', name = '', struct, range, nullable, tag, tagged, fallback] = match
     const [, , , , , , , , , , ignorable, mapKey, entity, zeroCopy, flexible, opened] = match
-    const versions = range === undefined ? around : parseVersions(range)
+    const versions = range === undefined ? parentVersions : parseVersions(range)
     return {
       name,
       type: '[]'.repeat(arrays.length) + (struct ?? TYPES[letter] ?? ''),

@@ -5,7 +5,7 @@
 import { RECORD_TYPES } from './generated/record-types.ts'
 
 /** The place where the bytes of a record are stored. */
-export interface RecordPlace {
+export interface RecordLocation {
   /** A topic's name; `*` for any. */
   readonly topic?: string
   readonly part?: 'key' | 'value'
@@ -30,7 +30,7 @@ export interface RecordType {
    */
   readonly leading: 'recordType' | 'version' | 'frame' | 'inBody' | 'json'
   readonly versions: string
-  readonly place: RecordPlace
+  readonly place: RecordLocation
   /** For a key: the message of its value. */
   readonly value?: string
   /** For a value: the message of its key. */

@@ -25,7 +25,7 @@ export interface Words {
   api(apiKey: number | string): ApiWords
 }
 
-class CatalogWords implements Words {
+class CatalogDescriptions implements Words {
   readonly #sentences: readonly string[]
   /** For each message, the numbers of its fields' sentences, in the order of its file. */
   readonly #numbers: ReadonlyMap<string, string>
@@ -86,7 +86,7 @@ let words: Words | undefined
 /** Loads the descriptions: 120 kB of text that decoding and editing do not need. */
 export async function loadWords(): Promise<Words> {
   const generated = await import('./generated/words.ts')
-  return (words ??= new CatalogWords(generated))
+  return (words ??= new CatalogDescriptions(generated))
 }
 
 /** All fields in the order of the generator: each field is followed by its own fields. */

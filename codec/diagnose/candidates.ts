@@ -40,7 +40,7 @@ import {
   startsPartialBatch,
 } from './possible-specs.ts'
 import { findRepairable, scoreRepaired } from './repaired-specs.ts'
-import { LARGEST_FRAME } from '../layout/problem.ts'
+import { MAX_FRAME_BYTES } from '../layout/problem.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { decodePlain } from '../frame/decode.ts'
 import { formatNamed } from '../frame/nested-formats.ts'
@@ -100,7 +100,7 @@ export function extentOf(bytes: Uint8Array): Extent {
   if (Math.abs(size - rest) <= OFF) return 'near'
   const named = requestAt(bytes, 4)
   const least = named?.signed === true && named.apiKey > 0 ? 0 : size * LEAST_PART
-  return size > rest && size <= LARGEST_FRAME && rest >= least ? 'cut' : 'none'
+  return size > rest && size <= MAX_FRAME_BYTES && rest >= least ? 'cut' : 'none'
 }
 
 interface Context {

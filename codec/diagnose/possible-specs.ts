@@ -9,7 +9,7 @@ import { type Form, FORMS, writtenAt } from '../bytes/written-length.ts'
 import type { Format, FrameSpec } from '../frame/frame-spec.ts'
 import { hasHeader, headerStart } from '../frame/frame-spec.ts'
 import { allFormats } from '../frame/nested-formats.ts'
-import { LARGEST_FRAME } from '../layout/problem.ts'
+import { MAX_FRAME_BYTES } from '../layout/problem.ts'
 
 /** What the user knows or chose; every field is optional. */
 export type Chosen = Partial<FrameSpec>
@@ -162,7 +162,7 @@ export function startsPartialBatch(bytes: Uint8Array): boolean {
   const at = TIMESTAMP_OFFSETS[bytes[MAGIC_OFFSET] ?? 0]
   if (at === undefined || int32At(bytes, 0) >>> 12 !== 0) return false
   const length = int32At(bytes, 8)
-  if (length <= bytes.length - LOG_OVERHEAD || length > LARGEST_FRAME) return false
+  if (length <= bytes.length - LOG_OVERHEAD || length > MAX_FRAME_BYTES) return false
   if (bytes.length >= at + 8 && isRecentTime(int64At(bytes, at))) return true
   const epoch = int32At(bytes, LOG_OVERHEAD)
   const hasHeader = bytes[MAGIC_OFFSET] === 2 && length >= BATCH_HEADER - LOG_OVERHEAD && epoch >= -1 && epoch < 2 ** 16

@@ -2,7 +2,7 @@
 import { int32At } from '../bytes/numbers.ts'
 import { areFrames } from '../input/whole-frames.ts'
 import type { Layout } from '../layout/layout.ts'
-import { isBroken, LARGEST_FRAME, type Problem } from '../layout/problem.ts'
+import { isBroken, MAX_FRAME_BYTES, type Problem } from '../layout/problem.ts'
 import type { Foreign, Explanation, RootCause } from './diagnosis.ts'
 import { graveOf } from './grave.ts'
 import { sizeCause } from './hypotheses/size.ts'
@@ -73,7 +73,9 @@ const READABLE = new Set<Explanation['code']>([
 
 /** With a size that no broker accepts, an unknown API shows that no frame begins here. */
 const noFrame = ([size, api]: readonly Problem[]): Problem | undefined =>
-  size?.code === 'size-mismatch' && Number(size.actual) > LARGEST_FRAME && api?.code === 'unknown-api' ? api : undefined
+  size?.code === 'size-mismatch' && Number(size.actual) > MAX_FRAME_BYTES && api?.code === 'unknown-api'
+    ? api
+    : undefined
 
 /** An explanation with a low score is shown with the others, but is not used as the cause. */
 const convincing = ({ score, code }: Explanation): boolean =>

@@ -1,6 +1,6 @@
 /** Splits bytes into frames by the sizes before them, where each size leads to the next. */
 import { int32At } from '../bytes/numbers.ts'
-import { isBroken, LARGEST_FRAME } from '../layout/problem.ts'
+import { isBroken, MAX_FRAME_BYTES } from '../layout/problem.ts'
 import { decodePlain } from '../frame/decode.ts'
 import { type FrameSpec, hasSize } from '../frame/frame-spec.ts'
 import { SASL_FRAME } from '../nested/sasl/frame.ts'
@@ -193,5 +193,5 @@ function needsMore(frame: Uint8Array, chosen: Chosen, asked?: Uint8Array): boole
 function startsFrame(bytes: Uint8Array, at: number): boolean {
   if (bytes.length - at < 4) return false
   const size = int32At(bytes, at)
-  return size >= LEAST && size <= LARGEST_FRAME
+  return size >= LEAST && size <= MAX_FRAME_BYTES
 }

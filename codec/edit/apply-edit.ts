@@ -6,30 +6,30 @@ import type { Layout } from '../layout/layout.ts'
 import type { CompressedField } from '../nested/compressed-field.ts'
 import { compressedField } from '../nested/compressed-field.ts'
 import { compress } from '../records/decompress.ts'
-import { findHolder } from '../records/is-compressed.ts'
+import { findCompressedRecords } from '../records/is-compressed.ts'
 import type { Edit } from './edit.ts'
 import { spliceEdit } from './edit.ts'
 import { editInside } from './edit-inside.ts'
-import { reform } from './reform.ts'
+import { changeRecordFormat } from './reform.ts'
 
 /**
  * The new bytes, of the outermost layout if `layout` is of decompressed bytes. A path into a compressed batch continues
  * that of the batch; the content is compressed again. Setting the attributes to another compression, or the magic,
  * rewrites the records if they can be read. Rejects with EncodeError.
  */
-export async function applyEdit(shown: Layout, edit: Edit): Promise<Uint8Array> {
-  if (shown.origin) return applyEdit(shown.origin.layout, edit)
-  const layout = withRecordsAt(shown, edit.path)
-  const held = heldBy(layout, edit)
-  const holder = held < 0 ? undefined : findHolder(layout, held)
+export async function applyEdit(original: Layout, edit: Edit): Promise<Uint8Array> {
+  if (original.origin) return applyEdit(original.origin.layout, edit)
+  const layout = withRecordsAt(original, edit.path)
+  const ancestor = findCompressedAncestor(layout, edit)
+  const holder = ancestor < 0 ? undefined : findCompressedRecords(layout, ancestor)
   if (holder) {
     const inside = editInside(layout, holder, edit, editDecompressed)
     // If they cannot be read, the field that the layout shows can still be edited.
     return edit.op !== 'set' || layout.row(edit.path) < 0 ? inside : inside.catch(() => spliceEdit(layout, edit))
   }
-  const field = held < 0 ? undefined : compressedField(layout, held)
+  const field = ancestor < 0 ? undefined : compressedField(layout, ancestor)
   if (field) return editField(layout, field, edit)
-  return (edit.op === 'set' ? await reform(layout, edit) : undefined) ?? spliceEdit(layout, edit)
+  return (edit.op === 'set' ? await changeRecordFormat(layout, edit) : undefined) ?? spliceEdit(layout, edit)
 }
 
 /** The layout with the records of the batch that the path leads into, if they are not laid out. */
@@ -49,7 +49,7 @@ function nearestRow(layout: Layout, whole: string): number {
 }
 
 /** The row with the edited node in its compressed content; -1 for a node that the layout shows, or that does not exist. */
-function heldBy(layout: Layout, edit: Edit): number {
+function findCompressedAncestor(layout: Layout, edit: Edit): number {
   const row = layout.row(edit.path)
   // A new record of a compressed batch can only be inside it; the max timestamp follows from the content.
   if (row >= 0) return edit.op === 'insert' ? row : movesTimestamps(layout, row) ? layout.parent(row) : -1
@@ -61,7 +61,7 @@ const movesTimestamps = (layout: Layout, row: number): boolean => layout.shape(r
 
 /** A value in a compressed batch can be compressed itself. */
 function editDecompressed(layout: Layout, edit: Edit): Uint8Array | Promise<Uint8Array> {
-  const field = compressedField(layout, heldBy(layout, edit))
+  const field = compressedField(layout, findCompressedAncestor(layout, edit))
   return field ? editField(layout, field, edit) : spliceEdit(layout, edit)
 }
 

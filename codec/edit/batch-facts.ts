@@ -3,11 +3,11 @@ import type { Layout } from '../layout/layout.ts'
 import { decodeRecordSet } from '../records/record-set.ts'
 import { LOG_OVERHEAD } from '../records/value.ts'
 
-export interface BatchFacts {
+export interface DerivedFields {
   /** Offset after the CRC: a change from here on changes the CRC. */
   readonly crcEnd: number
-  readonly lastOffsetFollows: boolean
-  readonly maxTimestampFollows: boolean
+  readonly derivesLastOffset: boolean
+  readonly derivesMaxTimestamp: boolean
 }
 
 /** Rows of the records of a batch. */
@@ -24,15 +24,15 @@ const valueIn = (layout: Layout, row: number, name: string): unknown => {
 }
 
 /** Undefined for a batch that is cut off, because its CRC cannot be known. */
-export function batchFacts(layout: Layout, batch: number): BatchFacts | undefined {
+export function findDerivedFields(layout: Layout, batch: number): DerivedFields | undefined {
   const length = valueIn(layout, batch, 'batchLength')
   const crc = fieldRow(layout, batch, 'crc')
   if (crc < 0 || length !== layout.end(batch) - layout.start(batch) - LOG_OVERHEAD) return undefined
   const derived = derive(layout, batch)
   return {
     crcEnd: layout.end(crc),
-    lastOffsetFollows: derived !== undefined && valueIn(layout, batch, 'lastOffsetDelta') === derived.lastOffsetDelta,
-    maxTimestampFollows: derived !== undefined && valueIn(layout, batch, 'maxTimestamp') === derived.maxTimestamp,
+    derivesLastOffset: derived !== undefined && valueIn(layout, batch, 'lastOffsetDelta') === derived.lastOffsetDelta,
+    derivesMaxTimestamp: derived !== undefined && valueIn(layout, batch, 'maxTimestamp') === derived.maxTimestamp,
   }
 }
 
@@ -55,12 +55,12 @@ function derive(layout: Layout, batch: number): { lastOffsetDelta: number; maxTi
 }
 
 /** Updates the header fields of the batch at `[start, end)` that agreed with its records before. */
-export function writeBatchFacts(bytes: Uint8Array, start: number, end: number, facts: BatchFacts): void {
-  if (!facts.lastOffsetFollows && !facts.maxTimestampFollows) return
+export function updateDerivedFields(bytes: Uint8Array, start: number, end: number, fields: DerivedFields): void {
+  if (!fields.derivesLastOffset && !fields.derivesMaxTimestamp) return
   const layout = decodeRecordSet(bytes.subarray(start, end))
   const derived = derive(layout, 1)
   if (!derived) return
   const view = new DataView(bytes.buffer, bytes.byteOffset)
-  if (facts.lastOffsetFollows) view.setInt32(start + 23, derived.lastOffsetDelta)
-  if (facts.maxTimestampFollows) view.setBigInt64(start + 35, derived.maxTimestamp)
+  if (fields.derivesLastOffset) view.setInt32(start + 23, derived.lastOffsetDelta)
+  if (fields.derivesMaxTimestamp) view.setBigInt64(start + 35, derived.maxTimestamp)
 }

@@ -4,29 +4,29 @@ import { EncodeError } from '../bytes/encode-error.ts'
 import { Writer } from '../bytes/writer.ts'
 import { openedLike } from '../frame/nested-formats.ts'
 import type { Layout } from '../layout/layout.ts'
-import { topicAround } from '../nested/topic-around.ts'
+import { findBatchTopic } from '../nested/topic-around.ts'
 import type { Codec } from '../records/compression/codecs.ts'
 import { codecNamed } from '../records/compression/codecs.ts'
 import type { Decompressed } from '../records/decompress.ts'
 import { compress, decompress } from '../records/decompress.ts'
-import type { Holder } from '../records/is-compressed.ts'
+import type { CompressedRecords } from '../records/is-compressed.ts'
 import { decodeRecordSet } from '../records/record-set.ts'
 import { BATCH_HEADER, CRC_START, LOG_APPEND_TIME, LOG_OVERHEAD } from '../records/value.ts'
 import { fieldRow } from './batch-facts.ts'
 import type { Edit } from './edit.ts'
 import { spliceEdit } from './edit.ts'
-import { applyWithBatch, encloseLengths } from './enclose.ts'
+import { applyWithBatch, updateEnclosingLengths } from './enclose.ts'
 import { concat, sameBytes } from '../bytes/byte-arrays.ts'
 import { Patches } from './patches.ts'
 
 /** The bytes of the whole layout after the edit. Rejects with EncodeError, also if the compressed bytes cannot be read. */
 export async function editInside(
   layout: Layout,
-  holder: Holder,
+  holder: CompressedRecords,
   edit: Edit,
   editPlain: (plain: Layout, edit: Edit) => Uint8Array | Promise<Uint8Array> = spliceEdit,
 ): Promise<Uint8Array> {
-  const content = await contentOf(layout, holder, edit.path)
+  const content = await decompressContentOf(layout, holder, edit.path)
   const owner = layout.path(holder.owner)
   const isBatch = holder.count !== undefined
   const before = isBatch ? sealBatch(plainBatch(ownerBytes(layout, holder), content.bytes)) : content.bytes
@@ -40,12 +40,16 @@ export async function editInside(
   // Content that the edit does not change keeps its bytes, though another compressor would write others.
   if (sameBytes(after, before)) return layout.bytes
   return isBatch
-    ? replaceOwner(layout, holder, await repack(layout, holder, before, after, content))
+    ? replaceOwner(layout, holder, await recompressBatch(layout, holder, before, after, content))
     : replaceMessages(layout, holder, before, after, content)
 }
 
 /** The compressed content. Rejects if it cannot be read to its end, because the missing part could not be written again. */
-export async function contentOf(layout: Layout, holder: Holder, path: string): Promise<Decompressed> {
+export async function decompressContentOf(
+  layout: Layout,
+  holder: CompressedRecords,
+  path: string,
+): Promise<Decompressed> {
   const bytes = layout.bytes.subarray(layout.start(holder.row), layout.end(holder.row))
   const content = await decompress(holder.codec, bytes, { magic: holder.magic })
   if (content.problem)
@@ -58,7 +62,7 @@ export async function contentOf(layout: Layout, holder: Holder, path: string): P
 }
 
 /** The bytes of the batch or message. */
-export const ownerBytes = (layout: Layout, { owner }: Pick<Holder, 'owner'>): Uint8Array =>
+export const ownerBytes = (layout: Layout, { owner }: Pick<CompressedRecords, 'owner'>): Uint8Array =>
   layout.bytes.subarray(layout.start(owner), layout.end(owner))
 
 /** A batch with these records instead of its own, uncompressed; its length is correct, its CRC is not yet. */
@@ -70,7 +74,7 @@ export function plainBatch(batch: Uint8Array, records: Uint8Array): Uint8Array {
 }
 
 /** The plain batch after compression, in the same framing as before. */
-export async function packBatch(
+export async function compressBatch(
   plain: Uint8Array,
   codec: Codec,
   { framing }: Pick<Decompressed, 'framing'>,
@@ -82,15 +86,15 @@ export async function packBatch(
 }
 
 /** The edited batch after compression; keeps its compressed bytes if its records are the same. */
-async function repack(
+async function recompressBatch(
   layout: Layout,
-  holder: Holder,
+  holder: CompressedRecords,
   before: Uint8Array,
   after: Uint8Array,
   content: Decompressed,
 ): Promise<Uint8Array> {
   const records = after.subarray(BATCH_HEADER)
-  if (!sameBytes(records, before.subarray(BATCH_HEADER))) return packBatch(after, holder.codec, content)
+  if (!sameBytes(records, before.subarray(BATCH_HEADER))) return compressBatch(after, holder.codec, content)
   const bytes = plainBatch(after, layout.bytes.subarray(layout.start(holder.row), layout.end(holder.row)))
   bytes[CRC_START + 1]! |= codecNamed(holder.codec).id
   return sealBatch(bytes)
@@ -103,16 +107,20 @@ export function sealBatch(bytes: Uint8Array): Uint8Array {
 }
 
 /** Replaces the bytes of a batch or message, and updates the lengths and checksums around it. */
-export function replaceOwner(layout: Layout, { owner }: Pick<Holder, 'owner'>, bytes: Uint8Array): Uint8Array {
+export function replaceOwner(
+  layout: Layout,
+  { owner }: Pick<CompressedRecords, 'owner'>,
+  bytes: Uint8Array,
+): Uint8Array {
   const patches = new Patches(layout.bytes)
   patches.add(layout.start(owner), layout.end(owner), bytes)
-  encloseLengths(layout, layout.parent(owner), patches)
+  updateEnclosingLengths(layout, layout.parent(owner), patches)
   return patches.apply()
 }
 
 async function replaceMessages(
   layout: Layout,
-  holder: Holder,
+  holder: CompressedRecords,
   before: Uint8Array,
   after: Uint8Array,
   { framing }: Decompressed,
@@ -125,8 +133,8 @@ async function replaceMessages(
   writer.raw(compressed)
   patches.add(layout.start(fieldRow(layout, owner, 'valueLength')), layout.end(row), writer.finish())
   // The wrapper's offset is that of the last message inside and changes with it; its timestamp is the largest one inside.
-  const was = messageFacts(before)
-  const now = messageFacts(after)
+  const was = summariseMessages(before)
+  const now = summariseMessages(after)
   const put = (name: string, change: (value: bigint) => bigint): void => {
     const field = fieldRow(layout, owner, name)
     const value = field < 0 ? undefined : layout.value(field)
@@ -136,14 +144,14 @@ async function replaceMessages(
     patches.add(layout.start(field), layout.end(field), written.finish())
   }
   put('offset', (offset) => offset + now.lastOffset - was.lastOffset)
-  const follows = (Number(layout.value(fieldRow(layout, owner, 'attributes'))) & LOG_APPEND_TIME) === 0
-  put('timestamp', (timestamp) => (follows && timestamp === was.largest ? (now.largest ?? timestamp) : timestamp))
-  encloseLengths(layout, row, patches)
+  const isCreateTime = (Number(layout.value(fieldRow(layout, owner, 'attributes'))) & LOG_APPEND_TIME) === 0
+  put('timestamp', (timestamp) => (isCreateTime && timestamp === was.largest ? (now.largest ?? timestamp) : timestamp))
+  updateEnclosingLengths(layout, row, patches)
   return applyWithBatch(layout, row, patches)
 }
 
 /** Offset of the last and largest timestamp of messages; only messages of magic 1 have a timestamp. */
-function messageFacts(messages: Uint8Array): { readonly lastOffset: bigint; readonly largest?: bigint } {
+function summariseMessages(messages: Uint8Array): { readonly lastOffset: bigint; readonly largest?: bigint } {
   const set = decodeRecordSet(messages)
   const rows = set.children(0).filter((row) => set.shape(row).role === 'message')
   const valuesOf = (name: string): bigint[] =>
@@ -154,16 +162,20 @@ function messageFacts(messages: Uint8Array): { readonly lastOffset: bigint; read
   const [first, ...others] = valuesOf('timestamp')
   return {
     lastOffset: valuesOf('offset').at(-1) ?? 0n,
-    ...(first !== undefined && { largest: others.reduce((most, one) => (one > most ? one : most), first) }),
+    ...(first !== undefined && { largest: others.reduce((max, one) => (one > max ? one : max), first) }),
   }
 }
 
 /** The formats chosen for paths inside the batch, and the topic, on which the others depend. */
-function formatsInside(layout: Layout, { owner }: Holder, within: (path: string) => string): Map<string, string> {
+function formatsInside(
+  layout: Layout,
+  { owner }: CompressedRecords,
+  within: (path: string) => string,
+): Map<string, string> {
   const path = layout.path(owner)
   const formats = new Map<string, string>()
   for (const [at, name] of layout.subject.formats ?? []) if (at.startsWith(`${path}.`)) formats.set(within(at), name)
-  const topic = topicAround(layout, owner, () => layout.subject.topic)
+  const topic = findBatchTopic(layout, owner, () => layout.subject.topic)
   if (topic !== undefined) formats.set('records', `topic:${topic}`)
   return formats
 }

@@ -8,7 +8,7 @@ import { checkTag, encodeTag } from '../message/tags.ts'
 import { valueOfRow } from '../message/value.ts'
 import type { ResolvedField, Value } from '../schema/types.ts'
 import { fieldRow, recordRows } from './batch-facts.ts'
-import { applyWithBatch, encloseLengths, writeCount } from './enclose.ts'
+import { applyWithBatch, updateEnclosingLengths, writeCount } from './enclose.ts'
 import { concat } from '../bytes/byte-arrays.ts'
 import { encodeNewElement, encodeNode, hasElements } from './encode-node.ts'
 import { Patches } from './patches.ts'
@@ -38,10 +38,10 @@ function arrangeRecords(
     if (counting && index !== position) return withOffsetDelta(bytes, position)
     return index < 0 ? withOffsetDelta(bytes, (deltas.at(-1) ?? -1) - index) : bytes
   })
-  let kept = 0
-  while (kept < order.length && order[kept] === kept) kept++
-  const from = kept === 0 ? start : layout.end(rows[kept - 1]!)
-  patches.add(from, end, concat(parts.slice(kept)))
+  let unchanged = 0
+  while (unchanged < order.length && order[unchanged] === unchanged) unchanged++
+  const from = unchanged === 0 ? start : layout.end(rows[unchanged - 1]!)
+  patches.add(from, end, concat(parts.slice(unchanged)))
   if (order.length !== rows.length)
     patches.add(
       layout.start(count),
@@ -87,18 +87,18 @@ export type Edit =
 export function spliceEdit(layout: Layout, edit: Edit): Uint8Array {
   const bytes = apply(layout, edit)
   // A tagged struct that has its default value after the edit is removed, because encoding would not write it either.
-  return defaultTag(layout, edit, bytes) ?? bytes
+  return removeDefaultTag(layout, edit, bytes) ?? bytes
 }
 
 function apply(layout: Layout, edit: Edit): Uint8Array {
   const patches = new Patches(layout.bytes)
-  const row = plan(layout, edit, patches)
-  encloseLengths(layout, row, patches)
+  const row = addPatches(layout, edit, patches)
+  updateEnclosingLengths(layout, row, patches)
   return applyWithBatch(layout, row, patches)
 }
 
 /** Adds the edit's own patches and returns the row from which lengths are corrected. */
-function plan(layout: Layout, edit: Edit, patches: Patches): number {
+function addPatches(layout: Layout, edit: Edit, patches: Patches): number {
   switch (edit.op) {
     case 'set':
       return setValue(layout, edit.path, edit.value, patches)
@@ -167,12 +167,12 @@ function addTag(layout: Layout, struct: number, tag: number, data: Uint8Array, p
 }
 
 /** Which rows can replace each other: batches and messages are distinguished only by their format. */
-const ENTRIES: readonly Role[] = ['batch', 'message', 'opaqueMessage']
-const ELEMENTS: readonly Role[] = ['element', 'entry', ...ENTRIES, 'record', 'recordHeader']
+const BATCH_ROLES: readonly Role[] = ['batch', 'message', 'opaqueMessage']
+const ELEMENT_ROLES: readonly Role[] = ['element', 'entry', ...BATCH_ROLES, 'record', 'recordHeader']
 
 /** The rows of the elements of an array, a batch, a record or a record set. */
 function elementRows(layout: Layout, row: number): readonly number[] {
-  return layout.children(row).filter((child) => ELEMENTS.includes(layout.shape(child).role))
+  return layout.children(row).filter((child) => ELEMENT_ROLES.includes(layout.shape(child).role))
 }
 
 /** Writes an array of blocks again, with other elements. */
@@ -244,7 +244,7 @@ function remove(layout: Layout, path: string, patches: Patches): number {
       : found
   const parent = layout.parent(row)
   const { role } = layout.shape(row)
-  if (role !== 'tag' && !ELEMENTS.includes(role))
+  if (role !== 'tag' && !ELEMENT_ROLES.includes(role))
     throw new EncodeError(path, 'an element or a tagged field', layout.shape(row).type)
   if (layout.shape(parent).joinElements)
     return rewriteBlocks(layout, parent, patches, (all) => all.toSpliced(layout.indexOf(row), 1))
@@ -260,7 +260,7 @@ function remove(layout: Layout, path: string, patches: Patches): number {
     return parent
   }
   patches.add(layout.start(row), layout.end(row), new Uint8Array(0))
-  const counting = role === 'tag' ? ['tagCount'] : ENTRIES.includes(role) ? [] : ['count', 'compactCount']
+  const counting = role === 'tag' ? ['tagCount'] : BATCH_ROLES.includes(role) ? [] : ['count', 'compactCount']
   const count = layout.children(parent).find((child) => counting.includes(layout.shape(child).role))
   if (count !== undefined)
     patches.add(layout.start(count), layout.end(count), writeCount(layout, count, Number(layout.value(count)) - 1))
@@ -292,7 +292,7 @@ function move(layout: Layout, path: string, to: number, patches: Patches): numbe
 }
 
 /** Removes the outermost tagged field around the edit that now has its default value. */
-function defaultTag(layout: Layout, edit: Edit, bytes: Uint8Array): Uint8Array | undefined {
+function removeDefaultTag(layout: Layout, edit: Edit, bytes: Uint8Array): Uint8Array | undefined {
   const row = layout.row(edit.path)
   if (row < 0) return undefined
   const tagged = layout

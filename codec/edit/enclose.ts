@@ -4,27 +4,27 @@ import { crc32c } from '../bytes/crc32c.ts'
 import { encodeScalar } from '../bytes/scalars.ts'
 import type { Layout } from '../layout/layout.ts'
 import { MAGIC_OFFSET } from '../records/value.ts'
-import type { BatchFacts } from './batch-facts.ts'
-import { batchFacts, writeBatchFacts } from './batch-facts.ts'
+import type { DerivedFields } from './batch-facts.ts'
+import { findDerivedFields, updateDerivedFields } from './batch-facts.ts'
 import type { Patches } from './patches.ts'
 
 /** Adds patches for every length on the way from `row` to the root. A length that was wrong stays wrong by the same amount. */
-export function encloseLengths(layout: Layout, row: number, patches: Patches): void {
-  const line = layout.lineage(row)
-  const follow = (measure: number): void => {
+export function updateEnclosingLengths(layout: Layout, row: number, patches: Patches): void {
+  const lineage = layout.lineage(row)
+  const updateLength = (measure: number): void => {
     const start = layout.start(measure)
     const end = layout.end(measure)
     const delta = patches.growthFrom(end)
     if (delta === 0 || patches.touches(start, end)) return
     patches.add(start, end, writeCount(layout, measure, Number(layout.value(measure)) + delta))
   }
-  for (let i = line.length - 1; i >= 0; i--) {
-    const measure = layout.shape(line[i]!).joinElements
-      ? blockSizeOf(layout, line[i + 1] ?? -1, line[i]!)
-      : measureIn(layout, line[i]!)
-    if (measure >= 0) follow(measure)
-    const prefix = i === 0 ? -1 : prefixOf(layout, line[i]!, line[i - 1]!)
-    if (prefix >= 0) follow(prefix)
+  for (let i = lineage.length - 1; i >= 0; i--) {
+    const measure = layout.shape(lineage[i]!).joinElements
+      ? blockSizeOf(layout, lineage[i + 1] ?? -1, lineage[i]!)
+      : measureIn(layout, lineage[i]!)
+    if (measure >= 0) updateLength(measure)
+    const prefix = i === 0 ? -1 : prefixOf(layout, lineage[i]!, lineage[i - 1]!)
+    if (prefix >= 0) updateLength(prefix)
   }
 }
 
@@ -60,22 +60,22 @@ export function writeCount(layout: Layout, row: number, value: number): Uint8Arr
 
 /** Applies the patches, then updates the CRC around them; for a batch also last offset delta and max timestamp. */
 export function applyWithBatch(layout: Layout, row: number, patches: Patches): Uint8Array {
-  const line = layout.lineage(row)
-  const message = line.findLast((at) => layout.shape(at).role === 'message')
+  const lineage = layout.lineage(row)
+  const message = lineage.findLast((at) => layout.shape(at).role === 'message')
   if (message !== undefined) return applyWithMessage(layout, message, patches)
-  const batch = line.findLast((at) => layout.shape(at).role === 'batch')
-  const before = batch === undefined ? undefined : batchFacts(layout, batch)
+  const batch = lineage.findLast((at) => layout.shape(at).role === 'batch')
+  const before = batch === undefined ? undefined : findDerivedFields(layout, batch)
   if (batch === undefined || !before || !patches.touchesFrom(before.crcEnd)) return patches.apply()
   const bytes = patches.apply()
   const start = patches.moved(layout.start(batch))
   const end = layout.end(batch) + patches.growthFrom(0)
-  const kept: BatchFacts = {
+  const derived: DerivedFields = {
     ...before,
-    lastOffsetFollows: before.lastOffsetFollows && !patches.covers(layout.start(batch) + 23, layout.start(batch) + 27),
-    maxTimestampFollows:
-      before.maxTimestampFollows && !patches.covers(layout.start(batch) + 35, layout.start(batch) + 43),
+    derivesLastOffset: before.derivesLastOffset && !patches.covers(layout.start(batch) + 23, layout.start(batch) + 27),
+    derivesMaxTimestamp:
+      before.derivesMaxTimestamp && !patches.covers(layout.start(batch) + 35, layout.start(batch) + 43),
   }
-  writeBatchFacts(bytes, start, end, kept)
+  updateDerivedFields(bytes, start, end, derived)
   new DataView(bytes.buffer).setUint32(start + 17, crc32c(bytes, start + 21, end))
   return bytes
 }

@@ -1,19 +1,27 @@
 /** Writes the records of a batch in another format: another compression by its attributes, another version by its magic. */
 import { EncodeError } from '../bytes/encode-error.ts'
 import type { Layout } from '../layout/layout.ts'
-import { codecOf, codecWords, compressionOf, isAllowed } from '../records/compression/codecs.ts'
-import { findHolder } from '../records/is-compressed.ts'
+import { codecOf, describeCodecs, compressionOf, isAllowed } from '../records/compression/codecs.ts'
+import { findCompressedRecords } from '../records/is-compressed.ts'
 import { openBatches } from '../records/opened-batches.ts'
 import { decodeRecordSet, encodeRecords } from '../records/record-set.ts'
 import type { RecordBatch } from '../records/value.ts'
 import { BATCH_HEADER, CRC_START, LOG_APPEND_TIME, NO_TIMESTAMP } from '../records/value.ts'
 import type { Edit } from './edit.ts'
-import { atOuterPath, contentOf, ownerBytes, packBatch, plainBatch, replaceOwner, sealBatch } from './edit-inside.ts'
+import {
+  atOuterPath,
+  decompressContentOf,
+  ownerBytes,
+  compressBatch,
+  plainBatch,
+  replaceOwner,
+  sealBatch,
+} from './edit-inside.ts'
 
 type SetEdit = Extract<Edit, { op: 'set' }>
 
 /** The new bytes of the whole layout; undefined for an edit that does not change the format, or if the records cannot be read. */
-export async function reform(layout: Layout, edit: SetEdit): Promise<Uint8Array | undefined> {
+export async function changeRecordFormat(layout: Layout, edit: SetEdit): Promise<Uint8Array | undefined> {
   const row = layout.row(edit.path)
   const owner = row < 0 ? -1 : layout.parent(row)
   const role = owner < 0 ? '' : layout.shape(owner).role
@@ -33,15 +41,17 @@ export async function reform(layout: Layout, edit: SetEdit): Promise<Uint8Array 
 async function recompress(layout: Layout, owner: number, attributes: number): Promise<Uint8Array | undefined> {
   const batch = ownerBytes(layout, { owner })
   if (batch.length < BATCH_HEADER) return undefined
-  const holder = findHolder(layout, owner)
+  const holder = findCompressedRecords(layout, owner)
   const compressed = (batch[CRC_START + 1]! & 7) !== 0
   if (compressed && !holder) return undefined
-  const content = holder ? await contentOf(layout, holder, layout.path(owner)).catch(() => undefined) : undefined
+  const content = holder
+    ? await decompressContentOf(layout, holder, layout.path(owner)).catch(() => undefined)
+    : undefined
   if (holder && !content) return undefined
   const plain = plainBatch(batch, content?.bytes ?? batch.subarray(BATCH_HEADER))
   new DataView(plain.buffer).setInt16(CRC_START, attributes & ~7)
   const codec = codecOf(attributes)
-  const bytes = codec ? await packBatch(plain, codec, {}) : sealBatch(plain)
+  const bytes = codec ? await compressBatch(plain, codec, {}) : sealBatch(plain)
   return replaceOwner(layout, { owner }, bytes)
 }
 
@@ -58,30 +68,30 @@ async function rewrite(
   const set = decodeRecordSet(ownerBytes(layout, { owner }).slice())
   const batches = await openBatches(set).catch(() => undefined)
   if (!batches || batches.length === 0) return undefined
-  const changed = batches.map((batch) => inForm(batch, change, path))
+  const changed = batches.map((batch) => convertBatch(batch, change, path))
   const bytes = await atOuterPath(layout.path(owner), 'records.batch[0]', () => encodeRecords(changed))
   return replaceOwner(layout, { owner }, bytes)
 }
 
 /** The batch after the change; values that do not exist in the other format are left out. */
-function inForm(
+function convertBatch(
   batch: RecordBatch,
   change: Partial<Pick<RecordBatch, 'attributes' | 'magic'>>,
   path: string,
 ): RecordBatch {
   const { magic: before = 2, maxTimestamp } = batch
-  const { magic = before, attributes: asked = 0, records } = { ...batch, ...change }
-  const attributes = asked & KNOWN_BITS[magic]! & (before === magic ? 0x7fff : 0x0f)
+  const { magic = before, attributes: requested = 0, records } = { ...batch, ...change }
+  const attributes = requested & KNOWN_BITS[magic]! & (before === magic ? 0x7fff : 0x0f)
   if (!isAllowed(magic, attributes))
-    throw new EncodeError(path, `${codecWords(magic)} with this magic`, compressionOf(attributes))
+    throw new EncodeError(path, `${describeCodecs(magic)} with this magic`, compressionOf(attributes))
   const plain = magic < 2 && (attributes & 7) === 0
   if (plain && records.length === 0) throw new EncodeError(path, 'a record, to write it as a message', 'none')
   const { baseOffset = 0n, baseTimestamp = before === 0 ? NO_TIMESTAMP : 0n } = batch
-  const kept: RecordBatch =
+  const converted: RecordBatch =
     magic === before ? { ...batch, attributes } : { magic, attributes, baseOffset, baseTimestamp, records }
   // The one timestamp of all records is in each message that is not wrapped, otherwise in the wrapper.
   if (maxTimestamp === undefined || magic === 0 || ((batch.attributes ?? 0) & attributes & LOG_APPEND_TIME) === 0)
-    return kept
-  if (!plain) return { ...kept, maxTimestamp }
-  return { ...kept, baseTimestamp: maxTimestamp, records: records.map((one) => ({ ...one, timestampDelta: 0n })) }
+    return converted
+  if (!plain) return { ...converted, maxTimestamp }
+  return { ...converted, baseTimestamp: maxTimestamp, records: records.map((one) => ({ ...one, timestampDelta: 0n })) }
 }

@@ -20,7 +20,7 @@ const emptyBatch = (): Uint8Array =>
   encodeBatch({ partitionLeaderEpoch: 0, producerId: 0n, producerEpoch: 0, baseSequence: 0, records: [] })
 
 /** 2026-03-02 09:30:00 UTC. */
-const SHOP_OPENS = 1772443800000n
+const EXAMPLE_TIMESTAMP = 1772443800000n
 
 const SOURCE = { key: 'source', value: utf8Encode('web') }
 
@@ -38,7 +38,7 @@ const RECORDS: readonly RecordValue[] = [
  */
 function shopRecords(magic: 0 | 1 | 2 = 2, partitionLeaderEpoch = -1, hasTombstone = false): Uint8Array {
   const records = hasTombstone ? RECORDS : RECORDS.slice(0, -1)
-  const batch = { magic, partitionLeaderEpoch, baseTimestamp: SHOP_OPENS, records }
+  const batch = { magic, partitionLeaderEpoch, baseTimestamp: EXAMPLE_TIMESTAMP, records }
   if (magic === 2) return encodeBatch(batch)
   return encodePlainMessages({ ...batch, records: records.map((record) => ({ ...record, headers: [] })) })
 }
@@ -58,9 +58,9 @@ export function sampleValue(schema: MessageSchema, version: number, kind: Sample
     return plainSample(resolveMessage(schema, version), kind, emptyBatch())
   const [magic1 = 0, magic2 = 0] = RECORD_VERSIONS[schema.name] ?? []
   const magic = version >= magic2 ? 2 : version >= magic1 ? 1 : 0
-  const isOfCluster = schema.name === 'FetchSnapshotResponse'
+  const isMetadataLog = schema.name === 'FetchSnapshotResponse'
   const hasTombstone = wanted?.includes('.records[3]')
-  const records = isOfCluster ? topicRecord() : shopRecords(magic, schema.type === 'response' ? 0 : -1, hasTombstone)
+  const records = isMetadataLog ? topicRecord() : shopRecords(magic, schema.type === 'response' ? 0 : -1, hasTombstone)
   return filledSample(resolveMessage(schema, version), kind, records, wanted?.replace(/\[\d+\]/g, '[0]'))
 }
 
@@ -68,7 +68,7 @@ export function sampleValue(schema: MessageSchema, version: number, kind: Sample
 function topicRecord(): Uint8Array {
   const schema = getMessage('TopicRecord')
   const value = Uint8Array.of(1, schema.apiKey!, 0, ...encodeMessage(schema, 0, sampleValue(schema, 0, 'example')))
-  return encodeBatch({ partitionLeaderEpoch: 5, baseTimestamp: SHOP_OPENS, records: [{ key: null, value }] })
+  return encodeBatch({ partitionLeaderEpoch: 5, baseTimestamp: EXAMPLE_TIMESTAMP, records: [{ key: null, value }] })
 }
 
 /**

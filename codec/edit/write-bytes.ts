@@ -12,16 +12,16 @@ import { contentStart } from '../layout/read-value.ts'
 import type { Role, ValueCode } from '../layout/shape.ts'
 import { int32At } from '../bytes/numbers.ts'
 import { BATCH_HEADER, LOG_OVERHEAD } from '../records/value.ts'
-import { encloseLengths, writeCount } from './enclose.ts'
+import { updateEnclosingLengths, writeCount } from './enclose.ts'
 import { Patches } from './patches.ts'
 
 /**
  * What happens to the lengths, counts and checksums around the written bytes: they follow, if they were right and were not
  * written over; or they stay (`leave`); or they follow also where they were written over (`mend`).
  */
-export type AroundWritten = 'follow' | 'leave' | 'mend'
+export type LengthPolicy = 'follow' | 'leave' | 'mend'
 
-export interface Written {
+export interface WriteResult {
   readonly bytes: Uint8Array
   /** Where the written bytes begin: a length before them can now take more bytes. */
   readonly at: number
@@ -31,17 +31,17 @@ export interface Written {
 }
 
 /** Puts bytes in the place of a range. Without a change of length, only checksums can follow. */
-export function writeBytes(shown: Layout, change: Splice, around: AroundWritten = 'follow'): Written {
+export function writeBytes(original: Layout, change: Splice, policy: LengthPolicy = 'follow'): WriteResult {
   const { start, end, bytes } = change
-  const layout = around === 'leave' ? shown : withRecords(shown, start)
-  const left: Written = {
+  const layout = policy === 'leave' ? original : withRecords(original, start)
+  const unadjusted: WriteResult = {
     bytes: spliced(layout.bytes, [change]),
     at: start,
     lengths: false,
     checksum: false,
   }
-  if (layout.rowCount === 0 || around === 'leave') return left
-  const typed = around === 'mend' ? withoutMeasures(layout, change) : change
+  if (layout.rowCount === 0 || policy === 'leave') return unadjusted
+  const typed = policy === 'mend' ? withoutMeasures(layout, change) : change
   const patches = new Patches(layout.bytes)
   patches.add(typed.start, typed.end, typed.bytes)
   let lengths = false
@@ -49,14 +49,14 @@ export function writeBytes(shown: Layout, change: Splice, around: AroundWritten 
   if (bytes.length !== end - start)
     try {
       row = listAround(layout, typed) ?? rowAround(layout, start, end)
-      const alone = patches.size
-      followPrefix(layout, row, typed, patches)
-      followCount(layout, row, typed, patches)
-      encloseLengths(layout, row, patches)
-      lengths = patches.size > alone
+      const ownPatches = patches.size
+      updatePrefix(layout, row, typed, patches)
+      updateCount(layout, row, typed, patches)
+      updateEnclosingLengths(layout, row, patches)
+      lengths = patches.size > ownPatches
     } catch (error) {
       // A length that its type cannot hold stays as it is.
-      if (error instanceof EncodeError) return left
+      if (error instanceof EncodeError) return unadjusted
       throw error
     }
   const result = patches.apply()
@@ -64,11 +64,11 @@ export function writeBytes(shown: Layout, change: Splice, around: AroundWritten 
     bytes: result,
     at: patches.moved(start),
     lengths,
-    checksum: followChecksum(layout, row, typed, patches, result),
+    checksum: updateChecksum(layout, row, typed, patches, result),
   }
 }
 
-const MEASURES: readonly Role[] = [
+const LENGTH_ROLES: readonly Role[] = [
   'count',
   'compactCount',
   'measure',
@@ -85,7 +85,7 @@ function measuresIn(layout: Layout, { start, end }: Range): Range[] {
     if (!layout.isLeaf(row)) continue
     const shape = layout.shape(row)
     const from = layout.start(row)
-    const to = MEASURES.includes(shape.role) ? layout.end(row) : contentStart(shape, layout.bytes, from)
+    const to = LENGTH_ROLES.includes(shape.role) ? layout.end(row) : contentStart(shape, layout.bytes, from)
     if (to > from && to > start && from < end) found.push({ start: from, end: to })
   }
   return found
@@ -104,18 +104,18 @@ function withoutMeasures(layout: Layout, change: Splice): Splice {
   return { start, end, bytes }
 }
 
-const ELEMENTS: readonly Role[] = ['element', 'entry', 'batch', 'message', 'record', 'recordHeader', 'tag']
+const ELEMENT_ROLES: readonly Role[] = ['element', 'entry', 'batch', 'message', 'record', 'recordHeader', 'tag']
 
 /** The outermost list that gets new elements by a change between two of them. A single byte rather belongs to the text before it. */
 function listAround(layout: Layout, change: Splice): number | undefined {
   if (change.start < change.end || change.bytes.length < 2) return undefined
-  const line = layout.lineage(Math.max(0, layout.at(change.start - 1)))
+  const lineage = layout.lineage(Math.max(0, layout.at(change.start - 1)))
   // Batches have no count, but a length that says whether the new bytes are some.
   if (areBatches(change.bytes)) {
-    const records = line.find((row) => /records$/i.test(layout.shape(row).code) && layout.end(row) === change.start)
+    const records = lineage.find((row) => /records$/i.test(layout.shape(row).code) && layout.end(row) === change.start)
     if (records !== undefined) return records
   }
-  return line.find((row) => layout.end(row) >= change.start && (addedElements(layout, row, change) ?? 0) > 0)
+  return lineage.find((row) => layout.end(row) >= change.start && (addedElements(layout, row, change) ?? 0) > 0)
 }
 
 function areBatches(bytes: Uint8Array): boolean {
@@ -127,11 +127,11 @@ function areBatches(bytes: Uint8Array): boolean {
 /** The innermost row that holds a range and grows with it: for whole elements their array, for a place between two rows the text that ends there. */
 function rowAround(layout: Layout, start: number, end: number): number {
   if (start === end) return rowAt(layout, start)
-  const line = layout.lineage(Math.max(0, layout.at(start)))
-  const element = line.findIndex(
-    (row) => layout.start(row) === start && layout.end(row) === end && ELEMENTS.includes(layout.shape(row).role),
+  const lineage = layout.lineage(Math.max(0, layout.at(start)))
+  const element = lineage.findIndex(
+    (row) => layout.start(row) === start && layout.end(row) === end && ELEMENT_ROLES.includes(layout.shape(row).role),
   )
-  return line[element > 0 ? element - 1 : line.findLastIndex((row) => layout.end(row) >= end)] ?? 0
+  return lineage[element > 0 ? element - 1 : lineage.findLastIndex((row) => layout.end(row) >= end)] ?? 0
 }
 
 function rowAt(layout: Layout, offset: number): number {
@@ -144,8 +144,8 @@ function rowAt(layout: Layout, offset: number): number {
   const last = after < 0 ? layout.rowCount - 1 : after - 1
   for (let row = last; row > before; row--) if (grows(layout, row) && layout.start(row) === offset) return row
   if (grows(layout, before) || isNullText(layout, before)) return before
-  const line = layout.lineage(before)
-  return line[line.findLastIndex((row) => layout.start(row) < offset && layout.end(row) > offset)] ?? 0
+  const lineage = layout.lineage(before)
+  return lineage[lineage.findLastIndex((row) => layout.start(row) < offset && layout.end(row) > offset)] ?? 0
 }
 
 /** Whether a row is text or bytes that can be longer. */
@@ -166,7 +166,7 @@ const PREFIXES: Partial<Record<ValueCode, 'int16' | 'int32' | 'uvarint'>> = {
 }
 
 /** Texts and bytes of messages have their length in the same row. */
-function followPrefix(layout: Layout, row: number, { start, end, bytes }: Splice, patches: Patches): void {
+function updatePrefix(layout: Layout, row: number, { start, end, bytes }: Splice, patches: Patches): void {
   const shape = layout.shape(row)
   const code = PREFIXES[shape.code]
   const from = layout.start(row)
@@ -177,7 +177,7 @@ function followPrefix(layout: Layout, row: number, { start, end, bytes }: Splice
 }
 
 /** The number of elements, where whole elements were put in or taken out. */
-function followCount(layout: Layout, row: number, change: Splice, patches: Patches): void {
+function updateCount(layout: Layout, row: number, change: Splice, patches: Patches): void {
   const added = addedElements(layout, row, change)
   const count = countOf(layout, row)
   if (!added || count === undefined) return
@@ -191,7 +191,9 @@ const countOf = (layout: Layout, row: number): number | undefined =>
 function addedElements(layout: Layout, row: number, change: Splice): number | undefined {
   const count = countOf(layout, row)
   if (count === undefined) return undefined
-  const elements = layout.children(row).filter((child) => child > count && ELEMENTS.includes(layout.shape(child).role))
+  const elements = layout
+    .children(row)
+    .filter((child) => child > count && ELEMENT_ROLES.includes(layout.shape(child).role))
   const borders = [layout.end(count), ...elements.map((element) => layout.end(element))]
   if (!borders.includes(change.start) || !borders.includes(change.end)) return undefined
   const removed = borders.indexOf(change.end) - borders.indexOf(change.start)
@@ -202,14 +204,14 @@ function addedElements(layout: Layout, row: number, change: Splice): number | un
     if (more !== removed) next.add(layout.start(count), layout.end(count), writeCount(layout, count, value))
     return next
   }
-  return wholeElements(layout, row, change, withCount) - removed
+  return countWholeElements(layout, row, change, withCount) - removed
 }
 
 /** How often the number of new elements is guessed. The second guess is right for elements of one size. */
-const GUESSES = 8
+const MAX_GUESSES = 8
 
 /** How many whole elements the new bytes are; 0 if they are not whole elements. */
-function wholeElements(
+function countWholeElements(
   layout: Layout,
   row: number,
   { start, bytes }: Splice,
@@ -218,14 +220,14 @@ function wholeElements(
   if (bytes.length === 0) return 0
   const path = layout.path(row)
   let guess = 1
-  for (let turn = 0; turn < GUESSES; turn++) {
+  for (let attempt = 0; attempt < MAX_GUESSES; attempt++) {
     const patches = withCount(guess)
-    encloseLengths(layout, row, patches)
+    updateEnclosingLengths(layout, row, patches)
     const from = patches.moved(start)
     const next = layout.subject.read(patches.apply())
     const list = next.row(path)
     const ends = (list < 0 ? [] : next.children(list))
-      .filter((child) => ELEMENTS.includes(next.shape(child).role) && next.start(child) >= from)
+      .filter((child) => ELEMENT_ROLES.includes(next.shape(child).role) && next.start(child) >= from)
       .map((child) => next.end(child) - from)
     const whole = ends.indexOf(bytes.length) + 1
     // With the right number, all that follows is read as before.
@@ -239,15 +241,15 @@ function wholeElements(
 }
 
 /** Corrects the checksum around the row that changed, in `bytes`. False if the row has no checksum, or if it was wrong or written over. */
-function followChecksum(
+function updateChecksum(
   layout: Layout,
   changed: number,
   { start, end }: Splice,
   patches: Patches,
   bytes: Uint8Array,
 ): boolean {
-  const line = layout.lineage(changed)
-  const owner = line.findLast((row) => ['batch', 'message'].includes(layout.shape(row).role))
+  const lineage = layout.lineage(changed)
+  const owner = lineage.findLast((row) => ['batch', 'message'].includes(layout.shape(row).role))
   const row =
     owner === undefined ? undefined : layout.children(owner).find((child) => layout.shape(child).role === 'checksum')
   if (owner === undefined || row === undefined || start < layout.end(row) || end > layout.end(owner)) return false

@@ -2,14 +2,24 @@
 import { getApi, listApis } from '../catalog/apis.ts'
 import type { LayoutSubject } from '../layout/layout.ts'
 import { Layout } from '../layout/layout.ts'
-import { LARGEST_FRAME, type Problem } from '../layout/problem.ts'
+import { MAX_FRAME_BYTES, type Problem } from '../layout/problem.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { ROWS_AT_ONCE, Tape } from '../layout/tape.ts'
 import { Decoder } from '../message/decode.ts'
 import { planMessage } from '../message/plan.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import type { ResolvedMessage } from '../schema/types.ts'
-import { BEHIND, BODY, FRAME, frameShapes, HEADER, oddSizeShapes, REST, ROOT, SIZE } from './frame-shapes.ts'
+import {
+  AFTER_FRAME,
+  BODY,
+  FRAME_GROUP,
+  frameShapes,
+  FRAME_HEADER,
+  oddSizeShapes,
+  UNREAD_REST,
+  ROOT,
+  SIZE,
+} from './frame-shapes.ts'
 import type { Side } from './header.ts'
 import { headerVersionOf, messageOf, planHeader } from './header.ts'
 import { recordsReader } from './records-reader.ts'
@@ -36,7 +46,7 @@ export function decodePlainFrame(bytes: Uint8Array, context: FrameContext, rowsA
   tape.holes = context.holes ?? []
   const root = tape.open(0, 0)
   // Without a size, more bytes can follow.
-  const whole = context.hasSize === false ? Math.max(LARGEST_FRAME, bytes.length) : bytes.length
+  const whole = context.hasSize === false ? Math.max(MAX_FRAME_BYTES, bytes.length) : bytes.length
   const before = readOddSize(tape, context)
   const hasSize = context.hasSize !== false && (before === 0 || before === 4)
   const reader = new FrameReader(tape, before, bytes.length, root, { ...context, hasSize }, whole)
@@ -45,8 +55,8 @@ export function decodePlainFrame(bytes: Uint8Array, context: FrameContext, rowsA
   tape.close(root, bytes.length)
   return new Layout(tape, {
     ...subject,
-    read: (other, most) =>
-      decodePlainFrame(other, { ...context, apiKey: subject.apiKey, version: subject.version }, most),
+    read: (other, maxRows) =>
+      decodePlainFrame(other, { ...context, apiKey: subject.apiKey, version: subject.version }, maxRows),
   })
 }
 
@@ -76,7 +86,7 @@ export function readFrame(
 }
 
 /** How many versions after the newest known one are read with its layout. */
-const MOST_NEWER = 3
+const MAX_VERSIONS_AHEAD = 3
 
 class FrameReader {
   readonly #start: number
@@ -103,12 +113,12 @@ class FrameReader {
     const { tape } = this
     const { side, hasSize = true, hasHeader = true } = this.context
     const start = this.#start + (hasSize ? 4 : 0)
-    const says = side === 'request' && hasHeader && this.#last >= start + 4
-    const apiKey = says ? int16At(tape.bytes, start) : this.context.apiKey
-    const version = says ? int16At(tape.bytes, start + 2) : this.context.version
+    const hasApiInHeader = side === 'request' && hasHeader && this.#last >= start + 4
+    const apiKey = hasApiInHeader ? int16At(tape.bytes, start) : this.context.apiKey
+    const version = hasApiInHeader ? int16At(tape.bytes, start + 2) : this.context.version
     const api = apiKey === undefined ? undefined : getApi(apiKey)
     const newest = api?.versions.hi ?? 0
-    const known = api && version !== undefined && version >= api.versions.lo && version <= newest + MOST_NEWER
+    const known = api && version !== undefined && version >= api.versions.lo && version <= newest + MAX_VERSIONS_AHEAD
     const message = known ? resolveMessage(messageOf(api, side), Math.min(version, newest)) : undefined
     const readAs = known && version > newest ? newest : undefined
     const usual = api ? headerVersionOf(api, side, version ?? 0) : 0
@@ -136,11 +146,11 @@ class FrameReader {
     if (this.#pos < this.#end) {
       if (whole && readAs === undefined)
         this.#note('trailing-bytes', 'error', this.#pos, this.#end, 0, this.#end - this.#pos)
-      tape.leaf(base + REST, this.#pos, this.#end)
+      tape.leaf(base + UNREAD_REST, this.#pos, this.#end)
     }
     if (this.#end < this.#last) {
       this.#note('trailing-bytes', 'error', this.#end, this.#last, 0, this.#last - this.#end)
-      tape.leaf(base + BEHIND, this.#end, this.#last)
+      tape.leaf(base + AFTER_FRAME, this.#end, this.#last)
     }
     return {
       shape: shapes[ROOT]!,
@@ -176,11 +186,17 @@ class FrameReader {
     const start = this.#start
     const rest = this.#last - start - 4
     if (rest < 0) {
-      const place = { start, end: this.#last, row: this.root, child: shape }
-      this.tape.note({ code: 'truncated', severity: 'incomplete', ...place, expected: 4, actual: this.#last - start })
+      const location = { start, end: this.#last, row: this.root, child: shape }
+      this.tape.note({
+        code: 'truncated',
+        severity: 'incomplete',
+        ...location,
+        expected: 4,
+        actual: this.#last - start,
+      })
       return false
     }
-    const group = this.tape.open(base + FRAME, start)
+    const group = this.tape.open(base + FRAME_GROUP, start)
     const row = this.tape.leaf(base + SIZE, start, start + 4)
     this.tape.close(group, start + 4)
     this.#pos = start + 4
@@ -211,7 +227,7 @@ class FrameReader {
       if (this.whole <= this.#end) this.#note('truncated', 'error', this.#pos, this.#pos, side === 'request' ? 8 : 4, 0)
       return false
     }
-    const row = this.tape.open(base + HEADER, this.#pos)
+    const row = this.tape.open(base + FRAME_HEADER, this.#pos)
     const decoder = this.#decoder()
     const whole = decoder.message(planHeader(side, headerVersion))
     this.#pos = decoder.pos
@@ -221,15 +237,15 @@ class FrameReader {
 
   /** Notes why the body cannot be read, if its API or version is not known. */
   #identify(apiKey: number | undefined, version: number | undefined, message: ResolvedMessage | undefined): boolean {
-    const { side, hasSize = true, apiKey: asked, version: askedVersion } = this.context
+    const { side, hasSize = true, apiKey: expectedKey, version: expectedVersion } = this.context
     const at = this.#start + (hasSize ? 4 : 0)
     const named = side === 'request' && this.context.hasHeader !== false
     const [keyEnd, versionEnd] = named ? [at + 2, at + 4] : [at, at]
     if (message) {
-      if (named && asked !== undefined && asked !== apiKey)
-        this.#note('wrong-api', 'warning', at, keyEnd, asked, apiKey!)
-      else if (named && askedVersion !== undefined && askedVersion !== version)
-        this.#note('wrong-version', 'warning', keyEnd, versionEnd, askedVersion, version!)
+      if (named && expectedKey !== undefined && expectedKey !== apiKey)
+        this.#note('wrong-api', 'warning', at, keyEnd, expectedKey, apiKey!)
+      else if (named && expectedVersion !== undefined && expectedVersion !== version)
+        this.#note('wrong-version', 'warning', keyEnd, versionEnd, expectedVersion, version!)
       const newest = getApi(apiKey!)!.versions.hi
       if (version! > newest) this.#note('newer-version', 'warning', keyEnd, versionEnd, newest, version!)
       return true

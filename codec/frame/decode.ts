@@ -51,7 +51,7 @@ function decodePlainMessage(
     kind: 'message',
     schema,
     version,
-    read: (other, most) => decodePlainMessage(schema, version, other, most),
+    read: (other, maxRows) => decodePlainMessage(schema, version, other, maxRows),
   })
 }
 

@@ -3,7 +3,7 @@ import { EncodeError } from '../bytes/encode-error.ts'
 import { Writer } from '../bytes/writer.ts'
 import { getApi } from '../catalog/apis.ts'
 import { writeMessage } from '../message/encode.ts'
-import { CUT } from '../message/missing.ts'
+import { STOP_ENCODING } from '../message/missing.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import type { StructValue, Value } from '../schema/types.ts'
 import type { Side } from './header.ts'
@@ -64,7 +64,7 @@ export function encodeWithHoles({
   try {
     writeMessage(writer, resolveMessage(messageOf(api, side), version), body)
   } catch (error) {
-    if (error !== CUT) throw error
+    if (error !== STOP_ENCODING) throw error
   }
   const { holes } = writer
   if (holes.some(({ length }) => length === undefined))

@@ -6,12 +6,12 @@ import { planHeader } from './header.ts'
 
 /** Their indexes in the table. */
 export const ROOT = 0
-export const FRAME = 1
+export const FRAME_GROUP = 1
 export const SIZE = 2
-export const HEADER = 3
+export const FRAME_HEADER = 3
 export const BODY = 4
-export const REST = 5
-export const BEHIND = 6
+export const UNREAD_REST = 5
+export const AFTER_FRAME = 6
 
 /** What is before a frame by mistake: one more size, or one of another width. The first fits the most widths. */
 const ODD_SIZES = (['uvarint', 'int16', 'int32'] as const).map((code): readonly NodeShape[] => [

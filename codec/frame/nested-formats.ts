@@ -9,10 +9,10 @@ import type { NestedFormat } from '../nested/nested-format.ts'
 import { readFrame } from './decode-frame.ts'
 import type { Layout } from '../layout/layout.ts'
 import { annotate, type ChosenFormats, type Readers } from '../nested/annotate.ts'
-import { carriedFields, KNOWN_TOPICS, userData } from '../nested/carriers.ts'
+import { buildFieldFormats, KNOWN_TOPICS, userData } from '../nested/carriers.ts'
 import { CONNECT_ASSIGNMENT, FRAMEWORK_FORMATS, STREAMS_ASSIGNMENT } from '../nested/framework-formats.ts'
 import { OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX } from '../nested/index-files.ts'
-import { JSON_TEXT, NUMBERS, TEXT } from '../nested/plain-formats.ts'
+import { JSON_TEXT, NUMBER_FORMATS, PLAIN_TEXT } from '../nested/plain-formats.ts'
 import { PROTOBUF } from '../nested/protobuf/wire-format.ts'
 import { SCHEMA_REGISTRY, SCHEMA_REGISTRY_PROTOBUF } from '../nested/registry/prefix-format.ts'
 import { COOPERATIVE_USER_DATA, STICKY_USER_DATA } from '../nested/sticky-assignor.ts'
@@ -64,10 +64,10 @@ const REQUEST: NestedFormat = {
 
 /** Formats that are not record types. */
 const GENERAL: readonly NestedFormat[] = [
-  TEXT,
+  PLAIN_TEXT,
   JSON_TEXT,
   JSON_MEMBERS,
-  ...NUMBERS,
+  ...NUMBER_FORMATS,
   ...SELF_DESCRIBING,
   SCHEMA_REGISTRY,
   SCHEMA_REGISTRY_PROTOBUF,
@@ -95,9 +95,9 @@ const login = () => ({ format: SASL, sure: true, certain: true })
 let readers: Readers | undefined
 
 /** Made at the first call, because it reads the record types. */
-const theReaders = (): Readers =>
+const getReaders = (): Readers =>
   (readers ??= {
-    fields: carriedFields({
+    fields: buildFieldFormats({
       'EnvelopeRequest.RequestData': always(REQUEST),
       'SaslAuthenticateRequest.AuthBytes': login,
       'SaslAuthenticateResponse.AuthBytes': login,
@@ -116,7 +116,7 @@ const theReaders = (): Readers =>
   })
 
 /** Opens the nested formats in a layout: those that the fields are known to hold, and those chosen by hand. */
-export const opened = (plain: Layout, chosen?: ChosenFormats): Layout => annotate(plain, theReaders(), chosen)
+export const opened = (plain: Layout, chosen?: ChosenFormats): Layout => annotate(plain, getReaders(), chosen)
 
 /** Opens `plain` as `model` is opened, its keys and values too. */
 export function openedLike(

@@ -70,21 +70,21 @@ interface OpenAllOptions {
 
 /** The frame itself, then the decompressed content of its batches, in order. */
 export async function openAllCompressed(frame: Layout, { limit, onLimit }: OpenAllOptions = {}): Promise<Layout[]> {
-  const spaces = [frame]
-  for (let space = 0; space < spaces.length; space++) {
-    const layout = spaces[space]!
+  const layouts = [frame]
+  for (let index = 0; index < layouts.length; index++) {
+    const layout = layouts[index]!
     for (let row = 0; row < layout.rowCount; row++) {
       if (!mayBeCompressed(layout, row) || !isCompressed(layout, row)) continue
-      if (spaces.length > MAX_BATCHES) {
+      if (layouts.length > MAX_BATCHES) {
         onLimit?.(
           `Only ${MAX_BATCHES} batches of a frame are decompressed: ${layout.path(row)} and later ones are not.`,
         )
-        return spaces
+        return layouts
       }
-      spaces.push(await openCompressed(layout, row, limit === undefined ? {} : { limit }))
+      layouts.push(await openCompressed(layout, row, limit === undefined ? {} : { limit }))
     }
   }
-  return spaces
+  return layouts
 }
 
 /** A quick check before isCompressed. True only for the content itself, not for the batch or message around it. */

@@ -24,7 +24,7 @@ export class PendingRequests<Request> {
   #entries: Map<Key, Entry<Request>[]> | undefined
   #count = 0
   /** The order of the newest request that has a response. */
-  #answered = 0
+  #lastResponded = 0
 
   add(key: Key, request: Request): void {
     const entry = { key, request, order: ++this.#count }
@@ -52,7 +52,7 @@ export class PendingRequests<Request> {
     const same = this.#withKey(key)
     if (!same) return undefined
     const { request, order } = this.#remove(key, same, this.#match(same))
-    this.#answered = Math.max(this.#answered, order)
+    this.#lastResponded = Math.max(this.#lastResponded, order)
     return request
   }
 
@@ -72,7 +72,7 @@ export class PendingRequests<Request> {
     let low = 0
     for (let high = same.length - 1; low < high;) {
       const middle = (low + high) >> 1
-      if (same[middle]!.order > this.#answered) high = middle
+      if (same[middle]!.order > this.#lastResponded) high = middle
       else low = middle + 1
     }
     return low

@@ -12,7 +12,7 @@ import { readUnaligned } from '../records/unaligned.ts'
  */
 export const recordsReader =
   (side: Side): RecordsReader =>
-  (tape, start, end, name, cut) => {
+  (tape, start, end, name, isTruncated) => {
     if (name === 'UnalignedRecords') readUnaligned(tape, start, end)
-    else readRecordSet(tape, start, end, side === 'response' ? 'info' : cut ? 'incomplete' : 'error')
+    else readRecordSet(tape, start, end, side === 'response' ? 'info' : isTruncated ? 'incomplete' : 'error')
   }

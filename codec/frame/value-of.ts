@@ -50,10 +50,11 @@ export function valueOf(layout: Layout): Value {
 export function partOf(layout: Layout, part: 'header' | 'body'): Value | undefined {
   const row = layout.row(part)
   if (row < 0) return undefined
-  const grave = layout.problems.filter(({ severity }) => isBroken(severity))
-  const isCut = grave.some(({ path }) => path === 'size')
-  const counts = (offset: number): boolean => isCut || !isInBatch(layout, layout.at(offset))
-  if (grave.some(({ path, start }) => (path === part || path.startsWith(`${part}.`)) && counts(start))) return undefined
+  const severe = layout.problems.filter(({ severity }) => isBroken(severity))
+  const isTruncated = severe.some(({ path }) => path === 'size')
+  const counts = (offset: number): boolean => isTruncated || !isInBatch(layout, layout.at(offset))
+  if (severe.some(({ path, start }) => (path === part || path.startsWith(`${part}.`)) && counts(start)))
+    return undefined
   return structValue(layout.tape, row)
 }
 

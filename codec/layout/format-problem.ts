@@ -2,7 +2,7 @@
 import { hexDigits } from '../bytes/hex.ts'
 import { visibleText } from '../bytes/visible-text.ts'
 import { CATALOG_DATE } from '../catalog/generated/source.ts'
-import { type CrcCause, LARGEST_FRAME, type Problem, type ProblemCode } from './problem.ts'
+import { type CrcCause, MAX_FRAME_BYTES, type Problem, type ProblemCode } from './problem.ts'
 
 const bytes = (count: string | number): string => (count === 1 || count === '1' ? '1 byte' : `${count} bytes`)
 
@@ -32,7 +32,7 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
   'size-mismatch': (e, a) =>
     Number(a) - Number(e) === 4
       ? `declares ${bytes(a)} but ${e} follow, 4 fewer. Check whether the size counts its own 4 bytes, which it should not, or whether the frame is truncated`
-      : Number(a) > LARGEST_FRAME
+      : Number(a) > MAX_FRAME_BYTES
         ? `declares ${bytes(a)}, more than a broker accepts, and ${e} follow. Most likely no frame begins here`
         : `declares ${bytes(a)} but ${e} follow. If the frame is truncated, paste the rest of it`,
   'size-twice': (e, a) =>

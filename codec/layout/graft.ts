@@ -1,6 +1,6 @@
 /** Adds rows below leaves of a finished tape. The result is a new tape; the old one does not change. */
 import type { NodeShape } from './shape.ts'
-import { PARENT, SHAPE_BIT, STRIDE, Tape } from './tape.ts'
+import { PARENT, SHAPE_BIT, CELLS_PER_ROW, Tape } from './tape.ts'
 
 export class Graft {
   readonly tape: Tape
@@ -46,7 +46,9 @@ export class Graft {
     const { tape, old } = this
     const count = row - this.#next
     const shift = tape.length - this.#next
-    tape.room(count).set(old.cells.subarray(this.#next * STRIDE, row * STRIDE), tape.length * STRIDE)
+    tape
+      .room(count)
+      .set(old.cells.subarray(this.#next * CELLS_PER_ROW, row * CELLS_PER_ROW), tape.length * CELLS_PER_ROW)
     for (let from = this.#next; from < row; from++) this.#moved[from] = from + shift
     tape.length += count
     this.#next = row
@@ -63,8 +65,8 @@ export class Graft {
     tape.depth = 0
     tape.hasLater = old.hasLater
     for (let row = 0; row < old.length; row++) {
-      const at = row * STRIDE
-      if ((old.cells[at + 1]! & PARENT) !== 0) tape.cells[moved[row]! * STRIDE] = moved[old.cells[at]!]!
+      const at = row * CELLS_PER_ROW
+      if ((old.cells[at + 1]! & PARENT) !== 0) tape.cells[moved[row]! * CELLS_PER_ROW] = moved[old.cells[at]!]!
     }
     tape.extraSteps += old.extraSteps + old.length
     for (const problem of old.problems) tape.problems.push({ ...problem, row: moved[problem.row]! })
@@ -75,4 +77,4 @@ export class Graft {
 }
 
 /** The index of a row's shape in its tape. */
-export const shapeIndex = (tape: Tape, row: number): number => tape.cells[row * STRIDE + 1]! >> SHAPE_BIT
+export const shapeIndex = (tape: Tape, row: number): number => tape.cells[row * CELLS_PER_ROW + 1]! >> SHAPE_BIT

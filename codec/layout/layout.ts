@@ -1,11 +1,11 @@
 /** The rows over some bytes. Names, paths and values are computed only when somebody asks for them. */
 import type { MessageSchema, Value } from '../schema/types.ts'
-import { isIndexed, Places, rowOf } from './path.ts'
+import { isIndexed, PathFinder, rowOf } from './path.ts'
 import type { Problem, ProblemCode } from './problem.ts'
 import { readContent, readValue } from './read-value.ts'
 import type { NodeShape, Region } from './shape.ts'
 import type { NotedProblem, Tape } from './tape.ts'
-import { MOST_OF_A_KIND } from './tape.ts'
+import { MAX_PROBLEMS_PER_CODE } from './tape.ts'
 
 type ReadBytes = (bytes: Uint8Array, rowsAtOnce?: number) => Layout
 
@@ -61,7 +61,7 @@ export interface LayoutNode {
 
 export class Layout {
   #problems: readonly Problem[] | undefined
-  readonly #places: Places
+  readonly #paths: PathFinder
   #childrenOf = -1
   #children: number[] = []
   /** Every view asks for the selected path after each edit, and a search reads all siblings before the row. */
@@ -74,7 +74,7 @@ export class Layout {
     readonly origin?: { readonly layout: Layout; readonly row: number },
   ) {
     tape.settle()
-    this.#places = new Places(tape)
+    this.#paths = new PathFinder(tape)
   }
 
   get bytes(): Uint8Array {
@@ -89,18 +89,18 @@ export class Layout {
   }
   /** All problems in order of offset; checksums are verified when this is first asked for. */
   get problems(): readonly Problem[] {
-    return (this.#problems ??= this.#found()
-      .map(({ row, child, path = this.#places.path(row, child), ...problem }) => ({ ...problem, path }))
+    return (this.#problems ??= this.#collectProblems()
+      .map(({ row, child, path = this.#paths.path(row, child), ...problem }) => ({ ...problem, path }))
       .sort((a, b) => a.start - b.start))
   }
 
   /** Problems found while decoding and by the deferred checks; the tape keeps a limited number of each kind. */
-  #found(): NotedProblem[] {
+  #collectProblems(): NotedProblem[] {
     const kinds = new Map<ProblemCode, number>()
     return [...this.tape.problems, ...this.tape.lateProblems()].filter(({ code }) => {
       const count = (kinds.get(code) ?? 0) + 1
       kinds.set(code, count)
-      return count <= MOST_OF_A_KIND
+      return count <= MAX_PROBLEMS_PER_CODE
     })
   }
 
@@ -145,19 +145,19 @@ export class Layout {
 
   /** Rows from the root down to `row`, both included. */
   lineage(row: number): number[] {
-    return [...this.#places.lineage(row)]
+    return [...this.#paths.lineage(row)]
   }
   /** -1 of the root. */
   parent(row: number): number {
-    return this.#places.lineage(row).at(-2) ?? -1
+    return this.#paths.lineage(row).at(-2) ?? -1
   }
   /** How many siblings of the same kind are before `row`: the n of `[n]`. */
   indexOf(row: number, parent = this.parent(row)): number {
-    return this.#places.indexOf(row, parent)
+    return this.#paths.indexOf(row, parent)
   }
   /** The path of a row, or with `child` that of a child that could not be read. */
   path(row: number, child?: NodeShape): string {
-    return this.#places.path(row, child)
+    return this.#paths.path(row, child)
   }
   /** The row of a path, or -1. */
   row(path: string): number {
@@ -186,7 +186,7 @@ export class Layout {
   name(row: number): string {
     const shape = this.tape.shape(row)
     const name = shape.label ?? shape.name
-    return isIndexed(shape) ? `${name}[${String(this.#places.indexOf(row, this.parent(row)))}]` : name
+    return isIndexed(shape) ? `${name}[${String(this.#paths.indexOf(row, this.parent(row)))}]` : name
   }
 
   node(row: number): LayoutNode {

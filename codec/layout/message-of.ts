@@ -3,5 +3,5 @@ import type { ResolvedMessage } from '../schema/types.ts'
 import type { NodeShape } from './shape.ts'
 
 /** The message's schema; undefined for structs that are only part of a message. */
-export const messageOf = ({ struct }: NodeShape): ResolvedMessage | undefined =>
+export const messageOfShape = ({ struct }: NodeShape): ResolvedMessage | undefined =>
   struct && 'schema' in struct ? (struct as ResolvedMessage) : undefined

@@ -20,10 +20,10 @@ interface Counted {
  * Finds what is above and before a row. It continues from its last answers, so that rows that are asked for in order do
  * not read their siblings again.
  */
-export class Places {
+export class PathFinder {
   readonly #tape: Tape
   #length = 0
-  #line: readonly number[] = []
+  #lastLineage: readonly number[] = []
   /** The last answer of `indexOf` at each depth. */
   #counted: Counted[] = []
 
@@ -36,10 +36,10 @@ export class Places {
     const tape = this.#tape
     if (tape.length !== this.#length) {
       this.#length = tape.length
-      this.#line = []
+      this.#lastLineage = []
       this.#counted = []
     }
-    const last = this.#line
+    const last = this.#lastLineage
     const line = [0]
     for (let at = 0; at !== row;) {
       const depth = line.length
@@ -49,7 +49,7 @@ export class Places {
       line.push(child)
       at = child
     }
-    this.#line = line
+    this.#lastLineage = line
     return line
   }
 
@@ -118,14 +118,14 @@ export function rowOf(tape: Tape, path: string): number {
   return found
 }
 
-const LISTED = new Set<string>(['batch', 'message', 'opaqueMessage', 'record', 'recordHeader', 'tag', 'entry'])
+const INDEXED_ROLES = new Set<string>(['batch', 'message', 'opaqueMessage', 'record', 'recordHeader', 'tag', 'entry'])
 
 /** Whether several siblings can have this name, so that the path needs a number. */
-export const isIndexed = (shape: NodeShape): boolean => shape.role === 'element' || LISTED.has(shape.role)
+export const isIndexed = (shape: NodeShape): boolean => shape.role === 'element' || INDEXED_ROLES.has(shape.role)
 
 /** The part that a row adds to its own path and to the paths below it. */
 export function segmentOf(shape: NodeShape, index: () => number): string {
   if (shape.role === 'element') return `[${String(index())}]`
-  if (LISTED.has(shape.role)) return `.${shape.name}[${String(index())}]`
+  if (INDEXED_ROLES.has(shape.role)) return `.${shape.name}[${String(index())}]`
   return shape.name === '' ? '' : `.${shape.name}`
 }

@@ -23,7 +23,7 @@ export const bySeverity = (a: { readonly severity: Severity }, b: { readonly sev
   SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity)
 
 /** The size of the largest request that a broker accepts by default (socket.request.max.bytes). */
-export const LARGEST_FRAME = 100 * 2 ** 20
+export const MAX_FRAME_BYTES = 100 * 2 ** 20
 
 /** The codes of problems. Each comment says what `expected` and `actual` hold. */
 export type ProblemCode =

@@ -57,7 +57,7 @@ export type ValueCode =
   | 'none'
 
 /** The codes of rows whose value is bytes. */
-export const BYTES: ReadonlySet<ValueCode> = new Set(['bytes', 'compactBytes', 'rawBytes'])
+export const BYTES_CODES: ReadonlySet<ValueCode> = new Set(['bytes', 'compactBytes', 'rawBytes'])
 
 /**
  * The role of a row. `count` counts the elements beside it; `measure` holds the size in bytes of everything after it in

@@ -8,11 +8,11 @@ import type { NodeShape } from './shape.ts'
  * row after its last descendant, because such a row starts where its first child starts. The second holds shape, depth
  * and two flags. Leaves cover every byte in order, so a row ends where the next row starts that is not below it.
  */
-export const STRIDE = 2
+export const CELLS_PER_ROW = 2
 /** The second integer: the shape begins at this bit; below it are eight bits of depth, then the flags. */
 export const SHAPE_BIT = 10
 /** One level of depth in the second integer. */
-export const DEEPER = 4
+export const DEPTH_UNIT = 4
 /** Flags: whether there are rows below the row, and whether it is still being written. */
 export const PARENT = 1
 const OPEN = 2
@@ -29,18 +29,18 @@ export type NotedProblem = Omit<Problem, 'path'> & {
 export type DeferredCheck = () => readonly NotedProblem[]
 
 /** The most problems of one kind that are kept: hostile input can have one in every byte. */
-export const MOST_OF_A_KIND = 100
+export const MAX_PROBLEMS_PER_CODE = 100
 
 /** A good `rowsAtOnce` for people who wait: so many rows take a few milliseconds, and 2 MB. */
 export const ROWS_AT_ONCE = 2 ** 18
 
 /** The most rows that a new tape has room for; it grows when it is full. */
-const MOST_AT_FIRST = 2 ** 20
+const MAX_INITIAL_ROWS = 2 ** 20
 
 /**
  * Rows for each byte of the last tape. It predicts the size of the next one, which often covers nearly the same bytes.
  */
-let density = 1 / 8
+let rowsPerByte = 1 / 8
 
 export class Tape {
   cells: Int32Array
@@ -59,8 +59,8 @@ export class Tape {
   #late: readonly NotedProblem[] | undefined
   /** Whether there are records that are not laid out. */
   hasLater = false
-  readonly #kinds = new Map<string, number>()
-  readonly #singles = new Map<NodeShape, number>()
+  readonly #problemCounts = new Map<string, number>()
+  readonly #shapeIndexes = new Map<NodeShape, number>()
   readonly #bases = new Map<readonly NodeShape[], number>()
 
   readonly bytes: Uint8Array
@@ -71,7 +71,9 @@ export class Tape {
     readonly rowsAtOnce = Infinity,
   ) {
     this.bytes = plainBytes(bytes)
-    this.cells = new Int32Array((64 + Math.min(MOST_AT_FIRST, Math.ceil(bytes.length * density))) * STRIDE)
+    this.cells = new Int32Array(
+      (64 + Math.min(MAX_INITIAL_ROWS, Math.ceil(bytes.length * rowsPerByte))) * CELLS_PER_ROW,
+    )
   }
 
   /** Whether so many bytes are left out here. Each hole is found once. */
@@ -84,7 +86,7 @@ export class Tape {
 
   /** Finishes the tape. */
   settle(): void {
-    density = Math.min(4, this.length / Math.max(1, this.bytes.length))
+    rowsPerByte = Math.min(4, this.length / Math.max(1, this.bytes.length))
   }
 
   /** Adds a table of shapes. Returns its base: rows refer to a shape by the base plus its index in the table. */
@@ -98,9 +100,9 @@ export class Tape {
   }
 
   note(problem: NotedProblem): void {
-    const count = (this.#kinds.get(problem.code) ?? 0) + 1
-    this.#kinds.set(problem.code, count)
-    if (count <= MOST_OF_A_KIND) this.problems.push(problem)
+    const count = (this.#problemCounts.get(problem.code) ?? 0) + 1
+    this.#problemCounts.set(problem.code, count)
+    if (count <= MAX_PROBLEMS_PER_CODE) this.problems.push(problem)
   }
 
   /** Makes the problems from number `from` on warnings at most. */
@@ -126,14 +128,14 @@ export class Tape {
   /** The deepest row that is still open; -1 if there is none. */
   openRow(): number {
     let row = this.length - 1
-    while (row >= 0 && (this.cells[row * STRIDE + 1]! & OPEN) === 0) row--
+    while (row >= 0 && (this.cells[row * CELLS_PER_ROW + 1]! & OPEN) === 0) row--
     this.extraSteps += this.length - row
     return row
   }
 
   /** The cells, with room for this many more rows. */
   room(rows: number): Int32Array {
-    const needed = (this.length + rows) * STRIDE
+    const needed = (this.length + rows) * CELLS_PER_ROW
     if (needed > this.cells.length) {
       const larger = new Int32Array(Math.max(needed, this.cells.length * 2))
       larger.set(this.cells)
@@ -144,10 +146,10 @@ export class Tape {
 
   leaf(shape: number, start: number, end: number): number {
     const row = this.length
-    const at = row * STRIDE
-    const cells = at + STRIDE > this.cells.length ? this.room(1) : this.cells
+    const at = row * CELLS_PER_ROW
+    const cells = at + CELLS_PER_ROW > this.cells.length ? this.room(1) : this.cells
     cells[at] = start
-    cells[at + 1] = (shape << SHAPE_BIT) | (this.depth * DEEPER)
+    cells[at + 1] = (shape << SHAPE_BIT) | (this.depth * DEPTH_UNIT)
     this.reach = end
     this.length = row + 1
     return row
@@ -156,15 +158,15 @@ export class Tape {
   /** Leaves side by side from `start`, of `sizes` bytes each; their shapes follow one another from `shape` on. */
   leaves(shape: number, start: number, sizes: readonly number[]): void {
     const cells = this.room(sizes.length)
-    let at = this.length * STRIDE
-    let what = (shape << SHAPE_BIT) | (this.depth * DEEPER)
+    let at = this.length * CELLS_PER_ROW
+    let info = (shape << SHAPE_BIT) | (this.depth * DEPTH_UNIT)
     let next = start
     for (const size of sizes) {
       cells[at] = next
-      cells[at + 1] = what
+      cells[at + 1] = info
       next += size
-      at += STRIDE
-      what += 1 << SHAPE_BIT
+      at += CELLS_PER_ROW
+      info += 1 << SHAPE_BIT
     }
     this.reach = next
     this.length += sizes.length
@@ -174,14 +176,14 @@ export class Tape {
   repeat(shape: number, start: number, size: number, count: number): void {
     if (count <= 0) return
     const cells = this.room(count)
-    const what = (shape << SHAPE_BIT) | (this.depth * DEEPER)
-    let at = this.length * STRIDE
+    const info = (shape << SHAPE_BIT) | (this.depth * DEPTH_UNIT)
+    let at = this.length * CELLS_PER_ROW
     let next = start
     for (let left = count; left > 0; left--) {
       cells[at] = next
-      cells[at + 1] = what
+      cells[at + 1] = info
       next += size
-      at += STRIDE
+      at += CELLS_PER_ROW
     }
     this.reach = next
     this.length += count
@@ -189,7 +191,7 @@ export class Tape {
 
   open(shape: number, start: number): number {
     const row = this.leaf(shape, start, start)
-    this.cells[row * STRIDE + 1]! |= OPEN
+    this.cells[row * CELLS_PER_ROW + 1]! |= OPEN
     this.depth++
     return row
   }
@@ -202,20 +204,21 @@ export class Tape {
   /** After a failed read: closes at `end` every open row from `from` on, and returns to `depth`. */
   abandon(from: number, end: number, depth: number): void {
     this.extraSteps += this.length - from
-    for (let row = from; row < this.length; row++) if ((this.cells[row * STRIDE + 1]! & OPEN) !== 0) this.#end(row, end)
+    for (let row = from; row < this.length; row++)
+      if ((this.cells[row * CELLS_PER_ROW + 1]! & OPEN) !== 0) this.#end(row, end)
     this.depth = depth
   }
 
   /** Gives a row another shape. */
   reshape(row: number, shape: NodeShape): void {
-    const index = this.#singles.get(shape) ?? this.shapes.push(shape) - 1
-    this.#singles.set(shape, index)
-    const at = row * STRIDE + 1
+    const index = this.#shapeIndexes.get(shape) ?? this.shapes.push(shape) - 1
+    this.#shapeIndexes.set(shape, index)
+    const at = row * CELLS_PER_ROW + 1
     this.cells[at] = (this.cells[at]! & ((1 << SHAPE_BIT) - 1)) | (index << SHAPE_BIT)
   }
 
   #end(row: number, end: number): void {
-    const at = row * STRIDE
+    const at = row * CELLS_PER_ROW
     this.cells[at + 1]! &= ~OPEN
     if (row + 1 === this.length) this.reach = end
     else {
@@ -226,22 +229,22 @@ export class Tape {
 
   start(row: number): number {
     let first = row
-    while ((this.cells[first * STRIDE + 1]! & PARENT) !== 0) first++
-    return this.cells[first * STRIDE]!
+    while ((this.cells[first * CELLS_PER_ROW + 1]! & PARENT) !== 0) first++
+    return this.cells[first * CELLS_PER_ROW]!
   }
   end(row: number): number {
     const next = this.subtreeEnd(row)
     return next < this.length ? this.start(next) : this.reach
   }
   shape(row: number): NodeShape {
-    return this.shapes[this.cells[row * STRIDE + 1]! >> SHAPE_BIT]!
+    return this.shapes[this.cells[row * CELLS_PER_ROW + 1]! >> SHAPE_BIT]!
   }
   depthOf(row: number): number {
-    return (this.cells[row * STRIDE + 1]! >> 2) & 0xff
+    return (this.cells[row * CELLS_PER_ROW + 1]! >> 2) & 0xff
   }
   /** The row after the last one below `row`. */
   subtreeEnd(row: number): number {
-    const at = row * STRIDE
+    const at = row * CELLS_PER_ROW
     return (this.cells[at + 1]! & PARENT) !== 0 ? this.cells[at]! : row + 1
   }
 }

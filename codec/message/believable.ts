@@ -2,27 +2,32 @@
  * What the fields of Kafka's messages hold in an example: rules by name, the most special ones first. The things that fields
  * name are in `world.ts`.
  */
-import type { Plain, Row } from './world.ts'
+import type { ExampleValue, ExampleRow } from './world.ts'
 
 /** `at` is matched against `Message Struct.Field:kind version`. */
 export interface ValueRule {
   readonly at: RegExp
   /** Elements of an array take them in turn. */
-  readonly values: readonly Plain[]
+  readonly values: readonly ExampleValue[]
   /**
    * A column of the world instead: `topic.id`. An array has an element for each row of a table whose rows its elements name:
    * for each topic, if they have a `topic.topic`.
    */
   readonly from?: string
   /** Only for rows with these values. */
-  readonly where?: Row
+  readonly where?: ExampleRow
 }
 
-const is = (at: RegExp, ...values: readonly Plain[]): ValueRule => ({ at, values })
-const from = (at: RegExp, column: string, where: Row = {}): ValueRule => ({ at, values: [], from: column, where })
+const is = (at: RegExp, ...values: readonly ExampleValue[]): ValueRule => ({ at, values })
+const from = (at: RegExp, column: string, where: ExampleRow = {}): ValueRule => ({
+  at,
+  values: [],
+  from: column,
+  where,
+})
 
 /** The partitions that a message is about. Many requests go to a leader, which answers only for its own. */
-export const PLACES: readonly { readonly at: RegExp; readonly where: Row }[] = [
+export const PARTITION_FILTERS: readonly { readonly at: RegExp; readonly where: ExampleRow }[] = [
   { at: /^(Vote|BeginQuorumEpoch|EndQuorumEpoch|DescribeQuorum|FetchSnapshot)Re/, where: { log: 'quorum' } },
   {
     at: /^(Produce|Fetch|ListOffsets|DeleteRecords|OffsetForLeaderEpoch|DescribeProducers|WriteTxnMarkers|AlterPartition|Share(Fetch|Acknowledge))Re[qs]/,
@@ -37,7 +42,7 @@ export const PLACES: readonly { readonly at: RegExp; readonly where: Row }[] = [
 ]
 
 /** Fields that an ordinary message does not fill: null if they can be, else with their default. */
-export const ABSENT = new RegExp(
+export const ABSENT_FIELDS = new RegExp(
   [
     'ErrorMessage|Documentation|\\w*Cursor|Reason|AuthorizedOperations|\\w*Id(Epoch)?Pattern|DurationFilter',
     '(Principal|Host)Filter|SubscribedTopicRegex|ServerAssignor|UserEndpoint|SinkTopic|PreviousBrokerEpoch|Ongoing\\w+',
@@ -52,23 +57,23 @@ export const ABSENT = new RegExp(
 )
 
 /** Lists that are empty in an ordinary message. */
-export const EMPTY =
+export const EMPTY_ARRAYS =
   /GroupHeartbeatRequest\.(TopicPartitions|ActiveTasks):|OwnedPartitions:|RemainingPartitions:|(Standby|Warmup)Tasks:|ClientTags:|FetchPartition\.Ack|Deletions:|SourceTopicRegex:|ProducerIdFilters:|Repartition\w+:|CopartitionGroups:|GlobalStores:|Node\.(Stores|Successors):/
 
 /** Tagged fields that are sent in an ordinary message. The others are left out. */
-export const SENT = /ApiVersionsResponse\.(Supported|Finalized)/
+export const SENT_TAGS = /ApiVersionsResponse\.(Supported|Finalized)/
 
 const MEMBER_BYTES = /(JoinGroup\w+|DescribeGroups\w+|member)\w* \w+\.(Metadata|MemberMetadata|subscription):bytes/i
 
 /** Nested messages in bytes fields, with their version before them: `ConsumerProtocolAssignment` of the same member. */
-export const NESTED: readonly { readonly at: RegExp; readonly message: string; readonly version: number }[] = [
+export const NESTED_MESSAGES: readonly { readonly at: RegExp; readonly message: string; readonly version: number }[] = [
   { at: MEMBER_BYTES, message: 'ConsumerProtocolSubscription', version: 1 },
   { at: /\.(Assignment|MemberAssignment):bytes/i, message: 'ConsumerProtocolAssignment', version: 1 },
   { at: /\.RequestPrincipal:/, message: 'DefaultPrincipalData', version: 0 },
 ]
 
 /** Bytes fields as hexadecimal. */
-export const BYTES: readonly ValueRule[] = [
+export const BYTES_RULES: readonly ValueRule[] = [
   // SASL PLAIN: an empty authorization id, user and password, separated by zero bytes.
   is(/SaslAuthenticateRequest\.AuthBytes:/, '00616c69636500616c6963652d736563726574'),
   // A CreateTopics v7 request for `payments` and its response without the sizes, as a broker forwards them to the controller.
@@ -88,7 +93,7 @@ export const BYTES: readonly ValueRule[] = [
   is(/\.value:/, '65752d31'),
 ]
 
-export const STRINGS: readonly ValueRule[] = [
+export const STRING_RULES: readonly ValueRule[] = [
   // The first join of a member: the coordinator answers with its id. In version 4 it would refuse a member that has neither a
   // member id nor an instance id.
   is(/JoinGroupRequest\.MemberId:string (?!4$)/, ''),
@@ -165,7 +170,7 @@ export const STRINGS: readonly ValueRule[] = [
   from(/\.(\w*Topics?|TopicName|TopicNames|SubscribedTopicNames|Name):/i, 'topic.topic'),
 ]
 
-export const UUIDS: readonly ValueRule[] = [
+export const UUID_RULES: readonly ValueRule[] = [
   // A request by name has no id beside it.
   is(/MetadataRequestTopic\.TopicId:|DeleteTopicState\.TopicId:/, 'AAAAAAAAAAAAAAAAAAAAAA'),
   is(/DirectoryData\.Id|\.LogDirs:|(Offline|Cordoned)LogDirs/, 'qM1YtB7wSzKc0uXeJ9LgFQ'),
@@ -182,7 +187,7 @@ export const UUIDS: readonly ValueRule[] = [
   is(/./, 'nJ6aV1tXR0qP5yGcE8oUkw', 'bD9mL4hZSxKf2wYrN7uQjQ'),
 ]
 
-export const NUMBERS: readonly ValueRule[] = [
+export const NUMBER_RULES: readonly ValueRule[] = [
   is(/InitProducerIdRequest\.Producer/, -1),
   // A tagged field is only sent with another value than its default, here because the configs may not be read.
   is(/\.TopicConfigErrorCode:/, 29),
@@ -318,5 +323,5 @@ export const NUMBERS: readonly ValueRule[] = [
 ]
 
 /** Flags that are false in a typical message; all others are true. */
-export const OFF =
+export const FALSE_FLAGS =
   /\.(IsInternal|IsNew|IsFenced|Fenced|IsSensitive|ReadOnly|IsDefault|ValidateOnly|VerifyOnly|Remove|DeletePartitions?|Want\w+|ShouldShutDown|InControlledShutdown|IsMigratingZkBroker|(?<!ApiVersionsResponse\.)ZkMigrationReady|Shutdown\w+|Terminating|IsFutureKey|TokenAuthenticated|IsCordoned|PreVote|Enable2Pc|KeepPreparedTxn|SkipAssignment|Include\w+|IsRenewAck|AllowDowngrade|IsClassic|Strict|TopologyDescriptionRequired|RequireStable):/i

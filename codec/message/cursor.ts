@@ -10,7 +10,7 @@ export const STOP = new Error('stop')
 export class Cursor {
   pos: number
   protected limit: number
-  protected whole: number
+  protected declaredEnd: number
   /** The shapes of the message, and the number of the first one on the tape. */
   protected table: readonly NodeShape[] = []
   protected base = 0
@@ -21,16 +21,16 @@ export class Cursor {
     start: number,
     end: number,
     /** Where the bytes end in the whole input: after `end` if it is cut. */
-    whole = end,
+    declaredEnd = end,
   ) {
     this.pos = start
     this.limit = end
-    this.whole = whole
+    this.declaredEnd = declaredEnd
     this.bytes = tape.bytes
   }
 
   /**
-   * `reach` is where a value ends that needs more bytes: they are only missing if the whole input can have them. `least` is
+   * `neededEnd` is where a value ends that needs more bytes: they are only missing if the whole input can have them. `least` is
    * as in `Problem`.
    */
   protected fail(
@@ -39,13 +39,13 @@ export class Cursor {
     start: number,
     expected: string | number,
     actual: string | number,
-    reach = Infinity,
+    neededEnd = Infinity,
     more?: Pick<Problem, 'least' | 'inVarint'>,
   ): never {
     const row = this.tape.openRow()
     this.tape.note({
       code,
-      severity: reach <= this.whole ? 'incomplete' : 'error',
+      severity: neededEnd <= this.declaredEnd ? 'incomplete' : 'error',
       start,
       end: Math.max(start, Math.min(this.limit, Math.max(this.pos, start + 1))),
       row,

@@ -9,7 +9,7 @@ import {
   type FieldPlan,
   type MessagePlan,
   type StructPlan,
-  TAG,
+  TAG_ENTRY,
   TAG_COUNT,
   TAG_DATA,
   TAG_NUMBER,
@@ -29,13 +29,13 @@ function explicitDefault(tape: Tape, row: number): NotedProblem[] {
 }
 
 /**
- * Reads what the records field `name` holds: adds rows over exactly `[start, end)` below the open row. `cut` says that
+ * Reads what the records field `name` holds: adds rows over exactly `[start, end)` below the open row. `isTruncated` says that
  * the input ends before the field does.
  */
-export type RecordsReader = (tape: Tape, start: number, end: number, name: string, cut: boolean) => void
+export type RecordsReader = (tape: Tape, start: number, end: number, name: string, isTruncated: boolean) => void
 
 export class Decoder extends Cursor {
-  #zeroSized = this.tape.bytes.length + 64
+  #zeroSizedBudget = this.tape.bytes.length + 64
 
   constructor(
     tape: Tape,
@@ -190,12 +190,12 @@ export class Decoder extends Cursor {
     tape.close(row, this.pos)
   }
 
-  /** Fails if even the whole input cannot hold `count` elements of `least` bytes. Missing ones are found later. */
-  #checkCount(count: number, least: number, shape: number, start: number): void {
-    const remains = this.whole - this.pos
-    if (count * least <= remains) return
+  /** Fails if even the whole input cannot hold `count` elements of `minSize` bytes. Missing ones are found later. */
+  #checkCount(count: number, minSize: number, shape: number, start: number): void {
+    const remains = this.declaredEnd - this.pos
+    if (count * minSize <= remains) return
     this.pos = start
-    this.fail('count-exceeds', shape, start, remains, count, Infinity, { least })
+    this.fail('count-exceeds', shape, start, remains, count, Infinity, { least: minSize })
   }
 
   #elements(element: FieldPlan, count: number): void {
@@ -208,7 +208,7 @@ export class Decoder extends Cursor {
         i += read
         if (i === count) return
       }
-      if (element.minSize === 0 && this.#zeroSized-- <= 0)
+      if (element.minSize === 0 && this.#zeroSizedBudget-- <= 0)
         this.fail('count-exceeds', element.shape, this.pos, this.limit - this.pos, count)
       this.#field(element)
     }
@@ -273,7 +273,7 @@ export class Decoder extends Cursor {
     let previous = -1
     const seen = count > 1 ? new Set<number>() : undefined
     for (let i = 0; i < count; i++) {
-      const entry = tape.open(this.base + TAG, this.pos)
+      const entry = tape.open(this.base + TAG_ENTRY, this.pos)
       const at = this.pos
       const tag = this.uvarint(TAG_NUMBER)
       const numberRow = tape.leaf(this.base + TAG_NUMBER, at, this.pos)
@@ -302,10 +302,10 @@ export class Decoder extends Cursor {
     const start = this.pos
     const end = start + size
     const limit = this.limit
-    const whole = this.whole
+    const whole = this.declaredEnd
     if (end > (plan ? whole : limit)) this.fail('length-exceeds', TAG_DATA, start, limit - start, size, end)
     this.limit = Math.min(limit, end)
-    this.whole = end
+    this.declaredEnd = end
     if (!plan) {
       tape.leaf(this.base + TAG_DATA, start, end)
       this.pos = end
@@ -333,6 +333,6 @@ export class Decoder extends Cursor {
       this.undecoded()
     }
     this.limit = limit
-    this.whole = whole
+    this.declaredEnd = whole
   }
 }

@@ -19,7 +19,7 @@ import type {
   Value,
 } from '../schema/types.ts'
 import { isDefault } from './equal.ts'
-import { CUT, Missing } from './missing.ts'
+import { STOP_ENCODING, Missing } from './missing.ts'
 import { encodeTag, unknownTags } from './tags.ts'
 
 /**
@@ -30,15 +30,15 @@ export const encodeMessage = (schema: MessageSchema, version: number, value: Val
   encodeBody(resolveMessage(schema, version), value)
 
 /** The writer of the last message. The next one uses its memory again, because clearing new memory takes time. */
-let spare: Writer | undefined
+let spareWriter: Writer | undefined
 
 /** The bytes of a whole message at its version, without header or size. */
 export function encodeBody(message: ResolvedMessage, value: Value, path = 'body'): Uint8Array {
-  const writer = spare ?? new Writer()
-  spare = undefined
+  const writer = spareWriter ?? new Writer()
+  spareWriter = undefined
   writer.length = 0
   writeMessage(writer, message, value, path)
-  if (writer.length < 1e6) spare = writer
+  if (writer.length < 1e6) spareWriter = writer
   return writer.finish()
 }
 
@@ -110,10 +110,11 @@ function structWriter(struct: ResolvedStruct): Write {
         if (kind === INT32 && typeof value === 'number' && (value | 0) === value) writer.int32(value)
         else if (kind === INT16 && typeof value === 'number' && (value << 16) >> 16 === value) writer.int16(value)
         else if (kind < INT32S || !Array.isArray(value) || !writer.int32s(value, kind === COMPACT_INT32S))
-          writeField(writer, fields[i]!, writes[i]!, own(value, fields[i]!))
+          writeField(writer, fields[i]!, writes[i]!, orDefault(value, fields[i]!))
         i++
       }
-      for (; i < fields.length; i++) writeField(writer, fields[i]!, writes[i]!, own(values[fields[i]!.key], fields[i]!))
+      for (; i < fields.length; i++)
+        writeField(writer, fields[i]!, writes[i]!, orDefault(values[fields[i]!.key], fields[i]!))
     } catch (error) {
       throw within(`.${fields[i]!.name}`, error)
     }
@@ -141,7 +142,7 @@ function numbersOf({ type, compact }: ResolvedField): number {
 }
 
 /** A missing key means the field's default. */
-const own = (value: StructValue[string] | undefined, field: ResolvedField): Value =>
+const orDefault = (value: StructValue[string] | undefined, field: ResolvedField): Value =>
   value === undefined ? field.default : (value as Value)
 
 /** Refuses keys that the schema does not have at this version, as Kafka's generated classes do. */
@@ -158,7 +159,7 @@ function rejectUnknownKeys(struct: ResolvedStruct, values: StructValue): void {
 function writeTags(writer: Writer, struct: ResolvedStruct, values: StructValue): void {
   const entries: UnknownTaggedField[] = []
   for (const field of struct.tagged) {
-    const value = own(values[field.key], field)
+    const value = orDefault(values[field.key], field)
     if (!isDefault(field, value)) entries.push({ tag: field.tag, data: encodeField(field, value, `.${field.name}`) })
   }
   const unknown = unknownTags(values)
@@ -195,7 +196,7 @@ function writeField(writer: Writer, field: ResolvedField, write: Write, value: V
 function writeMissing(writer: Writer, field: ResolvedField, { length, isRest }: Missing): void {
   if (length !== undefined) writeLength(writer, field, length)
   writer.hole(length)
-  if (isRest) throw CUT
+  if (isRest) throw STOP_ENCODING
 }
 
 function writeNull(writer: Writer, field: ResolvedField): void {

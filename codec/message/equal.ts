@@ -36,7 +36,7 @@ export function sameValue(type: ResolvedType, a: Value, b: Value): boolean {
       return x !== null && y !== null && sameBytes(x, y)
     }
     case 'int64':
-      return whole(a) !== undefined && whole(a) === whole(b)
+      return toBigInt(a) !== undefined && toBigInt(a) === toBigInt(b)
     default:
       // Object.is distinguishes -0.0 from 0.0, as Double.equals does.
       return Object.is(a, b)
@@ -44,7 +44,7 @@ export function sameValue(type: ResolvedType, a: Value, b: Value): boolean {
 }
 
 /** An int64 as bigint, from a bigint or a safe integer. Any other value equals nothing. */
-const whole = (value: Value): bigint | undefined =>
+const toBigInt = (value: Value): bigint | undefined =>
   typeof value === 'number' && Number.isSafeInteger(value)
     ? BigInt(value)
     : typeof value === 'bigint'

@@ -1,15 +1,15 @@
 /** Reads JSON without loss: whole numbers beyond 2^53 become bigint. Brokers write them as plain numbers. */
-import { jsonMistake } from './json-mistake.ts'
+import { findJsonSyntaxError } from './json-mistake.ts'
 
 /** More digits than any field can hold. JSON.parse handles longer exponents and returns infinity. */
-const MOST_DIGITS = 400
+const MAX_DIGITS = 400
 
 /** Texts, also one without an end, and numbers. */
 const TOKENS = /"[^"\\]*(?:\\[^][^"\\]*)*"?|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g
 
 // Private-use characters mark text that replaces a long number for JSON.parse, and text that already looks marked.
-const LITERAL = '\uf8ff'
-const TEXT = '\uf8fe'
+const NUMBER_MARK = '\uf8ff'
+const STRING_MARK = '\uf8fe'
 const LOOKS_MARKED = /^"(?:[\uf8fe\uf8ff]|\\uf8f[ef])/i
 
 /**
@@ -20,22 +20,22 @@ export function parseExactJson(text: string, path = ''): unknown {
   try {
     return parse(text)
   } catch {
-    throw jsonMistake(text, path)
+    throw findJsonSyntaxError(text, path)
   }
 }
 
 function parse(text: string): unknown {
   const quoted = text.replace(TOKENS, (token) => {
-    if (token.startsWith('"')) return LOOKS_MARKED.test(token) ? `"${TEXT}${token.slice(1)}` : token
+    if (token.startsWith('"')) return LOOKS_MARKED.test(token) ? `"${STRING_MARK}${token.slice(1)}` : token
     const whole = wholeNumber(token)
     if (whole === null || Number.isSafeInteger(Number(whole))) return token
-    return `"${LITERAL}${whole.toString()}"`
+    return `"${NUMBER_MARK}${whole.toString()}"`
   })
   if (quoted === text) return JSON.parse(text)
   return JSON.parse(quoted, (_, value: unknown) => {
     if (typeof value !== 'string') return value
-    if (value.startsWith(LITERAL)) return BigInt(value.slice(1))
-    return value.startsWith(TEXT) ? value.slice(1) : value
+    if (value.startsWith(NUMBER_MARK)) return BigInt(value.slice(1))
+    return value.startsWith(STRING_MARK) ? value.slice(1) : value
   })
 }
 
@@ -46,10 +46,10 @@ function wholeNumber(literal: string): bigint | null {
   const [, sign = '', units = '', decimals = '', exponent = '0'] = parts
   if (units.length > 1 && units.startsWith('0')) return null
   const shift = Number(exponent) - decimals.length
-  if (Math.abs(shift) > MOST_DIGITS || literal.length > MOST_DIGITS) return null
+  if (Math.abs(shift) > MAX_DIGITS || literal.length > MAX_DIGITS) return null
   const digits = units + decimals
   if (shift >= 0) return BigInt(`${sign}${digits}${'0'.repeat(shift)}`)
-  const kept = digits.slice(0, shift)
+  const integerDigits = digits.slice(0, shift)
   if (/[^0]/.test(digits.slice(shift))) return null
-  return BigInt(`${sign}${kept === '' ? '0' : kept}`)
+  return BigInt(`${sign}${integerDigits === '' ? '0' : integerDigits}`)
 }

@@ -21,7 +21,7 @@ const NEXT: Readonly<Record<Next, readonly [kinds: string, words: string]>> = {
 }
 
 /** The first mistake of a text that JSON.parse refuses. `path` is that of the value that it should be. */
-export function jsonMistake(text: string, path: string): EncodeError {
+export function findJsonSyntaxError(text: string, path: string): EncodeError {
   /** What closes the lists and objects around the token. */
   const around: (']' | '}')[] = []
   let next: Next = 'value'
@@ -33,7 +33,11 @@ export function jsonMistake(text: string, path: string): EncodeError {
     const rule: readonly [kinds: string, words: string] = NEXT[next]
     const [kinds, expected] = rule
     if (kind === '' || !kinds.includes(kind))
-      return new EncodeError(path, `${expected} at ${placeOf(text, at)} of the JSON text`, foundAt(text, at, token))
+      return new EncodeError(
+        path,
+        `${expected} at ${describePosition(text, at)} of the JSON text`,
+        foundAt(text, at, token),
+      )
     at += token.length
     if (kind === '{' || kind === '[') around.push(kind === '{' ? '}' : ']')
     if (kind === '}' || kind === ']') around.pop()
@@ -51,7 +55,7 @@ function matchAt(pattern: RegExp, text: string, at: number): string {
   return pattern.exec(text)?.[0] ?? ''
 }
 
-function placeOf(text: string, at: number): string {
+function describePosition(text: string, at: number): string {
   const lines = text.slice(0, at).split('\n')
   const column = `column ${lines.at(-1)!.length + 1}`
   return text.trimEnd().includes('\n') ? `line ${lines.length}, ${column}` : column

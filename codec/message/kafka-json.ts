@@ -90,14 +90,14 @@ function writeType(type: ResolvedType, value: Value, path: string): unknown {
   const expected =
     type.kind === 'bool' ? 'boolean' : type.kind === 'string' || type.kind === 'uuid' ? 'string' : 'number'
   if (typeof value !== expected || type.kind === 'int64' || type.kind === 'bytes' || type.kind === 'records')
-    throw new EncodeError(path, typeWords(type), describe(value))
+    throw new EncodeError(path, describeType(type), describe(value))
   return value
 }
 
 /** Gives the value of a field that is left out. */
-type Missing = (field: ResolvedField, path: string) => Value
+type OnMissing = (field: ResolvedField, path: string) => Value
 
-function readStruct(struct: ResolvedStruct, json: unknown, path: string, missing: Missing = absent): Value {
+function readStruct(struct: ResolvedStruct, json: unknown, path: string, missing: OnMissing = absent): Value {
   if (!isObject(json)) throw new EncodeError(path, 'an object', describe(json))
   const value: Record<string, Value> = {}
   const known = new Set<string>()
@@ -123,9 +123,9 @@ function absent(field: ResolvedField, path: string): Value {
   throw new EncodeError(path, expectation(field), 'nothing')
 }
 
-function readType(type: ResolvedType, json: unknown, path: string, missing: Missing = absent): Value {
+function readType(type: ResolvedType, json: unknown, path: string, missing: OnMissing = absent): Value {
   const refuse = (): never => {
-    throw new EncodeError(path, typeWords(type), describe(json))
+    throw new EncodeError(path, describeType(type), describe(json))
   }
   switch (type.kind) {
     case 'struct':
@@ -164,8 +164,8 @@ function readInteger(kind: string, json: unknown): number | bigint | null {
   else if (typeof json === 'number' && Number.isInteger(json)) integer = BigInt(json)
   else if (typeof json === 'string' && kind === 'int64' && /^-?\d{1,19}$/.test(json)) integer = BigInt(json)
   else return null
-  const [least, most] = INTEGERS[kind] ?? [0n, 0n]
-  if (integer < least || integer > most) return null
+  const [min, max] = INTEGERS[kind] ?? [0n, 0n]
+  if (integer < min || integer > max) return null
   return kind === 'int64' ? integer : Number(integer)
 }
 
@@ -174,9 +174,9 @@ const join = (path: string, name: string): string => (path === '' ? name : `${pa
 const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
 
-const expectation = (field: ResolvedField): string => typeWords(field.type) + (field.nullable ? ' or null' : '')
+const expectation = (field: ResolvedField): string => describeType(field.type) + (field.nullable ? ' or null' : '')
 
-function typeWords(type: ResolvedType): string {
+function describeType(type: ResolvedType): string {
   const range = INTEGERS[type.kind]
   if (range) return `an integer from ${String(range[0])} to ${String(range[1])}`
   switch (type.kind) {

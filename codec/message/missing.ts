@@ -18,7 +18,7 @@ export class Missing {
 export const missing = (length?: number): Value => new Missing(length) as unknown as Value
 
 /** For the place at which a message was cut. */
-export const REST = new Missing(undefined, true) as unknown as Value
+export const MISSING_REST = new Missing(undefined, true) as unknown as Value
 
 /** Ends the encoding of a message that was cut. */
-export const CUT = new Error('the rest is missing')
+export const STOP_ENCODING = new Error('the rest is missing')

@@ -1,7 +1,7 @@
 /** Prepares a resolved message for the decoder: the shape of each row and the smallest size of each field. */
 import type { NodeShape, Region, ValueCode } from '../layout/shape.ts'
 import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType } from '../schema/types.ts'
-import { flatten } from './flat.ts'
+import { buildFlatPlan } from './flat.ts'
 
 /** How one field, or one element of an array, is read. Shapes are indexes into the plan's table. */
 export interface FieldPlan {
@@ -45,7 +45,7 @@ export interface MessagePlan {
 
 /** Indexes of the shapes at the start of every plan's table. */
 export const TAG_COUNT = 0
-export const TAG = 1
+export const TAG_ENTRY = 1
 export const TAG_NUMBER = 2
 export const TAG_SIZE = 3
 export const TAG_DATA = 4
@@ -112,7 +112,7 @@ class Planner {
       fields,
       flexible: struct.flexible,
       tagged,
-      flat: flatten(fields, struct.flexible ? TAG_COUNT : -1),
+      flat: buildFlatPlan(fields, struct.flexible ? TAG_COUNT : -1),
       minSize,
     }
   }
@@ -148,7 +148,7 @@ class Planner {
       nullable,
       tagged: field.tag >= 0,
       minSize: minSizeOf(type, field, nullable),
-      size: type.kind === 'bool' ? 0 : (FIXED[type.kind] ?? 0),
+      size: type.kind === 'bool' ? 0 : (FIXED_SIZES[type.kind] ?? 0),
       run: [],
       runSize: 0,
       prefix: field.compact ? 0 : type.kind === 'string' ? 2 : 4,
@@ -255,7 +255,7 @@ const typeName = (type: ResolvedType): string =>
   type.kind === 'array' ? `[]${typeName(type.element)}` : type.kind === 'struct' ? type.struct.name : type.kind
 
 /** The size of each type that always has the same. */
-export const FIXED: Readonly<Partial<Record<ResolvedType['kind'], number>>> = {
+export const FIXED_SIZES: Readonly<Partial<Record<ResolvedType['kind'], number>>> = {
   bool: 1,
   int8: 1,
   int16: 2,
@@ -270,5 +270,5 @@ export const FIXED: Readonly<Partial<Record<ResolvedType['kind'], number>>> = {
 /** Bytes below which no encoding of a value of this type exists; for a struct those before its fields. */
 export function minSizeOf(type: ResolvedType, field: ResolvedField, nullable: boolean): number {
   if (type.kind === 'struct') return nullable ? 1 : 0
-  return FIXED[type.kind] ?? (field.compact ? 1 : type.kind === 'string' ? 2 : 4)
+  return FIXED_SIZES[type.kind] ?? (field.compact ? 1 : type.kind === 'string' ? 2 : 4)
 }

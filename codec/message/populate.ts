@@ -13,21 +13,28 @@ import type {
   Value,
 } from '../schema/types.ts'
 import {
-  ABSENT,
-  BYTES,
-  EMPTY,
-  NESTED,
-  NUMBERS,
-  OFF,
-  PLACES,
-  SENT,
-  STRINGS,
-  UUIDS,
+  ABSENT_FIELDS,
+  BYTES_RULES,
+  EMPTY_ARRAYS,
+  NESTED_MESSAGES,
+  NUMBER_RULES,
+  FALSE_FLAGS,
+  PARTITION_FILTERS,
+  SENT_TAGS,
+  STRING_RULES,
+  UUID_RULES,
   type ValueRule,
 } from './believable.ts'
 import { encodeMessage } from './encode.ts'
 import type { Fullness } from './sample.ts'
-import { rowsOf, valueIn, type Plain, type Row, type Scope, type Table } from './world.ts'
+import {
+  listExampleRows,
+  valueIn,
+  type ExampleValue,
+  type ExampleRow,
+  type ExampleScope,
+  type ExampleTable,
+} from './world.ts'
 
 /**
  * The value, the same each time. A records field gets `records`. What is at the path `wanted`, such as `body.Topics[0].Name`,
@@ -44,7 +51,10 @@ export const filledSample = (
   return filler.struct(message, scopeOf(name), 0, 'body')
 }
 
-const scopeOf = (message: string): Scope => ({ rows: {}, where: PLACES.find(({ at }) => at.test(message))!.where })
+const scopeOf = (message: string): ExampleScope => ({
+  rows: {},
+  where: PARTITION_FILTERS.find(({ at }) => at.test(message))!.where,
+})
 
 class Filler {
   constructor(
@@ -56,15 +66,15 @@ class Filler {
   ) {}
 
   /** `index` is the position in the array around it, `parent` its path, which is that of the first element for all. */
-  struct(struct: ResolvedStruct, scope: Scope, index: number, parent: string): StructValue {
+  struct(struct: ResolvedStruct, scope: ExampleScope, index: number, parent: string): StructValue {
     const value: Record<string, Value> = {}
     for (const field of [...struct.fields, ...struct.tagged]) {
       const at = this.#at(struct, field, field.type)
       const path = `${parent}.${field.name}`
       const isFull = this.all || this.#isNeeded(field, path)
-      if (!isFull && field.tag >= 0 && !SENT.test(at)) value[field.key] = field.default
-      else if (!isFull && ABSENT.test(at)) value[field.key] = field.nullable ? null : field.default
-      else if (!isFull && EMPTY.test(at)) value[field.key] = []
+      if (!isFull && field.tag >= 0 && !SENT_TAGS.test(at)) value[field.key] = field.default
+      else if (!isFull && ABSENT_FIELDS.test(at)) value[field.key] = field.nullable ? null : field.default
+      else if (!isFull && EMPTY_ARRAYS.test(at)) value[field.key] = []
       else value[field.key] = this.#value(field.type, field, struct, scope, index, path)
     }
     return value
@@ -85,7 +95,7 @@ class Filler {
     type: ResolvedType,
     field: ResolvedField,
     struct: ResolvedStruct,
-    scope: Scope,
+    scope: ExampleScope,
     index: number,
     path: string,
   ): Value {
@@ -96,7 +106,7 @@ class Filler {
     const naming = this.#namingRule(element, this.#at(struct, field, type))
     if (naming === undefined) return [this.#value(element, field, struct, scope, 0, `${path}[0]`)]
     const table = tableOf(naming)
-    return rowsOf(table, { ...scope, where: { ...scope.where, ...naming.where } }).map((row, i) =>
+    return listExampleRows(table, { ...scope, where: { ...scope.where, ...naming.where } }).map((row, i) =>
       this.#value(element, field, struct, within(scope, table, row), i, `${path}[0]`),
     )
   }
@@ -112,18 +122,20 @@ class Filler {
     return naming.find((rule) => rule && tableOf(rule) === 'partition') ?? naming[0]
   }
 
-  #scalar(kind: ScalarType, at: string, scope: Scope, index: number): Value {
-    if (kind === 'bool') return !OFF.test(at)
+  #scalar(kind: ScalarType, at: string, scope: ExampleScope, index: number): Value {
+    if (kind === 'bool') return !FALSE_FLAGS.test(at)
     if (kind === 'bytes') return this.#bytes(at, scope)
     const rule = ruleFor(kind, at)
-    const plain: Plain = rule?.from ? valueIn(scope, rule.from) : (rule?.values[index % rule.values.length] ?? null)
+    const plain: ExampleValue = rule?.from
+      ? valueIn(scope, rule.from)
+      : (rule?.values[index % rule.values.length] ?? null)
     if (kind === 'string' || kind === 'uuid') return String(plain ?? 'example')
     const number = Number(plain ?? 1)
     return kind === 'int64' ? BigInt(number) : fitting(kind, number)
   }
 
-  #bytes(at: string, scope: Scope): Uint8Array {
-    const nested = NESTED.find((rule) => rule.at.test(at))
+  #bytes(at: string, scope: ExampleScope): Uint8Array {
+    const nested = NESTED_MESSAGES.find((rule) => rule.at.test(at))
     if (!nested) return hexDecode(String(ruleFor('bytes', at)?.values[0] ?? '')) ?? utf8Encode('example')
     const schema = getMessage(nested.message)
     const filler = new Filler(nested.message, nested.version, false, this.records, '')
@@ -133,28 +145,28 @@ class Filler {
   }
 }
 
-const tableOf = ({ from = '' }: ValueRule): Table => from.split('.')[0] as Table
+const tableOf = ({ from = '' }: ValueRule): ExampleTable => from.split('.')[0] as ExampleTable
 
 /** The scope of one element. A partition belongs to a topic, which its fields may name. */
-function within(scope: Scope, table: Table, row: Row): Scope {
+function within(scope: ExampleScope, table: ExampleTable, row: ExampleRow): ExampleScope {
   const rows = { ...scope.rows, [table]: row }
-  if (table === 'partition') rows.topic ??= rowsOf('topic', { rows: {}, where: { topic: row.topic! } })[0]!
+  if (table === 'partition') rows.topic ??= listExampleRows('topic', { rows: {}, where: { topic: row.topic! } })[0]!
   return { ...scope, rows }
 }
 
-const RULES: Readonly<Partial<Record<ResolvedType['kind'], readonly ValueRule[]>>> = {
-  string: STRINGS,
-  uuid: UUIDS,
-  bytes: BYTES,
+const RULES_BY_KIND: Readonly<Partial<Record<ResolvedType['kind'], readonly ValueRule[]>>> = {
+  string: STRING_RULES,
+  uuid: UUID_RULES,
+  bytes: BYTES_RULES,
   struct: [],
   array: [],
 }
 
 const ruleFor = (kind: ResolvedType['kind'], at: string): ValueRule | undefined =>
-  (RULES[kind] ?? NUMBERS).find((rule) => rule.at.test(at))
+  (RULES_BY_KIND[kind] ?? NUMBER_RULES).find((rule) => rule.at.test(at))
 
 /** Small and large integers can have the same name; a value that does not fit becomes 1. */
 function fitting(kind: ScalarType, number: number): number {
-  const most = { int8: 127, int16: 32767, uint16: 65535 }[kind as string] ?? Infinity
-  return Math.abs(number) > most ? 1 : number
+  const max = { int8: 127, int16: 32767, uint16: 65535 }[kind as string] ?? Infinity
+  return Math.abs(number) > max ? 1 : number
 }

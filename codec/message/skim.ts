@@ -1,38 +1,38 @@
 /** Scans a message without making rows: to extract a few fields from millions of frames, or to see whether bytes fit it. */
 import { int32At, uint16At } from '../bytes/numbers.ts'
 import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType } from '../schema/types.ts'
-import { FIXED } from './plan.ts'
+import { FIXED_SIZES } from './plan.ts'
 
 /** Says what a field is wanted as; undefined for one that is passed over. `parent` is the array or struct around it. */
-export type Wanted<What> = (
+export type FieldSelector<Label> = (
   field: ResolvedField,
   message: ResolvedMessage,
   parent: ResolvedField | undefined,
-) => What | undefined
+) => Label | undefined
 
 /** Gets the bytes of a wanted field, without the length in front of them. Null is not told. Records can be truncated. */
-export type Visit<What> = (what: What, start: number, end: number) => void
+export type FieldVisitor<Label> = (label: Label, start: number, end: number) => void
 
 type StepKind = 'fixed' | 'string' | 'bytes' | 'records' | 'array' | 'struct'
 
-interface Step<What> {
+interface SkimStep<Label> {
   readonly kind: StepKind
-  readonly what: What | undefined
+  readonly label: Label | undefined
   /** Bytes of a fixed one. */
   readonly size: number
   readonly compact: boolean
   readonly nullable: boolean
   readonly tagged: boolean
   /** Of an array. */
-  readonly element: Step<What> | undefined
-  readonly struct: Steps<What> | undefined
+  readonly element: SkimStep<Label> | undefined
+  readonly struct: StructSteps<Label> | undefined
 }
 
-interface Steps<What> {
-  readonly steps: readonly Step<What>[]
+interface StructSteps<Label> {
+  readonly steps: readonly SkimStep<Label>[]
   readonly flexible: boolean
   /** Tagged fields that have something wanted. */
-  readonly tagged: ReadonlyMap<number, Step<What>>
+  readonly tagged: ReadonlyMap<number, SkimStep<Label>>
 }
 
 /** How a scan ends if the message is not complete. These are not thrown, because most candidates for a frame fail. */
@@ -42,17 +42,17 @@ export const TRUNCATED = -2
 const NO_BYTES = new Uint8Array(0)
 
 /** Each method that reads returns the offset after its part, BROKEN or TRUNCATED. */
-export class Skimmer<What> {
-  readonly #wanted: Wanted<What>
-  readonly #visit: Visit<What>
-  readonly #messages = new WeakMap<ResolvedMessage, Steps<What>>()
+export class Skimmer<Label> {
+  readonly #wanted: FieldSelector<Label>
+  readonly #visit: FieldVisitor<Label>
+  readonly #messages = new WeakMap<ResolvedMessage, StructSteps<Label>>()
   #bytes: Uint8Array = NO_BYTES
   #end = 0
   #frameSize: number | undefined
   /** The number that was read last. */
   #value = 0
 
-  constructor(wanted: Wanted<What> = () => undefined, visit: Visit<What> = () => undefined) {
+  constructor(wanted: FieldSelector<Label> = () => undefined, visit: FieldVisitor<Label> = () => undefined) {
     this.#wanted = wanted
     this.#visit = visit
   }
@@ -67,13 +67,14 @@ export class Skimmer<What> {
     return result
   }
 
-  #plan(message: ResolvedMessage): Steps<What> {
-    const stepsOf = ({ fields, flexible, tagged }: ResolvedStruct, parent?: ResolvedField): Steps<What> => {
-      const steps: Step<What>[] = []
+  #plan(message: ResolvedMessage): StructSteps<Label> {
+    const stepsOf = ({ fields, flexible, tagged }: ResolvedStruct, parent?: ResolvedField): StructSteps<Label> => {
+      const steps: SkimStep<Label>[] = []
       for (const field of fields) {
         const step = stepOf(field, field.type, parent)
         const last = steps.at(-1)
-        if (last && isPassed(last) && isPassed(step)) steps[steps.length - 1] = { ...last, size: last.size + step.size }
+        if (last && isSkipped(last) && isSkipped(step))
+          steps[steps.length - 1] = { ...last, size: last.size + step.size }
         else steps.push(step)
       }
       const taggedSteps = tagged
@@ -81,8 +82,8 @@ export class Skimmer<What> {
         .filter(([, step]) => hasWanted(step))
       return { steps, flexible, tagged: new Map(taggedSteps) }
     }
-    const stepOf = (field: ResolvedField, type: ResolvedType, parent?: ResolvedField): Step<What> => {
-      const size = FIXED[type.kind] ?? 0
+    const stepOf = (field: ResolvedField, type: ResolvedType, parent?: ResolvedField): SkimStep<Label> => {
+      const size = FIXED_SIZES[type.kind] ?? 0
       const { kind } = type
       return {
         kind:
@@ -91,7 +92,7 @@ export class Skimmer<What> {
             : kind === 'string' || kind === 'records' || kind === 'array' || kind === 'struct'
               ? kind
               : 'bytes',
-        what: kind === 'array' || kind === 'struct' ? undefined : this.#wanted(field, message, parent),
+        label: kind === 'array' || kind === 'struct' ? undefined : this.#wanted(field, message, parent),
         size,
         compact: field.compact,
         nullable: field.nullable && type === field.type,
@@ -105,18 +106,18 @@ export class Skimmer<What> {
     return plan
   }
 
-  #struct({ steps, flexible, tagged }: Steps<What>, start: number): number {
+  #struct({ steps, flexible, tagged }: StructSteps<Label>, start: number): number {
     let at = start
     for (const step of steps) {
       // Most fields are fixed, and a call for each takes a twentieth of the time of a list.
-      at = step.kind === 'fixed' ? this.#pass(step.what, at, step.size) : this.#step(step, at)
+      at = step.kind === 'fixed' ? this.#advance(step.label, at, step.size) : this.#step(step, at)
       if (at < 0) return at
     }
     return flexible ? this.#tags(tagged, at) : at
   }
 
-  #step(step: Step<What>, start: number): number {
-    if (step.kind === 'fixed') return this.#pass(step.what, start, step.size)
+  #step(step: SkimStep<Label>, start: number): number {
+    if (step.kind === 'fixed') return this.#advance(step.label, start, step.size)
     if (step.kind === 'struct')
       return step.nullable ? this.#nullableStruct(step, start) : this.#struct(step.struct!, start)
     const at = step.compact ? this.#varint(start) : this.#length(start, step.kind === 'string')
@@ -124,9 +125,9 @@ export class Skimmer<What> {
     const length = step.compact ? this.#value - 1 : this.#value
     if (this.#isInvalid(length, step.nullable)) return BROKEN
     if (length < 0) return at
-    if (step.kind === 'records' && step.what !== undefined && at + length > this.#end)
-      this.#visit(step.what, at, this.#end)
-    return step.kind === 'array' ? this.#elements(step.element!, at, length) : this.#pass(step.what, at, length)
+    if (step.kind === 'records' && step.label !== undefined && at + length > this.#end)
+      this.#visit(step.label, at, this.#end)
+    return step.kind === 'array' ? this.#elements(step.element!, at, length) : this.#advance(step.label, at, length)
   }
 
   #isInvalid(length: number, nullable: boolean): boolean {
@@ -134,18 +135,18 @@ export class Skimmer<What> {
   }
 
   /** Null is a negative int8, but in a tagged field the varint 0. */
-  #nullableStruct({ tagged, struct }: Step<What>, start: number): number {
-    const at = tagged ? this.#varint(start) : this.#pass(undefined, start, 1)
+  #nullableStruct({ tagged, struct }: SkimStep<Label>, start: number): number {
+    const at = tagged ? this.#varint(start) : this.#advance(undefined, start, 1)
     return at < 0 || (tagged ? this.#value === 0 : this.#bytes[start]! >= 0x80) ? at : this.#struct(struct!, at)
   }
 
-  #elements(element: Step<What>, start: number, count: number): number {
-    if (isPassed(element)) return this.#pass(undefined, start, element.size * count)
+  #elements(element: SkimStep<Label>, start: number, count: number): number {
+    if (isSkipped(element)) return this.#advance(undefined, start, element.size * count)
     let at = start
     // The many elements of ApiVersions, for example, are only numbers and an empty tag section.
     const only =
       element.struct?.flexible === true && element.struct.steps.length === 1 ? element.struct.steps[0] : undefined
-    const size = only && isPassed(only) ? only.size : -1
+    const size = only && isSkipped(only) ? only.size : -1
     for (let i = 0; i < count && at >= 0; i++) {
       at = size >= 0 && at + size < this.#end && this.#bytes[at + size] === 0 ? at + size + 1 : this.#step(element, at)
       // There can be any number of elements without bytes.
@@ -154,7 +155,7 @@ export class Skimmer<What> {
     return at
   }
 
-  #tags(known: ReadonlyMap<number, Step<What>>, start: number): number {
+  #tags(known: ReadonlyMap<number, SkimStep<Label>>, start: number): number {
     let at = this.#varint(start)
     for (let left = this.#value; left > 0 && at >= 0; left--) {
       if ((at = this.#varint(at)) < 0) break
@@ -167,20 +168,20 @@ export class Skimmer<What> {
       this.#end = Math.min(end, at + size)
       if (step) this.#step(step, at)
       this.#end = end
-      at = this.#pass(undefined, at, size)
+      at = this.#advance(undefined, at, size)
     }
     return at
   }
 
-  #pass(what: What | undefined, start: number, length: number): number {
+  #advance(label: Label | undefined, start: number, length: number): number {
     const end = start + length
     if (end > this.#end) return TRUNCATED
-    if (what !== undefined) this.#visit(what, start, end)
+    if (label !== undefined) this.#visit(label, start, end)
     return end
   }
 
   #length(start: number, isShort: boolean): number {
-    const end = this.#pass(undefined, start, isShort ? 2 : 4)
+    const end = this.#advance(undefined, start, isShort ? 2 : 4)
     if (end >= 0) this.#value = isShort ? (uint16At(this.#bytes, start) << 16) >> 16 : int32At(this.#bytes, start)
     return end
   }
@@ -198,9 +199,9 @@ export class Skimmer<What> {
   }
 }
 
-const isPassed = <What>({ kind, what }: Step<What>): boolean => kind === 'fixed' && what === undefined
+const isSkipped = <Label>({ kind, label }: SkimStep<Label>): boolean => kind === 'fixed' && label === undefined
 
-const hasWanted = <What>({ what, element, struct }: Step<What>): boolean =>
-  what !== undefined ||
+const hasWanted = <Label>({ label, element, struct }: SkimStep<Label>): boolean =>
+  label !== undefined ||
   (element !== undefined && hasWanted(element)) ||
   (struct !== undefined && (struct.steps.some(hasWanted) || struct.tagged.size > 0))

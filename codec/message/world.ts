@@ -3,12 +3,12 @@
  * consumers. Each table lists one kind of thing; a row names the rows of other tables that it belongs to.
  */
 
-export type Plain = string | number | boolean | null
+export type ExampleValue = string | number | boolean | null
 
 /** A row names itself by the name of its table: `{ topic: 'orders', id: … }`. */
-export type Row = Readonly<Record<string, Plain>>
+export type ExampleRow = Readonly<Record<string, ExampleValue>>
 
-export const WORLD = {
+export const EXAMPLE_CLUSTER = {
   topic: [
     { topic: 'orders', id: 'vC5xQ0gMTWGnWl1KsLr4Wg', partitions: 2 },
     { topic: 'payments', id: 'h2kZy3oBRf6pJ0dQvN8sXA', partitions: 1 },
@@ -73,34 +73,34 @@ export const WORLD = {
   group: [{ group: 'shop' }],
   assignor: [{ assignor: 'range' }, { assignor: 'cooperative-sticky' }],
   mechanism: [{ mechanism: 'PLAIN' }, { mechanism: 'SCRAM-SHA-256' }],
-} as const satisfies Readonly<Record<string, readonly Row[]>>
+} as const satisfies Readonly<Record<string, readonly ExampleRow[]>>
 
-export type Table = keyof typeof WORLD
+export type ExampleTable = keyof typeof EXAMPLE_CLUSTER
 
 /** The rows that a value belongs to, by their table, and conditions on rows: `{ leader: 1 }`. */
-export interface Scope {
-  readonly rows: Readonly<Partial<Record<Table, Row>>>
-  readonly where: Row
+export interface ExampleScope {
+  readonly rows: Readonly<Partial<Record<ExampleTable, ExampleRow>>>
+  readonly where: ExampleRow
 }
 
 /** The rows of a table in a scope: the partitions of a topic, the topics that have partitions of a broker. */
-export function rowsOf(table: Table, { rows, where }: Scope): readonly Row[] {
-  const conditions: Row = {
+export function listExampleRows(table: ExampleTable, { rows, where }: ExampleScope): readonly ExampleRow[] {
+  const conditions: ExampleRow = {
     ...where,
     ...(rows.topic && { topic: rows.topic.topic! }),
     ...(rows.member && { instance: rows.member.instance! }),
   }
-  const fits = (row: Row): boolean =>
+  const fits = (row: ExampleRow): boolean =>
     Object.entries(conditions).every(([name, value]) => !(name in row) || row[name] === value)
-  if (table !== 'topic') return (WORLD[table] as readonly Row[]).filter(fits)
-  const partitions = (WORLD.partition as readonly Row[]).filter(fits)
-  return WORLD.topic.filter(({ topic }) => partitions.some((partition) => partition.topic === topic))
+  if (table !== 'topic') return (EXAMPLE_CLUSTER[table] as readonly ExampleRow[]).filter(fits)
+  const partitions = (EXAMPLE_CLUSTER.partition as readonly ExampleRow[]).filter(fits)
+  return EXAMPLE_CLUSTER.topic.filter(({ topic }) => partitions.some((partition) => partition.topic === topic))
 }
 
 /** A value that a rule takes from the world: `topic.id` is the id of the topic in the scope, or of the first one. */
-export function valueIn(scope: Scope, reference: string): Plain {
-  const [table, column] = reference.split('.') as [Table, string]
-  const row = scope.rows[table] ?? rowsOf(table, scope)[0]
+export function valueIn(scope: ExampleScope, reference: string): ExampleValue {
+  const [table, column] = reference.split('.') as [ExampleTable, string]
+  const row = scope.rows[table] ?? listExampleRows(table, scope)[0]
   if (row === undefined || !(column in row)) throw new RangeError(`The world of examples has no ${reference}`)
   return row[column]!
 }

@@ -1,23 +1,23 @@
 /** Opens nested formats: adds their rows below the bytes field, key or value that holds them. */
 import { Graft, shapeIndex } from '../layout/graft.ts'
 import { Layout } from '../layout/layout.ts'
-import { messageOf } from '../layout/message-of.ts'
+import { messageOfShape } from '../layout/message-of.ts'
 import { rowOf } from '../layout/path.ts'
 import { readValue } from '../layout/read-value.ts'
-import { BYTES, type NodeShape } from '../layout/shape.ts'
+import { BYTES_CODES, type NodeShape } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
 import { layOut } from '../records/later-records.ts'
 import type { FieldFormats, RecordFormats } from './carriers.ts'
-import { recordFormats, REMEMBERED, topicOf } from './carriers.ts'
-import { contentOf, hasContent, leadOf } from './carrying-rows.ts'
+import { recordFormats, CONTEXT_FIELDS, topicOf } from './carriers.ts'
+import { contentOffset, hasContent, lengthShapeOf } from './carrying-rows.ts'
 import { SECRET_FORMAT } from './secrets/echoed-secrets.ts'
 import { markSecrets } from './secrets/mark-secrets.ts'
 import { readsToEnd } from './payload-rows.ts'
 import { isSecretTopic } from './secrets/secret-records.ts'
-import type { ShownTopic } from './shown-topic.ts'
-import { shownTopic } from './shown-topic.ts'
-import { isControl, TOPIC, topicAround } from './topic-around.ts'
-import type { NestedFormat, ReadAs, Surroundings } from './nested-format.ts'
+import type { InferredTopic } from './shown-topic.ts'
+import { inferTopic } from './shown-topic.ts'
+import { isControl, TOPIC_PREFIX, findBatchTopic } from './topic-around.ts'
+import type { NestedFormat, FormatResult, Surroundings } from './nested-format.ts'
 
 /** The nested formats. They are an argument, because one of them needs frames, which are a layer above this one. */
 export interface Readers {
@@ -32,25 +32,25 @@ export interface Readers {
 export type ChosenFormats = ReadonlyMap<string, string>
 
 /** The most levels of nested formats inside nested formats. */
-const MOST_DEEP = 8
+const MAX_NESTING_DEPTH = 8
 const NONE: ChosenFormats = new Map()
 
 /** The layout of a decoder, with its nested formats opened and its secrets marked. */
 export function annotate(plain: Layout, readers: Readers, chosen: ChosenFormats = NONE): Layout {
   let tape = plain.tape
-  const shown: ShownTopics = new Map()
-  for (let depth = 0; depth < MOST_DEEP; depth++) {
-    const next = new Pass(tape, plain, readers, chosen, shown).run()
+  const inferred: InferredTopics = new Map()
+  for (let depth = 0; depth < MAX_NESTING_DEPTH; depth++) {
+    const next = new Pass(tape, plain, readers, chosen, inferred).run()
     if (!next) break
     tape = next
   }
   const { subject, origin } = plain
-  const topics = [...shown.values()].filter((one) => one !== undefined)
+  const topics = [...inferred.values()].filter((one) => one !== undefined)
   const found = topics.find(({ sure }) => sure) ?? topics[0]
   const inSecretTopic =
     origin?.layout.shape(origin.row).secret === true ||
     (found?.sure === true && isSecretTopic(found.name)) ||
-    [...chosen.values()].some((name) => name.startsWith(TOPIC) && isSecretTopic(name.slice(TOPIC.length)))
+    [...chosen.values()].some((name) => name.startsWith(TOPIC_PREFIX) && isSecretTopic(name.slice(TOPIC_PREFIX.length)))
   const echoes = [...chosen].flatMap(([path, name]) => (name === SECRET_FORMAT ? rowOf(tape, path) : []))
   return new Layout(
     markSecrets(tape, { isRecords: subject.kind === 'records', inSecretTopic, echoes }),
@@ -67,21 +67,21 @@ export function annotate(plain: Layout, readers: Readers, chosen: ChosenFormats 
 }
 
 /** The topics that records show, by the offset of their record set; undefined for those that show none. */
-type ShownTopics = Map<number, ShownTopic | undefined>
+type InferredTopics = Map<number, InferredTopic | undefined>
 
-type Kind = 'plain' | 'remembered' | 'carrier' | 'batch' | 'later' | 'key' | 'value'
+type RowKind = 'plain' | 'remembered' | 'carrier' | 'batch' | 'later' | 'key' | 'value'
 
-function kindOf(shape: NodeShape, lastNames: ReadonlySet<string>): Kind {
+function kindOf(shape: NodeShape, lastNames: ReadonlySet<string>): RowKind {
   const { role, code, words, field, name } = shape
   if (words === 'opaque.later') return 'later'
   if (role === 'batch' || role === 'message') return 'batch'
-  if (role === 'field' && BYTES.has(code)) {
+  if (role === 'field' && BYTES_CODES.has(code)) {
     if (words === 'record.key' || words === 'message.key') return 'key'
     if (words === 'record.value' || words === 'message.value') return 'value'
     return field && lastNames.has(name) ? 'carrier' : 'plain'
   }
   if (words === 'record.key' && role === 'nullContent') return 'key'
-  return role === 'field' && field && REMEMBERED.has(name) ? 'remembered' : 'plain'
+  return role === 'field' && field && CONTEXT_FIELDS.has(name) ? 'remembered' : 'plain'
 }
 
 const lastNamesOf = new WeakMap<FieldFormats, Set<string>>()
@@ -89,11 +89,11 @@ const lastNamesOf = new WeakMap<FieldFormats, Set<string>>()
 /** One pass over the rows. It opens every nested format that it finds; the next pass opens the formats inside those. */
 class Pass {
   #graft: Graft | undefined
-  readonly #kinds: Kind[]
+  readonly #kinds: RowKind[]
   readonly #latest = new Map<string, number>()
   readonly #chosenAt = new Map<number, string>()
   /** The last row at each depth. The entries above a row's depth are its ancestors. */
-  readonly #line: number[] = []
+  readonly #ancestors: number[] = []
   readonly #shapes = new Map<NodeShape, Map<string, NodeShape>>()
   /** The formats of the current records, and the row where these records end. */
   #records: RecordFormats | undefined
@@ -109,7 +109,7 @@ class Pass {
     readonly layout: Layout,
     readonly readers: Readers,
     chosen: ChosenFormats,
-    readonly shown: ShownTopics,
+    readonly inferred: InferredTopics,
   ) {
     let lastNames = lastNamesOf.get(readers.fields)
     if (!lastNames) {
@@ -128,17 +128,17 @@ class Pass {
     const { tape } = this
     const kinds = this.#kinds
     this.#enterOpened()
-    const telling = kinds.some((kind) => kind === 'carrier' || kind === 'batch')
-    if (!telling && !this.#records && this.#chosenAt.size === 0) return undefined
+    const hasCandidates = kinds.some((kind) => kind === 'carrier' || kind === 'batch')
+    if (!hasCandidates && !this.#records && this.#chosenAt.size === 0) return undefined
     for (let row = 0; row < tape.length;) {
       const kind = kinds[shapeIndex(tape, row)]!
-      this.#line[tape.depthOf(row)] = row
+      this.#ancestors[tape.depthOf(row)] = row
       const chosen = this.#chosenAt.size > 0 ? this.#chosenAt.get(row) : undefined
-      if (chosen?.startsWith(TOPIC) === true) {
-        this.#topic = chosen.slice(TOPIC.length)
+      if (chosen?.startsWith(TOPIC_PREFIX) === true) {
+        this.#topic = chosen.slice(TOPIC_PREFIX.length)
         this.#topicEnd = tape.subtreeEnd(row)
       }
-      if (chosen !== undefined && tape.subtreeEnd(row) === row + 1 && !chosen.startsWith(TOPIC))
+      if (chosen !== undefined && tape.subtreeEnd(row) === row + 1 && !chosen.startsWith(TOPIC_PREFIX))
         this.#openChosen(row, chosen)
       else if (kind === 'remembered') {
         this.#latest.set(tape.shape(row).name, row)
@@ -160,10 +160,10 @@ class Pass {
     const { origin } = this.layout
     if (!origin) return
     const batch = origin.layout.parent(origin.row)
-    const place = isControl(origin.layout.tape, batch)
+    const topic = isControl(origin.layout.tape, batch)
       ? 'control'
-      : topicAround(origin.layout, batch, () => this.#shownIn(0))
-    this.#records = place === undefined ? undefined : recordFormats(place)
+      : findBatchTopic(origin.layout, batch, () => this.#inferTopic(0))
+    this.#records = topic === undefined ? undefined : recordFormats(topic)
     this.#recordsEnd = this.tape.length
   }
 
@@ -172,8 +172,8 @@ class Pass {
     const { tape } = this
     const end = tape.subtreeEnd(row)
     if (row < this.#recordsEnd) return true
-    const place = isControl(tape, row) ? 'control' : row < this.#topicEnd ? this.#topic : this.#topicOf(row)
-    this.#records = place === undefined ? undefined : recordFormats(place)
+    const topic = isControl(tape, row) ? 'control' : row < this.#topicEnd ? this.#topic : this.#topicOf(row)
+    this.#records = topic === undefined ? undefined : recordFormats(topic)
     this.#recordsEnd = this.#records ? end : row
     if (this.#records) return true
     for (const at of this.#chosenAt.keys()) if (at > row && at < end) return true
@@ -183,16 +183,16 @@ class Pass {
   #topicOf(batch: number): string | undefined {
     const { subject, origin } = this.layout
     return subject.kind === 'records' && !origin
-      ? this.#shownIn(this.#line[this.tape.depthOf(batch) - 1]!)
+      ? this.#inferTopic(this.#ancestors[this.tape.depthOf(batch) - 1]!)
       : topicOf(this.#around())
   }
 
   /** The topic that the records below a row show. */
-  #shownIn(set: number): string | undefined {
-    const { tape, shown } = this
+  #inferTopic(set: number): string | undefined {
+    const { tape, inferred } = this
     const start = tape.start(set)
-    if (!shown.has(start)) shown.set(start, shownTopic(tape, set, tape.subtreeEnd(set)))
-    const found = shown.get(start)
+    if (!inferred.has(start)) inferred.set(start, inferTopic(tape, set, tape.subtreeEnd(set)))
+    const found = inferred.get(start)
     return found?.sure === true ? found.name : undefined
   }
 
@@ -228,41 +228,41 @@ class Pass {
   #openChosen(row: number, name: string): void {
     const format = name === 'bytes' ? undefined : this.readers.byName(name)
     const { code, carries } = this.tape.shape(row)
-    if (format && BYTES.has(code) && carries === undefined) this.#put(row, format)
+    if (format && BYTES_CODES.has(code) && carries === undefined) this.#addRows(row, format)
   }
 
   /** `always`: also open empty or wrong bytes, because no other format is possible here. */
   #open(row: number, format: NestedFormat | undefined, always: boolean): void {
     if (!format || this.tape.subtreeEnd(row) !== row + 1 || this.tape.shape(row).carries !== undefined) return
-    const content = contentOf(this.tape, row)
+    const content = contentOffset(this.tape, row)
     if (content < 0) return
     const end = this.tape.end(row)
     if (!always && (content === end || !format.fits(this.tape.bytes.subarray(content, end)))) return
-    this.#put(row, format)
+    this.#addRows(row, format)
   }
 
   /** Whether the content can be read to its end without an error. */
   #parses(row: number, format: NestedFormat): boolean {
-    const content = contentOf(this.tape, row)
+    const content = contentOffset(this.tape, row)
     return content >= 0 && readsToEnd(format, this.tape.bytes.subarray(content, this.tape.end(row)))
   }
 
-  #put(row: number, format: NestedFormat): void {
+  #addRows(row: number, format: NestedFormat): void {
     const { tape } = this
-    const content = contentOf(tape, row)
+    const content = contentOffset(tape, row)
     if (content < 0) return
     const shape = tape.shape(row)
     this.#graft ??= new Graft(tape)
     this.#graft.leaf(row, (into) => {
       const start = tape.start(row)
-      const lead = leadOf(shape)
+      const lead = lengthShapeOf(shape)
       if (lead) into.leaf(into.use([lead]), start, content)
       const found = format.read(into, content, tape.end(row), shape.region, this.#around())
-      return this.#carrying(shape, format.name, found)
+      return this.#shapeWithFormat(shape, format.name, found)
     })
   }
 
-  #carrying(shape: NodeShape, format: string, { label, struct }: ReadAs): NodeShape {
+  #shapeWithFormat(shape: NodeShape, format: string, { label, struct }: FormatResult): NodeShape {
     let byLabel = this.#shapes.get(shape)
     if (!byLabel) this.#shapes.set(shape, (byLabel = new Map<string, NodeShape>()))
     let made = byLabel.get(label)
@@ -275,8 +275,8 @@ class Pass {
     const { tape } = this
     let path = tape.shape(row).name
     for (let depth = tape.depthOf(row) - 1; depth >= 0; depth--) {
-      const shape = tape.shape(this.#line[depth]!)
-      const message = messageOf(shape)
+      const shape = tape.shape(this.#ancestors[depth]!)
+      const message = messageOfShape(shape)
       if (message) return `${message.schema.name}.${path}`
       if (shape.role === 'field') path = `${shape.name}.${path}`
     }

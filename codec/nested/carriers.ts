@@ -6,7 +6,7 @@ import { readsToEnd } from './payload-rows.ts'
 import { keyFormat, METADATA_RECORD, REMOTE_LOG_RECORD, schemaFormat } from './versioned.ts'
 
 /** Fields whose values are remembered, because the format of later fields depends on them. */
-export const REMEMBERED = new Set([
+export const CONTEXT_FIELDS = new Set([
   'ProtocolType',
   'protocolType',
   'ProtocolName',
@@ -19,7 +19,7 @@ export const REMEMBERED = new Set([
 ])
 
 /** The nested format in a field. If it is not `sure`, it is opened only if the bytes can be read to their end. */
-export interface Carried {
+export interface FieldFormat {
   readonly format: NestedFormat
   readonly sure: boolean
   /** Whether no other format is possible. Then wrong bytes are opened too, to show what is wrong. */
@@ -27,17 +27,19 @@ export interface Carried {
 }
 
 /** The nested formats of fields, by the field's path in its schema. Of several, the first that fits is opened. */
-export type FieldFormats = Readonly<Record<string, (around: Surroundings) => Carried | readonly Carried[] | undefined>>
+export type FieldFormats = Readonly<
+  Record<string, (around: Surroundings) => FieldFormat | readonly FieldFormat[] | undefined>
+>
 
 /** The fields of records.json, by path. The protocol type of a group says which format its fields have. */
-export function carriedFields(more: FieldFormats): FieldFormats {
+export function buildFieldFormats(more: FieldFormats): FieldFormats {
   const fields: Record<string, FieldFormats[string]> = {}
   for (const type of listRecordTypes().filter(({ name }) => name !== 'SubscriptionInfoData'))
     for (const path of type.place.fields ?? []) {
       const format = schemaFormat(type.name)
       const connect = type.name.endsWith('Assignment') ? CONNECT_ASSIGNMENT : CONNECT_METADATA
       fields[path] = type.name.startsWith('ConsumerProtocol')
-        ? (around) => ofGroup({ consumer: format, connect }, around)
+        ? (around) => groupFormats({ consumer: format, connect }, around)
         : () => ({ format, sure: true })
     }
   return { ...fields, ...more }
@@ -65,7 +67,7 @@ export function userData(byAssignor: Readonly<Record<string, NestedFormat>>): Fi
 }
 
 /** Old versions do not have the protocol type; then the format is recognized from the bytes. */
-function ofGroup(byType: Readonly<Record<string, NestedFormat>>, around: Surroundings): Carried[] {
+function groupFormats(byType: Readonly<Record<string, NestedFormat>>, around: Surroundings): FieldFormat[] {
   const type = around.get('ProtocolType') ?? around.get('protocolType') ?? undefined
   const sure = type !== undefined
   return Object.entries(byType).flatMap(([name, format]) =>
@@ -85,10 +87,10 @@ export interface RecordFormats {
   readonly isGuess?: boolean
 }
 
-const COORDINATED = ['__consumer_offsets', '__transaction_state', '__share_group_state']
+const COORDINATOR_TOPICS = ['__consumer_offsets', '__transaction_state', '__share_group_state']
 
 /** The topics whose records have a known format. */
-export const KNOWN_TOPICS: readonly string[] = [...COORDINATED, '__cluster_metadata', '__remote_log_metadata']
+export const KNOWN_TOPICS: readonly string[] = [...COORDINATOR_TOPICS, '__cluster_metadata', '__remote_log_metadata']
 
 /** The topic of records, from the fields before them. */
 export function topicOf(around: Surroundings): string | undefined {
@@ -100,10 +102,10 @@ export function topicOf(around: Surroundings): string | undefined {
 const onlyWhole = (format: NestedFormat): NestedFormat => ({ ...format, fits: (bytes) => readsToEnd(format, bytes) })
 
 const MIRRORED = MIRROR_TOPICS.map(({ name, key, value }) => {
-  const [ofKey, ofValue] = [onlyWhole(key), onlyWhole(value)]
+  const [keyFormatIfWhole, valueFormatIfWhole] = [onlyWhole(key), onlyWhole(value)]
   const formats: RecordFormats = {
-    key: ofKey,
-    value: (_, bytes) => (bytes && ofKey.fits(bytes) ? ofValue : undefined),
+    key: keyFormatIfWhole,
+    value: (_, bytes) => (bytes && keyFormatIfWhole.fits(bytes) ? valueFormatIfWhole : undefined),
     isGuess: true,
   }
   return { name, formats }
@@ -113,26 +115,26 @@ const MIRRORED = MIRROR_TOPICS.map(({ name, key, value }) => {
 export const topicFormats = (topic: string | null | undefined): RecordFormats | undefined =>
   typeof topic === 'string' && topic !== 'control' ? recordFormats(topic) : undefined
 
-/** `place` is a topic, or `control` for the records of a control batch. */
-export function recordFormats(place: string): RecordFormats | undefined {
-  if (place === '__cluster_metadata') return { value: () => METADATA_RECORD }
-  if (place === '__remote_log_metadata') return { value: () => REMOTE_LOG_RECORD }
-  if (place === 'control') {
+/** `topic` is a topic, or `control` for the records of a control batch. */
+export function recordFormats(topic: string): RecordFormats | undefined {
+  if (topic === '__cluster_metadata') return { value: () => METADATA_RECORD }
+  if (topic === '__remote_log_metadata') return { value: () => REMOTE_LOG_RECORD }
+  if (topic === 'control') {
     const byType = listRecordTypes().find(({ name }) => name === 'ControlRecordTypeSchema')?.valueByRecordType ?? {}
     return {
-      key: keyFormat(place),
+      key: keyFormat(topic),
       value: (keyType) => {
         const name = byType[keyType]
         return name === undefined ? undefined : schemaFormat(name)
       },
     }
   }
-  if (!COORDINATED.includes(place)) return MIRRORED.find(({ name }) => name.test(place))?.formats
+  if (!COORDINATOR_TOPICS.includes(topic)) return MIRRORED.find(({ name }) => name.test(topic))?.formats
   return {
-    key: keyFormat(place),
+    key: keyFormat(topic),
     value: (keyType) => {
       const found = listRecordTypes().find(
-        (type) => type.kind === 'coordinator-value' && type.place.topic === place && type.recordType === keyType,
+        (type) => type.kind === 'coordinator-value' && type.place.topic === topic && type.recordType === keyType,
       )
       return found && schemaFormat(found.name)
     },

@@ -4,10 +4,10 @@ import type { NodeShape } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
 
 /** Whether a bytes row holds any bytes. */
-export const hasContent = (tape: Tape, row: number): boolean => contentOf(tape, row) < tape.end(row)
+export const hasContent = (tape: Tape, row: number): boolean => contentOffset(tape, row) < tape.end(row)
 
 /** The offset of the content of a bytes row; -1 for null. */
-export function contentOf(tape: Tape, row: number): number {
+export function contentOffset(tape: Tape, row: number): number {
   const shape = tape.shape(row)
   return shape.role === 'nullContent' ? -1 : contentStart(shape, tape.bytes, tape.start(row))
 }
@@ -15,7 +15,7 @@ export function contentOf(tape: Tape, row: number): number {
 const leads = new Map<string, NodeShape>()
 
 /** The shape of the length before the content, if there is one. Its role is `measure`, so edits correct it. */
-export function leadOf({ code, region }: NodeShape): NodeShape | undefined {
+export function lengthShapeOf({ code, region }: NodeShape): NodeShape | undefined {
   if (code !== 'bytes' && code !== 'compactBytes') return undefined
   const key = `${code} ${region}`
   let lead = leads.get(key)

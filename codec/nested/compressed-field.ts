@@ -3,11 +3,11 @@
  * the codec.
  */
 import type { Layout } from '../layout/layout.ts'
-import { messageOf } from '../layout/message-of.ts'
+import { messageOfShape } from '../layout/message-of.ts'
 import { contentStart } from '../layout/read-value.ts'
 import { codecWithId } from '../records/compression/codecs.ts'
 import type { AnyCodec } from '../records/decompress.ts'
-import { findHolder } from '../records/is-compressed.ts'
+import { findCompressedRecords } from '../records/is-compressed.ts'
 import { laterIn } from '../records/later-records.ts'
 
 export interface CompressedField {
@@ -25,7 +25,7 @@ export function compressedField(layout: Layout, row: number): CompressedField | 
   if (own) return { row, codec: own, start: layout.start(row), end: layout.end(row) }
   if (layout.shape(row).name !== 'Metrics' || !layout.isLeaf(row)) return undefined
   const parent = layout.parent(row)
-  if (messageOf(layout.shape(parent))?.schema.name !== 'PushTelemetryRequest') return undefined
+  if (messageOfShape(layout.shape(parent))?.schema.name !== 'PushTelemetryRequest') return undefined
   const type = layout.children(parent).find((child) => layout.shape(child).name === 'CompressionType')
   const codec = type === undefined ? undefined : codecWithId(Number(layout.value(type)))
   const start = contentStart(layout.shape(row), layout.bytes, layout.start(row))
@@ -38,4 +38,6 @@ export function compressedField(layout: Layout, row: number): CompressedField | 
  * records of a large batch.
  */
 export const isCompressed = (layout: Layout, row: number): boolean =>
-  findHolder(layout, row) !== undefined || compressedField(layout, row) !== undefined || laterIn(layout, row) >= 0
+  findCompressedRecords(layout, row) !== undefined ||
+  compressedField(layout, row) !== undefined ||
+  laterIn(layout, row) >= 0

@@ -2,7 +2,7 @@
 import { Layout } from '../layout/layout.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { Tape } from '../layout/tape.ts'
-import { messageOf } from '../layout/message-of.ts'
+import { messageOfShape } from '../layout/message-of.ts'
 import type { NestedFormat } from './nested-format.ts'
 
 const ROOT: NodeShape = {
@@ -23,7 +23,7 @@ export function decodeNested(bytes: Uint8Array, format: NestedFormat): Layout {
   const shape: NodeShape = { ...ROOT, label, ...(struct ? { struct } : {}) }
   tape.reshape(root, shape)
   tape.close(root, bytes.length)
-  const message = messageOf(shape)
+  const message = messageOfShape(shape)
   return new Layout(tape, {
     kind: 'value',
     format: format.name,

@@ -14,13 +14,13 @@ export interface Lead {
 }
 
 /** The version of the body. */
-export const VERSION: readonly Lead[] = [{ name: 'version', code: 'int16', words: 'value.version' }]
+export const VERSION_LEADS: readonly Lead[] = [{ name: 'version', code: 'int16', words: 'value.version' }]
 /** The type of a record, in keys of coordinators' topics. */
-export const RECORD_TYPE: readonly Lead[] = [
+export const RECORD_TYPE_LEADS: readonly Lead[] = [
   { name: 'version', label: 'recordType', code: 'int16', words: 'value.recordType' },
 ]
 /** Frame version, API key and version of KRaft records. */
-export const FRAME: readonly Lead[] = [
+export const KRAFT_LEADS: readonly Lead[] = [
   { name: 'frameVersion', code: 'uvarint', words: 'value.frameVersion' },
   { name: 'apiKey', code: 'uvarint', words: 'value.apiKey' },
   { name: 'apiVersion', code: 'uvarint', words: 'value.version' },
@@ -29,7 +29,7 @@ export const FRAME: readonly Lead[] = [
 const tables = new Map<string, readonly NodeShape[]>()
 
 /** The shapes of leads in a region, after the shape for undecoded bytes. */
-export function tableOf(leads: readonly Lead[], region: Region): readonly NodeShape[] {
+export function leadShapes(leads: readonly Lead[], region: Region): readonly NodeShape[] {
   const key = `${region} ${leads.map(({ label, name }) => label ?? name).join()}`
   let table = tables.get(key)
   if (!table) {

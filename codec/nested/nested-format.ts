@@ -7,7 +7,7 @@ import type { ResolvedStruct } from '../schema/types.ts'
 export type Surroundings = ReadonlyMap<string, unknown>
 
 /** What a format learned about the bytes while it read them. */
-export interface ReadAs {
+export interface FormatResult {
   /** A text for the type column: `ConsumerProtocolSubscription v3`. */
   readonly label: string
   /** The struct whose fields are the new rows, if there is one. */
@@ -30,5 +30,5 @@ export interface NestedFormat {
    * Adds rows over exactly `[start, end)` below the open row, in wire order and without gaps; bytes that cannot be read
    * become one `undecoded` row with a problem. Never throws on bytes.
    */
-  readonly read: (tape: Tape, start: number, end: number, region: Region, around: Surroundings) => ReadAs
+  readonly read: (tape: Tape, start: number, end: number, region: Region, around: Surroundings) => FormatResult
 }

@@ -42,14 +42,14 @@ export const undecodedShape = (region: Region, secret = false): NodeShape => ({
   ...(secret ? { secret } : {}),
 })
 
-/** An encoder for text that ends before one of the characters in `enders`. The text cannot contain them. */
+/** An encoder for text that ends before one of the characters in `terminators`. The text cannot contain them. */
 export const encodeTextWithout =
-  (name: string, enders: readonly string[] = []) =>
+  (name: string, terminators: readonly string[] = []) =>
   (value: Value): Uint8Array => {
     if (typeof value !== 'string') throw new EncodeError(name, 'text', describe(value))
-    const ender = enders.find((text) => value.includes(text))
-    if (ender !== undefined)
-      throw new EncodeError(name, `text without ${nameOfByte(ender)}, which ends it`, describe(value))
+    const terminator = terminators.find((text) => value.includes(text))
+    if (terminator !== undefined)
+      throw new EncodeError(name, `text without ${nameOfByte(terminator)}, which ends it`, describe(value))
     return utf8Encode(value)
   }
 

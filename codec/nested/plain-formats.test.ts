@@ -1,11 +1,11 @@
 /** Plain values, and the user data of the sticky assignors. */
 import { describe, expect, it } from 'vitest'
 import { expectSoundFormat, fromHex, fromText, leavesOf, readPayload, withValue } from '../testdata/read-payload.ts'
-import { JSON_TEXT, NUMBERS, TEXT } from './plain-formats.ts'
+import { JSON_TEXT, NUMBER_FORMATS, PLAIN_TEXT } from './plain-formats.ts'
 import type { NestedFormat } from './nested-format.ts'
 import { COOPERATIVE_USER_DATA, STICKY_USER_DATA } from './sticky-assignor.ts'
 
-const PLAIN_FORMATS = [TEXT, JSON_TEXT, ...NUMBERS]
+const PLAIN_FORMATS = [PLAIN_TEXT, JSON_TEXT, ...NUMBER_FORMATS]
 
 const named = (name: string): NestedFormat => PLAIN_FORMATS.find((format) => format.name === name)!
 

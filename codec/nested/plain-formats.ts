@@ -9,7 +9,7 @@ import { byRegion, isPlainText, note, undecodedShape } from './payload-rows.ts'
 import type { NestedFormat } from './nested-format.ts'
 
 /** The longest text that is parsed as JSON in order to list the formats that fit. */
-const LONGEST_JSON = 1 << 20
+const MAX_JSON_BYTES = 1 << 20
 
 const encodeText = (value: Value): Uint8Array => {
   if (typeof value !== 'string') throw new EncodeError('value', 'text', describe(value))
@@ -29,7 +29,7 @@ const textShape = (region: Region): NodeShape => ({
 const textTable = byRegion((region) => [textShape(region)])
 
 /** Text in UTF-8. Invalid bytes are shown as U+FFFD. */
-export const TEXT: NestedFormat = {
+export const PLAIN_TEXT: NestedFormat = {
   name: 'text',
   label: 'Text (UTF-8)',
   group: 'plain',
@@ -49,7 +49,7 @@ export const JSON_TEXT: NestedFormat = {
   name: 'json',
   label: 'JSON',
   group: 'plain',
-  fits: (bytes) => bytes.length > 1 && bytes.length <= LONGEST_JSON && jsonKind(bytes) !== undefined,
+  fits: (bytes) => bytes.length > 1 && bytes.length <= MAX_JSON_BYTES && jsonKind(bytes) !== undefined,
   read: (tape, start, end, region) => {
     tape.extraSteps += end - start
     tape.leaf(tape.use(jsonTable(region)), start, end)
@@ -108,7 +108,7 @@ function fixed(code: NumberCode, size: number, label: string): NestedFormat {
 }
 
 /** Numbers as Kafka's own serializers write them, big-endian, and UUIDs. */
-export const NUMBERS: readonly NestedFormat[] = [
+export const NUMBER_FORMATS: readonly NestedFormat[] = [
   fixed('int8', 1, 'Integer, 8 bits'),
   fixed('int16', 2, 'Integer, 16 bits'),
   fixed('int32', 4, 'Integer, 32 bits'),
@@ -129,4 +129,4 @@ const NUMBER_HEADERS = new Map([
 
 /** The format of a header that holds a binary number. Applications write text under similar names. */
 export const findNumberHeader = (name: string, size: number): NestedFormat | undefined =>
-  NUMBER_HEADERS.get(name) === size ? NUMBERS.find((format) => format.name === `int${8 * size}`) : undefined
+  NUMBER_HEADERS.get(name) === size ? NUMBER_FORMATS.find((format) => format.name === `int${8 * size}`) : undefined

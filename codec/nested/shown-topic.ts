@@ -2,7 +2,7 @@
 import { Tape } from '../layout/tape.ts'
 import type { RecordFormats } from './carriers.ts'
 import { KNOWN_TOPICS, recordFormats } from './carriers.ts'
-import { contentOf } from './carrying-rows.ts'
+import { contentOffset } from './carrying-rows.ts'
 import type { NestedFormat } from './nested-format.ts'
 import { isControl } from './topic-around.ts'
 
@@ -16,7 +16,7 @@ const allFormats = () =>
   }))
 
 /** A topic that records can be of. */
-export interface ShownTopic {
+export interface InferredTopic {
   readonly name: string
   /** Whether the records show it so clearly that they are opened. */
   readonly sure: boolean
@@ -29,15 +29,15 @@ interface Evidence {
   /** How many values can be read to their end. */
   values: number
   /** Whether a key or value alone is clear enough. */
-  clear: boolean
+  conclusive: boolean
 }
 
 /**
  * The topic whose formats fit all keys from row `first` up to row `last` to their last byte, and the values too, apart
  * from damaged ones; undefined if none does, or several. Other records usually end the search at the first one.
  */
-export function shownTopic(tape: Tape, first: number, last: number): ShownTopic | undefined {
-  let fitting = allFormats().map(([topic, format]): Evidence => ({ topic, format, values: 0, clear: false }))
+export function inferTopic(tape: Tape, first: number, last: number): InferredTopic | undefined {
+  let fitting = allFormats().map(([topic, format]): Evidence => ({ topic, format, values: 0, conclusive: false }))
   let records = 0
   let key = -1
   for (let row = first; row < last && fitting.length > 0; row++) {
@@ -50,35 +50,35 @@ export function shownTopic(tape: Tape, first: number, last: number): ShownTopic 
       records++
     }
   }
-  const most = Math.max(...fitting.map(({ values }) => values))
-  const best = fitting.filter(({ format, values }) => values === most && (format.key !== undefined || values > 0))
+  const maxValues = Math.max(...fitting.map(({ values }) => values))
+  const best = fitting.filter(({ format, values }) => values === maxValues && (format.key !== undefined || values > 0))
   const [found] = best
   if (!found || best.length > 1 || records === 0) return undefined
-  return { name: found.topic, sure: found.clear || most > (found.format.key ? 0 : 1) }
+  return { name: found.topic, sure: found.conclusive || maxValues > (found.format.key ? 0 : 1) }
 }
 
 /** A record without a value deletes its key. Records without keys always have a value. */
 function fitsRecord(tape: Tape, evidence: Evidence, key: number, value: number): boolean {
   const { format } = evidence
-  const at = contentOf(tape, key)
-  const hasValue = contentOf(tape, value) >= 0
+  const at = contentOffset(tape, key)
+  const hasValue = contentOffset(tape, value) >= 0
   if (format.key) {
     if (at < 0 || !fits(tape, format.key, key)) return false
-    evidence.clear ||= isClear(tape, key) && hasSeveralFields(tape, format.key, key)
+    evidence.conclusive ||= isConclusive(tape, key) && hasSeveralFields(tape, format.key, key)
   } else if (at >= 0 || !hasValue) return false
   if (!hasValue) return true
-  const ofValue = format.value(format.key ? ((tape.bytes[at]! << 24) >> 16) | tape.bytes[at + 1]! : -1)
-  if (!fits(tape, ofValue, value)) return ofValue?.fits(contentIn(tape, value)) === true
+  const valueFormat = format.value(format.key ? ((tape.bytes[at]! << 24) >> 16) | tape.bytes[at + 1]! : -1)
+  if (!fits(tape, valueFormat, value)) return valueFormat?.fits(contentIn(tape, value)) === true
   evidence.values++
-  evidence.clear ||= !format.key && isClear(tape, value)
+  evidence.conclusive ||= !format.key && isConclusive(tape, value)
   return true
 }
 
 /** In fewer bytes any number can look like a record. Zeros show nothing. */
-const LEAST_CLEAR = 10
+const MIN_NONZERO_BYTES = 10
 
-const isClear = (tape: Tape, row: number): boolean =>
-  contentIn(tape, row).reduce((count, byte) => count + Number(byte !== 0), 0) >= LEAST_CLEAR
+const isConclusive = (tape: Tape, row: number): boolean =>
+  contentIn(tape, row).reduce((count, byte) => count + Number(byte !== 0), 0) >= MIN_NONZERO_BYTES
 
 /** Whether a key is more than a number and one text, with which keys of other topics can begin too. */
 function hasSeveralFields(tape: Tape, format: NestedFormat, row: number): boolean {
@@ -88,7 +88,7 @@ function hasSeveralFields(tape: Tape, format: NestedFormat, row: number): boolea
   return (format.read(scratch, 0, bytes.length, 'record', new Map()).struct?.fields.length ?? 0) > 1
 }
 
-const contentIn = (tape: Tape, row: number): Uint8Array => tape.bytes.subarray(contentOf(tape, row), tape.end(row))
+const contentIn = (tape: Tape, row: number): Uint8Array => tape.bytes.subarray(contentOffset(tape, row), tape.end(row))
 
 /** Whether the content of a row can be read in this format to its end, without anything unusual. */
 function fits(tape: Tape, format: NestedFormat | undefined, row: number): boolean {

@@ -5,11 +5,11 @@
 import type { Layout } from '../layout/layout.ts'
 import { rowOf } from '../layout/path.ts'
 import type { Tape } from '../layout/tape.ts'
-import { REMEMBERED, topicOf } from './carriers.ts'
+import { CONTEXT_FIELDS, topicOf } from './carriers.ts'
 import type { Surroundings } from './nested-format.ts'
 
 /** The prefix of a chosen format that is a topic. */
-export const TOPIC = 'topic:'
+export const TOPIC_PREFIX = 'topic:'
 
 /** Whether it is a control batch: bit 5 of the attributes (KIP-98). */
 export function isControl(tape: Tape, batch: number): boolean {
@@ -21,16 +21,16 @@ export function isControl(tape: Tape, batch: number): boolean {
 
 /**
  * The topic of a batch's records, if it was chosen by hand or a field before them has it. Records without a frame have
- * no such field; `shown` then says which topic they show.
+ * no such field; `infer` then says which topic they show.
  */
-export const topicAround = (layout: Layout, batch: number, shown: () => string | undefined): string | undefined =>
-  chosenTopic(layout, batch) ?? (layout.subject.kind === 'records' ? shown() : topicOf(surroundings(layout, batch)))
+export const findBatchTopic = (layout: Layout, batch: number, infer: () => string | undefined): string | undefined =>
+  chosenTopic(layout, batch) ?? (layout.subject.kind === 'records' ? infer() : topicOf(surroundings(layout, batch)))
 
 /** The topic that was chosen by hand for a row around this row. */
 export function chosenTopic({ tape, subject }: Layout, row: number): string | undefined {
   for (const [path, name] of subject.formats ?? []) {
-    const at = name.startsWith(TOPIC) ? rowOf(tape, path) : -1
-    if (at >= 0 && at <= row && row < tape.subtreeEnd(at)) return name.slice(TOPIC.length)
+    const at = name.startsWith(TOPIC_PREFIX) ? rowOf(tape, path) : -1
+    if (at >= 0 && at <= row && row < tape.subtreeEnd(at)) return name.slice(TOPIC_PREFIX.length)
   }
   return undefined
 }
@@ -42,7 +42,7 @@ export function surroundings(layout: Layout, row: number): Surroundings {
     for (const sibling of layout.children(layout.parent(at) < 0 ? 0 : layout.parent(at))) {
       if (sibling >= at) break
       const { name, role } = layout.shape(sibling)
-      if (role === 'field' && REMEMBERED.has(name)) around.set(name, layout.value(sibling))
+      if (role === 'field' && CONTEXT_FIELDS.has(name)) around.set(name, layout.value(sibling))
     }
   return around
 }

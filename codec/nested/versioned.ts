@@ -13,8 +13,8 @@ import { resolveMessage } from '../schema/resolve.ts'
 import type { MessageSchema } from '../schema/types.ts'
 import { formatVersions, inRange } from '../schema/versions.ts'
 import type { Lead } from './leads.ts'
-import { FRAME, readLeads, RECORD_TYPE, tableOf, VERSION } from './leads.ts'
-import type { ReadAs, NestedFormat } from './nested-format.ts'
+import { KRAFT_LEADS, readLeads, RECORD_TYPE_LEADS, leadShapes, VERSION_LEADS } from './leads.ts'
+import type { FormatResult, NestedFormat } from './nested-format.ts'
 
 /** A message at a version, or the reason why there is none. */
 type Chosen =
@@ -26,7 +26,7 @@ interface Structure {
   /** Chooses the schema by the values of the leads. `body` is for structures that have their version in the body. */
   readonly choose: (leads: readonly number[], body: Uint8Array) => Chosen
   /** The smallest size in bytes, for the problem of empty bytes. */
-  readonly least: () => number
+  readonly minSize: () => number
 }
 
 function readStructure(
@@ -36,9 +36,9 @@ function readStructure(
   start: number,
   end: number,
   region: Region,
-): ReadAs {
+): FormatResult {
   const { leads } = structure
-  const table = tableOf(leads, region)
+  const table = leadShapes(leads, region)
   const base = tape.use(table)
   const { values, ends } = readLeads(tape.bytes, leads, start, end)
   let at = start
@@ -51,7 +51,7 @@ function readStructure(
   }
   if (values.length < leads.length) {
     const child = table[1 + values.length]!
-    const expected = start === end ? structure.least() : child.code === 'int16' ? 2 : 1
+    const expected = start === end ? structure.minSize() : child.code === 'int16' ? 2 : 1
     tape.note({
       code: 'truncated',
       severity: 'error',
@@ -98,7 +98,7 @@ const atVersion = (schema: MessageSchema, version: number): Chosen =>
     ? { schema, version }
     : { code: 'unknown-version', expected: formatVersions(schema.validVersions), actual: version }
 
-const leastBody = (schema: MessageSchema): number =>
+const minBodySize = (schema: MessageSchema): number =>
   planMessage(resolveMessage(schema, schema.validVersions?.lo ?? 0), 'request').root.minSize
 
 const GROUPS: Readonly<Record<RecordType['kind'], NestedFormat['group']>> = {
@@ -117,12 +117,12 @@ export function schemaFormat(name: string): NestedFormat {
   const group = type ? GROUPS[type.kind] : 'topics'
   if (type?.leading === 'recordType' || schema.type === 'coordinator-key')
     return formatOf(name, name, group, {
-      leads: RECORD_TYPE,
+      leads: RECORD_TYPE_LEADS,
       choose: ([id]) =>
         id === schema.apiKey
           ? { schema, version: schema.validVersions?.lo ?? 0 }
           : { code: 'unknown-record-type', expected: String(schema.apiKey), actual: id! },
-      least: () => 2 + leastBody(schema),
+      minSize: () => 2 + minBodySize(schema),
     })
   return structureFormat(schema, group, type?.leading === 'inBody' ? 'inBody' : 'version')
 }
@@ -132,9 +132,9 @@ export type Leading = 'version' | 'inBody' | 'none'
 
 export const structureFormat = (schema: MessageSchema, group: NestedFormat['group'], leading: Leading): NestedFormat =>
   formatOf(schema.name, schema.name, group, {
-    leads: leading === 'version' ? VERSION : [],
+    leads: leading === 'version' ? VERSION_LEADS : [],
     choose: ([version = 0], body) => atVersion(schema, leading === 'inBody' ? versionInside(schema, body) : version),
-    least: () => (leading === 'version' ? 2 : 0) + leastBody(schema),
+    minSize: () => (leading === 'version' ? 2 : 0) + minBodySize(schema),
   })
 
 /** The version in the first field of a structure. */
@@ -155,7 +155,7 @@ const knownTypes = (kind: RecordType['kind']): string =>
 
 const framed = (name: string, label: string, kind: RecordType['kind']): NestedFormat =>
   formatOf(name, label, 'topics', {
-    leads: FRAME,
+    leads: KRAFT_LEADS,
     choose: ([frameVersion, apiKey, version]) => {
       if (frameVersion !== 1) return { code: 'unknown-version', expected: '1 as frame version', actual: frameVersion! }
       const found = listRecordTypes().find(
@@ -165,7 +165,7 @@ const framed = (name: string, label: string, kind: RecordType['kind']): NestedFo
         ? atVersion(getMessage(found.name), version!)
         : { code: 'unknown-record-type', expected: knownTypes(kind), actual: apiKey! }
     },
-    least: () => 3,
+    minSize: () => 3,
   })
 
 /** A KRaft metadata record: frame version, API key and version as unsigned varints, then the body (KIP-631). */
@@ -174,14 +174,14 @@ export const METADATA_RECORD = framed('metadata-record', 'KRaft metadata record'
 export const REMOTE_LOG_RECORD = framed('remote-log-metadata', 'Remote log metadata record', 'storage')
 
 /**
- * The format of the keys of a coordinator's topic or of control batches; the first int16 is the type. `place` is the
+ * The format of the keys of a coordinator's topic or of control batches; the first int16 is the type. `topic` is the
  * topic or `control`.
  */
-export function keyFormat(place: string): NestedFormat {
-  if (place === 'control') return schemaFormat('ControlRecordTypeSchema')
-  const types = listRecordTypes().filter((type) => type.kind === 'coordinator-key' && type.place.topic === place)
-  return formatOf(`${place} key`, `Key of ${place}`, 'topics', {
-    leads: RECORD_TYPE,
+export function keyFormat(topic: string): NestedFormat {
+  if (topic === 'control') return schemaFormat('ControlRecordTypeSchema')
+  const types = listRecordTypes().filter((type) => type.kind === 'coordinator-key' && type.place.topic === topic)
+  return formatOf(`${topic} key`, `Key of ${topic}`, 'topics', {
+    leads: RECORD_TYPE_LEADS,
     choose: ([id]) => {
       const found = types.find((type) => type.recordType === id)
       return found
@@ -192,6 +192,6 @@ export function keyFormat(place: string): NestedFormat {
             actual: id!,
           }
     },
-    least: () => 2,
+    minSize: () => 2,
   })
 }

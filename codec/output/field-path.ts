@@ -1,6 +1,6 @@
 /** Finds the field of a row in its message's schema. The catalog's words and meanings use these names. */
 import type { Layout } from '../layout/layout.ts'
-import { messageOf } from '../layout/message-of.ts'
+import { messageOfShape } from '../layout/message-of.ts'
 
 /** A field by its message and the schema's names from there down; an element has the path of its array. */
 export interface FieldPath {
@@ -11,8 +11,8 @@ export interface FieldPath {
 /** Undefined for rows that are not a field of a message. */
 export function fieldPathOf(layout: Layout, row: number): FieldPath | undefined {
   const line = layout.lineage(row)
-  const from = line.findLastIndex((at, i) => i < line.length - 1 && messageOf(layout.shape(at)) !== undefined)
-  const message = from < 0 ? undefined : messageOf(layout.shape(line[from]!))
+  const from = line.findLastIndex((at, i) => i < line.length - 1 && messageOfShape(layout.shape(at)) !== undefined)
+  const message = from < 0 ? undefined : messageOfShape(layout.shape(line[from]!))
   if (!message) return undefined
   const names = line
     .slice(from + 1)

@@ -6,7 +6,7 @@ import { crc32c } from '../bytes/crc32c.ts'
 import { hexDigits } from '../bytes/hex.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
-import { messageOf } from '../layout/message-of.ts'
+import { messageOfShape } from '../layout/message-of.ts'
 import type { Value } from '../schema/types.ts'
 import { type Codec, compressionOf } from '../records/compression/codecs.ts'
 import { CRC_START, MAGIC_OFFSET } from '../records/value.ts'
@@ -80,9 +80,9 @@ export function meaningOfValue(layout: Layout, row: number, value: Value): strin
     case 'record.timestampDelta':
       return deltaWords(layout, row, BigInt(value as number))
     case 'value.recordType':
-      return keyTypeWords(messageOf(layout.shape(layout.parent(row)))?.schema.name)
+      return keyTypeWords(messageOfShape(layout.shape(layout.parent(row)))?.schema.name)
     case 'value.apiKey':
-      return messageOf(layout.shape(layout.parent(row)))?.schema.name
+      return messageOfShape(layout.shape(layout.parent(row)))?.schema.name
     default:
       return tableWords(layout, row, value)
   }

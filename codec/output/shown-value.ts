@@ -5,7 +5,7 @@ import { quotedText } from '../bytes/visible-text.ts'
 import type { Layout } from '../layout/layout.ts'
 import { contentStart } from '../layout/read-value.ts'
 import { hexPairs, MASK, overlaps } from '../layout/secrets.ts'
-import { BYTES } from '../layout/shape.ts'
+import { BYTES_CODES } from '../layout/shape.ts'
 import { valueText } from './value-text.ts'
 
 /** Empty for groups. */
@@ -22,7 +22,7 @@ export function shownValue(layout: Layout, row: number, showSecrets: boolean): s
 /** The key or value of a record in quotation marks, if its bytes are readable text. */
 function recordText(layout: Layout, row: number): string | undefined {
   const { region, secret, code } = layout.shape(row)
-  if (region !== 'record' || !BYTES.has(code) || secret === true || !layout.isLeaf(row)) return undefined
+  if (region !== 'record' || !BYTES_CODES.has(code) || secret === true || !layout.isLeaf(row)) return undefined
   const bytes = layout.content(row)
   const text = bytes && bytes.length > 0 ? decoder.decode(bytes) : ''
   // Most texts are plain, and the tables of all characters are slow.

@@ -1,8 +1,8 @@
 /** Finds the meaning of a row's value in the tables of the catalog: its name, the other named values, and its bits. */
-import type { BitGroup, FieldMeaning, MeaningTable, MeaningValue } from '../catalog/meaning-tables.ts'
+import type { MeaningBitGroup, FieldMeaning, MeaningTable, MeaningValue } from '../catalog/meaning-tables.ts'
 import { MEANINGS } from '../catalog/meaning-tables.ts'
 import type { Layout } from '../layout/layout.ts'
-import { messageOf } from '../layout/message-of.ts'
+import { messageOfShape } from '../layout/message-of.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { fieldPathOf } from './field-path.ts'
 
@@ -28,7 +28,7 @@ export interface MeaningChoices {
 }
 
 /** A group of bits in a row's value. */
-export interface KnownBits extends BitGroup {
+export interface KnownBits extends MeaningBitGroup {
   /** Their value, shifted down: 0 or 1 for a single bit. */
   readonly value: number
   /** The name of this value, if there are more than two: `lz4`. */
@@ -51,7 +51,7 @@ export interface RowBits {
 export function knownMeaningOf(layout: Layout, row: number): KnownMeaning | undefined {
   const { words } = layout.shape(row)
   if (words === 'value.recordType' || words === 'value.apiKey') {
-    const message = messageOf(layout.shape(layout.parent(row)))?.schema.name
+    const message = messageOfShape(layout.shape(layout.parent(row)))?.schema.name
     const table = message === undefined ? undefined : MEANINGS.recordTypesBeside(message)
     return table && { is: 'code', table, tableName: 'record-types' }
   }

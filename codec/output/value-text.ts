@@ -4,7 +4,7 @@ import { quotedText } from '../bytes/visible-text.ts'
 import type { Layout } from '../layout/layout.ts'
 import { contentStart } from '../layout/read-value.ts'
 import { MASK } from '../layout/secrets.ts'
-import { BYTES } from '../layout/shape.ts'
+import { BYTES_CODES } from '../layout/shape.ts'
 import type { Value } from '../schema/types.ts'
 import { meaningOf, meaningOfValue } from './meaning.ts'
 import { summarizeRow } from './row-summary.ts'
@@ -20,7 +20,7 @@ export function valueText(layout: Layout, row: number): string {
   const summary = summarizeRow(layout, row)
   if (summary !== undefined) return summary
   // Bytes are only looked at, so they are not copied.
-  const value = BYTES.has(shape.code) ? layout.content(row) : layout.value(row)
+  const value = BYTES_CODES.has(shape.code) ? layout.content(row) : layout.value(row)
   switch (shape.code) {
     case 'struct':
       return value === null ? 'null' : 'struct'

@@ -15,7 +15,7 @@ export function batchesOf(layout: Layout, row: number): (RecordBatch | RecordVal
       const { role } = layout.shape(child)
       if (role === 'record') return recordValue(layout, child)
       const opened =
-        isWhole(layout, child) &&
+        isBatchComplete(layout, child) &&
         !saysCompressed(layout, child) &&
         childRows(layout.tape, child).every((part) => !UNREAD.has(layout.shape(part).role))
       if (opened && role === 'batch') return batchValue(layout, child, recordsIn(layout, child))
@@ -36,7 +36,7 @@ function saysCompressed(layout: Layout, row: number): boolean {
 const UNREAD = new Set<string>(['opaque', 'undecoded'])
 
 /** Whether a batch or message is complete. Its length decides, because a cut can also be between two fields. */
-export function isWhole(layout: Layout, row: number): boolean {
+export function isBatchComplete(layout: Layout, row: number): boolean {
   const measure = childRows(layout.tape, row).find((child) => layout.shape(child).role === 'measure')
   if (measure === undefined) return false
   return layout.value(measure) === layout.end(row) - layout.start(row) - LOG_OVERHEAD

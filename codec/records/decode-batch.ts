@@ -5,7 +5,7 @@ import { codecOf, compressionOf } from './compression/codecs.ts'
 import { crcProblem } from './crc-problem.ts'
 import { laterProblems } from './later-records.ts'
 import { oddEncodings } from './odd-encodings.ts'
-import { checkCount, LEAST_RECORD, readRecords } from './read-records.ts'
+import { checkCount, MIN_RECORD_BYTES, addRecordRows } from './read-records.ts'
 import * as S from './shapes.ts'
 import { BATCH_HEADER, CRC_START } from './value.ts'
 
@@ -15,7 +15,7 @@ const COUNT_OFFSET = BATCH_HEADER - 4
 const CRC_INDEX = S.BATCH_FIELDS.findIndex(({ end }) => end === CRC_START)
 
 /** Rows of a record without headers. */
-const ROWS = 10
+const ROWS_PER_RECORD = 10
 
 /** Adds the rows of the complete batch at `[start, end)`. */
 export function readBatch(tape: Tape, base: number, start: number, end: number): void {
@@ -30,9 +30,9 @@ export function readBatch(tape: Tape, base: number, start: number, end: number):
   const count = int32At(tape.bytes, start + COUNT_OFFSET)
   if ((attributes & 7) !== 0) readCompressed(tape, base, from, end, attributes, batch)
   else if (from < end) {
-    const rows = ROWS * Math.min(count, (end - from) / LEAST_RECORD)
+    const rows = ROWS_PER_RECORD * Math.min(count, (end - from) / MIN_RECORD_BYTES)
     if (rows > 0 && tape.length + rows > tape.rowsAtOnce) tape.later(base + S.LATER, from, end, laterProblems)
-    else readRecords(tape, base, from, end, count, start + COUNT_OFFSET)
+    else addRecordRows(tape, base, from, end, count, start + COUNT_OFFSET)
   }
   if (from === end) checkCount(tape, from, end, count, 0, start + COUNT_OFFSET)
   tape.close(batch, end)
@@ -55,12 +55,12 @@ function readCompressed(tape: Tape, base: number, start: number, end: number, at
 }
 
 /** Adds the existing part of a batch that is cut off, with its records. Compressed ones can be opened up to the cut. */
-export function readUnfinishedBatch(tape: Tape, base: number, start: number, end: number): void {
+export function readTruncatedBatch(tape: Tape, base: number, start: number, end: number): void {
   const batch = readHeader(tape, base, start, end)
   const from = tape.length === batch + 1 ? start : tape.end(tape.length - 1)
   const attributes = from === start + BATCH_HEADER ? tape.bytes[start + CRC_START + 1]! : 0
   if (from === start + BATCH_HEADER && (attributes & 7) === 0)
-    readRecords(tape, base, from, end, undefined, undefined, Infinity, true)
+    addRecordRows(tape, base, from, end, undefined, undefined, Infinity, true)
   else if (from < end) tape.leaf(base + ((attributes & 7) === 0 ? S.UNDECODED : S.compressedBy(attributes)), from, end)
   tape.close(batch, end)
 }

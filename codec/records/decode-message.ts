@@ -19,7 +19,14 @@ interface Entry {
  * Adds the rows of the message of magic 0 or 1 at `[start, end)`. If it is not `whole`, it is cut off. `inside` another
  * message it must not be compressed.
  */
-export function readMessage(tape: Tape, start: number, end: number, magic: number, whole = true, inside = false): void {
+export function readLegacyMessage(
+  tape: Tape,
+  start: number,
+  end: number,
+  magic: number,
+  whole = true,
+  inside = false,
+): void {
   const entry = { tape, base: tape.use(M.MESSAGE_SHAPES), end, whole }
   const message = tape.open(entry.base + M.MESSAGE[magic]!, start)
   const read = readFields(entry, start, magic, inside)
@@ -61,10 +68,17 @@ function readFields(entry: Entry, start: number, magic: number, inside: boolean)
 }
 
 /**
- * Reads a length and its content. Returns where the content ends, -1 if it cannot be read. If `kept`, the content gets
+ * Reads a length and its content. Returns where the content ends, -1 if it cannot be read. If `keepsPartial`, the content gets
  * a row even if it is cut off.
  */
-function readContent(entry: Entry, at: number, lead: number, content: number, none: number, kept = false): number {
+function readContent(
+  entry: Entry,
+  at: number,
+  lead: number,
+  content: number,
+  none: number,
+  keepsPartial = false,
+): number {
   const { tape, base, end, whole } = entry
   const broken = (code: ProblemCode, expected: number, actual: number): -1 => {
     const child = M.MESSAGE_SHAPES[lead]!
@@ -80,7 +94,7 @@ function readContent(entry: Entry, at: number, lead: number, content: number, no
   }
   if (length < 0) return broken('negative-length', -1, length)
   if (length > end - from) {
-    if (whole || !kept) return broken('length-exceeds', end - from, length)
+    if (whole || !keepsPartial) return broken('length-exceeds', end - from, length)
     tape.leaf(base + lead, at, from)
     tape.leaf(base + content, from, end)
     return -1

@@ -11,12 +11,12 @@ import { RECORD_SHAPES } from './shapes.ts'
 import { BATCH_HEADER } from './value.ts'
 
 /** Rows and end of as many records as the fast loop reads, once by itself and once by the plain way. */
-function bothWays(bytes: Uint8Array, most: number) {
+function bothWays(bytes: Uint8Array, maxRecords: number) {
   const [fast, plain] = [new Tape(bytes), new Tape(bytes)]
   const base = fast.use(RECORD_SHAPES)
   plain.use(RECORD_SHAPES)
   for (const tape of [fast, plain]) tape.open(base, 0)
-  const read = readPlainRecords(fast, base, 0, bytes.length, most, Infinity)
+  const read = readPlainRecords(fast, base, 0, bytes.length, maxRecords, Infinity)
   let at = 0
   for (let i = 0; i < read; i++) at = readRecord(plain, base, at, bytes.length)
   const result = (tape: Tape) => ({ rows: [...tape.cells.subarray(0, tape.length * 2)], reach: tape.reach })
@@ -27,12 +27,12 @@ it('adds the same rows as the plain way, and stops before what is wrong', () => 
   const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 3 })
   let all = 0
   fc.assert(
-    fc.property(anyBatch, changes, fc.nat(5), (batch, damage, most) => {
+    fc.property(anyBatch, changes, fc.nat(5), (batch, damage, maxRecords) => {
       const bytes = encodeBatch(batch).slice(BATCH_HEADER)
       for (const [at, byte] of damage) if (bytes.length > 0) bytes[at % bytes.length] = byte
-      const { read, fast, plain, end, problems } = bothWays(bytes, most)
+      const { read, fast, plain, end, problems } = bothWays(bytes, maxRecords)
       all += read
-      expect(read).toBeLessThanOrEqual(most)
+      expect(read).toBeLessThanOrEqual(maxRecords)
       expect(fast).toEqual(plain)
       expect(problems).toEqual([])
       if (read > 0) expect(fast.reach).toBe(end)

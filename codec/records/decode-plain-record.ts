@@ -1,11 +1,11 @@
 /** A fast loop for records that are correct and short. readRecord reads all others. */
 import type { Tape } from '../layout/tape.ts'
-import { DEEPER, PARENT, SHAPE_BIT, STRIDE } from '../layout/tape.ts'
+import { DEPTH_UNIT, PARENT, SHAPE_BIT, CELLS_PER_ROW } from '../layout/tape.ts'
 import * as S from './shapes.ts'
 
 /** Rows of a record without headers: the record, six fields, two lengths, the count; and rows of a header. */
-const ROWS = 10
-const HEADER_ROWS = 5
+const ROWS_PER_RECORD = 10
+const ROWS_PER_HEADER = 5
 
 // Shapes in the form of a row's second integer. The base of the record's table and the depth are added later.
 const RECORD = S.RECORD << SHAPE_BIT
@@ -39,7 +39,7 @@ function lengthAt(bytes: Uint8Array, at: number): number {
 }
 
 /**
- * Adds the rows of usual records from `start` on: at most `most` records, and none when there are more than `mostRows` rows.
+ * Adds the rows of usual records from `start` on: at most `maxRecords` records, and none when there are more than `maxRows` rows.
  * Returns how many there were; `tape.reach` is where the last one ends.
  */
 export function readPlainRecords(
@@ -47,17 +47,17 @@ export function readPlainRecords(
   base: number,
   start: number,
   limit: number,
-  most: number,
-  mostRows: number,
+  maxRecords: number,
+  maxRows: number,
 ): number {
   const { bytes } = tape
-  const what = (base << SHAPE_BIT) | ((tape.depth + 1) * DEEPER)
+  const info = (base << SHAPE_BIT) | ((tape.depth + 1) * DEPTH_UNIT)
   let cells = tape.cells
   /** The cell after the last record. Rows are only valid when the tape's length includes them. */
-  let record = tape.length * STRIDE
+  let record = tape.length * CELLS_PER_ROW
   let begin = start
   let read = 0
-  for (; read < most && record <= mostRows * STRIDE; read++) {
+  for (; read < maxRecords && record <= maxRows * CELLS_PER_ROW; read++) {
     // Length: two bytes; attributes and deltas: three; two lengths and the count: at most two each.
     if (begin + 12 > limit) break
     const body = lengthEnd(bytes, begin)
@@ -73,41 +73,41 @@ export function readPlainRecords(
     const keyLead = at + 1
     if (keyLead - offset > 4 || keyLead + 2 >= end) break
 
-    if (record + ROWS * STRIDE > cells.length) {
-      tape.length = record / STRIDE
-      cells = tape.room(ROWS)
+    if (record + ROWS_PER_RECORD * CELLS_PER_ROW > cells.length) {
+      tape.length = record / CELLS_PER_ROW
+      cells = tape.room(ROWS_PER_RECORD)
     }
-    let to = record + STRIDE
-    to = put(cells, to, what + LENGTH, begin)
-    to = put(cells, to, what + ATTRIBUTES, body)
-    to = put(cells, to, what + TIMESTAMP_DELTA, timestamp)
-    to = put(cells, to, what + OFFSET_DELTA, offset)
+    let to = record + CELLS_PER_ROW
+    to = put(cells, to, info + LENGTH, begin)
+    to = put(cells, to, info + ATTRIBUTES, body)
+    to = put(cells, to, info + TIMESTAMP_DELTA, timestamp)
+    to = put(cells, to, info + OFFSET_DELTA, offset)
 
-    to = putContent(bytes, cells, to, keyLead, what + KEY_LENGTH, what + KEY, what + NULL_KEY)
+    to = putContent(bytes, cells, to, keyLead, info + KEY_LENGTH, info + KEY, info + NULL_KEY)
     if (to < 0 || after + 1 >= end) break
-    to = putContent(bytes, cells, to, after, what + VALUE_LENGTH, what + VALUE, what + NULL_VALUE)
+    to = putContent(bytes, cells, to, after, info + VALUE_LENGTH, info + VALUE, info + NULL_VALUE)
     if (to < 0) break
     at = after
     // An even byte below 128: the zigzag form of 0 to 63 headers.
     if (at >= end || (bytes[at]! & 0x81) !== 0) break
-    to = put(cells, to, what + HEADER_COUNT, at)
+    to = put(cells, to, info + HEADER_COUNT, at)
     at++
     if (bytes[at - 1] !== 0) {
-      const rows = ROWS + HEADER_ROWS * (bytes[at - 1]! >> 1)
-      if (record + rows * STRIDE > cells.length) {
-        tape.length = record / STRIDE
+      const rows = ROWS_PER_RECORD + ROWS_PER_HEADER * (bytes[at - 1]! >> 1)
+      if (record + rows * CELLS_PER_ROW > cells.length) {
+        tape.length = record / CELLS_PER_ROW
         cells = tape.room(rows)
       }
-      at = readHeaders(bytes, cells, to, what + DEEPER, at, end)
+      at = readHeaders(bytes, cells, to, info + DEPTH_UNIT, at, end)
       to = cellAfter
     }
     if (at !== end) break
-    put(cells, record, what + RECORD - DEEPER + PARENT, to / STRIDE)
+    put(cells, record, info + RECORD - DEPTH_UNIT + PARENT, to / CELLS_PER_ROW)
     record = to
     begin = end
   }
   if (read > 0) tape.reach = begin
-  tape.length = record / STRIDE
+  tape.length = record / CELLS_PER_ROW
   return read
 }
 
@@ -119,7 +119,7 @@ function readHeaders(
   bytes: Uint8Array,
   cells: Int32Array,
   cell: number,
-  what: number,
+  info: number,
   start: number,
   end: number,
 ): number {
@@ -132,13 +132,13 @@ function readHeaders(
     const name = lengthEnd(bytes, at)
     const lead = name + (nameLength >>> 1)
     if ((nameLength & 1) !== 0 || lead >= end) return -1
-    to = put(cells, to + STRIDE, what + HEADER_KEY_LENGTH, at)
-    to = put(cells, to, what + HEADER_KEY, name)
-    to = putContent(bytes, cells, to, lead, what + HEADER_VALUE_LENGTH, what + HEADER_VALUE, what + NULL_HEADER_VALUE)
+    to = put(cells, to + CELLS_PER_ROW, info + HEADER_KEY_LENGTH, at)
+    to = put(cells, to, info + HEADER_KEY, name)
+    to = putContent(bytes, cells, to, lead, info + HEADER_VALUE_LENGTH, info + HEADER_VALUE, info + NULL_HEADER_VALUE)
     if (to < 0) return -1
     at = after
     if (at > end) return -1
-    put(cells, header, what + HEADER + PARENT - DEEPER, to / STRIDE)
+    put(cells, header, info + HEADER + PARENT - DEPTH_UNIT, to / CELLS_PER_ROW)
   }
   cellAfter = to
   return at
@@ -167,8 +167,8 @@ function putContent(
 }
 
 /** Writes the two integers of one row. Returns the next cell. */
-function put(cells: Int32Array, at: number, what: number, first: number): number {
+function put(cells: Int32Array, at: number, info: number, first: number): number {
   cells[at] = first
-  cells[at + 1] = what
-  return at + STRIDE
+  cells[at + 1] = info
+  return at + CELLS_PER_ROW
 }

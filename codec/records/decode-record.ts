@@ -7,7 +7,7 @@ import * as S from './shapes.ts'
 let after = 0
 
 /** Whether the input ends inside the record. Then a value without its end is no problem of its own. */
-let isCut = false
+let isTruncated = false
 
 /** A zigzag varint of at most five bytes before `end`; sets `after`. */
 function varint(bytes: Uint8Array, at: number, end: number): number {
@@ -43,15 +43,15 @@ function varlongEnd(bytes: Uint8Array, at: number, end: number): number {
 
 /**
  * Adds the rows of the record at `start` and returns where the next one begins; -1 if its length cannot be right: then
- * it adds only a problem. If the records are `cut`, the last one can end after `limit`. After an error inside the record, reading continues with the next record.
+ * it adds only a problem. If the records are `mayBeTruncated`, the last one can end after `limit`. After an error inside the record, reading continues with the next record.
  */
-export function readRecord(tape: Tape, base: number, start: number, limit: number, cut = false): number {
+export function readRecord(tape: Tape, base: number, start: number, limit: number, mayBeTruncated = false): number {
   const { bytes } = tape
   const length = varint(bytes, start, limit)
   const body = after
-  isCut = cut && (body < 0 ? limit - start < 5 : length > limit - body)
-  if (body < 0 || length < 0 || (length > limit - body && !isCut)) {
-    if (isCut) return -1
+  isTruncated = mayBeTruncated && (body < 0 ? limit - start < 5 : length > limit - body)
+  if (body < 0 || length < 0 || (length > limit - body && !isTruncated)) {
+    if (isTruncated) return -1
     const code =
       body < 0
         ? limit - start < 5
@@ -74,12 +74,12 @@ export function readRecord(tape: Tape, base: number, start: number, limit: numbe
     })
     return -1
   }
-  const end = isCut ? limit : body + length
+  const end = isTruncated ? limit : body + length
   const row = tape.open(base + S.RECORD, start)
   tape.leaf(base + S.LENGTH, start, body)
   const reached = readBody(tape, base, body, end)
   if (reached < end) {
-    if (reached >= 0 && !isCut)
+    if (reached >= 0 && !isTruncated)
       tape.note({
         code: 'record-length',
         severity: 'error',
@@ -114,7 +114,7 @@ function readBody(tape: Tape, base: number, start: number, end: number): number 
   const count = varint(bytes, at, end)
   if (after < 0) return brokenVarint(tape, S.HEADER_COUNT, at, end, 5)
   if (count < 0) return broken(tape, 'negative-length', S.HEADER_COUNT, at, end, 0, count)
-  if (!isCut && count > (end - after) / 2)
+  if (!isTruncated && count > (end - after) / 2)
     return broken(tape, 'count-exceeds', S.HEADER_COUNT, at, end, end - after, count)
   tape.leaf(base + S.HEADER_COUNT, at, after)
   at = after
@@ -177,7 +177,7 @@ function broken(
   expected: number,
   actual: number = end - start,
 ): -1 {
-  if (isCut) return -1
+  if (isTruncated) return -1
   tape.note({
     code,
     severity: 'error',

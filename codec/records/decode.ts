@@ -2,10 +2,10 @@
 import { int32At } from '../bytes/numbers.ts'
 import type { Severity } from '../layout/problem.ts'
 import type { NotedProblem, Tape } from '../layout/tape.ts'
-import { MOST_OF_A_KIND } from '../layout/tape.ts'
+import { MAX_PROBLEMS_PER_CODE } from '../layout/tape.ts'
 import { crcProblem } from './crc-problem.ts'
-import { readBatch, readUnfinishedBatch } from './decode-batch.ts'
-import { readMessage } from './decode-message.ts'
+import { readBatch, readTruncatedBatch } from './decode-batch.ts'
+import { readLegacyMessage } from './decode-message.ts'
 import { CRC_INDEX } from './message-shapes.ts'
 import { leaveUnread } from './read-records.ts'
 import * as S from './shapes.ts'
@@ -21,7 +21,7 @@ interface SetContext {
   /** For entries inside a compressed message: the magic of that message. */
   readonly wrapperMagic?: number
   /** After this many rows, the remaining bytes are not read. */
-  readonly mostRows?: number
+  readonly maxRows?: number
 }
 
 /**
@@ -37,19 +37,19 @@ export function readInnerMessages(
   start: number,
   end: number,
   wrapperMagic: number,
-  mostRows: number,
+  maxRows: number,
   partial: Severity,
 ): void {
-  readEntries({ tape, base: tape.use(S.RECORD_SHAPES), end, partial, wrapperMagic, mostRows }, start)
+  readEntries({ tape, base: tape.use(S.RECORD_SHAPES), end, partial, wrapperMagic, maxRows }, start)
 }
 
 function readEntries(context: SetContext, start: number): void {
-  const { tape, base, end, mostRows = Infinity } = context
+  const { tape, base, end, maxRows = Infinity } = context
   const first = tape.length
   let messages = false
   for (let at = start; at < end;) {
     const row = tape.length
-    if (row > mostRows) {
+    if (row > maxRows) {
       leaveUnread(tape, base + S.UNDECODED, at, end)
       break
     }
@@ -65,25 +65,25 @@ function readEntry(context: SetContext, start: number): number {
   const { tape, base, end, wrapperMagic } = context
   const { bytes } = tape
   const remaining = end - start
-  if (remaining < LOG_OVERHEAD) return unfinished(context, start, 2, LOG_OVERHEAD)
+  if (remaining < LOG_OVERHEAD) return readTruncatedEntry(context, start, 2, LOG_OVERHEAD)
   if (wrapperMagic === undefined && isZero(bytes, start, end)) return padding(context, start)
   const size = LOG_OVERHEAD + int32At(bytes, start + 8)
   const showsMagic = remaining > MAGIC_OFFSET
   const magic = showsMagic ? (bytes[start + MAGIC_OFFSET]! << 24) >> 24 : 2
   // If the format is unknown or the magic is missing, the size is compared with that of the shortest format.
-  const least = showsMagic && magic === 2 ? BATCH_HEADER : (MESSAGE_HEAD[magic] ?? MESSAGE_HEAD[0]!) + 8
-  if (size < least) {
-    const [expected, actual] = [least - LOG_OVERHEAD, size - LOG_OVERHEAD]
+  const minSize = showsMagic && magic === 2 ? BATCH_HEADER : (MESSAGE_HEAD[magic] ?? MESSAGE_HEAD[0]!) + 8
+  if (size < minSize) {
+    const [expected, actual] = [minSize - LOG_OVERHEAD, size - LOG_OVERHEAD]
     const range = { start: start + 8, end: start + LOG_OVERHEAD }
     tape.note({ code: 'record-length', severity: 'error', ...range, row: tape.openRow(), expected, actual })
     tape.leaf(base + S.UNDECODED, start, end)
     return end
   }
-  if (size > remaining) return unfinished(context, start, magic, size)
+  if (size > remaining) return readTruncatedEntry(context, start, magic, size)
   const next = start + size
   const row = tape.length
   if (magic === 2 && wrapperMagic === undefined) readBatch(tape, base, start, next)
-  else if (magic === 0 || magic === 1) readMessage(tape, start, next, magic, true, wrapperMagic !== undefined)
+  else if (magic === 0 || magic === 1) readLegacyMessage(tape, start, next, magic, true, wrapperMagic !== undefined)
   else tape.leaf(base + S.UNKNOWN_MAGIC, start, next)
   const known = magic >= 0 && magic <= 2
   if (!known || (wrapperMagic !== undefined && wrapperMagic !== magic))
@@ -100,10 +100,15 @@ function readEntry(context: SetContext, start: number): number {
 }
 
 /** Reads an entry that is cut off: its complete fields get rows, the rest stays bytes. */
-function unfinished({ tape, base, end, partial }: SetContext, start: number, magic: number, needed: number): number {
+function readTruncatedEntry(
+  { tape, base, end, partial }: SetContext,
+  start: number,
+  magic: number,
+  needed: number,
+): number {
   const row = tape.length
-  if (magic === 0 || magic === 1) readMessage(tape, start, end, magic, false)
-  else readUnfinishedBatch(tape, base, start, end)
+  if (magic === 0 || magic === 1) readLegacyMessage(tape, start, end, magic, false)
+  else readTruncatedBatch(tape, base, start, end)
   tape.note({
     code: 'partial-batch',
     severity: partial,
@@ -139,7 +144,7 @@ function padding({ tape, base, end }: SetContext, start: number): number {
 /** Wrong checksums of the messages among the entries from row `first` up to row `last`. */
 function wrongMessages(tape: Tape, first: number, last: number): NotedProblem[] {
   const found: NotedProblem[] = []
-  for (let row = first; row < last && found.length < MOST_OF_A_KIND; row = tape.subtreeEnd(row)) {
+  for (let row = first; row < last && found.length < MAX_PROBLEMS_PER_CODE; row = tape.subtreeEnd(row)) {
     if (tape.shape(row).role !== 'message') continue
     const start = tape.start(row)
     const end = tape.end(row)

@@ -3,7 +3,7 @@ import type { Codec, StreamCodec, StreamForm } from './compression/codecs.ts'
 import { CODEC_NAMES, codecNamed } from './compression/codecs.ts'
 import type { Deviation, StreamProblemCode } from './compression/output.ts'
 import { Output, StreamError } from './compression/output.ts'
-import type { Framing } from './compression/xerial.ts'
+import type { SnappyFraming } from './compression/xerial.ts'
 
 /** The default limit for decompressed bytes: 64 MiB. */
 export const DECOMPRESSED_LIMIT = 64 * 1024 * 1024
@@ -120,7 +120,7 @@ export interface CompressOptions {
    */
   readonly magic?: number
   /** For snappy; `xerial` by default. */
-  readonly framing?: Framing
+  readonly framing?: SnappyFraming
 }
 
 /** Compresses the bytes in the same form as Kafka's Java client. The output is not byte for byte the same. */

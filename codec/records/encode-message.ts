@@ -4,7 +4,7 @@ import { EncodeError } from '../bytes/encode-error.ts'
 import { describe, writeScalar } from '../bytes/scalars.ts'
 import { Writer } from '../bytes/writer.ts'
 import { checkObject } from './check-batch.ts'
-import { codecOf, codecWords, compressionOf, isAllowed } from './compression/codecs.ts'
+import { codecOf, describeCodecs, compressionOf, isAllowed } from './compression/codecs.ts'
 import { compress } from './decompress.ts'
 import { largestDelta, lastDelta } from './deltas.ts'
 import { writeInt32Bytes } from './int32-bytes.ts'
@@ -29,7 +29,7 @@ export async function encodeMessages(batch: RecordBatch, path: string): Promise<
   const { magic = 2, attributes = 0, baseOffset = 0n, baseTimestamp = 0n, records } = batch
   const codec = codecOf(attributes)
   if (!isAllowed(magic, attributes))
-    throw new EncodeError(`${path}.attributes`, `${codecWords(magic)} before magic 2`, compressionOf(attributes))
+    throw new EncodeError(`${path}.attributes`, `${describeCodecs(magic)} before magic 2`, compressionOf(attributes))
   const content = encodePlainMessages(batch, path)
   if (!codec) return content
   const value = await compress(codec, content, { magic })

@@ -5,7 +5,7 @@ import type { RecordHeader, RecordValue } from './value.ts'
 
 const NO_HEADERS: readonly RecordHeader[] = []
 /** Up to this length a loop copies faster than `set`. */
-const SHORT = 48
+const MAX_LOOP_COPY_BYTES = 48
 
 /** Writes the record with its length. For an unusual one it returns false and writes nothing. */
 export function writePlainRecord(writer: Writer, record: RecordValue, index: number): boolean {
@@ -58,7 +58,7 @@ function putContent(bytes: Uint8Array, start: number, content: Uint8Array | null
   if (content === null) return putVarint(bytes, start, -1)
   const { length } = content
   const at = putVarint(bytes, start, length)
-  if (length > SHORT) bytes.set(content, at)
+  if (length > MAX_LOOP_COPY_BYTES) bytes.set(content, at)
   else for (let i = 0; i < length; i++) bytes[at + i] = content[i]!
   return at + length
 }

@@ -90,7 +90,7 @@ export function encodeRecord(record: RecordValue, index = 0): Uint8Array {
   return writer.finish()
 }
 
-const LARGEST = 2n ** 63n - 1n
+const MAX_INT64 = 2n ** 63n - 1n
 
 /** `path` is a function, because making a text for each of many records would take longer than writing them. */
 function checkRecord(record: RecordValue, path: () => string): void {
@@ -98,7 +98,7 @@ function checkRecord(record: RecordValue, path: () => string): void {
   const { attributes = 0, timestampDelta = 0n, offsetDelta = 0, key, value, headers } = record
   if (!Number.isInteger(attributes) || (attributes << 24) >> 24 !== attributes)
     throw new EncodeError(`${path()}.attributes`, 'int8, -128 to 127', describe(attributes))
-  if (typeof timestampDelta !== 'bigint' || timestampDelta > LARGEST || timestampDelta < -LARGEST - 1n)
+  if (typeof timestampDelta !== 'bigint' || timestampDelta > MAX_INT64 || timestampDelta < -MAX_INT64 - 1n)
     throw new EncodeError(`${path()}.timestampDelta`, 'varlong, a bigint of 64 bits', describe(timestampDelta))
   if (!Number.isInteger(offsetDelta) || (offsetDelta | 0) !== offsetDelta)
     throw new EncodeError(`${path()}.offsetDelta`, 'varint, -2147483648 to 2147483647', describe(offsetDelta))

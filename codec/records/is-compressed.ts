@@ -4,7 +4,7 @@ import type { Codec } from './compression/codecs.ts'
 import { isCodec } from './compression/codecs.ts'
 
 /** Compressed bytes and the batch or message that holds them. */
-export interface Holder {
+export interface CompressedRecords {
   /** The row of the compressed bytes. */
   readonly row: number
   /** The batch or message around it. */
@@ -16,7 +16,7 @@ export interface Holder {
 }
 
 /** The compressed bytes of the row, or undefined. */
-export function findHolder(layout: Layout, row: number): Holder | undefined {
+export function findCompressedRecords(layout: Layout, row: number): CompressedRecords | undefined {
   // A compressed message inside a compressed message is an error. It has a problem and is not opened.
   if (!(row >= 0 && row < layout.rowCount) || layout.origin) return undefined
   const isOwner = ['batch', 'message'].includes(layout.shape(row).role)

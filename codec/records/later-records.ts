@@ -5,13 +5,13 @@
 import { int32At } from '../bytes/numbers.ts'
 import { Graft } from '../layout/graft.ts'
 import type { Layout } from '../layout/layout.ts'
-import { Places } from '../layout/path.ts'
+import { PathFinder } from '../layout/path.ts'
 import type { NotedProblem } from '../layout/tape.ts'
-import { MOST_OF_A_KIND, Tape } from '../layout/tape.ts'
+import { MAX_PROBLEMS_PER_CODE, Tape } from '../layout/tape.ts'
 import { readPlainRecords } from './decode-plain-record.ts'
 import { readRecord } from './decode-record.ts'
 import { oddEncodings } from './odd-encodings.ts'
-import { readRecords } from './read-records.ts'
+import { addRecordRows } from './read-records.ts'
 import { BATCH_FIELDS, LATER, RECORD_SHAPES } from './shapes.ts'
 import { BATCH_HEADER } from './value.ts'
 
@@ -33,7 +33,7 @@ export function layOut(graft: Graft, row: number): NotedProblem[] {
     const known = tape.problems.length
     const first = tape.length
     const start = old.start(row)
-    readRecords(tape, tape.use(RECORD_SHAPES), start, old.end(row), countBefore(old, start), start - COUNT)
+    addRecordRows(tape, tape.use(RECORD_SHAPES), start, old.end(row), countBefore(old, start), start - COUNT_BYTES)
     const noted = tape.problems.splice(known)
     // The batch around them is not open any more, so nothing was found for problems of the batch itself.
     const batch = first - 1 - BATCH_FIELDS.length
@@ -59,8 +59,8 @@ export function layOutRecords(old: Tape, offset: number): Tape {
 }
 
 /** The record count is the last field before the records, and has four bytes. */
-const COUNT = 4
-const countBefore = (tape: Tape, start: number): number => int32At(tape.bytes, start - COUNT)
+const COUNT_BYTES = 4
+const countBefore = (tape: Tape, start: number): number => int32At(tape.bytes, start - COUNT_BYTES)
 
 /** The problems of all records that are not laid out. */
 export function laterProblems(old: Tape): NotedProblem[] {
@@ -68,15 +68,16 @@ export function laterProblems(old: Tape): NotedProblem[] {
   let scratch = new Tape(old.bytes)
   // Remarks have a limit of their own, so that they hide no errors.
   let remarks = 0
-  for (let row = 0; row < old.length && all.length - remarks < MOST_OF_A_KIND; row++) {
-    if (!isLater(old, row) || isSound(scratch, old.start(row), old.end(row), remarks < MOST_OF_A_KIND)) continue
+  for (let row = 0; row < old.length && all.length - remarks < MAX_PROBLEMS_PER_CODE; row++) {
+    if (!isLater(old, row) || areRecordsValid(scratch, old.start(row), old.end(row), remarks < MAX_PROBLEMS_PER_CODE))
+      continue
     // A tape keeps a limited number of problems.
     scratch = new Tape(old.bytes)
     const graft = new Graft(old)
     const found = layOut(graft, row)
-    const places = new Places(graft.finish())
+    const paths = new PathFinder(graft.finish())
     for (const { row: at, child, ...problem } of found) {
-      all.push({ ...problem, row, path: places.path(at, child) })
+      all.push({ ...problem, row, path: paths.path(at, child) })
       if (problem.severity === 'info') remarks++
     }
   }
@@ -84,10 +85,10 @@ export function laterProblems(old: Tape): NotedProblem[] {
 }
 
 /** Rows that are checked together, in the same memory. */
-const ROWS_TOGETHER = 2 ** 14
+const ROWS_PER_CHUNK = 2 ** 14
 
 /** Whether nothing is wrong with the records in a range, unusual encodings included `withRemarks`. Leaves no rows behind. */
-function isSound(scratch: Tape, start: number, end: number, withRemarks: boolean): boolean {
+function areRecordsValid(scratch: Tape, start: number, end: number, withRemarks: boolean): boolean {
   const base = scratch.use(RECORD_SHAPES)
   const count = countBefore(scratch, start)
   let at = start
@@ -95,7 +96,7 @@ function isSound(scratch: Tape, start: number, end: number, withRemarks: boolean
   let sound = true
   while (sound && read < count && at >= 0 && at < end) {
     scratch.length = 0
-    const plain = readPlainRecords(scratch, base, at, end, count - read, ROWS_TOGETHER)
+    const plain = readPlainRecords(scratch, base, at, end, count - read, ROWS_PER_CHUNK)
     read += plain
     if (plain > 0) at = scratch.reach
     else {

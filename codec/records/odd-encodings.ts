@@ -5,7 +5,7 @@
 import { isUtf8 } from '../bytes/utf8.ts'
 import { isOddVarint, unzigzag64, uvarintAt, uvarintSize, uvarlongAt, varlongSize } from '../bytes/varint.ts'
 import type { NotedProblem, Tape } from '../layout/tape.ts'
-import { MOST_OF_A_KIND, SHAPE_BIT, STRIDE } from '../layout/tape.ts'
+import { MAX_PROBLEMS_PER_CODE, SHAPE_BIT, CELLS_PER_ROW } from '../layout/tape.ts'
 import { RECORD_SHAPES } from './shapes.ts'
 
 /** What can be odd about each of the record shapes. */
@@ -27,18 +27,18 @@ export function oddEncodings(tape: Tape, first: number, last: number): NotedProb
   // Keeps a limited number of each kind, because hostile records can have millions.
   let [varints, texts] = [0, 0]
   for (let row = first; row < last; row++) {
-    const kind = table[(cells[row * STRIDE + 1]! >> SHAPE_BIT) - base] ?? NOTHING
+    const kind = table[(cells[row * CELLS_PER_ROW + 1]! >> SHAPE_BIT) - base] ?? NOTHING
     if (kind === NOTHING) continue
-    const start = cells[row * STRIDE]!
+    const start = cells[row * CELLS_PER_ROW]!
     if (kind !== TEXT) {
       // Nearly all have one byte, which cannot be too long.
       if (bytes[start]! < 0x80) continue
       const end = tape.end(row)
       const isLong = kind === VARLONG
-      if (!isOddVarint(bytes, start, end, isLong) || ++varints > MOST_OF_A_KIND) continue
+      if (!isOddVarint(bytes, start, end, isLong) || ++varints > MAX_PROBLEMS_PER_CODE) continue
       const expected = isLong ? varlongSize(unzigzag64(uvarlongAt(bytes, start))) : uvarintSize(uvarintAt(bytes, start))
       found.push({ code: 'long-varint', severity: 'info', start, end, row, expected, actual: end - start })
-    } else if (texts < MOST_OF_A_KIND && !isUtf8(bytes, start, tape.end(row))) {
+    } else if (texts < MAX_PROBLEMS_PER_CODE && !isUtf8(bytes, start, tape.end(row))) {
       texts++
       const end = tape.end(row)
       found.push({ code: 'bad-utf8', severity: 'info', start, end, row, expected: 'UTF-8', actual: 'other bytes' })

@@ -5,14 +5,14 @@ import type { ProblemCode, Severity } from '../layout/problem.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { Tape } from '../layout/tape.ts'
 import { readInnerMessages } from './decode.ts'
-import { findHolder } from './is-compressed.ts'
-import type { Holder } from './is-compressed.ts'
+import { findCompressedRecords } from './is-compressed.ts'
+import type { CompressedRecords } from './is-compressed.ts'
 import type { Codec } from './compression/codecs.ts'
 import type { Decompressed, DecompressOptions } from './decompress.ts'
 import { decompress } from './decompress.ts'
 import { laterIn } from './later-records.ts'
 import { oddEncodings } from './odd-encodings.ts'
-import { readRecords } from './read-records.ts'
+import { addRecordRows } from './read-records.ts'
 import { RECORD_SHAPES } from './shapes.ts'
 import { LOG_OVERHEAD } from './value.ts'
 
@@ -26,7 +26,7 @@ export interface OpenOptions {
 }
 
 /** The most rows for content within the default limit. A higher limit allows one row for every 16 bytes. */
-const MOST_ROWS = 2 ** 22
+const MAX_ROWS = 2 ** 22
 const BYTES_PER_ROW = 16
 
 /**
@@ -41,7 +41,7 @@ export async function openCompressedRecords(
 ): Promise<Layout> {
   const later = laterIn(layout, row)
   if (later >= 0) return openLater(layout, later)
-  const mostRows = Math.max(MOST_ROWS, (limit ?? 0) / BYTES_PER_ROW)
+  const maxRows = Math.max(MAX_ROWS, (limit ?? 0) / BYTES_PER_ROW)
   const holder = holderOf(layout, row)
   const compressed = layout.bytes.subarray(layout.start(holder.row), layout.end(holder.row))
   const content = await open(holder.codec, compressed, {
@@ -52,10 +52,10 @@ export async function openCompressedRecords(
   const start = layout.start(holder.owner)
   const isPartial = layout.end(holder.owner) - start < LOG_OVERHEAD + int32At(layout.bytes, start + 8)
   const stream = isPartial && content.problem?.code === 'truncated' ? { ...content, problem: undefined } : content
-  const wordsOf = ({ length }: Uint8Array) =>
+  const labelsOf = ({ length }: Uint8Array) =>
     [`${holder.codec}, ${String(compressed.length)} -> ${String(length)} bytes`, 'decompressed'] as const
-  return contentLayout(layout, holder.row, content.bytes, wordsOf, (bytes, shape, first) => {
-    const tape = readContent(bytes, shape, holder, first && !isPartial, mostRows, isPartial)
+  return contentLayout(layout, holder.row, content.bytes, labelsOf, (bytes, shape, first) => {
+    const tape = readContent(bytes, shape, holder, first && !isPartial, maxRows, isPartial)
     if (first) noteStream(tape, stream, holder.magic)
     return tape
   })
@@ -64,9 +64,9 @@ export async function openCompressedRecords(
 /** Records that are not compressed, but were not laid out before. */
 function openLater(layout: Layout, row: number): Layout {
   const bytes = layout.bytes.subarray(layout.start(row), layout.end(row))
-  const wordsOf = ({ length }: Uint8Array) => ['records', `${String(length)} bytes`] as const
+  const labelsOf = ({ length }: Uint8Array) => ['records', `${String(length)} bytes`] as const
   const holder = { count: int32At(layout.bytes, layout.start(row) - 4), magic: 2 }
-  return contentLayout(layout, row, bytes, wordsOf, (other, shape, first) => readContent(other, shape, holder, first))
+  return contentLayout(layout, row, bytes, labelsOf, (other, shape, first) => readContent(other, shape, holder, first))
 }
 
 /** The content of the row as a layout, whose paths continue that of the batch or message around the row. */
@@ -74,21 +74,21 @@ function contentLayout(
   layout: Layout,
   row: number,
   content: Uint8Array,
-  wordsOf: (bytes: Uint8Array) => readonly [label: string, type: string],
+  labelsOf: (bytes: Uint8Array) => readonly [label: string, type: string],
   readTape: (bytes: Uint8Array, shape: NodeShape, first: boolean) => Tape,
 ): Layout {
   const name = layout.path(layout.parent(row))
   const read = (bytes: Uint8Array, first: boolean): Layout =>
     new Layout(
-      readTape(bytes, contentShape(name, ...wordsOf(bytes)), first),
+      readTape(bytes, contentShape(name, ...labelsOf(bytes)), first),
       { kind: 'records', read: (other) => read(other, false) },
       { layout, row },
     )
   return read(content, true)
 }
 
-function holderOf(layout: Layout, row: number): Holder {
-  const holder = findHolder(layout, row)
+function holderOf(layout: Layout, row: number): CompressedRecords {
+  const holder = findCompressedRecords(layout, row)
   if (!holder) throw new RangeError(`Row ${String(row)} holds nothing compressed that can be opened`)
   return holder
 }
@@ -107,17 +107,17 @@ const contentShape = (name: string, label: string, type: string): NodeShape => (
 function readContent(
   bytes: Uint8Array,
   shape: NodeShape,
-  { count, magic }: Pick<Holder, 'count' | 'magic'>,
+  { count, magic }: Pick<CompressedRecords, 'count' | 'magic'>,
   counted: boolean,
-  mostRows = Infinity,
+  maxRows = Infinity,
   isPartial = false,
 ): Tape {
   const tape = new Tape(bytes)
   const root = tape.open(tape.use([shape]), 0)
-  if (count === undefined) readInnerMessages(tape, 0, bytes.length, magic, mostRows, isPartial ? 'info' : 'error')
+  if (count === undefined) readInnerMessages(tape, 0, bytes.length, magic, maxRows, isPartial ? 'info' : 'error')
   else {
     const base = tape.use(RECORD_SHAPES)
-    readRecords(tape, base, 0, bytes.length, counted ? count : undefined, undefined, mostRows, isPartial)
+    addRecordRows(tape, base, 0, bytes.length, counted ? count : undefined, undefined, maxRows, isPartial)
     tape.deferred.push(() => oddEncodings(tape, root + 1, tape.length))
   }
   tape.close(root, bytes.length)

@@ -1,8 +1,8 @@
 /** The values of record sets with all compressed content opened, in order to write the records in another form. */
 import type { Layout } from '../layout/layout.ts'
 import { childRows } from '../message/value.ts'
-import { batchValue, isWhole, messageFields, messageValue, recordsIn } from './batch-values.ts'
-import { findHolder } from './is-compressed.ts'
+import { batchValue, isBatchComplete, messageFields, messageValue, recordsIn } from './batch-values.ts'
+import { findCompressedRecords } from './is-compressed.ts'
 import { openCompressedRecords } from './open-compressed.ts'
 import type { RecordBatch, RecordValue } from './value.ts'
 
@@ -18,14 +18,14 @@ export async function openBatches(layout: Layout, row = 0): Promise<RecordBatch[
     if (role.endsWith('easure') || role === 'padding') continue
     const isEntry = role === 'batch' || role === 'message'
     if (!isEntry) throw unreadable(layout, child)
-    if (isWhole(layout, child)) batches.push(await openEntry(layout, child))
+    if (isBatchComplete(layout, child)) batches.push(await openEntry(layout, child))
   }
   return batches
 }
 
 async function openEntry(layout: Layout, row: number): Promise<RecordBatch> {
   const isBatch = layout.shape(row).role === 'batch'
-  if (findHolder(layout, row)) {
+  if (findCompressedRecords(layout, row)) {
     const inside = await openCompressedRecords(layout, row)
     if (inside.problems.some(({ severity }) => severity === 'error')) throw unreadable(layout, row)
     return isBatch ? batchValue(layout, row, recordsIn(inside, 0)) : wrapperValue(layout, row, inside)

@@ -24,7 +24,7 @@ export function decodeRecordSet(bytes: Uint8Array, partial: Severity = 'info', r
   tape.close(root, bytes.length)
   return new Layout(tape, {
     kind: 'records',
-    read: (other, most = rowsAtOnce) => decodeRecordSet(other, partial, most),
+    read: (other, maxRows = rowsAtOnce) => decodeRecordSet(other, partial, maxRows),
   })
 }
 

@@ -10,7 +10,7 @@ import * as S from './shapes.ts'
 import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from './value.ts'
 
 /** The most possible batch headers whose CRC is checked. It limits the work for bytes that only look like a batch. */
-const MOST_TRIES = 32
+const MAX_CRC_CHECKS = 32
 
 /**
  * Adds rows over exactly `[start, end)` below the open row: the rest of a batch from the chunk before, then batches.
@@ -42,7 +42,7 @@ function looksLikeBatch(bytes: Uint8Array, at: number, end: number): boolean {
 function firstBatch(tape: Tape, start: number, end: number): number {
   const { bytes } = tape
   tape.extraSteps += end - start
-  for (let at = start, tries = 0; at + BATCH_HEADER <= end && tries < MOST_TRIES; at++) {
+  for (let at = start, tries = 0; at + BATCH_HEADER <= end && tries < MAX_CRC_CHECKS; at++) {
     if (bytes[at + MAGIC_OFFSET] !== 2) continue
     const length = int32At(bytes, at + 8)
     const next = at + LOG_OVERHEAD + length

@@ -2,8 +2,8 @@
  * Rules of connecting, ACLs, quotas and SCRAM credentials: `ApiVersionsRequest`, `AuthHelper`, the ACL requests,
  * `ClientQuotasImage`, `ClientQuotaControlManager`, `ScramControlManager`.
  */
-import type { Field } from './field.ts'
-import { hasNoElements, inApis, isEmpty, isNotIn, isNull, isRepeatedKey, type Rule } from './rule.ts'
+import type { RequestField } from './field.ts'
+import { hasNoElements, inApis, isEmpty, isNotIn, isNull, isRepeatedKey, type BrokerRule } from './rule.ts'
 
 const SOFTWARE = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/
 const ACL_FILTER = ['ResourceTypeFilter', 'PatternTypeFilter', 'Operation', 'PermissionType']
@@ -19,17 +19,17 @@ const MAX_QUOTAS: ReadonlyMap<unknown, number> = new Map([
 ])
 
 const isUnknownEntity = isNotIn('user', 'client-id', 'ip')
-const mixesIp = ({ elements }: Field): boolean =>
+const mixesIp = ({ elements }: RequestField): boolean =>
   elements.length > 1 && elements.some((entity) => entity.get('EntityType').value === 'ip')
 
-const isSet = (field: Field): boolean => field.sibling('Remove').value === false
+const isSet = (field: RequestField): boolean => field.sibling('Remove').value === false
 
-function isUnknownQuota(key: Field): boolean {
+function isUnknownQuota(key: RequestField): boolean {
   const isIp = key.parent.sibling('Entity').elements.some((entity) => entity.get('EntityType').value === 'ip')
   return !(isIp ? IP_QUOTAS : CLIENT_QUOTAS).includes(key.value as string)
 }
 
-export const CLUSTER_RULES: readonly Rule[] = [
+export const CLUSTER_RULES: readonly BrokerRule[] = [
   {
     code: 'software-name',
     fields: inApis('ApiVersions', 'ClientSoftwareName', 'ClientSoftwareVersion'),

@@ -1,5 +1,5 @@
 /** Rules of configs: `ConfigHelper`, `ConfigAdminManager`, `ControllerConfigurationValidator`, `RuntimeLoggerManager`. */
-import type { Field } from './field.ts'
+import type { RequestField } from './field.ts'
 import {
   inApis,
   isEmpty,
@@ -9,7 +9,7 @@ import {
   isRepeatedKey,
   TOPIC_NAME_SENTENCE,
   type Condition,
-  type Rule,
+  type BrokerRule,
 } from './rule.ts'
 
 const [TOPIC, BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP] = [2, 4, 8, 16, 32]
@@ -19,13 +19,13 @@ const ALTER = 'AlterConfigs IncrementalAlterConfigs'
 const ALL = `DescribeConfigs ${ALTER}`
 
 const isUnknownType = isNotIn(TOPIC, BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP)
-const typeOf = (field: Field): number => field.sibling('ResourceType').number
-const isAltering = ({ layout }: Field): boolean => layout.subject.schema?.name !== 'DescribeConfigsRequest'
+const typeOf = (field: RequestField): number => field.sibling('ResourceType').number
+const isAltering = ({ layout }: RequestField): boolean => layout.subject.schema?.name !== 'DescribeConfigsRequest'
 
 const isRepeatedResource: Condition = (name, isRepeated) =>
   isRepeated(name.body, `${typeOf(name)} ${name.value as string}`)
 
-export const CONFIG_RULES: readonly Rule[] = [
+export const CONFIG_RULES: readonly BrokerRule[] = [
   {
     code: 'duplicate-resource',
     fields: ['IncrementalAlterConfigs.Resources[].ResourceName'],

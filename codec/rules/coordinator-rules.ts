@@ -1,13 +1,13 @@
 /** Rules of finding a coordinator and of transactions: `KafkaApis`, `SharePartitionKey`, `TransactionCoordinator`. */
-import type { Field } from './field.ts'
-import { inApis, isEmpty, isNegative, isNull, type Rule } from './rule.ts'
+import type { RequestField } from './field.ts'
+import { inApis, isEmpty, isNegative, isNull, type BrokerRule } from './rule.ts'
 
 const SHARE = 2
 /** Group, topic id and partition. The group id may contain colons. */
 const SHARE_KEY = /[^\0- ][\0- ]*:[\w-]{22}(?:==)?:[+-]?\d+:*$/
 
 /** From v4 on, the error is returned for each key. */
-const hasKeys = (field: Field): boolean => field.sibling('CoordinatorKeys').value !== 0
+const hasKeys = (field: RequestField): boolean => field.sibling('CoordinatorKeys').value !== 0
 
 const inTransactions = (name: string): string[] => [
   ...inApis('AddOffsetsToTxn EndTxn TxnOffsetCommit', name),
@@ -15,14 +15,14 @@ const inTransactions = (name: string): string[] => [
 ]
 
 /** AddPartitionsToTxn and TxnOffsetCommit return their error for each partition. */
-const isReported = ({ body }: Field): boolean => {
+const isReported = ({ body }: RequestField): boolean => {
   const topics = ['V3AndBelowTopics', 'Topics'].map((name) => body.get(name)).find(({ row }) => row >= 0)
   return !topics || topics.elements.some((topic) => topic.get('Partitions').number > 0)
 }
 
 const COORDINATED_EPOCHS = inTransactions('ProducerEpoch').filter((field) => !field.startsWith('TxnOffsetCommit'))
 
-const negativeEpoch = (fields: readonly string[], versions: string, reaction: Uppercase<string>): Rule => ({
+const negativeEpoch = (fields: readonly string[], versions: string, reaction: Uppercase<string>): BrokerRule => ({
   code: 'negative-producer',
   fields,
   versions,
@@ -32,7 +32,7 @@ const negativeEpoch = (fields: readonly string[], versions: string, reaction: Up
   sentence: 'The producer epoch must be the one that the coordinator returned.',
 })
 
-export const COORDINATOR_RULES: readonly Rule[] = [
+export const COORDINATOR_RULES: readonly BrokerRule[] = [
   {
     code: 'key-type',
     fields: ['FindCoordinator.KeyType'],

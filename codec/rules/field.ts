@@ -4,22 +4,22 @@ import type { Layout } from '../layout/layout.ts'
 import { LOG_OVERHEAD } from '../records/value.ts'
 import type { Value } from '../schema/types.ts'
 
-export class Field {
-  #elements: readonly Field[] | undefined
+export class RequestField {
+  #elements: readonly RequestField[] | undefined
   #value: Value | undefined
 
   /** `row` is -1 if this version lacks the field. */
   constructor(
     readonly layout: Layout,
     readonly row: number,
-    private readonly owner?: Field,
+    private readonly owner?: RequestField,
   ) {}
 
   /** The struct around it, also for an element of an array. */
-  get parent(): Field {
+  get parent(): RequestField {
     return this.owner ?? this
   }
-  get body(): Field {
+  get body(): RequestField {
     return this.owner?.body ?? this
   }
   get version(): number {
@@ -43,25 +43,25 @@ export class Field {
   }
 
   /** An array's elements, or the complete batches and messages of a record set. */
-  get elements(): readonly Field[] {
+  get elements(): readonly RequestField[] {
     if (this.#elements) return this.#elements
     const { layout, row } = this
-    const elements: Field[] = []
+    const elements: RequestField[] = []
     const end = row < 0 ? 0 : layout.subtreeEnd(row)
     for (let child = row + 1; child < end; child = layout.subtreeEnd(child)) {
       const { role } = layout.shape(child)
       if (role === 'element' || ((role === 'batch' || role === 'message') && isWhole(layout, child)))
-        elements.push(new Field(layout, child, this.owner))
+        elements.push(new RequestField(layout, child, this.owner))
     }
     return (this.#elements = elements)
   }
 
   /** A field of this struct, tagged or not. */
-  get(name: string): Field {
-    return new Field(this.layout, this.row < 0 ? -1 : findChild(this.layout, this.row, name), this)
+  get(name: string): RequestField {
+    return new RequestField(this.layout, this.row < 0 ? -1 : findChild(this.layout, this.row, name), this)
   }
 
-  sibling(name: string): Field {
+  sibling(name: string): RequestField {
     return this.parent.get(name)
   }
 }

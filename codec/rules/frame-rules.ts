@@ -4,7 +4,7 @@ import { getApi } from '../catalog/apis.ts'
 import { MEANINGS } from '../catalog/meaning-tables.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { ResolvedStruct } from '../schema/types.ts'
-import type { Rule, RuleText } from './rule.ts'
+import type { BrokerRule, RuleText } from './rule.ts'
 
 /** The newest release that the catalog and the rules are tested against. */
 const NEWEST_RELEASE = '4.4'
@@ -86,8 +86,8 @@ const ENUM_TABLE =
   /^(?:acks|compression|isolation-levels|security-protocols)$|-(?:types|operations|mechanisms|modes|states)$/
 
 /** One rule for each enum in a request. It claims no reaction: where that is known, another rule has the field. */
-export function listEnumRules(api: string, { fields, tagged }: ResolvedStruct, path = api): Rule[] {
-  return [...fields, ...tagged].flatMap(({ name, type }): Rule[] => {
+export function listEnumRules(api: string, { fields, tagged }: ResolvedStruct, path = api): BrokerRule[] {
+  return [...fields, ...tagged].flatMap(({ name, type }): BrokerRule[] => {
     const element = type.kind === 'array' ? type.element : type
     const own = `${path}.${name}${element === type ? '' : '[]'}`
     if (element.kind === 'struct') return listEnumRules(api, element.struct, own)
@@ -100,7 +100,7 @@ export function listEnumRules(api: string, { fields, tagged }: ResolvedStruct, p
       .map(Number)
       .sort((a, b) => a - b)
     const sentence = `${name} is out of range: Kafka defines ${legal.join(', ')}.`
-    const isBroken: Rule['isBroken'] = ({ number }) => !legal.includes(number)
+    const isBroken: BrokerRule['isBroken'] = ({ number }) => !legal.includes(number)
     return [{ code: 'unknown-enum-value', fields: [own], isBroken, reaction: undefined, sentence }]
   })
 }

@@ -1,7 +1,7 @@
 /** What a broker does with a malformed request: `Processor`, the generated readers, `ByteBufferLogInputStream`, `UnifiedLog`. */
 import { int32At } from '../bytes/numbers.ts'
 import type { Layout } from '../layout/layout.ts'
-import { isBroken, LARGEST_FRAME, type Problem, type ProblemCode } from '../layout/problem.ts'
+import { isBroken, MAX_FRAME_BYTES, type Problem, type ProblemCode } from '../layout/problem.ts'
 import { LOG_OVERHEAD, MAGIC_OFFSET } from '../records/value.ts'
 import { KNOWN_RELEASES } from './frame-rules.ts'
 import { resolveReaction, type Reaction } from './reaction.ts'
@@ -92,7 +92,7 @@ export function findMalformedReaction(layout: Layout, problems: readonly Problem
   const size = broken.find(({ code }) => code.startsWith('size-'))
   if (size) {
     const claimed = int32At(layout.bytes, 0)
-    const waits = size.code === 'size-mismatch' && claimed <= LARGEST_FRAME && claimed > layout.bytes.length - 4
+    const waits = size.code === 'size-mismatch' && claimed <= MAX_FRAME_BYTES && claimed > layout.bytes.length - 4
     return waits ? { problem: size, reaction: { kind: 'waiting' } } : undefined
   }
   const key = broken.find(({ code }) => code === 'unknown-api')

@@ -2,7 +2,7 @@
  * Rules for topics and partitions that cannot exist, and for reading them: `KafkaApis`, `FetchManager`,
  * `ReplicaManager`, `DescribeTopicPartitionsRequestHandler`.
  */
-import type { Field } from './field.ts'
+import type { RequestField } from './field.ts'
 import {
   inApis,
   isEmpty,
@@ -11,7 +11,7 @@ import {
   isNull,
   TOPIC_NAME_SENTENCE,
   ZERO_UUID,
-  type Rule,
+  type BrokerRule,
 } from './rule.ts'
 
 const INTERNAL_TOPICS: readonly unknown[] = ['__consumer_offsets', '__transaction_state', '__share_group_state']
@@ -25,24 +25,24 @@ const SESSIONS_PER_SHARD = Math.floor(0x7fffffff / SESSION_SHARDS)
 const TIMESTAMP_VERSIONS: Readonly<Record<number, number>> = { 1: 0, 2: 0, 3: 7, 4: 8, 5: 9, 6: 11 }
 
 /** Brokers report a topic's error for each of its partitions, so a topic without any has none. */
-const hasPartitions = (topic: Field): boolean =>
+const hasPartitions = (topic: RequestField): boolean =>
   ['Partitions', 'PartitionData', 'PartitionIndexes'].some((name) => topic.get(name).number > 0)
 
 /** A ShareFetch that closes its session or renews records fetches nothing. */
-const isIgnored = ({ body }: Field): boolean =>
+const isIgnored = ({ body }: RequestField): boolean =>
   body.layout.subject.schema?.name === 'ShareFetchRequest' &&
   (body.get('ShareSessionEpoch').value === -1 || body.get('IsRenewAck').value === true)
 
 /** With one topic id, Metadata ignores all names. */
-const asksById = ({ body }: Field): boolean =>
+const requestsById = ({ body }: RequestField): boolean =>
   body.version >= 12 && body.get('Topics').elements.some((topic) => topic.get('TopicId').value !== ZERO_UUID)
 
-const opensShareSession = (field: Field): boolean =>
+const opensShareSession = (field: RequestField): boolean =>
   field.body.get('ShareSessionEpoch').value === 0 && !isIgnored(field)
 
-const isInternal = (name: Field): boolean => INTERNAL_TOPICS.includes(name.value) && hasPartitions(name.parent)
+const isInternal = (name: RequestField): boolean => INTERNAL_TOPICS.includes(name.value) && hasPartitions(name.parent)
 
-export const PARTITION_RULES: readonly Rule[] = [
+export const PARTITION_RULES: readonly BrokerRule[] = [
   {
     code: 'illegal-topic',
     fields: [
@@ -68,7 +68,7 @@ export const PARTITION_RULES: readonly Rule[] = [
   {
     code: 'illegal-topic',
     fields: ['Metadata.Topics[].Name'],
-    isBroken: (name, isRepeated) => isIllegalTopic(name) && !isRepeated(name.body, '') && !asksById(name),
+    isBroken: (name, isRepeated) => isIllegalTopic(name) && !isRepeated(name.body, '') && !requestsById(name),
     reaction: 'INVALID_TOPIC_EXCEPTION',
     sentence: TOPIC_NAME_SENTENCE,
   },
@@ -277,7 +277,7 @@ export const PARTITION_RULES: readonly Rule[] = [
     code: 'unnamed-topic',
     fields: ['Metadata.Topics[].Name'],
     versions: '12+',
-    isBroken: (name, isRepeated) => isNull(name) && !isRepeated(name.body, '') && !asksById(name),
+    isBroken: (name, isRepeated) => isNull(name) && !isRepeated(name.body, '') && !requestsById(name),
     reaction: 'UNKNOWN_SERVER_ERROR',
     sentence: 'A topic needs a name or an id.',
   },

@@ -1,19 +1,20 @@
 /** Rules of Produce, in the broker's order: `KafkaApis`, `ProduceRequest`, `ReplicaManager`, `UnifiedLog`, `LogValidator`. */
 import { CONTROL, TRANSACTIONAL } from '../records/batch-header.ts'
 import { codecOf } from '../records/compression/codecs.ts'
-import type { Field } from './field.ts'
-import { isNull, type Rule } from './rule.ts'
+import type { RequestField } from './field.ts'
+import { isNull, type BrokerRule } from './rule.ts'
 
 const RECORDS = 'Produce.TopicData[].PartitionData[].Records'
 const inBatch = (name: string): string[] => [`${RECORDS}[].${name}`]
 
-const lengthOf = ({ layout, row }: Field): number => (layout.isLeaf(row) ? NaN : Number(layout.value(row + 1) ?? -1))
-const isBatch = (field: Field): boolean => field.sibling('magic').number === 2
-const hasProducerId = (field: Field): boolean => field.sibling('producerId').number >= 0
-const isTransactional = (field: Field): boolean =>
+const lengthOf = ({ layout, row }: RequestField): number =>
+  layout.isLeaf(row) ? NaN : Number(layout.value(row + 1) ?? -1)
+const isBatch = (field: RequestField): boolean => field.sibling('magic').number === 2
+const hasProducerId = (field: RequestField): boolean => field.sibling('producerId').number >= 0
+const isTransactional = (field: RequestField): boolean =>
   (field.sibling('attributes').number & TRANSACTIONAL) !== 0 && isBatch(field)
 
-export const PRODUCE_RULES: readonly Rule[] = [
+export const PRODUCE_RULES: readonly BrokerRule[] = [
   {
     code: 'null-produce-records',
     fields: [RECORDS],

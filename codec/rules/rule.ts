@@ -1,11 +1,11 @@
 /** What a rule of Kafka's request validation consists of, and the conditions that many rules share. */
 import type { Value } from '../schema/types.ts'
-import type { Field } from './field.ts'
+import type { RequestField } from './field.ts'
 
 /** Whether a key has occurred before in the same struct, among the fields that one rule has checked. */
-type IsRepeated = (scope: Field, key: unknown) => boolean
+type IsRepeated = (scope: RequestField, key: unknown) => boolean
 
-export type Condition = (field: Field, isRepeated: IsRepeated) => boolean
+export type Condition = (field: RequestField, isRepeated: IsRepeated) => boolean
 
 export interface RuleText {
   /** The `code` in JSON output. Related rules share one. */
@@ -19,10 +19,10 @@ export interface RuleText {
   /** Short enough for the page's bar. `$` is the field's name. */
   readonly sentence: string
   /** The right value, if it is obvious. */
-  readonly fix?: (field: Field) => Value | undefined
+  readonly fix?: (field: RequestField) => Value | undefined
 }
 
-export interface Rule extends RuleText {
+export interface BrokerRule extends RuleText {
   /** An API and a path in its request, where `[]` means each element: `Produce.TopicData[].Name`. */
   readonly fields: readonly string[]
   /** As in Kafka's schemas: `3+`, `0-5`. By default, all versions that have the field. */
@@ -38,18 +38,18 @@ const TOPIC_NAME = /^(?!\.\.?$)[a-zA-Z0-9._-]{1,249}$/
 export const TOPIC_NAME_SENTENCE =
   'A topic name has 1 to 249 letters, digits, dots, hyphens or underscores, and is not "." or "..".'
 
-export const isIllegalTopic = ({ value }: Field): boolean => typeof value === 'string' && !TOPIC_NAME.test(value)
+export const isIllegalTopic = ({ value }: RequestField): boolean => typeof value === 'string' && !TOPIC_NAME.test(value)
 
-export const isNull = ({ value }: Field): boolean => value === null
-export const isEmpty = ({ value }: Field): boolean => value === ''
-export const hasNoElements = ({ value }: Field): boolean => value === 0
-export const isNegative = ({ number }: Field): boolean => number < 0
+export const isNull = ({ value }: RequestField): boolean => value === null
+export const isEmpty = ({ value }: RequestField): boolean => value === ''
+export const hasNoElements = ({ value }: RequestField): boolean => value === 0
+export const isNegative = ({ number }: RequestField): boolean => number < 0
 /** Null, or not in this version. */
-export const isUnset = ({ value }: Field): boolean => value === null || value === undefined
+export const isUnset = ({ value }: RequestField): boolean => value === null || value === undefined
 
 export const isNotIn =
   (...allowed: readonly unknown[]) =>
-  ({ value }: Field): boolean =>
+  ({ value }: RequestField): boolean =>
     !allowed.includes(value)
 
 /** For an element of an array of values. */

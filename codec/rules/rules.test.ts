@@ -16,7 +16,7 @@ import { listFrameCases } from '../testdata/rules/frame-cases.ts'
 import { listRuleCases } from '../testdata/rules/rule-cases.ts'
 import { encodeRequest, SOUND_REQUESTS, type Body, type Cluster } from '../testdata/rules/sound-requests.ts'
 import { judgeLayout } from './verdict.ts'
-import { checkFields, RULES } from './violations.ts'
+import { checkFields, BROKER_RULES } from './violations.ts'
 
 const REQUEST = { format: 'size+header+body', side: 'request' } as const
 
@@ -47,7 +47,7 @@ describe('a rule', () => {
   })
 
   it('has a case for each of its fields', async () => {
-    const missing = new Map(RULES.map((rule) => [rule, new Set(rule.fields)]))
+    const missing = new Map(BROKER_RULES.map((rule) => [rule, new Set(rule.fields)]))
     for (const { field, encode } of listRuleCases()) {
       const [first] = checkFields(decode(await encode(CLUSTER, true))).keys()
       missing.get(first!)?.delete(field)
@@ -57,7 +57,7 @@ describe('a rule', () => {
 
   it('names only errors that exist', () => {
     const known = Object.values(MEANINGS.table('errors')!.values).map(({ name }) => name)
-    const named = RULES.flatMap(({ reaction, otherError }) => [reaction ?? 'closed', otherError ?? 'closed'])
+    const named = BROKER_RULES.flatMap(({ reaction, otherError }) => [reaction ?? 'closed', otherError ?? 'closed'])
     expect(named.filter((name) => ![...known, 'closed', 'silent'].includes(name))).toEqual([])
   })
 })

@@ -1,15 +1,15 @@
 /** Rules of share sessions and acknowledgements (KIP-932, KIP-1222): `KafkaApis`, `SharePartitionManager`. */
-import type { Field } from './field.ts'
-import { hasNoElements, inApis, isNull, type Rule } from './rule.ts'
+import type { RequestField } from './field.ts'
+import { hasNoElements, inApis, isNull, type BrokerRule } from './rule.ts'
 
 const BOTH = 'ShareFetch ShareAcknowledge'
 const BATCHES = 'Topics[].Partitions[].AcknowledgementBatches'
 export const MAX_SHARE_MEMBER_ID = 36
 const RENEW = 4
 
-const isRenewal = ({ body }: Field): boolean => body.get('IsRenewAck').value === true
+const isRenewal = ({ body }: RequestField): boolean => body.get('IsRenewAck').value === true
 
-export const SHARE_RULES: readonly Rule[] = [
+export const SHARE_RULES: readonly BrokerRule[] = [
   {
     code: 'share-id',
     fields: inApis(BOTH, 'GroupId'),

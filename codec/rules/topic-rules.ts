@@ -1,5 +1,5 @@
 /** Rules of creating, changing and deleting topics: `ControllerApis`, `ReplicationControlManager`. */
-import type { Field } from './field.ts'
+import type { RequestField } from './field.ts'
 import {
   hasNoElements,
   inApis,
@@ -11,7 +11,7 @@ import {
   isRepeatedKey,
   TOPIC_NAME_SENTENCE,
   ZERO_UUID,
-  type Rule,
+  type BrokerRule,
 } from './rule.ts'
 
 const MAX_NEW_PARTITIONS = 10_000
@@ -23,12 +23,12 @@ const REPLICAS = [
   'AlterPartitionReassignments.Topics[].Partitions[].Replicas',
 ]
 
-const hasAssignments = (field: Field): boolean => field.sibling('Assignments').number > 0
-const isBadCount = (count: Field): boolean => count.number < 1 && count.number !== -1 && !hasAssignments(count)
-const countPartitions = (topic: Field): number =>
+const hasAssignments = (field: RequestField): boolean => field.sibling('Assignments').number > 0
+const isBadCount = (count: RequestField): boolean => count.number < 1 && count.number !== -1 && !hasAssignments(count)
+const countPartitions = (topic: RequestField): number =>
   topic.get('Assignments').number || Math.max(1, topic.get('NumPartitions').number)
 
-export const TOPIC_RULES: readonly Rule[] = [
+export const TOPIC_RULES: readonly BrokerRule[] = [
   {
     code: 'duplicate-topic',
     fields: inApis('CreateTopics CreatePartitions DeleteTopics', 'Topics[].Name'),

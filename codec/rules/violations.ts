@@ -9,18 +9,18 @@ import { inRange, parseVersions } from '../schema/versions.ts'
 import { CLUSTER_RULES } from './cluster-rules.ts'
 import { CONFIG_RULES } from './config-rules.ts'
 import { COORDINATOR_RULES } from './coordinator-rules.ts'
-import { Field } from './field.ts'
+import { RequestField } from './field.ts'
 import { findExcesses, findVersionRule, listEnumRules } from './frame-rules.ts'
 import { GROUP_RULES } from './group-rules.ts'
 import { PARTITION_RULES } from './partition-rules.ts'
 import { PRODUCE_RULES } from './produce-rules.ts'
 import { formatReaction, resolveReaction, type Reaction } from './reaction.ts'
-import type { Rule, RuleText } from './rule.ts'
+import type { BrokerRule, RuleText } from './rule.ts'
 import { SHARE_RULES } from './share-rules.ts'
 import { TOPIC_RULES } from './topic-rules.ts'
 
 /** If several rules have the same field, the first that it breaks is reported. */
-export const RULES: readonly Rule[] = [
+export const BROKER_RULES: readonly BrokerRule[] = [
   ...PRODUCE_RULES,
   ...GROUP_RULES,
   ...SHARE_RULES,
@@ -47,7 +47,7 @@ export interface Violation {
 
 /** The rules of a field, and the next steps of their paths. */
 interface Step {
-  readonly rules: Rule[]
+  readonly rules: BrokerRule[]
   readonly name: string
   readonly next: Step[]
 }
@@ -56,7 +56,7 @@ const ELEMENTS = '[]'
 const plans = new Map<string, Step>()
 
 /** Merges the paths of all rules of one version into a tree, so that each row is looked up once. */
-function buildPlan(api: string, version: number, rules: readonly Rule[]): Step {
+function buildPlan(api: string, version: number, rules: readonly BrokerRule[]): Step {
   const root: Step = { name: 'body', rules: [], next: [] }
   for (const rule of rules) {
     if (!inRange(parseVersions(rule.versions ?? '0+'), version)) continue
@@ -72,25 +72,28 @@ function buildPlan(api: string, version: number, rules: readonly Rule[]): Step {
   return root
 }
 
-/** The first field that breaks each rule, in the order of `RULES`. */
-export function checkFields(layout: Layout): Map<Rule, Field> {
-  const found = new Map<Rule, Field>()
+/** The first field that breaks each rule, in the order of `BROKER_RULES`. */
+export function checkFields(layout: Layout): Map<BrokerRule, RequestField> {
+  const found = new Map<BrokerRule, RequestField>()
   const { schema, version = 0, readAs = version } = layout.subject
   const api = schema?.type === 'request' ? getApi(schema.apiKey ?? -1) : undefined
   const body = layout.subject.kind === 'frame' ? layout.row('body') : 0
   if (!schema || api?.request !== schema.name || body < 0) return found
   const key = `${api.name} ${readAs}`
   if (!plans.has(key))
-    plans.set(key, buildPlan(api.name, readAs, [...RULES, ...listEnumRules(api.name, resolveMessage(schema, readAs))]))
+    plans.set(
+      key,
+      buildPlan(api.name, readAs, [...BROKER_RULES, ...listEnumRules(api.name, resolveMessage(schema, readAs))]),
+    )
 
-  const seen = new Map<Rule, Set<string>>()
-  let current: Rule
-  const isRepeated = ({ row }: Field, value: unknown): boolean => {
+  const seen = new Map<BrokerRule, Set<string>>()
+  let current: BrokerRule
+  const isRepeated = ({ row }: RequestField, value: unknown): boolean => {
     const keys = seen.get(current) ?? new Set()
     seen.set(current, keys)
     return keys.size === keys.add(`${row} ${String(value)}`).size
   }
-  const visit = (field: Field, { rules, next }: Step): void => {
+  const visit = (field: RequestField, { rules, next }: Step): void => {
     if (field.row < 0) return
     for (current of rules) {
       if (!current.isBroken(field, isRepeated)) continue
@@ -101,12 +104,12 @@ export function checkFields(layout: Layout): Map<Rule, Field> {
       if (step.name === ELEMENTS) for (const element of field.elements) visit(element, step)
       else visit(field.get(step.name), step)
   }
-  visit(new Field(layout, body), plans.get(key)!)
-  const rank = (rule: Rule): number => RULES.indexOf(rule) >>> 0
+  visit(new RequestField(layout, body), plans.get(key)!)
+  const rank = (rule: BrokerRule): number => BROKER_RULES.indexOf(rule) >>> 0
   return new Map([...found].sort(([a], [b]) => rank(a) - rank(b)))
 }
 
-function toViolation(rule: RuleText, field: Field): Violation {
+function toViolation(rule: RuleText, field: RequestField): Violation {
   const { layout, row } = field
   const path = layout.path(row)
   const reaction = resolveReaction(layout, rule)
@@ -126,13 +129,13 @@ function toViolation(rule: RuleText, field: Field): Violation {
 export function findViolations(layout: Layout, isReadable: boolean): Violation[] {
   const version = findVersionRule(layout)
   if (version) {
-    const violation = toViolation(version, new Field(layout, Math.max(0, layout.row('header.apiVersion'))))
+    const violation = toViolation(version, new RequestField(layout, Math.max(0, layout.row('header.apiVersion'))))
     // The other rules are those of today's brokers, which do not read such a request.
     return [violation]
   }
   if (!isReadable) return []
   return [
-    ...[...findExcesses(layout)].map(([rule, row]) => toViolation(rule, new Field(layout, row))),
+    ...[...findExcesses(layout)].map(([rule, row]) => toViolation(rule, new RequestField(layout, row))),
     ...[...checkFields(layout)].map(([rule, field]) => toViolation(rule, field)),
   ]
 }
@@ -148,6 +151,6 @@ export function formatViolationFix({ fix }: Violation): string | undefined {
 /** The place, the rule, the broker's reaction and the fix. */
 export function formatViolation(violation: Violation): string {
   const { start, path, rule, reaction } = violation
-  const place = `At 0x${hexDigits(start)}${path === '' ? '' : `, ${path}`}:`
-  return [place, rule, reaction && formatReaction(reaction), formatViolationFix(violation)].filter(Boolean).join(' ')
+  const location = `At 0x${hexDigits(start)}${path === '' ? '' : `, ${path}`}:`
+  return [location, rule, reaction && formatReaction(reaction), formatViolationFix(violation)].filter(Boolean).join(' ')
 }

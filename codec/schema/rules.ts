@@ -54,8 +54,8 @@ function innermost(field: ResolvedField): string {
   return type.kind
 }
 
-const listed = (words: readonly string[]): string =>
-  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)!}`
+const listed = (items: readonly string[]): string =>
+  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)!}`
 
 /**
  * Two to four sentences on how this version is written; `headerVersion` is that of the request's header, if there is

@@ -14,7 +14,7 @@ import {
   type ApiInfo,
   type StructValue,
 } from '../../codec/index.ts'
-import { WORLD } from '../../codec/message/world.ts'
+import { EXAMPLE_CLUSTER } from '../../codec/message/world.ts'
 import { askBroker } from './ask.ts'
 import { startKafka } from './brokers.mjs'
 
@@ -54,7 +54,7 @@ const REFUSED: Readonly<Record<string, readonly [code: number, why: string]>> = 
 /** The first requests to a coordinator. Its topic is created when somebody looks for it. */
 const COORDINATED: Readonly<Record<string, StructValue>> = {
   InitProducerId: { keyType: 1, coordinatorKeys: ['billing-1'] },
-  InitializeShareGroupState: { keyType: 2, coordinatorKeys: [`shop-packing:${WORLD.topic[0].id}:0`] },
+  InitializeShareGroupState: { keyType: 2, coordinatorKeys: [`shop-packing:${EXAMPLE_CLUSTER.topic[0].id}:0`] },
 }
 
 /** Errors that pass: the broker does not know the topic yet, or another broker is asked. */
@@ -106,9 +106,15 @@ it(
         answers[name] = errorsIn(body)[0] ?? 0
         if (name === 'CreateTopics')
           for (const topic of body.topics as { name: string; topicId: string }[])
-            chosen.set(uuidHex(WORLD.topic.find((own) => own.topic === topic.name)!.id), uuidHex(topic.topicId))
+            chosen.set(
+              uuidHex(EXAMPLE_CLUSTER.topic.find((own) => own.topic === topic.name)!.id),
+              uuidHex(topic.topicId),
+            )
         if (name === 'JoinGroup')
-          chosen.set(hexEncode(utf8Encode(WORLD.member[0].member)), hexEncode(utf8Encode(body.memberId as string)))
+          chosen.set(
+            hexEncode(utf8Encode(EXAMPLE_CLUSTER.member[0].member)),
+            hexEncode(utf8Encode(body.memberId as string)),
+          )
         if (name === 'InitProducerId')
           chosen.set((4000).toString(16).padStart(16, '0'), (body.producerId as bigint).toString(16).padStart(16, '0'))
       }

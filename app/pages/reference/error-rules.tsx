@@ -1,5 +1,5 @@
 /** The rules of the verdict that lead to an error code. */
-import { RULES, shortenList } from '../../../codec/index.ts'
+import { BROKER_RULES, shortenList } from '../../../codec/index.ts'
 
 const MAX_UNFOLDED = 12
 const MAX_APIS = 3
@@ -15,7 +15,7 @@ const MALFORMED_BATCHES: Readonly<Record<string, string>> = {
 function listRules(error: string): Map<string, Set<string>> {
   const rules = new Map<string, Set<string>>()
   if (error in MALFORMED_BATCHES) rules.set(MALFORMED_BATCHES[error]!, new Set(['Produce']))
-  for (const { reaction, otherError, sentence, fields } of RULES) {
+  for (const { reaction, otherError, sentence, fields } of BROKER_RULES) {
     if (reaction !== error && otherError !== error) continue
     const names = [...new Set(fields.map((field) => /(\w+)\W*$/.exec(field)![1]!))]
     const text = sentence.replace('$', new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names))

@@ -1,7 +1,7 @@
 /** Which fields say what a frame is about, by what the schemas say of them. */
 import { int32At, uint16At } from '../../bytes/numbers.ts'
 import type { Range } from '../../bytes/range.ts'
-import type { Wanted } from '../../message/skim.ts'
+import type { FieldSelector } from '../../message/skim.ts'
 import type { ResolvedField } from '../../schema/types.ts'
 
 /** What a field tells. */
@@ -71,7 +71,7 @@ const FIELDS: Readonly<Record<string, Fields>> = {
   EnvelopeRequest: { RequestData: 'forwarded' },
 }
 
-export const wanted: Wanted<What> = ({ name, type, schema }, message, parent) => {
+export const wanted: FieldSelector<What> = ({ name, type, schema }, message, parent) => {
   const { kind } = type
   if (message.schema.type === 'header') return name === 'ClientId' ? 'client' : undefined
   if (parent?.name === 'ForgottenTopicsData')

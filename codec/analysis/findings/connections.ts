@@ -1,5 +1,5 @@
 /** Connections that do not open, and closes that no other rule explains. */
-import { LARGEST_FRAME } from '../../layout/problem.ts'
+import { MAX_FRAME_BYTES } from '../../layout/problem.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import { layoutOf } from '../../conversation/message-body.ts'
@@ -155,7 +155,7 @@ export const closedByBroker: Rule = ({ list, model: { parties, brokers }, factsO
       }))
     const apiKey = list.apiKey(index)
     const what = (): string => `${closed()} without responding to ${titleOf(list, index)}`
-    if (list.size(index) > LARGEST_FRAME || (!list.isComplete(index) && list.size(index) > 1e6))
+    if (list.size(index) > MAX_FRAME_BYTES || (!list.isComplete(index) && list.size(index) > 1e6))
       return report({ session, index }, 'size', () =>
         failure(
           () => `${what()}, likely because it has ${formatSize(list.size(index))}.`,

@@ -18,7 +18,7 @@ import { hasSecretProperty } from '../../nested/secrets/secret-records.ts'
 import { METADATA_RECORD } from '../../nested/versioned.ts'
 import type { Long, PlainRecord } from '../../records/walk-records.ts'
 import { detectHeader } from '../../nested/registry/framing.ts'
-import { readText } from '../../nested/values/json.ts'
+import { decodePlainText } from '../../nested/values/json.ts'
 import { type ResolvedValue, resolveValue } from '../../nested/values/resolve.ts'
 import type { RecordPart, Schemas } from '../../nested/values/types.ts'
 
@@ -188,6 +188,6 @@ export function decodeHeaderValue(bytes: Uint8Array | null, name = ''): DecodedP
   if (!bytes) return null
   if (findNumberHeader(name, bytes.length))
     return { format: 'json', text: String(BigInt.asIntN(8 * bytes.length, BigInt(`0x${hexEncode(bytes)}`))) }
-  const text = readText(bytes)
+  const text = decodePlainText(bytes)
   return text === undefined ? { format: 'bytes', text: hexEncode(bytes) } : { format: 'text', text }
 }

@@ -1,5 +1,5 @@
 /** Reads the fields of a message that arrives in pieces, and keeps none of its bytes. */
-import { FIXED } from '../../message/plan.ts'
+import { FIXED_SIZES } from '../../message/plan.ts'
 import type { ResolvedField, ResolvedStruct, ResolvedType } from '../../schema/types.ts'
 
 /** What is in a field, or in an array when all of its elements were read. */
@@ -88,7 +88,7 @@ export class FieldReader {
 
   *#value(field: ResolvedField, type: ResolvedType, nullable: boolean, parent?: ResolvedField): Reading {
     const start = this.#position
-    const fixed = FIXED[type.kind]
+    const fixed = FIXED_SIZES[type.kind]
     let value = 0
     if (fixed !== undefined) {
       if (fixed <= 4) value = yield* this.#number(fixed)
@@ -106,7 +106,7 @@ export class FieldReader {
   }
 
   *#elements(field: ResolvedField, type: ResolvedType, count: number): Reading {
-    const fixed = FIXED[type.kind]
+    const fixed = FIXED_SIZES[type.kind]
     if (fixed !== undefined) return yield* this.#pass(fixed * count)
     for (let i = 0; i < count; i++) {
       const before = this.#position

@@ -7,13 +7,13 @@ import { partOf } from '../../frame/value-of.ts'
 import { decodeAs } from '../../frame/decode.ts'
 import { formatProblem } from '../../layout/format-problem.ts'
 import type { Layout } from '../../layout/layout.ts'
-import { isBroken, LARGEST_FRAME } from '../../layout/problem.ts'
+import { isBroken, MAX_FRAME_BYTES } from '../../layout/problem.ts'
 import { ASTERISK, isMasked, secretsIn } from '../../layout/secrets.ts'
 import { judgeLayout } from '../../rules/verdict.ts'
 import { formatViolation } from '../../rules/violations.ts'
 
 /** Kafka's default socket.request.max.bytes, and the size itself. */
-export const MAX_REQUEST_BYTES = LARGEST_FRAME + 4
+export const MAX_REQUEST_BYTES = MAX_FRAME_BYTES + 4
 
 /**
  * Some APIs only sound harmless: ShareFetch acquires records, ReadShareGroupState stores a leader epoch,

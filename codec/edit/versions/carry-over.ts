@@ -2,7 +2,7 @@
 import { sameBytes } from '../../bytes/byte-arrays.ts'
 import type { ResolvedField, ResolvedStruct, StructValue, UnknownTaggedField, Value } from '../../schema/types.ts'
 
-export type Part = Value | readonly UnknownTaggedField[] | undefined
+export type MemberValue = Value | readonly UnknownTaggedField[] | undefined
 
 const INT_LIMITS: Readonly<Record<string, readonly [number, number]>> = {
   int8: [-0x80, 0x7f],
@@ -17,17 +17,22 @@ const fieldName = (key: string): string =>
   key === '_unknownTaggedFields' ? 'unknown tagged fields' : key.charAt(0).toUpperCase() + key.slice(1)
 
 /** `old` as a value of `struct`. New fields come from `example`; the names of those that do not fit go into `dropped`. */
-export function carryOver(struct: ResolvedStruct, old: StructValue, example: Part, dropped: Set<string>): StructValue {
-  const carried: Record<string, Part> = {}
+export function carryOver(
+  struct: ResolvedStruct,
+  old: StructValue,
+  example: MemberValue,
+  dropped: Set<string>,
+): StructValue {
+  const carried: Record<string, MemberValue> = {}
   for (const field of [...struct.fields, ...struct.tagged]) {
-    const [value, spare] = [old[field.key], isStruct(example) ? example[field.key] : undefined]
-    const fitted = value === undefined ? undefined : carryValue(field, value, spare, dropped)
+    const [value, exampleValue] = [old[field.key], isStruct(example) ? example[field.key] : undefined]
+    const fitted = value === undefined ? undefined : carryValue(field, value, exampleValue, dropped)
     if (fitted !== undefined) carried[field.key] = fitted
-    else if (field.tag < 0) carried[field.key] = spare === undefined ? field.default : spare
+    else if (field.tag < 0) carried[field.key] = exampleValue === undefined ? field.default : exampleValue
     if (value !== undefined && fitted === undefined) dropped.add(value === null ? `null in ${field.name}` : field.name)
   }
   if (struct.flexible && old._unknownTaggedFields) carried._unknownTaggedFields = old._unknownTaggedFields
-  for (const [key, value] of Object.entries<Part>(old))
+  for (const [key, value] of Object.entries<MemberValue>(old))
     if (!(key in carried) && value !== undefined && value !== null && !isSameValue(value, []))
       dropped.add(fieldName(key))
   return carried as StructValue
@@ -36,52 +41,54 @@ export function carryOver(struct: ResolvedStruct, old: StructValue, example: Par
 /** Undefined if the value does not fit. */
 function carryValue(
   { type, nullable }: Pick<ResolvedField, 'type' | 'nullable'>,
-  old: Part,
-  spare: Part,
+  old: MemberValue,
+  exampleValue: MemberValue,
   dropped: Set<string>,
 ): Value | undefined {
   if (old === null) return nullable ? null : undefined
-  if (type.kind === 'struct') return isStruct(old) ? carryOver(type.struct, old, spare, dropped) : undefined
+  if (type.kind === 'struct') return isStruct(old) ? carryOver(type.struct, old, exampleValue, dropped) : undefined
   if (type.kind !== 'array') return fitScalar(type.kind, old)
-  if (!isArray(old)) return undefined
-  const examples = isArray(spare) ? spare : []
+  if (!isArrayValue(old)) return undefined
+  const examples = isArrayValue(exampleValue) ? exampleValue : []
   const element = { type: type.element, nullable: false }
   const elements = old.map((value, i) => carryValue(element, value, examples[i] ?? examples[0], dropped))
   return elements.every((value) => value !== undefined) ? elements : undefined
 }
 
 /** A three-way merge: `shown` was carried over from `full`, and then became `edited`. */
-export function mergeEdits(full: Part, shown: Part, edited: Part): Part {
+export function mergeEdits(full: MemberValue, shown: MemberValue, edited: MemberValue): MemberValue {
   if (isSameValue(shown, edited)) return full
   if (isStruct(full) && isStruct(shown) && isStruct(edited)) {
     const keys = Object.keys({ ...full, ...edited })
     return Object.fromEntries(keys.map((key) => [key, mergeEdits(full[key], shown[key], edited[key])])) as StructValue
   }
-  if (!isArray(full) || !isArray(shown) || !isArray(edited) || full.length !== shown.length) return edited
+  if (!isArrayValue(full) || !isArrayValue(shown) || !isArrayValue(edited) || full.length !== shown.length)
+    return edited
   return matchElements(shown, edited).map((from, i) => mergeEdits(full[from], shown[from], edited[i]) as Value)
 }
 
 /** For each element after an edit, its index before, or -1 if it is new. Equal elements match first, the rest in order. */
 function matchElements(before: readonly Value[], after: readonly Value[]): number[] {
   const unmatched = new Set(before.keys())
-  const take = (fits: (index: number) => boolean): number => {
+  const claimFirst = (fits: (index: number) => boolean): number => {
     for (const index of unmatched) if (fits(index) && unmatched.delete(index)) return index
     return -1
   }
   return after
     .map((value, i) => (isSameValue(before[i], value) && unmatched.delete(i) ? i : -1))
-    .map((from, i) => (from >= 0 ? from : take((index) => isSameValue(before[index], after[i]))))
-    .map((from) => (from >= 0 ? from : take(() => true)))
+    .map((from, i) => (from >= 0 ? from : claimFirst((index) => isSameValue(before[index], after[i]))))
+    .map((from) => (from >= 0 ? from : claimFirst(() => true)))
 }
 
-export function isSameValue(a: Part, b: Part): boolean {
+export function isSameValue(a: MemberValue, b: MemberValue): boolean {
   if (a instanceof Uint8Array && b instanceof Uint8Array) return sameBytes(a, b)
-  if (isArray(a) && isArray(b)) return a.length === b.length && a.every((value, i) => isSameValue(value, b[i]))
+  if (isArrayValue(a) && isArrayValue(b))
+    return a.length === b.length && a.every((value, i) => isSameValue(value, b[i]))
   if (isStruct(a) && isStruct(b)) return Object.keys({ ...a, ...b }).every((key) => isSameValue(a[key], b[key]))
   return Object.is(a, b)
 }
 
-function fitScalar(kind: string, old: Part): Value | undefined {
+function fitScalar(kind: string, old: MemberValue): Value | undefined {
   if (kind === 'bool') return typeof old === 'boolean' ? old : undefined
   if (kind === 'string') return typeof old === 'string' ? old : undefined
   if (kind === 'uuid') return typeof old === 'string' && /^[\w-]{22}$/.test(old) ? old : undefined
@@ -94,7 +101,7 @@ function fitScalar(kind: string, old: Part): Value | undefined {
   return old >= limits[0] && old <= limits[1] && Number.isInteger(Number(old)) ? Number(old) : undefined
 }
 
-export const isArray = (value: Part): value is readonly Value[] => Array.isArray(value)
+export const isArrayValue = (value: MemberValue): value is readonly Value[] => Array.isArray(value)
 
-export const isStruct = (value: Part): value is StructValue =>
+export const isStruct = (value: MemberValue): value is StructValue =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)

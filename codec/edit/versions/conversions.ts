@@ -1,18 +1,18 @@
 /** Versions that say the same thing in other fields or with other values. */
 import type { StructValue, Value } from '../../schema/types.ts'
-import { isArray, isSameValue, isStruct, type Part } from './carry-over.ts'
+import { isArrayValue, isSameValue, isStruct, type MemberValue } from './carry-over.ts'
 
-type Fields = Readonly<Record<string, Part>>
+type StructFields = Readonly<Record<string, MemberValue>>
 
 /** Each direction returns the fields that it changes; undefined removes one. What the older version has no room for stays. */
 interface Conversion {
-  readonly up: (struct: Fields) => Fields
-  readonly down: (struct: Fields) => Fields
+  readonly up: (struct: StructFields) => StructFields
+  readonly down: (struct: StructFields) => StructFields
 }
 
-const elementsOf = (value: Part): readonly Value[] => (isArray(value) ? value : [])
-const fieldsOf = (value: Part): Fields => (isStruct(value) ? value : {})
-const toStruct = (fields: Fields): StructValue =>
+const elementsOf = (value: MemberValue): readonly Value[] => (isArrayValue(value) ? value : [])
+const fieldsOf = (value: MemberValue): StructFields => (isStruct(value) ? value : {})
+const toStruct = (fields: StructFields): StructValue =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as StructValue
 
 /** Fields move into the first element of `array`. A pair has the old and the new key. */
@@ -38,7 +38,7 @@ function batched(array: string, ...keys: readonly (string | readonly [string, st
 }
 
 /** An array of values becomes an array of structs, which have the value under `key`. */
-const wrapped = (old: string, array: string, key: string, added: Fields = {}): Conversion => ({
+const wrapped = (old: string, array: string, key: string, added: StructFields = {}): Conversion => ({
   up: (struct) => ({
     [old]: undefined,
     [array]: elementsOf(struct[old]).map((value, i) => {
@@ -52,7 +52,7 @@ const wrapped = (old: string, array: string, key: string, added: Fields = {}): C
 
 /** Applies a conversion to each element of an array. */
 function inEach(array: string, conversion: Conversion): Conversion {
-  const apply = (convert: Conversion['up']) => (struct: Fields) => ({
+  const apply = (convert: Conversion['up']) => (struct: StructFields) => ({
     [array]: elementsOf(struct[array])
       .map(fieldsOf)
       .map((element) => toStruct({ ...element, ...convert(element) })),

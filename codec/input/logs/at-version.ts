@@ -1,5 +1,5 @@
 /** A message of a log line at the version of its frame. */
-import { REST } from '../../message/missing.ts'
+import { MISSING_REST } from '../../message/missing.ts'
 import type { ResolvedStruct, ResolvedType, Value } from '../../schema/types.ts'
 
 /** A message as it was read, with the fields of all versions. */
@@ -10,13 +10,13 @@ export function atVersion(struct: ResolvedStruct, fields: Fields, open?: Readonl
   const value: Fields = {}
   for (const { key, type, default: other } of [...struct.fields, ...struct.tagged]) {
     const given = fields[key]
-    value[key] = given === undefined ? (open?.has(fields) ? REST : other) : inType(type, given, open)
+    value[key] = given === undefined ? (open?.has(fields) ? MISSING_REST : other) : inType(type, given, open)
   }
   return value
 }
 
 function inType(type: ResolvedType, value: Value, open?: ReadonlySet<Fields>): Value {
   if (type.kind === 'array' && Array.isArray(value)) return value.map((one: Value) => inType(type.element, one, open))
-  const isStruct = type.kind === 'struct' && value !== null && value !== REST
+  const isStruct = type.kind === 'struct' && value !== null && value !== MISSING_REST
   return isStruct ? atVersion(type.struct, value as Fields, open) : value
 }

@@ -4,7 +4,7 @@
  */
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { uuidBytes, uuidText } from '../../bytes/uuid.ts'
-import { missing, REST } from '../../message/missing.ts'
+import { missing, MISSING_REST } from '../../message/missing.ts'
 import type { FieldSchema, MessageSchema, ResolvedMessage, Value } from '../../schema/types.ts'
 import { inRange } from '../../schema/versions.ts'
 import { ByteSink } from '../recovery.ts'
@@ -183,7 +183,7 @@ class Reader {
         i = own.indexOf(field) + 1 || i
         current = fields.indexOf(field)
         const key = keyOf(field)
-        value[key] = REST
+        value[key] = MISSING_REST
         this.#value(field.type, field, follows, (read) => (value[key] = read))
       } else this.#other(follows)
       if (!this.#take(/, /y) && this.#text[this.#at] !== ')') this.#fail()
@@ -249,11 +249,11 @@ class Reader {
       this.#text[at] === ']' ? at + 1 >= this.#limit || follows(at + 1) : this.#text.startsWith(', ', at)
     while (!this.#take(/\]/y)) {
       const i = elements.length
-      elements.push(REST)
+      elements.push(MISSING_REST)
       this.#value(type, field, last, (value) => (elements[i] = value))
       if (this.#take(/, /y) || this.#text[this.#at] === ']') continue
       // If the text ends here, there may be more.
-      elements.push(REST)
+      elements.push(MISSING_REST)
       this.#fail()
     }
   }

@@ -79,22 +79,22 @@ function parseSchema(text: string, offset: number): Schema {
 /** Reads the header and finds the blocks. It ends before a few bytes that are no block, such as a newline. Throws ValueError. */
 export function readContainer(bytes: Uint8Array, start: number, end: number): Container {
   const cursor = new AvroCursor(bytes, start + MAGIC_BYTES, end)
-  const take = (size: number): Uint8Array => bytes.subarray(cursor.skip(size), cursor.at)
+  const readBytes = (size: number): Uint8Array => bytes.subarray(cursor.skip(size), cursor.at)
   const header = new Map<string, Uint8Array>()
   for (let count = cursor.blockCount(); count > 0; count = cursor.blockCount())
-    while (count-- > 0) header.set(utf8Decode(take(cursor.length())), take(cursor.length()))
+    while (count-- > 0) header.set(utf8Decode(readBytes(cursor.length())), readBytes(cursor.length()))
   const text = header.get('avro.schema')
   if (!text || text.length > MAX_SCHEMA_BYTES) throw new ValueError(start, 'it has no avro.schema of at most 4 MiB')
   const schema = parseSchema(utf8Decode(text), text.byteOffset - bytes.byteOffset)
   const sync = cursor.at
-  const marker = take(SYNC_BYTES)
+  const marker = readBytes(SYNC_BYTES)
   const blocks: Block[] = []
   for (let records = 0; end - cursor.at > 2;) {
     const [at, count, sizeStart, size] = [cursor.at, cursor.int(), cursor.at, cursor.length()]
     if (count < 0 || (records += count) > MAX_RECORDS)
       throw new ValueError(at, `it declares ${records} records, and the limit is ${MAX_RECORDS}`)
     blocks.push({ count, start: at, sizeStart, dataStart: cursor.skip(size), end: cursor.at })
-    if (!sameBytes(take(SYNC_BYTES), marker))
+    if (!sameBytes(readBytes(SYNC_BYTES), marker))
       throw new ValueError(cursor.at - SYNC_BYTES, 'a block does not end with the sync marker')
   }
   const codec = header.has('avro.codec') ? utf8Decode(header.get('avro.codec')!) : 'null'

@@ -2,7 +2,7 @@
 import type { Node } from 'jsonc-parser'
 import { quotedText, visibleText } from '../../bytes/visible-text.ts'
 import { baseName, failAt, integerOf, member, type SchemaDocument, stringOf } from '../registry/document.ts'
-import { addTo, findNearest, linkNearest, Links } from '../registry/nearest.ts'
+import { addTo, findNearestFiles, linkNearest, Links } from '../registry/nearest.ts'
 import { findLogicalType } from './logical-types.ts'
 import { toSignature } from './schema.ts'
 import { type AvroField, type AvroType, PRIMITIVES } from './types.ts'
@@ -113,7 +113,7 @@ export class AvroParser {
     for (let level = [document]; level.length > 0;) {
       const next = level.flatMap((from) =>
         [...(from.references?.values() ?? [])].flatMap((version) =>
-          findNearest(this.#byVersion.get(version) ?? [], from),
+          findNearestFiles(this.#byVersion.get(version) ?? [], from),
         ),
       )
       level = next.filter((other) => !seen.has(other) && seen.add(other))
@@ -131,7 +131,7 @@ export class AvroParser {
         /"name"\s*:\s*"(?:[^"]*\.)?([^".]*)"/.exec(text)?.[1] === simple,
     )
     const qualified = this.#byName.get(fullName) ?? []
-    const nearest = findNearest([...new Set([...qualified, ...(this.#byName.get(name) ?? []), ...bad])], from)
+    const nearest = findNearestFiles([...new Set([...qualified, ...(this.#byName.get(name) ?? []), ...bad])], from)
     // A name without a namespace is only the fallback.
     return nearest.some((one) => qualified.includes(one))
       ? nearest.filter((one) => one.error ?? qualified.includes(one))

@@ -3,7 +3,7 @@
  * nothing. They accept all that the decoder accepts, and may accept more.
  */
 import { isUtf8 } from '../../bytes/utf8.ts'
-import { MAX_VALUE_DEPTH, type Skip, type Step } from '../values/types.ts'
+import { MAX_VALUE_DEPTH, type SkipField, type AvroStep } from '../values/types.ts'
 import { FREE_ITEMS, ITEMS_PER_BYTE } from './cursor.ts'
 import type { AvroType } from './types.ts'
 
@@ -32,26 +32,26 @@ function readLong(bytes: Uint8Array, start: number): number {
 }
 
 const skipFixed =
-  (size: number): Skip =>
+  (size: number): SkipField =>
   (bytes, at) =>
     at + size <= bytes.length ? at + size : -1
 
-const skipInt: Skip = (bytes, at) => {
+const skipInt: SkipField = (bytes, at) => {
   const end = readLong(bytes, at)
   return (value | 0) === value ? end : -1
 }
 
-const skipBytes: Skip = (bytes, at) => {
+const skipBytes: SkipField = (bytes, at) => {
   const content = readLong(bytes, at)
   return content >= 0 && value >= 0 && value <= bytes.length - content ? content + value : -1
 }
 
-const skipString: Skip = (bytes, at, depth) => {
+const skipString: SkipField = (bytes, at, depth) => {
   const end = skipBytes(bytes, at, depth)
   return end >= 0 && isUtf8(bytes, end - value, end) ? end : -1
 }
 
-const SKIPS: Partial<Record<AvroType['kind'], Skip>> = {
+const SKIPS: Partial<Record<AvroType['kind'], SkipField>> = {
   null: (_, at) => at,
   boolean: (bytes, at) => (at < bytes.length && bytes[at]! <= 1 ? at + 1 : -1),
   int: skipInt,
@@ -63,7 +63,7 @@ const SKIPS: Partial<Record<AvroType['kind'], Skip>> = {
 }
 
 const skipBlocks =
-  (skipItem: Skip): Skip =>
+  (skipItem: SkipField): SkipField =>
   (bytes, start, depth) => {
     for (let at = readLong(bytes, start); at >= 0; at = readLong(bytes, at)) {
       if (value === 0) return at
@@ -76,7 +76,7 @@ const skipBlocks =
     return -1
   }
 
-function compileSkip(type: AvroType, records: Map<AvroType, Skip>): Skip {
+function compileSkip(type: AvroType, records: Map<AvroType, SkipField>): SkipField {
   if (type.kind === 'fixed') return skipFixed(type.size)
   if (type.kind === 'enum')
     return (bytes, at) => {
@@ -99,8 +99,8 @@ function compileSkip(type: AvroType, records: Map<AvroType, Skip>): Skip {
     })
   }
   if (type.kind !== 'record') return SKIPS[type.kind]!
-  let fields: Skip[] | undefined
-  const skipRecord: Skip = (bytes, start, depth) => {
+  let fields: SkipField[] | undefined
+  const skipRecord: SkipField = (bytes, start, depth) => {
     // On first use, because a record can contain itself.
     fields ??= type.fields.map((field) => compileSkip(field.type, records))
     let at = depth > MAX_VALUE_DEPTH || (itemsLeft -= fields.length) < 0 ? -1 : start
@@ -126,7 +126,7 @@ function keyOf(type: AvroType, records: Map<AvroType, number>): string {
 
 /** A varint can be padded to 10 bytes. */
 const VARINT_SIZES = [1, 10] as const
-const SIZES: Partial<Record<AvroType['kind'], Step['sizes']>> = {
+const SIZES: Partial<Record<AvroType['kind'], AvroStep['sizes']>> = {
   null: [0, 0],
   boolean: [1, 1],
   int: VARINT_SIZES,
@@ -137,15 +137,15 @@ const SIZES: Partial<Record<AvroType['kind'], Step['sizes']>> = {
   record: [0, Infinity],
 }
 
-function sizesOf(type: AvroType): Step['sizes'] {
+function sizesOf(type: AvroType): AvroStep['sizes'] {
   if (type.kind === 'fixed') return [type.size, type.size]
   if (type.kind !== 'union') return SIZES[type.kind] ?? [1, Infinity]
-  return [1, type.branches.reduce((most, branch) => Math.max(most, sizesOf(branch)[1]), 0) + VARINT_SIZES[1]]
+  return [1, type.branches.reduce((max, branch) => Math.max(max, sizesOf(branch)[1]), 0) + VARINT_SIZES[1]]
 }
 
-export function listSteps(root: AvroType): Step[] {
-  const steps: Step[] = []
-  const records = new Map<AvroType, Skip>()
+export function listSteps(root: AvroType): AvroStep[] {
+  const steps: AvroStep[] = []
+  const records = new Map<AvroType, SkipField>()
   let count = 0
   const add = (type: AvroType): void => {
     if (type.kind === 'record' && (count += type.fields.length) < MAX_STEPS) {
@@ -154,7 +154,7 @@ export function listSteps(root: AvroType): Step[] {
     }
     const isNested = (type.kind === 'union' ? type.branches : [type]).some((one) => 'items' in one || 'fields' in one)
     const inner = compileSkip(type, records)
-    const skip: Skip = (bytes, at) => {
+    const skip: SkipField = (bytes, at) => {
       itemsLeft = FREE_ITEMS + ITEMS_PER_BYTE * bytes.length
       return inner(bytes, at, 0)
     }

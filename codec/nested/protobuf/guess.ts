@@ -4,7 +4,7 @@
  */
 import { uvarintAt, varintEnd } from '../../bytes/varint.ts'
 
-const LARGEST_FIELD = 2 ** 29 - 1
+const MAX_FIELD_NUMBER = 2 ** 29 - 1
 
 /** The length in the varint at `[at, end)`; Infinity for more than 32 bits. */
 export function lengthAt(bytes: Uint8Array, at: number, end: number): number {
@@ -13,13 +13,13 @@ export function lengthAt(bytes: Uint8Array, at: number, end: number): number {
 }
 
 /** Whether the bytes consist of complete fields. The content of length-delimited fields is not checked. */
-export function isMessage(bytes: Uint8Array, start: number, end: number): boolean {
+export function hasCompleteFields(bytes: Uint8Array, start: number, end: number): boolean {
   let at = start
   while (at < end) {
     const tagEnd = varintEnd(bytes, at, end, 5)
     if (tagEnd < 0) return false
     const tag = uvarintAt(bytes, at)
-    if (tag >>> 3 === 0 || tag >>> 3 > LARGEST_FIELD) return false
+    if (tag >>> 3 === 0 || tag >>> 3 > MAX_FIELD_NUMBER) return false
     at = fieldEnd(bytes, tag & 7, tagEnd, end)
     if (at < 0 || at > end) return false
   }

@@ -5,12 +5,12 @@ import { isScalarKind } from './shapes.ts'
 import { readProtobuf } from './wire-format.ts'
 import type { ValueType } from '../values/types.ts'
 import { countUnknown } from './outline.ts'
-import { type Declaration, fullNameOf, isMessage, isType, listMeanings, restoreName } from './proto-file.ts'
-import { decodeMessage } from './to-json.ts'
+import { type Declaration, fullNameOf, isMessageType, isType, listMeanings, restoreName } from './proto-file.ts'
+import { protobufToJson } from './to-json.ts'
 
 /** What decides how a type decodes. Comments and most options do not. */
 export function describeDeclaration(type: Declaration): string {
-  if (!isMessage(type)) return JSON.stringify([type.fullName, type instanceof protobuf.Enum && type.values])
+  if (!isMessageType(type)) return JSON.stringify([type.fullName, type instanceof protobuf.Enum && type.values])
   const fields = type.fieldsArray
     .toSorted((a, b) => a.id - b.id)
     .map((field) => {
@@ -38,7 +38,7 @@ export class MessageTable {
   listReachable(messages: readonly protobuf.Type[]): Set<Declaration> {
     const found = new Set<Declaration>(messages)
     for (const message of found)
-      for (const field of isMessage(message) ? message.fieldsArray : []) {
+      for (const field of isMessageType(message) ? message.fieldsArray : []) {
         const type = isScalarKind(field.type) ? undefined : this.resolve(field.type, field)
         if (type) found.add(type)
       }
@@ -49,14 +49,14 @@ export class MessageTable {
     const name = fullNameOf(type)
     const findMessage = (wanted: string): ProtobufMessage | undefined => {
       const found = this.#types.get(`.${wanted}`)
-      return isMessage(found) ? this.#message(found) : undefined
+      return isMessageType(found) ? this.#message(found) : undefined
     }
     return {
       kind: 'protobuf',
       name,
       files,
-      decode: (bytes, start) => decodeMessage(bytes, start, name, this.#message(type), findMessage),
-      countUnknown: (outline, most) => countUnknown(this.#message(type), outline, most),
+      decode: (bytes, start) => protobufToJson(bytes, start, name, this.#message(type), findMessage),
+      countUnknown: (outline, maxCount) => countUnknown(this.#message(type), outline, maxCount),
       addRows: (...args) => readProtobuf(...args, this.#message(type)),
     }
   }
@@ -82,7 +82,7 @@ export class MessageTable {
     }
     const value = this.#describeType(field.type, type)
     // A schema that was made from a Java descriptor spells its maps out.
-    const isEntry = isMessage(type) && type.options?.map_entry === true && type.fieldsById[1] && type.fieldsById[2]
+    const isEntry = isMessageType(type) && type.options?.map_entry === true && type.fieldsById[1] && type.fieldsById[2]
     if (!field.map)
       return { ...common, ...value, ...(field.repeated && isEntry && { isMap: true, message: 'map entry' }) }
     const { keyType } = field as unknown as protobuf.MapField
@@ -95,7 +95,7 @@ export class MessageTable {
 
   #describeType(name: string, type: Declaration | undefined): Omit<ProtobufField, 'name' | 'repeated'> {
     if (isScalarKind(name)) return { kind: name }
-    if (isMessage(type)) return { kind: 'message', message: fullNameOf(type), fields: () => this.#message(type) }
+    if (isMessageType(type)) return { kind: 'message', message: fullNameOf(type), fields: () => this.#message(type) }
     if (!(type instanceof protobuf.Enum)) return { kind: 'message', message: name }
     // The first of several aliases is the name of a number.
     const values = Object.entries(type.values).reverse()

@@ -2,16 +2,16 @@
 import { isUtf8 } from '../../bytes/utf8.ts'
 import type { ProtobufField, ProtobufMessage } from './field-names.ts'
 import { hasWireType, isPacked, partsAt, wireTypeOf } from './wire-format.ts'
-import type { FieldOutline, Outline } from '../values/types.ts'
+import type { FieldOutline, ProtobufOutline } from '../values/types.ts'
 
 /** What lies beyond these is taken to fit, and is checked when the value is decoded. */
 const MAX_FIELDS = 64
 const MAX_DEPTH = 4
 
-const UNCHECKED: Outline = { key: '?', fields: [] }
+const UNCHECKED: ProtobufOutline = { key: '?', fields: [] }
 
 /** Undefined if the bytes are no message. */
-export function readOutline(bytes: Uint8Array, start: number, end: number, depth = 0): Outline | undefined {
+export function readOutline(bytes: Uint8Array, start: number, end: number, depth = 0): ProtobufOutline | undefined {
   if (depth === MAX_DEPTH) return UNCHECKED
   const fields = new Map<string, FieldOutline>()
   for (let at = start, count = 0; at < end; count++) {
@@ -30,8 +30,8 @@ export function readOutline(bytes: Uint8Array, start: number, end: number, depth
   return { key: [...fields.keys()].join(), fields: [...fields.values()] }
 }
 
-/** The fields that the message lacks, counted up to `most`; Infinity if decoding would fail. */
-export function countUnknown(message: ProtobufMessage, { fields }: Outline, most: number): number {
+/** The fields that the message lacks, counted up to `maxCount`; Infinity if decoding would fail. */
+export function countUnknown(message: ProtobufMessage, { fields }: ProtobufOutline, maxCount: number): number {
   let count = 0
   for (const outline of fields) {
     const field = message[outline.number]
@@ -39,8 +39,8 @@ export function countUnknown(message: ProtobufMessage, { fields }: Outline, most
     if (field?.kind === 'message' && !field.fields) continue
     if (!field || !hasWireType(field, outline.wireType)) count++
     else if (!fields.some((other) => other !== outline && canReplace(message[other.number], field)))
-      count += countInside(field, outline, most - count)
-    if (count >= most) break
+      count += countInside(field, outline, maxCount - count)
+    if (count >= maxCount) break
   }
   return count
 }
@@ -52,9 +52,9 @@ const canReplace = (other: ProtobufField | undefined, field: ProtobufField): boo
 function countInside(
   field: ProtobufField,
   { wireType, isText, endsVarint, inner }: FieldOutline,
-  most: number,
+  maxCount: number,
 ): number {
-  if (field.kind === 'message') return inner ? countUnknown(field.fields!()!, inner, most) : Infinity
+  if (field.kind === 'message') return inner ? countUnknown(field.fields!()!, inner, maxCount) : Infinity
   if (field.kind === 'string') return isText ? 0 : Infinity
   return isPacked(field, wireType) && wireTypeOf(field.kind) === 0 && !endsVarint ? Infinity : 0
 }

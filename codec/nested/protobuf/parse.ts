@@ -5,14 +5,14 @@
 import protobuf from 'protobufjs'
 import { isScalarKind } from './shapes.ts'
 import { failAt, InvalidSchema, lineAt, type SchemaDocument } from '../registry/document.ts'
-import { addTo, findNearest, foldersOf, linkNearest, type Links, PathIndex } from '../registry/nearest.ts'
+import { addTo, findNearestFiles, foldersOf, linkNearest, type Links, PathIndex } from '../registry/nearest.ts'
 import type { MessageSelector, SchemaProblem, ValueSchema, ValueType } from '../values/types.ts'
 import { isBuiltInImport, parseBuiltIns } from './built-in.ts'
 import { describeDeclaration, MessageTable } from './message-table.ts'
 import {
   type Declaration,
   fullNameOf,
-  isMessage,
+  isMessageType,
   isType,
   listDeclarations,
   listMeanings,
@@ -110,7 +110,7 @@ export class ProtoParser {
     // Later ones win.
     const own = [...files.keys()].reverse().flatMap((one) => this.#file(one).declarations)
     const table = new MessageTable([...BUILT_IN, ...own])
-    const messages = this.#file(this.#findEffective(document, imported)).declarations.filter(isMessage)
+    const messages = this.#file(this.#findEffective(document, imported)).declarations.filter(isMessageType)
     const reachable = [...table.listReachable(messages)]
     links.doubt ??= this.#findClash([...files.keys()], reachable)
     return { files, messages, table, signature: reachable.map(describeDeclaration).join() }
@@ -142,7 +142,7 @@ export class ProtoParser {
   #findImport(importer: SchemaDocument, path: string): readonly SchemaDocument[] {
     const version = importer.references?.get(path)
     const referenced = version === undefined ? undefined : this.#byVersion.get(version)
-    if (referenced) return findNearest(referenced, importer)
+    if (referenced) return findNearestFiles(referenced, importer)
     let wanted: ReadonlySet<string> | undefined
     // Any money.proto is not that of google/type: it must have a type that is used.
     const isPlausible = (other: SchemaDocument): boolean => {
@@ -157,7 +157,7 @@ export class ProtoParser {
   /** The full names that the types in a file can mean. */
   #listWanted(document: SchemaDocument): Set<string> {
     const fields = this.#file(document).declarations.flatMap((one) =>
-      isMessage(one) ? one.fieldsArray : one instanceof protobuf.Field ? [one] : [],
+      isMessageType(one) ? one.fieldsArray : one instanceof protobuf.Field ? [one] : [],
     )
     return new Set(
       fields.flatMap((field) =>
@@ -192,7 +192,7 @@ export class ProtoParser {
     const lost = declarations.some(isType) ? undefined : publicImports.find((path) => missing.includes(path))
     if (lost !== undefined)
       this.problems.push({ file, severity: 'warning', message: `It has no messages, because ${lost} is missing.` })
-    const fields = declarations.filter(isMessage).flatMap(({ fieldsArray }) => fieldsArray)
+    const fields = declarations.filter(isMessageType).flatMap(({ fieldsArray }) => fieldsArray)
     const locate = ({ name, id }: protobuf.Field) => ({
       offset: Math.max(0, text.search(new RegExp(`\\b${restoreName(name)}\\s*=\\s*${id}\\b`))),
     })
@@ -218,7 +218,7 @@ const mapFieldsOf = ({ fieldsArray }: protobuf.Type): protobuf.Field[] => fields
 
 /** A map has a hidden nested type, which some producers count and others do not. So an index can mean several messages. */
 function selectMessages(messages: protobuf.Type[], { indexes, name, sortedIndex }: MessageSelector): protobuf.Type[] {
-  const topLevel = messages.filter(({ parent }) => !isMessage(parent))
+  const topLevel = messages.filter(({ parent }) => !isMessageType(parent))
   if (name !== undefined) {
     const exact = messages.filter((message) => fullNameOf(message) === name)
     // Apicurio writes the simple name, or that of the Java class.
@@ -239,7 +239,7 @@ function selectMessages(messages: protobuf.Type[], { indexes, name, sortedIndex 
   const [first = 0, ...deeper] = indexes
   const selectNested = (parent: protobuf.Type, index: number): protobuf.Type[] =>
     parent.nestedArray
-      .filter(isMessage)
+      .filter(isMessageType)
       .slice(Math.max(0, index - mapFieldsOf(parent).length), index + 1)
       .reverse()
   return deeper.reduce(

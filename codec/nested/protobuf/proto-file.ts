@@ -62,14 +62,14 @@ const PROTO_ALIAS = '__proto__alias__'
 export const restoreName = (name: string): string => name.replaceAll(PROTO_ALIAS, '__proto__')
 export const fullNameOf = ({ fullName }: Declaration): string => restoreName(fullName.slice(1))
 
-export const isMessage = (declaration: Declaration | null | undefined): declaration is protobuf.Type =>
+export const isMessageType = (declaration: Declaration | null | undefined): declaration is protobuf.Type =>
   declaration instanceof protobuf.Type
 
 export const listDeclarations = (parent: Declaration): Declaration[] =>
   parent instanceof protobuf.Namespace ? parent.nestedArray.flatMap((child) => [child, ...listDeclarations(child)]) : []
 
 export const isType = (declaration: Declaration): declaration is protobuf.Type | protobuf.Enum =>
-  isMessage(declaration) || declaration instanceof protobuf.Enum
+  isMessageType(declaration) || declaration instanceof protobuf.Enum
 
 /** Throws InvalidSchema. */
 export function parseFile({ name, text }: SchemaDocument): ProtoFile {

@@ -33,8 +33,8 @@ const NAMES = Object.keys(KINDS) as ScalarKind[]
 export const isScalarKind = (name: string): name is ScalarKind => Object.hasOwn(KINDS, name)
 
 /** Indexes in the table of a region. */
-export const TAG = 0
-export const LENGTH = 1
+export const FIELD_TAG = 0
+export const FIELD_LENGTH = 1
 export const UNDECODED = 2
 export const END_TAG = 3
 export const valueShape = (kind: ScalarKind): number => 4 + NAMES.indexOf(kind)
@@ -93,27 +93,27 @@ export function encodeKind(kind: ScalarKind, value: Value): Uint8Array {
       return encodeScalar(KINDS[kind], value, 'value')
     case 'int32':
     case 'sfixed32': {
-      const number = whole(kind, value, -(2n ** 31n), 2n ** 31n - 1n)
+      const number = checkInteger(kind, value, -(2n ** 31n), 2n ** 31n - 1n)
       // A negative int32 is sign-extended to ten bytes.
       if (kind === 'int32') return varint(BigInt.asUintN(64, number))
       return littleEndian(4, (view) => view.setInt32(0, Number(number), true))
     }
     case 'fixed32':
-      return littleEndian(4, (view) => view.setUint32(0, Number(whole(kind, value, 0n, 2n ** 32n - 1n)), true))
+      return littleEndian(4, (view) => view.setUint32(0, Number(checkInteger(kind, value, 0n, 2n ** 32n - 1n)), true))
     case 'fixed64':
     case 'uint64': {
-      const number = whole(kind, value, 0n, 2n ** 64n - 1n)
+      const number = checkInteger(kind, value, 0n, 2n ** 64n - 1n)
       return kind === 'uint64' ? varint(number) : littleEndian(8, (view) => view.setBigUint64(0, number, true))
     }
     default: {
-      const number = whole(kind, value, -(2n ** 63n), 2n ** 63n - 1n)
+      const number = checkInteger(kind, value, -(2n ** 63n), 2n ** 63n - 1n)
       if (kind === 'sfixed64') return littleEndian(8, (view) => view.setBigInt64(0, number, true))
       return varint(kind === 'sint64' ? zigzag64(number) : BigInt.asUintN(64, number))
     }
   }
 }
 
-function whole(kind: ScalarKind, value: Value, lowest: bigint, highest: bigint): bigint {
+function checkInteger(kind: ScalarKind, value: Value, lowest: bigint, highest: bigint): bigint {
   const number = typeof value === 'number' && Number.isSafeInteger(value) ? BigInt(value) : value
   if (typeof number !== 'bigint' || number < lowest || number > highest)
     throw new EncodeError('value', `${kind}, ${String(lowest)} to ${String(highest)}`, describe(value))

@@ -2,7 +2,7 @@
  * Client metrics (KIP-714): OpenTelemetry's MetricsData in Protobuf, with the names of opentelemetry/proto/metrics/v1.
  */
 import { varintEnd } from '../../bytes/varint.ts'
-import { isMessage, lengthAt } from './guess.ts'
+import { hasCompleteFields, lengthAt } from './guess.ts'
 import { readProtobuf } from './wire-format.ts'
 import { protobufMessages } from './field-names.ts'
 import type { NestedFormat } from '../nested-format.ts'
@@ -119,7 +119,7 @@ export const TELEMETRY: NestedFormat = {
     while (at < bytes.length) {
       const content = bytes[at] === RESOURCE_METRICS ? varintEnd(bytes, at + 1, bytes.length, 10) : -1
       const next = content < 0 ? Infinity : content + lengthAt(bytes, at + 1, content)
-      if (next > bytes.length || !isMessage(bytes, content, next)) return false
+      if (next > bytes.length || !hasCompleteFields(bytes, content, next)) return false
       at = next
     }
     return at > 0

@@ -3,9 +3,9 @@ import { base64Encode } from '../../bytes/base64.ts'
 import { unzigzag32, unzigzag64, uvarintAt, uvarlongAt, varintEnd } from '../../bytes/varint.ts'
 import type { ProtobufField, ProtobufMessage } from './field-names.ts'
 import type { ScalarKind } from './shapes.ts'
-import { hasWireType, isPacked, type Parts, partsAt, wireTypeOf } from './wire-format.ts'
-import { floatToJson, readText, stringToJson } from '../values/json.ts'
-import { type Decoded, MAX_VALUE_DEPTH, ValueError } from '../values/types.ts'
+import { hasWireType, isPacked, type FieldParts, partsAt, wireTypeOf } from './wire-format.ts'
+import { floatToJson, decodePlainText, stringToJson } from '../values/json.ts'
+import { type DecodeResult, MAX_VALUE_DEPTH, ValueError } from '../values/types.ts'
 
 // The special JSON forms of the types in google/protobuf.
 
@@ -43,20 +43,20 @@ function formatWellKnown(
   return `"${new Date(seconds * 1000).toISOString().slice(0, 19)}${fraction}Z"`
 }
 
-type Content = Pick<Parts, 'content' | 'contentEnd'>
+type Content = Pick<FieldParts, 'content' | 'contentEnd'>
 type FindMessage = (name: string) => ProtobufMessage | undefined
 
 const MAX_LISTED_UNKNOWN = 20
 const ZEROS = new Uint8Array(8)
 
 /** Throws ValueError. `findMessage` resolves the types in Any. */
-export function decodeMessage(
+export function protobufToJson(
   bytes: Uint8Array,
   start: number,
   name: string,
   message: ProtobufMessage,
   findMessage: FindMessage,
-): Decoded {
+): DecodeResult {
   const reader = new JsonReader(bytes, findMessage)
   const json = reader.message([{ content: start, contentEnd: bytes.length }], name, message, 0)
   return { json, end: bytes.length, ...(reader.unknown.size > 0 && { unknownFields: [...reader.unknown] }) }
@@ -94,8 +94,8 @@ class JsonReader {
   }
 
   /** The occurrences of each field. Of a oneof, only the last field counts. */
-  #scan(contents: readonly Content[], message: ProtobufMessage | undefined): Map<number, Parts[]> {
-    const found = new Map<number, Parts[]>()
+  #scan(contents: readonly Content[], message: ProtobufMessage | undefined): Map<number, FieldParts[]> {
+    const found = new Map<number, FieldParts[]>()
     let oneofs: Map<string, number> | undefined
     for (const { content, contentEnd } of contents)
       for (let at = content; at < contentEnd;) {
@@ -122,7 +122,7 @@ class JsonReader {
     return found
   }
 
-  #field(field: ProtobufField, all: readonly Parts[], depth: number): string {
+  #field(field: ProtobufField, all: readonly FieldParts[], depth: number): string {
     if (field.isMap === true) return this.#map(field.fields!()!, all, depth)
     if (!field.repeated) return this.#single(field, all, depth)
     const items = all.flatMap((parts) =>
@@ -131,7 +131,7 @@ class JsonReader {
     return `[${items.join()}]`
   }
 
-  #single(field: ProtobufField, all: readonly Parts[], depth: number): string {
+  #single(field: ProtobufField, all: readonly FieldParts[], depth: number): string {
     const last = all.at(-1)
     if (field.kind !== 'message')
       return last ? formatScalar(field, this.bytes, last.content, last.contentEnd) : formatScalar(field, ZEROS, 0, 0)
@@ -139,7 +139,7 @@ class JsonReader {
     return this.message(all, field.message ?? '', field.fields?.(), depth + 1)
   }
 
-  #map(entry: ProtobufMessage, all: readonly Parts[], depth: number): string {
+  #map(entry: ProtobufMessage, all: readonly FieldParts[], depth: number): string {
     const members = new Map<string, string>()
     for (const parts of all) {
       const found = this.#scan([parts], entry)
@@ -152,7 +152,7 @@ class JsonReader {
     return `{${[...members.values()].join()}}`
   }
 
-  #packed(field: ProtobufField, { content, end }: Parts): string[] {
+  #packed(field: ProtobufField, { content, end }: FieldParts): string[] {
     const wireType = wireTypeOf(field.kind)
     const items: string[] = []
     for (let at = content, next; at < end; at = next) {
@@ -163,7 +163,7 @@ class JsonReader {
     return items
   }
 
-  #any(typeUrl: string, value: readonly Parts[] | undefined, depth: number): string | undefined {
+  #any(typeUrl: string, value: readonly FieldParts[] | undefined, depth: number): string | undefined {
     const name = typeUrl.slice(typeUrl.lastIndexOf('/') + 1, -1)
     const message = this.findMessage(name)
     if (!message) return undefined
@@ -173,8 +173,8 @@ class JsonReader {
   }
 
   /** A field of a type whose file is missing. */
-  #untyped({ wireType, content, contentEnd }: Parts): string {
-    const isText = wireType === 2 && readText(this.bytes.subarray(content, contentEnd)) !== undefined
+  #untyped({ wireType, content, contentEnd }: FieldParts): string {
+    const isText = wireType === 2 && decodePlainText(this.bytes.subarray(content, contentEnd)) !== undefined
     const kind = ({ 0: 'uint64', 1: 'fixed64', 5: 'fixed32' } as const)[wireType] ?? (isText ? 'string' : 'bytes')
     return formatKind(kind, this.bytes, content, contentEnd)
   }

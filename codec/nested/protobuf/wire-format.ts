@@ -5,20 +5,20 @@ import type { NodeShape, Region } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
 import { leaveUnread } from '../../records/read-records.ts'
 import { isPlainText, shapeOn } from '../payload-rows.ts'
-import { isMessage, lengthAt, TextFinder } from './guess.ts'
+import { hasCompleteFields, lengthAt, TextFinder } from './guess.ts'
 import type { ProtobufField, ProtobufMessage } from './field-names.ts'
 import type { ScalarKind } from './shapes.ts'
-import { elementShape, END_TAG, LENGTH, protobufTable, TAG, UNDECODED, valueShape } from './shapes.ts'
+import { elementShape, END_TAG, FIELD_LENGTH, protobufTable, FIELD_TAG, UNDECODED, valueShape } from './shapes.ts'
 import type { NestedFormat } from '../nested-format.ts'
 
 type Kind = ProtobufField['kind']
 
 /** The most levels of messages inside messages; deeper ones stay bytes. */
-const MOST_DEEP = 24
+const MAX_GUESSED_DEPTH = 24
 /** After this many rows, the remaining bytes are not read. Normal messages have far fewer. */
-const MOST_ROWS = 2 ** 20
+const MAX_ROWS = 2 ** 20
 /** Field numbers above this share one name, so that hostile bytes cannot create a shape for each number. */
-const MOST_NAMED = 4096
+const MAX_NAMED_FIELD_NUMBER = 4096
 /** The kind of a value if only its wire type is known. */
 const UNKNOWN: Readonly<Record<number, Kind>> = { 0: 'uint64', 1: 'fixed64', 3: 'message', 5: 'fixed32' }
 /** The wire type of each kind; all others are varints. */
@@ -44,7 +44,7 @@ export const hasWireType = (field: ProtobufField, wireType: number): boolean =>
   (field.kind === 'message' && wireType === START_GROUP)
 
 /** Whether the bytes consist of complete fields. The content of length-delimited fields is not checked. */
-export const isProtobuf = (bytes: Uint8Array): boolean => bytes.length > 0 && isMessage(bytes, 0, bytes.length)
+export const isProtobuf = (bytes: Uint8Array): boolean => bytes.length > 0 && hasCompleteFields(bytes, 0, bytes.length)
 
 /** Adds rows over exactly `[start, end)` below the open row. `message` names the fields. */
 export function readProtobuf(tape: Tape, start: number, end: number, region: Region, message?: ProtobufMessage): void {
@@ -52,7 +52,7 @@ export function readProtobuf(tape: Tape, start: number, end: number, region: Reg
 }
 
 /** The offsets of the parts of a field. */
-export interface Parts {
+export interface FieldParts {
   readonly number: number
   readonly wireType: number
   readonly tagEnd: number
@@ -72,13 +72,13 @@ interface Fault {
   readonly inVarint?: true
 }
 
-export function partsAt(bytes: Uint8Array, start: number, end: number, depth = 0): Parts | Fault {
+export function partsAt(bytes: Uint8Array, start: number, end: number, depth = 0): FieldParts | Fault {
   const tagEnd = varintEnd(bytes, start, end, 5)
   if (tagEnd < 0) return varintFault(tagEnd, start, end, 5)
   const tag = uvarintAt(bytes, start)
   const number = tag >>> 3
   const wireType = tag & 7
-  const parts = (content: number, contentEnd: number, last = contentEnd): Parts => ({
+  const parts = (content: number, contentEnd: number, last = contentEnd): FieldParts => ({
     number,
     wireType,
     tagEnd,
@@ -119,9 +119,9 @@ export function partsAt(bytes: Uint8Array, start: number, end: number, depth = 0
   }
 }
 
-const varintFault = (found: number, start: number, end: number, most: number): Fault =>
+const varintFault = (found: number, start: number, end: number, maxBytes: number): Fault =>
   found === -2
-    ? { code: 'varint-too-long', start, expected: most, actual: 'more' }
+    ? { code: 'varint-too-long', start, expected: maxBytes, actual: 'more' }
     : { code: 'truncated', start, expected: end - start + 1, actual: end - start, inVarint: true }
 
 class Walk {
@@ -137,7 +137,7 @@ class Walk {
   ) {
     this.#base = tape.use(protobufTable(region))
     this.#bytes = tape.bytes
-    this.#lastRow = tape.length + MOST_ROWS
+    this.#lastRow = tape.length + MAX_ROWS
     this.#text = new TextFinder(tape.bytes, limit)
   }
 
@@ -157,17 +157,17 @@ class Walk {
     }
   }
 
-  #field(start: number, parts: Parts, stated: ProtobufField | undefined, depth: number, used: Set<string>): void {
+  #field(start: number, parts: FieldParts, stated: ProtobufField | undefined, depth: number, used: Set<string>): void {
     const { tape } = this
     const { wireType, tagEnd, content, contentEnd: end } = parts
     const field = stated && hasWireType(stated, wireType) ? stated : undefined
     const kind = field ? field.kind : (UNKNOWN[wireType] ?? this.#guess(content, end, depth))
     const row = tape.open(this.#group(parts.number, stated, field?.message ?? kind, used), start)
-    this.#varint(TAG, start, tagEnd)
-    if (wireType === 2) this.#varint(LENGTH, tagEnd, content)
+    this.#varint(FIELD_TAG, start, tagEnd)
+    if (wireType === 2) this.#varint(FIELD_LENGTH, tagEnd, content)
     if (field && isPacked(field, wireType)) this.#packed(field, content, end, row)
     else if (kind !== 'message') this.#value(kind, content, end, field)
-    else if (depth < (field ? MAX_NAMED_DEPTH : MOST_DEEP))
+    else if (depth < (field ? MAX_NAMED_DEPTH : MAX_GUESSED_DEPTH))
       this.message(content, end, field?.fields?.(), depth + 1, row)
     else this.#value('bytes', content, end)
     if (wireType === START_GROUP) this.#varint(END_TAG, end, parts.end)
@@ -191,7 +191,7 @@ class Walk {
     // Text rarely begins with a control character, but a message often does: the tag of field 1 is the byte of a line
     // end.
     if (text && !(start < end && this.#bytes[start]! < 0x20)) return 'string'
-    if (depth < MOST_DEEP && isMessage(this.#bytes, start, end)) return 'message'
+    if (depth < MAX_GUESSED_DEPTH && hasCompleteFields(this.#bytes, start, end)) return 'message'
     return text ? 'string' : 'bytes'
   }
 
@@ -243,7 +243,7 @@ class Walk {
    * repeated by mistake.
    */
   #group(number: number, stated: ProtobufField | undefined, type: string, used: Set<string>): number {
-    const name = stated?.name ?? (number <= MOST_NAMED ? `field${String(number)}` : 'field')
+    const name = stated?.name ?? (number <= MAX_NAMED_FIELD_NUMBER ? `field${String(number)}` : 'field')
     const single = stated?.repeated === false && !used.has(name)
     if (single) used.add(name)
     const { region } = this

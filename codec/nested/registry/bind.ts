@@ -2,7 +2,7 @@
 import { combineSchemas, isRegistryTarget } from './schema-by-id.ts'
 import type { SchemaBinding, SchemaProblem, Schemas, ValueSchema } from '../values/types.ts'
 import type { SchemaDocument } from './document.ts'
-import { addTo, contradicts, foldersOf, isWithin, PathIndex } from './nearest.ts'
+import { addTo, contradicts, foldersOf, isWithinFolder, PathIndex } from './nearest.ts'
 
 export interface IdsFile {
   readonly name: string
@@ -66,8 +66,10 @@ export class Binder {
     const home = foldersOf(ids)
     // A folder with its own ids.json is another team's.
     const isOthers = (document: SchemaDocument): boolean =>
-      !isWithin(foldersOf(document), home) &&
-      all.some((other) => !isWithin(home, foldersOf(other)) && isWithin(foldersOf(document), foldersOf(other)))
+      !isWithinFolder(foldersOf(document), home) &&
+      all.some(
+        (other) => !isWithinFolder(home, foldersOf(other)) && isWithinFolder(foldersOf(document), foldersOf(other)),
+      )
     const { candidates, isExact } = this.#index.find(file, ids, (document) => !isOthers(document))
     if (candidates.length === 0) {
       this.#reportMissing(entry)
@@ -86,7 +88,7 @@ export class Binder {
   #decide(target: string, all: readonly Claim[]): ValueSchema | undefined {
     // An ids.json overrules the file names in its own folder only.
     const claims = all.filter(
-      ({ document }) => !document || !all.some(({ ids }) => ids && isWithin(foldersOf(document), foldersOf(ids))),
+      ({ document }) => !document || !all.some(({ ids }) => ids && isWithinFolder(foldersOf(document), foldersOf(ids))),
     )
     const versions = claims.map(({ document }) => Number(/\/(\d+)$/.exec(document?.version ?? '')?.[1]))
     // A subject has many versions. That is no conflict, and the newest is tried first.

@@ -7,7 +7,7 @@ import type { SchemaFile, SchemaProblem, Schemas, SchemaSources, ValueSchema } f
 import { MAX_SCHEMA_BYTES, MAX_SCHEMA_FILES } from '../values/types.ts'
 import { Binder, type IdsFile, toDoubtProblem } from './bind.ts'
 import { baseName, InvalidSchema, type SchemaDocument } from './document.ts'
-import { isIdsFile, readDocuments, readIds, toBadDocument } from './read-documents.ts'
+import { isIdsFile, readSchemaDocuments, readIds, toBadDocument } from './read-documents.ts'
 import { cleanText } from './saved-text.ts'
 
 export async function compileSchemas({ files, bindings = [] }: SchemaSources): Promise<Schemas> {
@@ -82,7 +82,7 @@ function readFiles(files: readonly SchemaFile[], problems: SchemaProblem[]) {
     if (text.length > MAX_SCHEMA_BYTES) throw new InvalidSchema(name, undefined, 'It exceeds the limit of 4 MiB.')
     if (text.trim() === '') throw new InvalidSchema(name, 1, 'The file is empty.')
     if (isIdsFile(name) && !isData) return void idsFiles.push({ name, entries: readIds(file) })
-    const found = readDocuments(file, problems)
+    const found = readSchemaDocuments(file, problems)
     if (documents.length + found.length > MAX_SCHEMA_FILES)
       throw new InvalidSchema(name, undefined, `There are more than ${MAX_SCHEMA_FILES} schemas.`)
     if (found.length === 0) problems.push(toSkipped(name))

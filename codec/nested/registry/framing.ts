@@ -129,7 +129,7 @@ export interface MessagePrefix extends MessageSelector {
   readonly indexesEnd?: number
   readonly nameEnd?: number
   readonly end: number
-  /** What is wrong with the message indexes. `kept`: they remain although magic byte and id were removed. */
+  /** What is wrong with the message indexes. `leftOver`: they remain although magic byte and id were removed. */
   readonly fault?: 'missing' | 'unsigned' | 'uncounted' | 'kept'
 }
 
@@ -175,8 +175,8 @@ export function listFaultyPrefixes(bytes: Uint8Array, start: number, framing?: F
   const found: MessagePrefix[] = []
   const first = bytes[start] ?? 0
   if (!framing) {
-    const kept = readIndexes(bytes, start)
-    if (kept) found.push({ ...kept, fault: 'kept' })
+    const leftOver = readIndexes(bytes, start)
+    if (leftOver) found.push({ ...leftOver, fault: 'kept' })
   } else if (framing.length > 0 && framing.name.startsWith('confluent') && first > 0 && first < 0x80) {
     const indexes = [...bytes.subarray(start + 1, start + 1 + first)]
     if (indexes.every((index) => index < 0x80)) found.push({ indexes, end: start + 1 + first, fault: 'unsigned' })

@@ -8,13 +8,13 @@
 import { findFieldsEnd, findSuffix } from '../values/damage.ts'
 import { type Framing, listFaultyPrefixes, listMessagePrefixes, type MessagePrefix } from './framing.ts'
 import { readOutline } from '../protobuf/outline.ts'
-import type { Skip, ValueSchema } from '../values/types.ts'
+import type { SkipField, ValueSchema } from '../values/types.ts'
 
 /** Outlines whose ranking is stored. Others are ranked again. */
 const MAX_OUTLINES = 2000
 
 interface StepNode {
-  readonly skip: Skip
+  readonly skip: SkipField
   readonly byKey: Map<string, StepNode>
   readonly children: StepNode[]
   /** The positions of the schemas that end here. */
@@ -31,7 +31,7 @@ interface Ranking {
   readonly nearest: readonly number[]
 }
 
-const createNode = (skip: Skip): StepNode => ({
+const createNode = (skip: SkipField): StepNode => ({
   skip,
   byKey: new Map(),
   children: [],

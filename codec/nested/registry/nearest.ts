@@ -20,16 +20,16 @@ function countShared(a: readonly string[], b: readonly string[]): number {
 }
 
 /** Whether a folder is the other one, or lies inside it. */
-export const isWithin = (inner: readonly string[], outer: readonly string[]): boolean =>
+export const isWithinFolder = (inner: readonly string[], outer: readonly string[]): boolean =>
   countShared(inner, outer) === outer.length
 
 /** Those that share the most folders with `from`. Among them, a folder comes before its subfolders. */
-export function findNearest<T extends Named>(candidates: readonly T[], from: Named, place = foldersOf): T[] {
+export function findNearestFiles<T extends Named>(candidates: readonly T[], from: Named, locate = foldersOf): T[] {
   if (candidates.length < 2) return [...candidates]
   const home = foldersOf(from)
-  const all = candidates.map((file) => ({ file, folders: place(file) }))
-  const most = Math.max(...all.map(({ folders }) => countShared(folders, home)))
-  const near = all.filter(({ folders }) => countShared(folders, home) === most)
+  const all = candidates.map((file) => ({ file, folders: locate(file) }))
+  const maxShared = Math.max(...all.map(({ folders }) => countShared(folders, home)))
+  const near = all.filter(({ folders }) => countShared(folders, home) === maxShared)
   const paths = new Set(near.map(({ folders }) => folders.join('/')))
   // For orders/v2, common/v2 is the better guess than common/v1.
   const likeness = (folders: readonly string[]): number => folders.filter((folder) => home.includes(folder)).length
@@ -68,14 +68,14 @@ export class PathIndex {
     const plausible = named.filter(isPlausible)
     const backwards = split(path).reverse()
     const matched = ({ name }: Named): number => countShared(split(name).reverse(), backwards)
-    const most = Math.max(...plausible.map(matched))
-    const longest = findNearest(
-      plausible.filter((document) => matched(document) === most),
+    const maxMatched = Math.max(...plausible.map(matched))
+    const longest = findNearestFiles(
+      plausible.filter((document) => matched(document) === maxMatched),
       from,
-      ({ name }) => split(name).slice(0, -most),
+      ({ name }) => split(name).slice(0, -maxMatched),
     )
     const nearness = (file: Named): number => countShared(foldersOf(file), home)
-    const nearer = findNearest(plausible, from).filter((one) =>
+    const nearer = findNearestFiles(plausible, from).filter((one) =>
       longest.every((other) => nearness(one) > nearness(other)),
     )
     return { candidates: [...nearer, ...longest], isExact: false }

@@ -13,9 +13,9 @@ import { isProtobuf, readProtobuf } from '../protobuf/wire-format.ts'
 import type { NestedFormat } from '../nested-format.ts'
 
 /** Size of magic and schema id. */
-const PREFIX = 5
+const PREFIX_BYTES = 5
 /** The most message indexes, one for each level of nested messages. A higher count means that these are not indexes. */
-const MOST_INDEXES = 64
+const MAX_INDEXES = 64
 
 const MAGIC = 0
 const SCHEMA_ID = 1
@@ -76,12 +76,12 @@ function encodeIndexes(value: Value): Uint8Array {
 
 /** Schema ids begin at 1. This distinguishes the prefix from a small number in eight bytes. */
 const hasPrefix = (bytes: Uint8Array): boolean =>
-  bytes.length > PREFIX && bytes[0] === 0 && new DataView(bytes.buffer, bytes.byteOffset).getInt32(1) > 0
+  bytes.length > PREFIX_BYTES && bytes[0] === 0 && new DataView(bytes.buffer, bytes.byteOffset).getInt32(1) > 0
 
 /** Adds the rows of magic and schema id. If they are incomplete, covers all bytes and returns false. */
 function readPrefix(tape: Tape, base: number, start: number, end: number): boolean {
-  if (end - start < PREFIX) {
-    note(tape, 'truncated', start, end, PREFIX, end - start)
+  if (end - start < PREFIX_BYTES) {
+    note(tape, 'truncated', start, end, PREFIX_BYTES, end - start)
     if (end > start) tape.leaf(base + REST, start, end)
     return false
   }
@@ -89,7 +89,7 @@ function readPrefix(tape: Tape, base: number, start: number, end: number): boole
   const magic = tape.bytes[start]!
   if (magic !== 0)
     tape.note({ code: 'wrong-form', severity: 'error', start, end: start + 1, row, expected: '0', actual: magic })
-  tape.leaf(base + SCHEMA_ID, start + 1, start + PREFIX)
+  tape.leaf(base + SCHEMA_ID, start + 1, start + PREFIX_BYTES)
   return true
 }
 
@@ -101,7 +101,7 @@ export const SCHEMA_REGISTRY: NestedFormat = {
   fits: hasPrefix,
   read: (tape, start, end, region) => {
     const base = tape.use(tableOf(region))
-    if (readPrefix(tape, base, start, end)) tape.leaf(base + PAYLOAD, start + PREFIX, end)
+    if (readPrefix(tape, base, start, end)) tape.leaf(base + PAYLOAD, start + PREFIX_BYTES, end)
     return { label: 'schema id and data' }
   },
 }
@@ -117,7 +117,7 @@ export function indexEnds(bytes: Uint8Array, at: number, end: number): number[] 
     const to = varintEnd(bytes, from, end, 5)
     if (to < 0) return undefined
     if (ends.length === 0) count = unzigzag32(uvarintAt(bytes, from))
-    if (count < 0 || count > MOST_INDEXES) return undefined
+    if (count < 0 || count > MAX_INDEXES) return undefined
     ends.push(to)
     from = to
   }
@@ -142,14 +142,14 @@ export const SCHEMA_REGISTRY_PROTOBUF: NestedFormat = {
   label: 'Schema id before Protobuf (schema registry)',
   group: 'registry',
   fits: (bytes) => {
-    const ends = hasPrefix(bytes) ? indexEnds(bytes, PREFIX, bytes.length) : undefined
+    const ends = hasPrefix(bytes) ? indexEnds(bytes, PREFIX_BYTES, bytes.length) : undefined
     return ends !== undefined && isProtobuf(bytes.subarray(ends.at(-1)))
   },
   read: (tape, start, end, region) => {
     const base = tape.use(tableOf(region))
     const label = 'schema id and Protobuf'
     if (!readPrefix(tape, base, start, end)) return { label }
-    const from = start + PREFIX
+    const from = start + PREFIX_BYTES
     const ends = indexEnds(tape.bytes, from, end)
     if (!ends) {
       note(tape, 'wrong-form', from, end, 'a count and indexes of messages', 'other bytes')

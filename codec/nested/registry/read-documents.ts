@@ -31,7 +31,7 @@ export const toBadDocument = (file: SchemaFile, error: InvalidSchema): SchemaDoc
 })
 
 /** Throws InvalidSchema. Empty for JSON that is no schema. Warnings are added to `problems`. */
-export function readDocuments(file: SchemaFile, problems: SchemaProblem[]): SchemaDocument[] {
+export function readSchemaDocuments(file: SchemaFile, problems: SchemaProblem[]): SchemaDocument[] {
   const { name } = file
   const targets = targetsOfName(name)
   if (!/^\s*["[{]/.test(file.text) && (/\.proto$/i.test(name) || !hasResponse(file.text))) {

@@ -32,7 +32,7 @@ function unquote(text: string): string {
 export const hasResponse = (text: string): boolean =>
   /(?:^|[\d}>])\{\s*(?:"\w+"\s*:\s*(?:\d+|"[^"\n]{0,300}"|\[[^\]]{0,9999}\])\s*,\s*){0,9}"schema"\s*:\s*"/m.test(text)
 
-interface Part {
+interface JsonSection {
   readonly text: string
   readonly line: number
   /** Text between responses, such as HTTP headers or a proxy's error page, or a response that is truncated. */
@@ -40,12 +40,12 @@ interface Part {
 }
 
 /** The objects and arrays that a loop has appended to one file, each on the line where it stood. */
-export function splitJsonValues(text: string): Part[] {
+export function splitJsonValues(text: string): JsonSection[] {
   const whole = [{ text, line: 1 }]
   const allowsStrays = hasResponse(text)
   if (!allowsStrays && !/[\]}]\s*[[{]/.test(text)) return whole
   const scanner = createScanner(text, true)
-  const parts: Part[] = []
+  const parts: JsonSection[] = []
   let [depth, start, line] = [0, 0, 1]
   const begin = (at: number): void => {
     line += lineAt(text.slice(start, at), at) - 1

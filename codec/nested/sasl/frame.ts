@@ -14,14 +14,14 @@ const size = byRegion((region): readonly NodeShape[] => [
 ])
 
 /** No message is longer. */
-const LONGEST = 65536
+const MAX_MESSAGE_BYTES = 65536
 
 /** How the messages of SCRAM and OAUTHBEARER begin. The second kind has a byte 1 after the second comma. */
 const BEGINNINGS =
   /^(?:(?:n|y|p=[^,]+),(?:a=[^,]*)?,(?:n=|.(?:host|port|auth)=)|c=[A-Za-z0-9+/]+=*,r=|r=[^,]+,s=[\w+/])/
 
 /** Whether the end of a message can be missing: a part of it may already be a password or a token. */
-function begins(message: Uint8Array): boolean {
+function startsLikeSasl(message: Uint8Array): boolean {
   const [user, password] = [message.indexOf(0) + 1, message.lastIndexOf(0) + 1]
   if (isGssapi(message)) return true
   if (user === 0) return BEGINNINGS.test(utf8Decode(message))
@@ -30,7 +30,7 @@ function begins(message: Uint8Array): boolean {
 }
 
 /** Whether the server's answer to PLAIN follows the message: an empty one, of which only the size is there. */
-const isAnswered = (bytes: Uint8Array): boolean =>
+const hasEmptyResponse = (bytes: Uint8Array): boolean =>
   bytes.length >= 12 && sizeOf(bytes) === bytes.length - 8 && sizeOf(bytes.subarray(-4)) === 0
 
 /**
@@ -43,7 +43,7 @@ function oddWidth(bytes: Uint8Array): number | undefined {
     if (!written) continue
     const message = bytes.subarray(written.end)
     const over = written.value - message.length
-    if ((over === 0 || over === 1 || (over > 1 && form === 'int16')) && begins(message)) return written.end
+    if ((over === 0 || over === 1 || (over > 1 && form === 'int16')) && startsLikeSasl(message)) return written.end
   }
   return undefined
 }
@@ -54,11 +54,14 @@ export const SASL_FRAME: NestedFormat = {
   label: 'SASL message without a Kafka header',
   group: 'security',
   fits: (bytes) => {
-    if (bytes.length < 8 || bytes.length > LONGEST) return false
+    if (bytes.length < 8 || bytes.length > MAX_MESSAGE_BYTES) return false
     const stated = sizeOf(bytes)
-    const message = bytes.subarray(4, isAnswered(bytes) ? -4 : undefined)
-    if (stated === message.length) return SASL.fits(message) || begins(message)
-    return (stated > message.length && stated <= LONGEST && begins(message)) || oddWidth(bytes) !== undefined
+    const message = bytes.subarray(4, hasEmptyResponse(bytes) ? -4 : undefined)
+    if (stated === message.length) return SASL.fits(message) || startsLikeSasl(message)
+    return (
+      (stated > message.length && stated <= MAX_MESSAGE_BYTES && startsLikeSasl(message)) ||
+      oddWidth(bytes) !== undefined
+    )
   },
   read: (tape, start, end, region, around) => {
     if (end - start < 4) {
@@ -68,7 +71,7 @@ export const SASL_FRAME: NestedFormat = {
     const bytes = tape.bytes.subarray(start, end)
     const stated = sizeOf(bytes)
     const shapes = tape.use(size(region))
-    if (isAnswered(bytes)) {
+    if (hasEmptyResponse(bytes)) {
       tape.leaf(shapes, start, start + 4)
       const found = SASL.read(tape, start + 4, end - 4, region, around)
       tape.leaf(shapes + 1, end - 4, end)

@@ -5,8 +5,8 @@ import { utf8Decode } from '../../bytes/utf8.ts'
 import type { NestedFormat } from '../nested-format.ts'
 import { EQUALS, readGs2Header, SaslRows } from './rows.ts'
 
-const DIVIDER = 1
-const LONGEST = 65536
+const SEPARATOR = 1
+const MAX_MESSAGE_BYTES = 65536
 const LABEL = 'OAUTHBEARER'
 
 const isPair = (text: string): boolean => /^[A-Za-z]+=/.test(text)
@@ -20,8 +20,8 @@ export const SASL_OAUTHBEARER: NestedFormat = {
   label: 'SASL OAUTHBEARER',
   group: 'security',
   fits: (bytes) => {
-    if (bytes.length === 1) return bytes[0] === DIVIDER
-    if (bytes.length === 0 || bytes.length > LONGEST) return false
+    if (bytes.length === 1) return bytes[0] === SEPARATOR
+    if (bytes.length === 0 || bytes.length > MAX_MESSAGE_BYTES) return false
     const text = utf8Decode(bytes)
     return isClientFirst(text) || isRefusal(text)
   },
@@ -29,7 +29,7 @@ export const SASL_OAUTHBEARER: NestedFormat = {
     const rows = new SaslRows(tape, start, end, region, ['\x01'])
     const first = tape.bytes[start]
     if (start === end) return { label: LABEL }
-    if (first === DIVIDER) {
+    if (first === SEPARATOR) {
       rows.separator()
       if (rows.at < end) rows.broken('nothing after a single byte 1')
       return { label: `${LABEL} end` }
@@ -45,18 +45,18 @@ export const SASL_OAUTHBEARER: NestedFormat = {
 
 function readPairs(rows: SaslRows): void {
   const { tape, end } = rows
-  if (rows.at === end || tape.bytes[rows.at] !== DIVIDER) return rows.broken('a byte 1 after the GS2 header')
+  if (rows.at === end || tape.bytes[rows.at] !== SEPARATOR) return rows.broken('a byte 1 after the GS2 header')
   rows.separator()
-  while (rows.at < end && tape.bytes[rows.at] !== DIVIDER) {
+  while (rows.at < end && tape.bytes[rows.at] !== SEPARATOR) {
     const equals = rows.find(EQUALS)
-    const divider = rows.find(DIVIDER)
-    if (divider < 0) return rows.broken('a pair that a byte 1 ends')
-    if (equals < 0 || equals > divider) return rows.broken('a key and "="')
+    const separator = rows.find(SEPARATOR)
+    if (separator < 0) return rows.broken('a pair that a byte 1 ends')
+    if (equals < 0 || equals > separator) return rows.broken('a key and "="')
     const key = utf8Decode(tape.bytes.subarray(rows.at, equals))
     rows.text('attribute', equals + 1, { entry: true })
-    if (key === 'auth') readCredentials(rows, divider)
-    else if (key === 'host' || key === 'port') rows.text(key, divider)
-    else rows.text('extension', divider, { entry: true })
+    if (key === 'auth') readCredentials(rows, separator)
+    else if (key === 'host' || key === 'port') rows.text(key, separator)
+    else rows.text('extension', separator, { entry: true })
     rows.separator()
   }
   if (rows.at === end) return rows.broken('a second byte 1 at the end')

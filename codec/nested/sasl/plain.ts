@@ -3,7 +3,7 @@ import { isPlainText } from '../payload-rows.ts'
 import type { NestedFormat } from '../nested-format.ts'
 import { SaslRows } from './rows.ts'
 
-const LONGEST = 65536
+const MAX_MESSAGE_BYTES = 65536
 
 /** The login message with an unencrypted password. The answer to it is empty. */
 export const SASL_PLAIN: NestedFormat = {
@@ -11,7 +11,7 @@ export const SASL_PLAIN: NestedFormat = {
   label: 'SASL PLAIN',
   group: 'security',
   fits: (bytes) => {
-    if (bytes.length > LONGEST) return false
+    if (bytes.length > MAX_MESSAGE_BYTES) return false
     const first = bytes.indexOf(0)
     const second = bytes.indexOf(0, first + 1)
     if (first < 0 || second <= first + 1 || second + 1 === bytes.length) return false

@@ -5,7 +5,7 @@ import type { Tape } from '../../layout/tape.ts'
 import { encodeTextWithout, note, shapeOn, undecodedShape } from '../payload-rows.ts'
 
 /** How a piece of text is shown. */
-export interface Piece {
+export interface TextOptions {
   /** Whether it is a password, a token, or a proof that the client knows one. */
   readonly secret?: boolean
   /** Whether several pieces can have this name. */
@@ -16,13 +16,13 @@ export class SaslRows {
   at: number
   readonly #used = new Set<string>()
 
-  /** `enders` are the characters that end a piece. A piece cannot contain them. */
+  /** `terminators` are the characters that end a piece. A piece cannot contain them. */
   constructor(
     readonly tape: Tape,
     start: number,
     readonly end: number,
     readonly region: Region,
-    readonly enders: readonly string[],
+    readonly terminators: readonly string[],
   ) {
     this.at = start
     tape.extraSteps += end - start
@@ -30,13 +30,13 @@ export class SaslRows {
   }
 
   /** Adds a row from here to `end`. A name that occurs again gets a number. */
-  text(name: string, end: number, { secret = false, entry = false }: Piece = {}): void {
+  text(name: string, end: number, { secret = false, entry = false }: TextOptions = {}): void {
     const role: Role = entry || this.#used.has(name) ? 'entry' : 'field'
     this.#used.add(name)
     const { region } = this
     const shape = shapeOn(
       this.tape,
-      `sasl ${region} ${role} ${name} ${String(secret)} ${this.enders.join('')}`,
+      `sasl ${region} ${role} ${name} ${String(secret)} ${this.terminators.join('')}`,
       () => ({
         name,
         type: 'string',
@@ -44,7 +44,7 @@ export class SaslRows {
         role,
         code: 'rawText',
         words: `sasl.${name}`,
-        encode: encodeTextWithout(name, this.enders),
+        encode: encodeTextWithout(name, this.terminators),
         ...(secret ? { secret } : {}),
       }),
     )

@@ -18,12 +18,12 @@ const GSSAPI = ['06092a864886f712010202', '06062b0601050502']
 /** The header of a token that wraps data (RFC 4121, 4.2.6.2), up to its fixed byte. */
 const WRAP = /^0504[0-7]{2}ff/
 /** The bytes that show a token of GSSAPI: its tag, at most 4 bytes of length, and the mechanism. */
-const SHOWN = 16
+const GSSAPI_PREFIX_BYTES = 16
 
 /** Whether the bytes begin like a token of GSSAPI. Its end can be missing. */
 export function isGssapi(bytes: Uint8Array): boolean {
-  const start = hexEncode(bytes.subarray(0, SHOWN))
-  if (bytes[0] !== 0x60) return WRAP.test(start) && bytes.length >= SHOWN
+  const start = hexEncode(bytes.subarray(0, GSSAPI_PREFIX_BYTES))
+  if (bytes[0] !== 0x60) return WRAP.test(start) && bytes.length >= GSSAPI_PREFIX_BYTES
   // From 0x80 on, the lowest bits say how many bytes of length follow.
   const length = bytes[1] ?? 0
   const at = 2 + (length < 0x80 ? 0 : length - 0x80)

@@ -62,7 +62,7 @@ const SERVER_ERROR: Message = { label: 'SCRAM server-final', letters: 'e', form:
 
 const MESSAGES = [CLIENT_FIRST, SERVER_FIRST, CLIENT_FINAL, SERVER_FINAL, SERVER_ERROR]
 
-const LONGEST = 65536
+const MAX_MESSAGE_BYTES = 65536
 
 /** Any of the four messages. The first attribute shows which one it is. */
 export const SASL_SCRAM: NestedFormat = {
@@ -70,7 +70,7 @@ export const SASL_SCRAM: NestedFormat = {
   label: 'SASL SCRAM',
   group: 'security',
   fits: (bytes) => {
-    if (bytes.length < 3 || bytes.length > LONGEST || !isPlainText(bytes)) return false
+    if (bytes.length < 3 || bytes.length > MAX_MESSAGE_BYTES || !isPlainText(bytes)) return false
     const text = utf8Decode(bytes)
     return MESSAGES.some((message) => message.form.test(text))
   },
@@ -94,21 +94,21 @@ export const SASL_SCRAM: NestedFormat = {
 function missingIn(letters: string, found: string): string | undefined {
   let at = 0
   for (const letter of letters) {
-    const place = found.indexOf(letter, at)
-    if (place < 0) return letter
-    at = place + 1
+    const index = found.indexOf(letter, at)
+    if (index < 0) return letter
+    at = index + 1
   }
   return undefined
 }
 
 /** Used as the letter of attributes with longer names. */
 const OTHER = '*'
-const LONGEST_NAME = 64
+const MAX_NAME_LENGTH = 64
 
 /** The offset of the "=" after the letters at `at`, or -1. */
 function nameEnd(bytes: Uint8Array, at: number, end: number): number {
   let next = at
-  while (next < end && next < at + LONGEST_NAME && /[A-Za-z]/.test(String.fromCharCode(bytes[next]!))) next++
+  while (next < end && next < at + MAX_NAME_LENGTH && /[A-Za-z]/.test(String.fromCharCode(bytes[next]!))) next++
   return next > at && next < end && bytes[next] === EQUALS ? next : -1
 }
 

@@ -6,10 +6,10 @@ import type { Tape } from '../../layout/tape.ts'
 const AUTHENTICATE = 36
 const HANDSHAKE = 17
 /** No version of these two is near it. */
-const MOST_VERSION = 9
+const MAX_VERSION = 9
 
 /** Codes of rows that hold text or any bytes. */
-const FREE = new Set<NodeShape['code']>([
+const CONTENT_CODES = new Set<NodeShape['code']>([
   'string',
   'compactString',
   'bytes',
@@ -21,32 +21,32 @@ const FREE = new Set<NodeShape['code']>([
 ])
 
 /** Whether a row with this shape and start may be a secret. */
-type Hides = (shape: NodeShape, start: number) => boolean
+type MayBeSecret = (shape: NodeShape, start: number) => boolean
 
 /**
  * In a broken login request, all that may be a part of its token; after a handshake, all that was not read. Undefined where
  * there is no login. `isRead`: the bytes are read as SaslAuthenticate.
  */
-export function loginRows({ problems, bytes }: Tape, isRead: boolean): Hides | undefined {
+export function loginRows({ problems, bytes }: Tape, isRead: boolean): MayBeSecret | undefined {
   const broken = problems.some(({ severity }) => severity !== 'info')
   const login = [0, 4, 8].find((at) => startsRequest(bytes, at, AUTHENTICATE))
   if (login === undefined) return broken && loginFollows(bytes) ? isUnread : undefined
   if (isRead && !broken) return undefined
-  const clientId = isRead ? login + CLIENT_ID : -1
+  const clientId = isRead ? login + CLIENT_ID_OFFSET : -1
   return ({ region, code }, start) =>
-    FREE.has(code) ? start !== clientId : region !== 'header' && region !== 'frame' && code !== 'none'
+    CONTENT_CODES.has(code) ? start !== clientId : region !== 'header' && region !== 'frame' && code !== 'none'
 }
 
 /** Where a header has its client id. Everything before it is a number. */
-const CLIENT_ID = 8
+const CLIENT_ID_OFFSET = 8
 
-const isUnread: Hides = ({ role }) => role === 'undecoded' || role === 'tagData'
+const isUnread: MayBeSecret = ({ role }) => role === 'undecoded' || role === 'tagData'
 
 /** Whether a request header of this API can begin at `at`, with the highest byte of each number first or last. */
 function startsRequest(bytes: Uint8Array, at: number, apiKey: number): boolean {
   // Asked for every fourth of many zeros, so nothing is allocated.
   const [a, b, c, d] = [bytes[at] ?? 1, bytes[at + 1] ?? 1, bytes[at + 2] ?? 1, bytes[at + 3] ?? 1]
-  return (a === 0 && b === apiKey && c === 0 && d <= MOST_VERSION) || (a === apiKey && b === 0 && c + d <= MOST_VERSION)
+  return (a === 0 && b === apiKey && c === 0 && d <= MAX_VERSION) || (a === apiKey && b === 0 && c + d <= MAX_VERSION)
 }
 
 /** Whether a handshake or a login is among several frames. */

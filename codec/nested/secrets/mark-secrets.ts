@@ -1,7 +1,7 @@
 /** Marks the rows that hold a password, a token or a key, and those that may hold one because the bytes are broken. */
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { Graft, shapeIndex } from '../../layout/graft.ts'
-import { messageOf } from '../../layout/message-of.ts'
+import { messageOfShape } from '../../layout/message-of.ts'
 import { readContent } from '../../layout/read-value.ts'
 import type { NodeShape } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
@@ -54,7 +54,7 @@ export function markSecrets(tape: Tape, { isRecords, inSecretTopic, echoes }: Re
 }
 
 /** The message that a row is or belongs to. If its version is not known, only its label says which one it is. */
-const nameOf = (shape: NodeShape): string | undefined => messageOf(shape)?.schema.name ?? shape.label
+const nameOf = (shape: NodeShape): string | undefined => messageOfShape(shape)?.schema.name ?? shape.label
 
 function marked(tape: Tape, rows: readonly number[]): Tape {
   const copy = new Graft(tape).finish()
@@ -96,6 +96,6 @@ const hasControls: Test = (content) => !isPlainText(content)
 const TOKEN = /\0\P{Cc}+\0\P{Cc}+\0?$|\p{Cc}auth=/u
 
 /** No token is longer. */
-const LONGEST = 65536
+const MAX_TOKEN_BYTES = 65536
 
-const endsWithToken: Test = (content) => TOKEN.test(utf8Decode(content.subarray(-LONGEST)))
+const endsWithToken: Test = (content) => TOKEN.test(utf8Decode(content.subarray(-MAX_TOKEN_BYTES)))

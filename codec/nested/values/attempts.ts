@@ -2,16 +2,16 @@
 import { findFieldsEnd, findSuffix, type Suffix } from './damage.ts'
 import { type Framing, listFaultyPrefixes, listMessagePrefixes, type MessagePrefix } from '../registry/framing.ts'
 import { indexOf } from '../registry/guess-index.ts'
-import { type Decoded, ValueError, type ValueSchema, type ValueType } from './types.ts'
+import { type DecodeResult, ValueError, type ValueSchema, type ValueType } from './types.ts'
 
 /** Schemas whose errors are compared for a value that was given alone and fits none. */
 const MAX_COMPARED = 100
 
-export interface Attempt {
+export interface DecodeAttempt {
   readonly file: string
   readonly type: ValueType
   readonly prefix: MessagePrefix
-  readonly result: Decoded | ValueError
+  readonly result: DecodeResult | ValueError
   /** Whether all bytes were used, and all fields are known. */
   readonly isExact: boolean
   /** Set if it would be exact without these bytes at its end. */
@@ -27,13 +27,13 @@ export function tryDecode(
   start: number,
   schema: ValueSchema,
   framing?: Framing,
-): Attempt | undefined {
+): DecodeAttempt | undefined {
   if (schema.kind !== 'protobuf')
     return tryPrefixes(bytes, schema, [{ end: start, isConfluent: framing?.name.startsWith('confluent') }])
   const usual = tryPrefixes(bytes, schema, listMessagePrefixes(bytes, start, framing))
-  if (isComplete(usual)) return usual
+  if (hasAllFields(usual)) return usual
   const faulty = tryPrefixes(bytes, schema, listFaultyPrefixes(bytes, start, framing))
-  return isComplete(faulty) ? faulty : usual
+  return hasAllFields(faulty) ? faulty : usual
 }
 
 /** The same for the schema of an id or a topic. If it has rivals, the first that reads all fields. */
@@ -42,26 +42,26 @@ export function tryChosen(
   start: number,
   schema: ValueSchema,
   framing?: Framing,
-): Attempt | undefined {
+): DecodeAttempt | undefined {
   let best = tryDecode(bytes, start, schema, framing)
   for (const rival of schema.rivals ?? []) {
     if (best?.isExact === true) break
     const attempt = tryDecode(bytes, start, rival, framing)
-    if (attempt?.isExact === true || (isComplete(attempt) && !isComplete(best))) best = attempt
+    if (attempt?.isExact === true || (hasAllFields(attempt) && !hasAllFields(best))) best = attempt
   }
   return best
 }
 
 /** Whether all fields were read. */
-export const isComplete = (attempt: Attempt | undefined): boolean =>
+export const hasAllFields = (attempt: DecodeAttempt | undefined): boolean =>
   attempt !== undefined && (attempt.isExact || attempt.suffix !== undefined)
 
 export function tryPrefixes(
   bytes: Uint8Array,
   schema: ValueSchema,
   prefixes: readonly MessagePrefix[],
-): Attempt | undefined {
-  let best: Attempt | undefined
+): DecodeAttempt | undefined {
+  let best: DecodeAttempt | undefined
   for (const prefix of prefixes)
     for (const type of schema.select(prefix)) {
       const result = decodeOrFail(type, bytes, prefix.end)
@@ -72,11 +72,11 @@ export function tryPrefixes(
   return best
 }
 
-const endsAt = (result: Attempt['result'], end: number): boolean =>
+const endsAt = (result: DecodeAttempt['result'], end: number): boolean =>
   !(result instanceof ValueError) && result.end === end && !result.unknownFields
 
 /** Avro ends by itself. Protobuf does not, so it fails on a suffix and is read again without it. */
-function withSuffix(attempt: Attempt, bytes: Uint8Array): Attempt | undefined {
+function withSuffix(attempt: DecodeAttempt, bytes: Uint8Array): DecodeAttempt | undefined {
   const { type, prefix, result } = attempt
   const hasFailed = result instanceof ValueError
   if (hasFailed !== (type.kind === 'protobuf')) return undefined
@@ -87,7 +87,7 @@ function withSuffix(attempt: Attempt, bytes: Uint8Array): Attempt | undefined {
   return endsAt(without, end) ? { ...attempt, result: without, suffix } : undefined
 }
 
-function decodeOrFail(type: ValueType, bytes: Uint8Array, start: number): Decoded | ValueError {
+function decodeOrFail(type: ValueType, bytes: Uint8Array, start: number): DecodeResult | ValueError {
   try {
     return type.decode(bytes, start)
   } catch (error) {
@@ -104,8 +104,8 @@ export function findFit(
   start: number,
   among: readonly ValueSchema[],
   framing?: Framing,
-): Attempt | undefined {
-  let faulty: Attempt | undefined
+): DecodeAttempt | undefined {
+  let faulty: DecodeAttempt | undefined
   if (among.length === 0) return undefined
   for (const schema of indexOf(among).listFitting(bytes, start, framing)) {
     const attempt = tryDecode(bytes, start, schema, framing)
@@ -123,12 +123,12 @@ const MAX_VERSIONS = 4
 export function findOtherVersion(
   bytes: Uint8Array,
   start: number,
-  { file, type, prefix, result }: Attempt,
+  { file, type, prefix, result }: DecodeAttempt,
   among: readonly ValueSchema[],
   framing: Framing,
-): Attempt | undefined {
+): DecodeAttempt | undefined {
   if (among.length < 2) return undefined
-  const jsonOf = (decoded: Attempt['result']): string => (decoded instanceof ValueError ? '' : decoded.json)
+  const jsonOf = (decoded: DecodeAttempt['result']): string => (decoded instanceof ValueError ? '' : decoded.json)
   return indexOf(among)
     .listFitting(bytes, start, framing)
     .filter((schema) => schema.file !== file && schema.select(prefix).some(({ name }) => name === type.name))
@@ -138,24 +138,24 @@ export function findOtherVersion(
 }
 
 /** As an older version of the right schema does. */
-export const readsMost = ({ result, prefix }: Attempt, bytes: Uint8Array): boolean =>
+export const readsMajority = ({ result, prefix }: DecodeAttempt, bytes: Uint8Array): boolean =>
   !(result instanceof ValueError) &&
   result.end - prefix.end > bytes.length - result.end &&
   result.json.length > bytes.length / 2 &&
   result.json !== '{}'
 
 /** The reading that gets furthest. Only with `withErrors` is it looked for among those that fail, which is slow. */
-export function findNearest(
+export function findClosestFit(
   bytes: Uint8Array,
   start: number,
   among: readonly ValueSchema[],
   { framing, withErrors }: { readonly framing?: Framing; readonly withErrors: boolean },
-): Attempt | undefined {
+): DecodeAttempt | undefined {
   if (among.length === 0) return undefined
   const compared = withErrors
     ? among.filter(({ kind, steps }) => kind === 'protobuf' || steps).slice(0, MAX_COMPARED)
     : []
-  const reach = ({ result, suffix }: Attempt): number =>
+  const reach = ({ result, suffix }: DecodeAttempt): number =>
     result instanceof ValueError
       ? result.offset - bytes.length / 2
       : result.end - (result.unknownFields?.length ?? 0) + (suffix ? bytes.length : 0)

@@ -52,7 +52,7 @@ function skipScalar(bytes: Uint8Array, start: number): number {
 }
 
 /** Whether strings are valid UTF-8 is not checked. */
-export function isJson(bytes: Uint8Array): boolean {
+export function isValidJson(bytes: Uint8Array): boolean {
   const outer: number[] = []
   // The bracket that closes the current array or object; 0 outside any.
   let closer = 0
@@ -79,5 +79,5 @@ export function isJson(bytes: Uint8Array): boolean {
 /** Only objects and arrays count: the key `42` is more likely text. */
 export function isJsonDocument(bytes: Uint8Array): boolean {
   const first = byteAt(bytes, skipSpace(bytes, 0))
-  return (first === OPEN_OBJECT || first === OPEN_ARRAY) && isJson(bytes)
+  return (first === OPEN_OBJECT || first === OPEN_ARRAY) && isValidJson(bytes)
 }

@@ -8,7 +8,7 @@ import type { NestedFormat } from '../nested-format.ts'
 import { shapeOn } from '../payload-rows.ts'
 import { JSON_TEXT } from '../plain-formats.ts'
 import type { Value } from '../../schema/types.ts'
-import { isJson, isJsonDocument } from './is-json.ts'
+import { isValidJson, isJsonDocument } from './is-json.ts'
 import { MAX_VALUE_DEPTH, ValueError, type ValueType } from './types.ts'
 
 /** A longer document is one row. */
@@ -27,19 +27,19 @@ export const readJsonDocument = (bytes: Uint8Array): string | undefined =>
   isJsonDocument(bytes) ? readJson(bytes) : undefined
 
 /** The bytes as text, unless they are invalid UTF-8 or have control characters other than tabs and line breaks. */
-export function readText(bytes: Uint8Array): string | undefined {
+export function decodePlainText(bytes: Uint8Array): string | undefined {
   if (bytes[0]! < 9) return undefined
   const text = utf8Decode(bytes)
   if (!/[^\t\n\r -~\x80-\ufffc]/.test(text)) return text
   return !/[^\t\n\r -~\x80-\uffff]/.test(text) && isUtf8(bytes, 0, bytes.length) ? text : undefined
 }
 
-const SHORT_STRING = 24
+const MAX_SHORT_STRING_BYTES = 24
 
 /** UTF-8 as a JSON string. Throws ValueError. */
 export function stringToJson(bytes: Uint8Array, start: number, end: number): string {
   // A call of TextDecoder costs more than copying a short string.
-  if (end - start <= SHORT_STRING) {
+  if (end - start <= MAX_SHORT_STRING_BYTES) {
     const codes = new Array<number>(end - start + 2)
     let count = 1
     for (let at = start; at < end; at++) {
@@ -61,12 +61,12 @@ const QUOTE = 0x22
 const BACKSLASH = 0x5c
 
 const encodeToken = (value: Value): Uint8Array => {
-  if (typeof value === 'string' && isJson(utf8Encode(value))) return utf8Encode(value)
+  if (typeof value === 'string' && isValidJson(utf8Encode(value))) return utf8Encode(value)
   throw new EncodeError('value', 'a JSON value', describe(value))
 }
 
 const encodeStringContent = (value: Value): Uint8Array => {
-  if (typeof value === 'string' && isJson(utf8Encode(`"${value}"`))) return utf8Encode(value)
+  if (typeof value === 'string' && isValidJson(utf8Encode(`"${value}"`))) return utf8Encode(value)
   throw new EncodeError('value', 'text with its quotes and backslashes escaped', describe(value))
 }
 
@@ -187,12 +187,12 @@ export const JSON_TYPE: ValueType = {
   files: [],
   decode: (bytes, start) => {
     const content = bytes.subarray(start)
-    const json = isJson(content) ? readJson(content) : undefined
+    const json = isValidJson(content) ? readJson(content) : undefined
     if (json === undefined) throw new ValueError(start, 'it is not valid JSON')
     return { json, end: bytes.length }
   },
   addRows: (tape, start, end, region) => {
-    if (end - start <= MAX_BYTES_WITH_ROWS && isJson(tape.bytes.subarray(start, end)))
+    if (end - start <= MAX_BYTES_WITH_ROWS && isValidJson(tape.bytes.subarray(start, end)))
       new JsonRows(tape, start, end, region).document()
     else JSON_TEXT.read(tape, start, end, region, new Map())
   },

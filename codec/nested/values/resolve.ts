@@ -3,12 +3,12 @@ import type { Problem } from '../../layout/problem.ts'
 import { decompressLoaded } from '../../records/decompress.ts'
 import type { RecordHeader } from '../../records/value.ts'
 import {
-  type Attempt,
+  type DecodeAttempt,
   findFit,
-  findNearest,
+  findClosestFit,
   findOtherVersion,
-  isComplete,
-  readsMost,
+  hasAllFields,
+  readsMajority,
   tryChosen,
   tryPrefixes,
 } from './attempts.ts'
@@ -23,7 +23,7 @@ import {
   listMessagePrefixes,
   type MessagePrefix,
 } from '../registry/framing.ts'
-import { JSON_TYPE, readJsonDocument, readText } from './json.ts'
+import { JSON_TYPE, readJsonDocument, decodePlainText } from './json.ts'
 import { findKafkaJsonFits } from './kafka-json.ts'
 import { resolveContainer, resolveMsgpack, resolveStoreKey } from './self-describing.ts'
 import {
@@ -145,7 +145,7 @@ function resolveWith(
     return { ...json, framing, type: JSON_TYPE, ...(byId && { match: 'id' }), ...(problem && { problem }) }
   }
   if (byId) {
-    const misnamed = isComplete(attempt) ? undefined : resolveMisnamed(bytes, start, byId, attempt, framing)
+    const misnamed = hasAllFields(attempt) ? undefined : resolveMisnamed(bytes, start, byId, attempt, framing)
     if (misnamed) return misnamed
     if (attempt) return resolveMisfit(bytes, start, attempt, framing, schemas, 'id')
     const problem =
@@ -164,8 +164,9 @@ function resolveWith(
   }
   // Schemas without any ids were given for this very value.
   const isMeant = attempt !== undefined || (context.isAlone === true && schemas.unbound.length === schemas.all.length)
-  const nearest = attempt ?? findNearest(bytes, start, schemas.unbound, { framing, withErrors: isMeant })
-  if (nearest && (isMeant || readsMost(nearest, bytes))) return resolveMisfit(bytes, start, nearest, framing, schemas)
+  const nearest = attempt ?? findClosestFit(bytes, start, schemas.unbound, { framing, withErrors: isMeant })
+  if (nearest && (isMeant || readsMajority(nearest, bytes)))
+    return resolveMisfit(bytes, start, nearest, framing, schemas)
   const problem =
     findWrongWidth(bytes, framing, schemas) ?? remark('schema-missing', schemas.unbound.length, framing.id)
   return { format: 'bytes', framing, problem }
@@ -189,7 +190,7 @@ function resolveMisnamed(
   bytes: Uint8Array,
   start: number,
   schema: ValueSchema,
-  attempt: Attempt | undefined,
+  attempt: DecodeAttempt | undefined,
   framing: Framing,
 ): ResolvedValue | undefined {
   const prefix = schema.kind === 'protobuf' ? listMessagePrefixes(bytes, start, framing)[0] : undefined
@@ -216,7 +217,7 @@ function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValu
     const problem = isWrong || isAlone ? (isWrong ? warn : remark)('prefix-missing', 'JSON', bytes[0]!) : undefined
     return { ...json, problem }
   }
-  const text = readText(bytes)
+  const text = decodePlainText(bytes)
   const attempt = chosen && tryChosen(bytes, 0, chosen)
   // Protobuf that consists of strings looks like text after a line break.
   const mayGuess = bytes.length > 0 && (isAlone || text === undefined || bytes[0] === 0x0a)
@@ -238,7 +239,7 @@ function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValu
       problem: own.suffix ? explainSuffix(bytes, own.suffix, name) : expectsPrefix ? lacksPrefix(name) : undefined,
     }
   }
-  const nearest = attempt ?? (isAlone ? findNearest(bytes, 0, schemas.all, { withErrors: true }) : undefined)
+  const nearest = attempt ?? (isAlone ? findClosestFit(bytes, 0, schemas.all, { withErrors: true }) : undefined)
   // Protobuf that consists of strings is still text with a newline after it.
   if (text !== undefined && !(nearest?.suffix && bytes[0] === 0x0a))
     return { format: 'text', text, problem: lacksPrefix('text') }
@@ -261,7 +262,7 @@ function explainContainer(bytes: Uint8Array, start: number, isUnexpected: boolea
 const findTopicSchema = ({ schemas: { bound }, part, topic }: ValueContext): ValueSchema | undefined =>
   bound.size === 0 ? undefined : bound.get(`${part}:${topic ?? ''}`)
 
-function toResolved({ type, prefix, result }: Attempt, framing?: Framing, match?: 'id' | 'fits'): ResolvedValue {
+function toResolved({ type, prefix, result }: DecodeAttempt, framing?: Framing, match?: 'id' | 'fits'): ResolvedValue {
   const isApicurio = framing?.name === 'confluent' && prefix.nameEnd !== undefined
   const text = result instanceof ValueError ? undefined : result.json
   return {
@@ -291,7 +292,7 @@ function explainSuffix(bytes: Uint8Array, { kind, start }: Suffix, after: string
 function resolveMisfit(
   bytes: Uint8Array,
   start: number,
-  attempt: Attempt,
+  attempt: DecodeAttempt,
   framing: Framing | undefined,
   schemas: Schemas,
   match?: 'id',
@@ -310,8 +311,8 @@ function resolveMisfit(
 function explainMisfit(
   bytes: Uint8Array,
   start: number,
-  attempt: Attempt,
-  other: Attempt | undefined,
+  attempt: DecodeAttempt,
+  other: DecodeAttempt | undefined,
   framing: Framing | undefined,
   schemas: Schemas,
 ): ValueProblem {

@@ -6,11 +6,11 @@ import type { NestedFormat } from '../nested-format.ts'
 import { encodeTextWithout, note, shapeOn, undecodedShape } from '../payload-rows.ts'
 import { addContainerRows, containerToJson, isAvroContainer, readContainer } from '../avro/container.ts'
 import { findSuffix, type SuffixKind } from './damage.ts'
-import { readText } from './json.ts'
+import { decodePlainText } from './json.ts'
 import { MSGPACK_TYPE, startsLikeMsgpackMap } from './msgpack.ts'
 import type { ResolvedValue } from './resolve.ts'
 import { addSuffixRows } from './suffix-rows.ts'
-import { type Decoded, ValueError, type ValueType } from './types.ts'
+import { type DecodeResult, ValueError, type ValueType } from './types.ts'
 
 function attempt<T>(read: () => T): T | ValueError {
   try {
@@ -60,11 +60,11 @@ export function resolveContainer(bytes: Uint8Array, start: number): ResolvedValu
 
 /** The key's own bytes, then `size` bytes of times. There is no marker, so it is read from the end. */
 function defineWindowedKey(name: string, kind: SuffixKind, size: number): ValueType {
-  const decode = (bytes: Uint8Array, start: number): Decoded => {
+  const decode = (bytes: Uint8Array, start: number): DecodeResult => {
     const at = bytes.length - size
     if (at < start) throw new ValueError(start, `its window alone takes ${size} bytes`)
     const own = bytes.subarray(start, at)
-    const [key, first] = [readText(own) ?? `0x${hexEncode(own)}`, int64At(bytes, at)]
+    const [key, first] = [decodePlainText(own) ?? `0x${hexEncode(own)}`, int64At(bytes, at)]
     const window =
       kind === 'session'
         ? { windowStart: int64At(bytes, at + 8), windowEnd: first }
@@ -72,7 +72,7 @@ function defineWindowedKey(name: string, kind: SuffixKind, size: number): ValueT
     return { json: JSON.stringify({ key, ...window }), end: bytes.length }
   }
   const addRows: ValueType['addRows'] = (tape, start, end, region) => {
-    const isText = readText(tape.bytes.subarray(start, end - size)) !== undefined
+    const isText = decodePlainText(tape.bytes.subarray(start, end - size)) !== undefined
     const shape = shapeOn(tape, `windowed key ${region} ${String(isText)}`, () => ({
       ...({ name: 'key', region, role: 'field', words: 'suffix.key' } as const),
       ...(isText

@@ -3,7 +3,12 @@ import type { NodeShape } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
 import type { Suffix, SuffixKind } from './damage.ts'
 
-export const field = (name: string, code: NodeShape['code'], words: string, more?: Partial<NodeShape>): NodeShape => ({
+export const fieldShape = (
+  name: string,
+  code: NodeShape['code'],
+  words: string,
+  more?: Partial<NodeShape>,
+): NodeShape => ({
   name,
   type: code === 'rawBytes' ? 'bytes' : code,
   region: 'record',
@@ -15,16 +20,16 @@ export const field = (name: string, code: NodeShape['code'], words: string, more
 
 export type Sized = readonly [shape: NodeShape, size: number]
 
-const NEWLINE = field('newline', 'rawBytes', 'suffix.newline')
-const time = (name: string): Sized => [field(name, 'int64', `suffix.${name}`), 8]
+const NEWLINE = fieldShape('newline', 'rawBytes', 'suffix.newline')
+const time = (name: string): Sized => [fieldShape(name, 'int64', `suffix.${name}`), 8]
 /** The parts of each suffix. The last shape takes the bytes that remain. */
 const SUFFIXES: Record<SuffixKind, readonly [...Sized[], NodeShape]> = {
   newline: [NEWLINE],
-  padding: [field('padding', 'rawBytes', 'suffix.padding')],
+  padding: [fieldShape('padding', 'rawBytes', 'suffix.padding')],
   window: [time('windowStart'), NEWLINE],
-  'window-sequence': [time('windowStart'), [field('sequence', 'int32', 'suffix.sequence'), 4], NEWLINE],
+  'window-sequence': [time('windowStart'), [fieldShape('sequence', 'int32', 'suffix.sequence'), 4], NEWLINE],
   session: [time('windowEnd'), time('windowStart'), NEWLINE],
-  replaced: [field('damaged', 'rawBytes', 'suffix.replaced', { role: 'undecoded' })],
+  replaced: [fieldShape('damaged', 'rawBytes', 'suffix.replaced', { role: 'undecoded' })],
 }
 
 export function addSuffixRows(tape: Tape, base: number, end: number, { kind, start }: Suffix): void {

@@ -31,7 +31,7 @@ export class ValueError extends Error {
   }
 }
 
-export interface Decoded {
+export interface DecodeResult {
   /** The value as JSON text, which unlike objects keeps long numbers and any key. */
   readonly json: string
   /** Where the value ends. */
@@ -41,18 +41,18 @@ export interface Decoded {
 }
 
 /** The offset after a value that starts at `at`, or -1. */
-export type Skip = (bytes: Uint8Array, at: number, depth: number) => number
+export type SkipField = (bytes: Uint8Array, at: number, depth: number) => number
 
 /** One field of an Avro schema. Steps with the same key read alike. */
-export interface Step {
+export interface AvroStep {
   readonly key: string
-  readonly skip: Skip
+  readonly skip: SkipField
   /** The fewest and the most bytes that it can have. */
   readonly sizes: readonly [min: number, max: number]
 }
 
 /** The fields of a Protobuf value, without their content. */
-export interface Outline {
+export interface ProtobufOutline {
   readonly key: string
   readonly fields: readonly FieldOutline[]
 }
@@ -63,7 +63,7 @@ export interface FieldOutline {
   /** What its content can be: a string, packed varints, a message. */
   readonly isText: boolean
   readonly endsVarint: boolean
-  readonly inner: Outline | undefined
+  readonly inner: ProtobufOutline | undefined
 }
 
 /** An Avro schema, a Protobuf message, or a format without a schema. */
@@ -73,9 +73,9 @@ export interface ValueType {
   /** The file that defines it, then those that it refers to. */
   readonly files: readonly string[]
   /** Throws ValueError. */
-  readonly decode: (bytes: Uint8Array, start: number) => Decoded
-  /** Of a Protobuf message: the fields that it lacks, counted up to `most`; Infinity if `decode` would throw. */
-  readonly countUnknown?: (outline: Outline, most: number) => number
+  readonly decode: (bytes: Uint8Array, start: number) => DecodeResult
+  /** Of a Protobuf message: the fields that it lacks, counted up to `maxCount`; Infinity if `decode` would throw. */
+  readonly countUnknown?: (outline: ProtobufOutline, maxCount: number) => number
   /** Adds rows over exactly `[start, end)` below the open row. Never throws on bytes. */
   readonly addRows: (tape: Tape, start: number, end: number, region: Region) => void
 }
@@ -102,7 +102,7 @@ export interface ValueSchema {
   /** Other schemas with the same id or topic. */
   readonly rivals?: readonly ValueSchema[]
   /** Of an Avro schema that can be guessed. */
-  readonly steps?: () => readonly Step[]
+  readonly steps?: () => readonly AvroStep[]
   /** The types that a value can have, the most likely first. */
   readonly select: (selector: MessageSelector) => readonly ValueType[]
 }

@@ -6,7 +6,7 @@ import type { NodeShape } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
 import type { NestedFormat } from '../nested-format.ts'
 import { isPlainText, note, shapeOn } from '../payload-rows.ts'
-import { TEXT } from '../plain-formats.ts'
+import { PLAIN_TEXT } from '../plain-formats.ts'
 import { isProtobuf, readProtobuf } from '../protobuf/wire-format.ts'
 import { addIndexRows } from '../registry/prefix-format.ts'
 import { isSecretValue } from '../secrets/secret-records.ts'
@@ -29,7 +29,7 @@ import {
   type ValueContext,
   type ValueProblem,
 } from './resolve.ts'
-import { addLeaf, addSuffixRows, field, type Sized } from './suffix-rows.ts'
+import { addLeaf, addSuffixRows, fieldShape, type Sized } from './suffix-rows.ts'
 import type { Schemas } from './types.ts'
 
 const region = 'record'
@@ -39,21 +39,21 @@ function fixedBytes(name: string, size: number, words: string, more?: Partial<No
     if (value instanceof Uint8Array && value.length === size) return value
     throw new EncodeError(name, `${size} bytes`, describe(value))
   }
-  return [field(name, 'rawBytes', words, { encode, ...more }), size]
+  return [fieldShape(name, 'rawBytes', words, { encode, ...more }), size]
 }
 
 const magic = (name: Framing['name']): Sized => [
-  field('magic', 'int8', 'framing.magic', { meaning: () => FRAMING_NAMES[name] }),
+  fieldShape('magic', 'int8', 'framing.magic', { meaning: () => FRAMING_NAMES[name] }),
   1,
 ]
-const ID: Sized = [field('schemaId', 'int32', 'registry.schemaId'), 4]
+const ID: Sized = [fieldShape('schemaId', 'int32', 'registry.schemaId'), 4]
 const GUID = fixedBytes('schemaId', 16, 'framing.guid', { meaning: (value) => formatGuid(value as Uint8Array) })
-const COMPRESSION = field('compression', 'int8', 'framing.compression', { names: { 0: 'none', 5: 'zlib' } })
+const COMPRESSION = fieldShape('compression', 'int8', 'framing.compression', { names: { 0: 'none', 5: 'zlib' } })
 
 const PREFIXES: Partial<Record<Framing['name'], readonly Sized[]>> = {
   confluent: [magic('confluent'), ID],
   'confluent-guid': [magic('confluent-guid'), GUID],
-  'apicurio-2': [magic('apicurio-2'), [field('schemaId', 'int64', 'registry.schemaId'), 8]],
+  'apicurio-2': [magic('apicurio-2'), [fieldShape('schemaId', 'int64', 'registry.schemaId'), 8]],
   'apicurio-3': [magic('apicurio-3'), ID],
   glue: [magic('glue'), [COMPRESSION, 1], GUID],
   'avro-single-object': [
@@ -61,12 +61,12 @@ const PREFIXES: Partial<Record<Framing['name'], readonly Sized[]>> = {
     fixedBytes('fingerprint', 8, 'framing.fingerprint'),
   ],
 }
-const PAYLOAD = field('payload', 'rawBytes', 'registry.payload')
-const SECRET_VALUE = field('text', 'rawText', 'registry.payload', { type: 'text', secret: true })
-const SORTED_INDEX = field('messageIndex', 'uvarint', 'framing.sortedIndex')
-const TYPE_NAME = field('messageType', 'none', 'framing.typeName', { type: 'Ref' })
-const TYPE_NAME_LENGTH = field('length', 'uvarint', 'protobuf.length', { role: 'measure' })
-const FAULTY_INDEXES = field('messageIndexes', 'rawBytes', 'framing.faultyIndexes')
+const PAYLOAD = fieldShape('payload', 'rawBytes', 'registry.payload')
+const SECRET_VALUE = fieldShape('text', 'rawText', 'registry.payload', { type: 'text', secret: true })
+const SORTED_INDEX = fieldShape('messageIndex', 'uvarint', 'framing.sortedIndex')
+const TYPE_NAME = fieldShape('messageType', 'none', 'framing.typeName', { type: 'Ref' })
+const TYPE_NAME_LENGTH = fieldShape('length', 'uvarint', 'protobuf.length', { role: 'measure' })
+const FAULTY_INDEXES = fieldShape('messageIndexes', 'rawBytes', 'framing.faultyIndexes')
 const TYPE_NAME_FIELDS = { 1: { name: 'name', kind: 'string', repeated: false } } as const
 
 function addPrefixRows(tape: Tape, start: number, { name }: Framing): void {
@@ -235,7 +235,7 @@ export const createValueFormat = (schemas: Schemas, printed?: PrintedContext): N
       const length = framing.isCompressed === true ? framing.length : (value.prefix?.end ?? framing.length)
       noteValueProblem(tape, start, start + length, remark('prefix-not-skipped', length, framing.id))
     }
-    if (value.format === 'text') TEXT.read(tape, start, end, region, new Map())
+    if (value.format === 'text') PLAIN_TEXT.read(tape, start, end, region, new Map())
     else addValueRows(tape, start, end, value, context)
     return { label: describeValue(value) }
   },

@@ -34,7 +34,7 @@ import {
   trueRecords,
   VALUE_CAPTURES,
 } from '../../testdata/values.ts'
-import { isJson } from './is-json.ts'
+import { isValidJson } from './is-json.ts'
 
 await loadCodecs()
 const schemas = await loadSchemas({ files: schemaFiles() })
@@ -222,7 +222,7 @@ describe('mutated input', () => {
         const at = offset % (json.length + 1)
         const text = json.slice(0, at) + piece + json.slice(at + count)
         const parses = expect(() => JSON.parse(text) as unknown)
-        ;(isJson(utf8Encode(text)) ? parses.not : parses).toThrow()
+        ;(isValidJson(utf8Encode(text)) ? parses.not : parses).toThrow()
       }),
       { numRuns: runs(4000), seed: 1 },
     )

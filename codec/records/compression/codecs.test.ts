@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { MeaningTable } from '../../catalog/meaning-tables.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import { compress, decompress } from '../decompress.ts'
-import { codecOf, codecWords, compressionOf, compressionsFor } from './codecs.ts'
+import { codecOf, describeCodecs, compressionOf, compressionsFor } from './codecs.ts'
 
 it('has the names and numbers of the catalog', () => {
   const source = readFileSync(new URL('../../catalog/meanings.json', import.meta.url), 'utf8')
@@ -21,8 +21,8 @@ it('loads the code of each codec', async () => {
 })
 
 it('knows the first record format of each codec', () => {
-  expect(codecWords(1)).toBe('gzip, snappy or lz4')
-  expect(codecWords(2)).toBe('gzip, snappy, lz4 or zstd')
+  expect(describeCodecs(1)).toBe('gzip, snappy or lz4')
+  expect(describeCodecs(2)).toBe('gzip, snappy, lz4 or zstd')
 })
 
 it('names every value of the bits', () => {

@@ -4,12 +4,12 @@
  */
 import type { HeaderChecksum } from './lz4.ts'
 import type { Output } from './output.ts'
-import type { Framing } from './xerial.ts'
+import type { SnappyFraming } from './xerial.ts'
 
 /** The variant of a compressed stream, if its codec has several. */
 export interface StreamForm {
   /** For snappy: whether the blocks are in the framing of the Java client. */
-  framing?: Framing
+  framing?: SnappyFraming
   /**
    * For lz4: which bytes the checksum of the frame's header was computed over; `wrong` is accepted with magic 0 only.
    */
@@ -85,7 +85,7 @@ export const isAllowed = (magic: number, attributes: number): boolean =>
   compressionsFor(magic).some(({ id }) => id === (attributes & 7))
 
 /** The codecs that records of this magic can be compressed with: `gzip, snappy or lz4`. */
-export function codecWords(magic: number): string {
+export function describeCodecs(magic: number): string {
   const names = compressionsFor(magic)
     .slice(1)
     .map(({ name }) => name)

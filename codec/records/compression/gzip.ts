@@ -10,11 +10,11 @@ import type { Output } from './output.ts'
 import { StreamError } from './output.ts'
 
 /** The size of the pieces given to pako and taken from it. It limits how much output one call can make. */
-const CHUNK = 16 * 1024
+const CHUNK_BYTES = 16 * 1024
 const MAGIC = Uint8Array.of(0x1f, 0x8b)
 /** Size of the fixed part of a header, and of the trailer (CRC-32 and length). */
-const HEAD = 10
-const TRAILER = 8
+const HEADER_BYTES = 10
+const TRAILER_BYTES = 8
 /** Bits of the flags byte. */
 const HEAD_CRC = 2
 const EXTRA = 4
@@ -28,7 +28,7 @@ interface InflateState {
 
 /** Reads all members into `output`. Throws StreamError; `output` has the part read before the error. */
 export function gzipDecompress(bytes: Uint8Array, output: Output): void {
-  if (bytes.length === 0) throw new StreamError('truncated', 0, HEAD + TRAILER, 0)
+  if (bytes.length === 0) throw new StreamError('truncated', 0, HEADER_BYTES + TRAILER_BYTES, 0)
   for (let at = 0; at < bytes.length;) at = readMember(bytes, at, output)
 }
 
@@ -37,13 +37,13 @@ function readMember(bytes: Uint8Array, start: number, output: Output): number {
   const trailer = inflate(bytes, headEnd(bytes, start), output)
   if (start > 0) output.tolerate(start, 'a second gzip member', 'one member')
   if (bytes[start + 3]! >= HEAD_CRC) output.tolerate(start + 3, 'optional gzip header fields', 'none')
-  need(bytes, trailer, TRAILER)
+  need(bytes, trailer, TRAILER_BYTES)
   const computed = crc32(output.view(from))
   const stored = littleEndian(bytes, trailer)
   if (stored !== computed) throw new StreamError('checksum', trailer, computed, stored)
   const length = littleEndian(bytes, trailer + 4)
   if (length !== output.length - from) throw new StreamError('corrupt', trailer + 4, output.length - from, length)
-  return trailer + TRAILER
+  return trailer + TRAILER_BYTES
 }
 
 /** The offset where the deflate stream begins. */
@@ -56,11 +56,11 @@ function headEnd(bytes: Uint8Array, start: number): number {
       hexEncode(MAGIC, ' '),
       hexEncode(magic, ' '),
     )
-  need(bytes, start, HEAD)
+  need(bytes, start, HEADER_BYTES)
   const flags = bytes[start + 3]!
   if (bytes[start + 2] !== 8) throw new StreamError('corrupt', start + 2, 'method 8', bytes[start + 2]!)
   if (flags >= 32) throw new StreamError('corrupt', start + 3, 'flags below 32', flags)
-  let at = start + HEAD
+  let at = start + HEADER_BYTES
   if ((flags & EXTRA) !== 0) {
     need(bytes, at, 2)
     at += 2 + (bytes[at]! | (bytes[at + 1]! << 8))
@@ -83,14 +83,14 @@ function headEnd(bytes: Uint8Array, start: number): number {
 
 /** Returns where the stream ends. After an error, the output still in pako's buffer is kept too. */
 function inflate(bytes: Uint8Array, start: number, output: Output, raw = true): number {
-  const inflater = new Inflate({ raw, chunkSize: CHUNK })
+  const inflater = new Inflate({ raw, chunkSize: CHUNK_BYTES })
   const { strm } = inflater as unknown as InflateState
   let at = start
   inflater.onData = (chunk) => {
     output.append(chunk, at)
   }
-  for (; at < bytes.length; at += CHUNK) {
-    inflater.push(bytes.subarray(at, at + CHUNK), false)
+  for (; at < bytes.length; at += CHUNK_BYTES) {
+    inflater.push(bytes.subarray(at, at + CHUNK_BYTES), false)
     if (!inflater.ended) continue
     if (inflater.err === 0) return at + strm.next_in
     if (strm.output) output.append(strm.output.subarray(0, strm.next_out), at)
@@ -110,12 +110,12 @@ async function* decompressChunks(chunks: AsyncIterable<Uint8Array>): AsyncGenera
       if (!inflater) {
         while (chunk[at] === 0) at++
         if (at === chunk.length) break
-        inflater = new Inflate({ windowBits: 31, chunkSize: 16 * CHUNK })
+        inflater = new Inflate({ windowBits: 31, chunkSize: 16 * CHUNK_BYTES })
         inflater.onData = (bytes) => void ready.push(bytes)
       }
       const { strm } = inflater as unknown as InflateState
       // Flushed at the end of each chunk, because a pipe may not deliver the next one for a while.
-      inflater.push(chunk.subarray(at, at + CHUNK), at + CHUNK >= chunk.length && Z_SYNC_FLUSH)
+      inflater.push(chunk.subarray(at, at + CHUNK_BYTES), at + CHUNK_BYTES >= chunk.length && Z_SYNC_FLUSH)
       at += strm.next_in
       yield* ready.splice(0)
       if (inflater.err !== 0) {

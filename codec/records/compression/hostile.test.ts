@@ -25,13 +25,13 @@ const steps = fc.array(
   { minLength: 1, maxLength: 12 },
 )
 
-/** The bytes before the first step that is wrong, and whether there is one. No output is longer than `most`. */
-function plainly(all: readonly Step[], most = Infinity): { bytes: number[]; isWrong: boolean } {
+/** The bytes before the first step that is wrong, and whether there is one. No output is longer than `max`. */
+function plainly(all: readonly Step[], max = Infinity): { bytes: number[]; isWrong: boolean } {
   const bytes: number[] = []
   for (const { literals, distance, length } of all) {
-    if (bytes.length + literals.length > most) return { bytes, isWrong: true }
+    if (bytes.length + literals.length > max) return { bytes, isWrong: true }
     bytes.push(...literals)
-    if (distance < 1 || distance > bytes.length || bytes.length + length > most) return { bytes, isWrong: true }
+    if (distance < 1 || distance > bytes.length || bytes.length + length > max) return { bytes, isWrong: true }
     for (let i = 0; i < length; i++) bytes.push(bytes.at(-distance)!)
   }
   return { bytes, isWrong: false }

@@ -10,7 +10,7 @@ import { partly, StreamError } from './output.ts'
 import { xxhash32 } from './xxhash32.ts'
 
 const MAGIC = 0x184d2204
-const BLOCK = 64 * 1024
+const BLOCK_BYTES = 64 * 1024
 
 /** Which bytes the header checksum was computed over. */
 export type HeaderChecksum = 'right' | 'with-magic' | 'wrong'
@@ -165,8 +165,8 @@ export function lz4Compress(bytes: Uint8Array, withMagic = false): Uint8Array {
   const header = Uint8Array.of(0x04, 0x22, 0x4d, 0x18, 0x60, 0x40)
   writer.raw(header)
   writer.int8(xxhash32(header.subarray(withMagic ? 0 : 4)) >> 8)
-  for (let at = 0; at < bytes.length; at += BLOCK) {
-    const block = bytes.subarray(at, at + BLOCK)
+  for (let at = 0; at < bytes.length; at += BLOCK_BYTES) {
+    const block = bytes.subarray(at, at + BLOCK_BYTES)
     const compressed = compressBlock(block)
     const stored = compressed.length >= block.length
     littleEndian(writer, stored ? block.length + 0x80000000 : compressed.length)

@@ -14,9 +14,8 @@ class PlainOutput {
     }
   }
   repeat(distance: number, count: number, from: number, offset: number): void {
-    const most = this.bytes.length - from
-    if (distance < 1 || distance > most)
-      throw new StreamError('corrupt', offset, `a distance of 1 to ${most}`, distance)
+    const max = this.bytes.length - from
+    if (distance < 1 || distance > max) throw new StreamError('corrupt', offset, `a distance of 1 to ${max}`, distance)
     if (this.bytes.length + count > this.limit) throw new StreamError('over-limit', offset, this.limit, 'more')
     for (let i = 0; i < count; i++) this.bytes.push(this.bytes.at(-distance)!)
   }

@@ -35,7 +35,7 @@ export interface Deviation {
 }
 
 /** Up to this many bytes, a loop is faster than `set`. */
-const SHORT = 48
+const MAX_LOOP_COPY_BYTES = 48
 
 export class Output {
   #bytes: Uint8Array
@@ -82,7 +82,7 @@ export class Output {
     const at = this.length
     const count = end - start
     const target = this.#bytes
-    if (count > SHORT || count > target.length - at) this.#copyLong(bytes, start, end, offset)
+    if (count > MAX_LOOP_COPY_BYTES || count > target.length - at) this.#copyLong(bytes, start, end, offset)
     else {
       for (let i = 0; i < count; i++) target[at + i] = bytes[start + i]!
       this.length = at + count

@@ -53,10 +53,10 @@ export function snappyDecompress(bytes: Uint8Array, output: Output): void {
  */
 function blockLength(view: DataView, at: number): number {
   const size = view.getInt32(at)
-  const most = view.byteLength - at - 4
-  if ((size >= 0 && size <= most) || view.getInt32(XERIAL.length, true) !== 1) return size
-  const turned = view.getInt32(at, true)
-  return turned >= 0 && turned <= most ? turned : size
+  const remaining = view.byteLength - at - 4
+  if ((size >= 0 && size <= remaining) || view.getInt32(XERIAL.length, true) !== 1) return size
+  const swapped = view.getInt32(at, true)
+  return swapped >= 0 && swapped <= remaining ? swapped : size
 }
 
 function readBlock(bytes: Uint8Array, start: number, end: number, output: Output): void {
@@ -78,7 +78,7 @@ function readBlock(bytes: Uint8Array, start: number, end: number, output: Output
 }
 
 /** Elements that are read in one call. V8 compiles a function well only if it is called often and returns often. */
-const TOGETHER = 1024
+const ELEMENTS_PER_CALL = 1024
 
 /** Reads some elements of a block that began at `from` in the output and fills it up to `stop`. Returns where the next one begins. */
 function readElements(
@@ -90,7 +90,7 @@ function readElements(
   stop: number,
 ): number {
   let at = start
-  for (let i = 0; i < TOGETHER && at < end; i++) {
+  for (let i = 0; i < ELEMENTS_PER_CALL && at < end; i++) {
     const tag = bytes[at]!
     const kind = tag & 3
     const high = tag >> 2

@@ -1,7 +1,7 @@
 /** The framing that Kafka's Java client puts around snappy blocks. It has its own file for code that needs no codec. */
 
 /** `xerial`: blocks in that framing; `raw`: one block without it. */
-export type Framing = 'raw' | 'xerial'
+export type SnappyFraming = 'raw' | 'xerial'
 
 /** The magic: 0x82, the letters SNAPPY, 0. */
 export const XERIAL: readonly number[] = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00]

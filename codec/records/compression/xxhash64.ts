@@ -52,11 +52,11 @@ function readStripes(view: DataView, end: number): [bigint, bigint, bigint, bigi
       const more = (Math.imul(wordLow, 0xc2b2ae3d) + Math.imul(wordHigh, 0x27d4eb4f)) | 0
       const high = (highs[lane]! + carry + more + highProduct(wordLow, 0xeb4f, 0x27d4)) | 0
       // Rotated by 31 bits, then times P1.
-      const turnedLow = (low << 31) | (high >>> 1)
-      const turnedHigh = (high << 31) | (low >>> 1)
-      const rest = (Math.imul(turnedLow, 0x9e3779b1) + Math.imul(turnedHigh, 0x85ebca87)) | 0
-      lows[lane] = Math.imul(turnedLow, 0x85ebca87)
-      highs[lane] = (highProduct(turnedLow, 0xca87, 0x85eb) + rest) | 0
+      const rotatedLow = (low << 31) | (high >>> 1)
+      const rotatedHigh = (high << 31) | (low >>> 1)
+      const rest = (Math.imul(rotatedLow, 0x9e3779b1) + Math.imul(rotatedHigh, 0x85ebca87)) | 0
+      lows[lane] = Math.imul(rotatedLow, 0x85ebca87)
+      highs[lane] = (highProduct(rotatedLow, 0xca87, 0x85eb) + rest) | 0
     }
   const lane = (i: number): bigint => (BigInt(highs[i]! >>> 0) << 32n) | BigInt(lows[i]! >>> 0)
   return [lane(0), lane(1), lane(2), lane(3)]

@@ -23,7 +23,7 @@ export class ForwardBits {
     this.#bit += count
     if (this.#bit > (this.end - this.start) * 8) throw new StreamError('truncated', this.end, 'more bits', 0)
   }
-  take(count: number): number {
+  read(count: number): number {
     const bits = this.peek(count)
     this.skip(count)
     return bits
@@ -66,7 +66,7 @@ export class BackwardBits {
   }
 
   /** At most 25 bits. */
-  take(count: number): number {
+  read(count: number): number {
     this.left -= count
     return this.at(this.left, count)
   }

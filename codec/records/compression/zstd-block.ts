@@ -117,9 +117,9 @@ export class BlockReader {
     at = this.#table(2, (modes >> 2) & 3, fixed.matches, at, end, 9, 52)
     const stream = new BackwardBits(this.bytes, at, end)
     const [lengths, offsets, matches] = this.#tables as [FseTable, FseTable, FseTable]
-    let lengthState = stream.take(lengths.log)
-    let offsetState = stream.take(offsets.log)
-    let matchState = stream.take(matches.log)
+    let lengthState = stream.read(lengths.log)
+    let offsetState = stream.read(offsets.log)
+    let matchState = stream.read(matches.log)
     // The place in the stream is a local variable, because this loop takes most of the time.
     let { left } = stream
     let used = 0

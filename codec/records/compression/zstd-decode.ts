@@ -6,7 +6,7 @@ import { xxhash64Low } from './xxhash64.ts'
 import { BlockReader } from './zstd-block.ts'
 
 const MAGIC = 0xfd2fb528
-const MOST_OF_A_BLOCK = 128 * 1024
+const MAX_BLOCK_BYTES = 128 * 1024
 
 /** Reads all frames into `output`. Throws StreamError; `output` has the part read before the error. */
 export function zstdDecompress(bytes: Uint8Array, output: Output): void {
@@ -64,7 +64,7 @@ function readHeader(bytes: Uint8Array, start: number): FrameHeader {
   if (single) window = contentSize
   return {
     end: at + sizeSize,
-    blockMax: Math.min(window, MOST_OF_A_BLOCK),
+    blockMax: Math.min(window, MAX_BLOCK_BYTES),
     contentSize,
     hasChecksum: (flags & 4) !== 0,
   }
@@ -130,6 +130,6 @@ export function isZstdTruncated(bytes: Uint8Array): boolean {
   return end > bytes.length
 }
 
-function limitBlock(size: number, most: number, at: number): void {
-  if (size > most) throw new StreamError('corrupt', at - 3, `a block of at most ${most}`, size)
+function limitBlock(size: number, maxBytes: number, at: number): void {
+  if (size > maxBytes) throw new StreamError('corrupt', at - 3, `a block of at most ${maxBytes}`, size)
 }

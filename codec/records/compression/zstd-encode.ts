@@ -6,8 +6,8 @@ import { Writer } from '../../bytes/writer.ts'
 import { LITERAL_LENGTHS, MATCH_LENGTHS, predefined, type CodeTable } from './zstd-codes.ts'
 import type { FseTable } from './zstd-fse.ts'
 
-const BLOCK = 128 * 1024
-const SHORTEST = 4
+const BLOCK_BYTES = 128 * 1024
+const MIN_MATCH_BYTES = 4
 
 interface Sequence {
   readonly literals: number
@@ -22,7 +22,7 @@ export function zstdCompress(bytes: Uint8Array): Uint8Array {
   const seen = new Int32Array(1 << 15).fill(-1)
   let at = 0
   do {
-    const end = Math.min(bytes.length, at + BLOCK)
+    const end = Math.min(bytes.length, at + BLOCK_BYTES)
     writeBlock(writer, bytes, at, end, seen)
     at = end
   } while (at < bytes.length)
@@ -51,7 +51,7 @@ function findSequences(
   const sequences: Sequence[] = []
   const literals = new Writer(end - start)
   let anchor = start
-  for (let at = start; at + SHORTEST <= end;) {
+  for (let at = start; at + MIN_MATCH_BYTES <= end;) {
     const word = bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
     const slot = Math.imul(word, 0x9e3779b1) >>> 17
     const candidate = seen[slot]!
@@ -59,7 +59,7 @@ function findSequences(
     let length = 0
     if (candidate >= 0 && at - candidate < 1 << 21)
       while (at + length < end && length < 65538 && bytes[candidate + length] === bytes[at + length]) length++
-    if (length < SHORTEST) {
+    if (length < MIN_MATCH_BYTES) {
       at++
       continue
     }

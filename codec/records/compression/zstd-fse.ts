@@ -57,7 +57,7 @@ export function readTable(
   maxSymbol: number,
 ): { table: FseTable; end: number } {
   const stream = new ForwardBits(bytes, start, end)
-  const log = stream.take(4) + 5
+  const log = stream.read(4) + 5
   if (log > maxLog) throw new StreamError('corrupt', start, `an accuracy of at most ${maxLog}`, log)
   const counts: number[] = []
   let remaining = 1 << log
@@ -80,7 +80,7 @@ export function readTable(
     counts.push(count)
     if (count === 0)
       for (let repeat = 3; repeat === 3;) {
-        repeat = stream.take(2)
+        repeat = stream.read(2)
         for (let i = 0; i < repeat; i++) counts.push(0)
       }
   }
@@ -96,13 +96,13 @@ export class FseState {
     readonly table: FseTable,
     bits: BackwardBits,
   ) {
-    this.state = bits.take(table.log)
+    this.state = bits.read(table.log)
   }
   get symbol(): number {
     return this.table.symbols[this.state]!
   }
   advance(bits: BackwardBits): void {
     const { state, table } = this
-    this.state = table.bases[state]! + bits.take(table.bits[state]!)
+    this.state = table.bases[state]! + bits.read(table.bits[state]!)
   }
 }

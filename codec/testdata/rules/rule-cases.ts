@@ -1,7 +1,7 @@
 /** For every field of every rule, a change that breaks the rule in the API's sound request. */
 import { getApi, getMessage } from '../../index.ts'
 import { ZERO_UUID } from '../../rules/rule.ts'
-import { RULES } from '../../rules/violations.ts'
+import { BROKER_RULES } from '../../rules/violations.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { ResolvedType } from '../../schema/types.ts'
 import { batch, encodeRequest, SOUND_REQUESTS, type Body, type Cluster } from './sound-requests.ts'
@@ -247,7 +247,7 @@ function findVersion(api: string, path: string): number {
 
 export const listRuleCases = (): RuleCase[] =>
   BREACHES.flatMap(([code, pattern, value, options = {}], index) => {
-    const fields = new Set(RULES.flatMap((rule) => (rule.code === code ? rule.fields : [])))
+    const fields = new Set(BROKER_RULES.flatMap((rule) => (rule.code === code ? rule.fields : [])))
     return [...fields]
       .filter((field) => pattern.test(field))
       .map((field): RuleCase => {
