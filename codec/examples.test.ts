@@ -14,7 +14,7 @@ import {
   valueOf,
 } from './index.ts'
 import { hasSecrets } from './layout/secrets.ts'
-import { EXAMPLE_CLUSTER } from './message/world.ts'
+import { EXAMPLE_CLUSTER } from './message/example-cluster.ts'
 
 const NAMES = new Map<string, string>(
   EXAMPLE_CLUSTER.topic.flatMap(({ topic, id }) => [[id, topic] as const, [topic, topic] as const]),

@@ -166,7 +166,7 @@ export {
 } from './output/record-lines.ts'
 export { sameBytes } from './bytes/byte-arrays.ts'
 export { sameSpec, UNRECOGNISED_FORMAT } from './frame/frame-spec.ts'
-export { findKafkaJsonFits } from './nested/values/kafka-json.ts'
+export { findKafkaJsonFits } from './nested/values/detect-kafka-json.ts'
 export { findStop } from './layout/layout.ts'
 export { formatNewline } from './diagnose/format-diagnosis.ts'
 export { formatOfStoredFile, topicOfSegment } from './sources/log/stored-files.ts'

@@ -2,7 +2,7 @@
 import type { VersionRange } from '../schema/types.ts'
 import { getApi } from './apis.ts'
 import { MESSAGES } from './generated/facts.ts'
-import { readHead } from './read-facts.ts'
+import { readHead } from './read-schema-line.ts'
 
 /** An entry of the list of messages. */
 export interface MessageInfo {

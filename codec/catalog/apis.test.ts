@@ -3,7 +3,7 @@ import { inRange, versionsOf } from '../schema/versions.ts'
 import { listMessages } from './all-messages.ts'
 import { getApi, listApis } from './apis.ts'
 import { GROUPS } from './groups.ts'
-import { getMessage, hasMessage } from './message-facts.ts'
+import { getMessage, hasMessage } from './message-schemas.ts'
 import { getRecordType, listRecordTypes } from './record-types.ts'
 
 const api = (name: string) => {

@@ -5,7 +5,7 @@ import { listMessages } from './all-messages.ts'
 import { listApis } from './apis.ts'
 import type { FieldMeaning, MeaningTable } from './meaning-tables.ts'
 import { MEANINGS } from './meaning-tables.ts'
-import { getMessage } from './message-facts.ts'
+import { getMessage } from './message-schemas.ts'
 
 interface Source {
   readonly tables: Readonly<Record<string, MeaningTable & { readonly source: string }>>

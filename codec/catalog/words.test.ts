@@ -4,7 +4,7 @@ import type { FieldSchema } from '../schema/types.ts'
 import { listMessages } from './all-messages.ts'
 import { listApis } from './apis.ts'
 import { NODES } from './generated/words.ts'
-import { getMessage } from './message-facts.ts'
+import { getMessage } from './message-schemas.ts'
 
 const batch = [
   'baseOffset', 'batchLength', 'partitionLeaderEpoch', 'magic', 'crc', 'attributes', 'lastOffsetDelta', 'baseTimestamp',

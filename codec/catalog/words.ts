@@ -2,7 +2,7 @@
 import type { FieldSchema, MessageSchema } from '../schema/types.ts'
 import { getApi } from './apis.ts'
 import type * as Generated from './generated/words.ts'
-import { getMessage, hasMessage } from './message-facts.ts'
+import { getMessage, hasMessage } from './message-schemas.ts'
 
 /** The description of an API. */
 export interface ApiWords {

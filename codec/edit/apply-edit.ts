@@ -6,11 +6,11 @@ import type { Layout } from '../layout/layout.ts'
 import type { CompressedField } from '../nested/compressed-field.ts'
 import { compressedField } from '../nested/compressed-field.ts'
 import { compress } from '../records/decompress.ts'
-import { findCompressedRecords } from '../records/is-compressed.ts'
+import { findCompressedRecords } from '../records/find-compressed.ts'
 import type { Edit } from './edit.ts'
 import { spliceEdit } from './edit.ts'
 import { editInside } from './edit-inside.ts'
-import { changeRecordFormat } from './reform.ts'
+import { changeRecordFormat } from './record-format.ts'
 
 /**
  * The new bytes, of the outermost layout if `layout` is of decompressed bytes. A path into a compressed batch continues

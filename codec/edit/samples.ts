@@ -1,10 +1,10 @@
 /** Ready-made values of any message, and the frames of an example: a request, and the response that answers it. */
 import type { ApiInfo } from '../catalog/apis.ts'
-import { getMessage } from '../catalog/message-facts.ts'
+import { getMessage } from '../catalog/message-schemas.ts'
 import { encodeFrame } from '../frame/encode-frame.ts'
 import { messageOf, type Side } from '../frame/header.ts'
 import { encodeMessage } from '../message/encode.ts'
-import { filledSample } from '../message/populate.ts'
+import { filledSample } from '../message/fill-example.ts'
 import { plainSample, type SampleKind } from '../message/sample.ts'
 import { encodeBatch } from '../records/encode.ts'
 import { utf8Encode } from '../bytes/utf8.ts'

@@ -12,7 +12,7 @@ import { contentStart } from '../layout/read-value.ts'
 import type { Role, ValueCode } from '../layout/shape.ts'
 import { int32At } from '../bytes/numbers.ts'
 import { BATCH_HEADER, LOG_OVERHEAD } from '../records/value.ts'
-import { updateEnclosingLengths, writeCount } from './enclose.ts'
+import { updateEnclosingLengths, writeCount } from './enclosing-lengths.ts'
 import { Patches } from './patches.ts'
 
 /**

@@ -1,6 +1,6 @@
 /** The header and the message of a frame, and the names of header fields, which differ from the names in the schemas. */
 import type { ApiInfo } from '../catalog/apis.ts'
-import { getMessage } from '../catalog/message-facts.ts'
+import { getMessage } from '../catalog/message-schemas.ts'
 import type { MessagePlan } from '../message/plan.ts'
 import { planMessage } from '../message/plan.ts'
 import { resolveMessage } from '../schema/resolve.ts'

@@ -1,6 +1,12 @@
 /** The shape of a row: its name, how its bytes are read, and its role among its neighbours. */
-import type { ResolvedField, ResolvedStruct, ResolvedType, Value } from '../schema/types.ts'
+import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType, Value } from '../schema/types.ts'
 import type { Tape } from './tape.ts'
+
+// The message whose fields are the rows below a row: a body or header, or a structure found inside bytes.
+
+/** The message's schema; undefined for structs that are only part of a message. */
+export const messageOfShape = ({ struct }: NodeShape): ResolvedMessage | undefined =>
+  struct && 'schema' in struct ? (struct as ResolvedMessage) : undefined
 
 /** The seven colour-coded regions of the legend. */
 export const REGIONS = ['frame', 'header', 'request', 'batch', 'record', 'response', 'tags'] as const

@@ -1,5 +1,5 @@
 /** Reads JSON without loss: whole numbers beyond 2^53 become bigint. Brokers write them as plain numbers. */
-import { findJsonSyntaxError } from './json-mistake.ts'
+import { findJsonSyntaxError } from './json-syntax-error.ts'
 
 /** More digits than any field can hold. JSON.parse handles longer exponents and returns infinity. */
 const MAX_DIGITS = 400

@@ -3,11 +3,11 @@
  * the codec.
  */
 import type { Layout } from '../layout/layout.ts'
-import { messageOfShape } from '../layout/message-of.ts'
+import { messageOfShape } from '../layout/shape.ts'
 import { contentStart } from '../layout/read-value.ts'
 import { codecWithId } from '../records/compression/codecs.ts'
 import type { AnyCodec } from '../records/decompress.ts'
-import { findCompressedRecords } from '../records/is-compressed.ts'
+import { findCompressedRecords } from '../records/find-compressed.ts'
 import { laterIn } from '../records/later-records.ts'
 
 export interface CompressedField {

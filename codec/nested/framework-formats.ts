@@ -4,7 +4,7 @@
  */
 import { messageFromJson } from '../schema/parse.ts'
 import type { NestedFormat } from './nested-format.ts'
-import { type Leading, structureFormat } from './versioned.ts'
+import { type Leading, structureFormat } from './catalog-formats.ts'
 
 type Field = Readonly<Record<string, unknown>>
 

@@ -1,6 +1,6 @@
 /** The indexes beside a log segment: entries of one size, without a count before them, and zeros up to the size of the file. */
 import { int32At, int64At, isRecentTime } from '../bytes/numbers.ts'
-import { getMessage } from '../catalog/message-facts.ts'
+import { getMessage } from '../catalog/message-schemas.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { Decoder } from '../message/decode.ts'
 import { planMessage } from '../message/plan.ts'
@@ -8,7 +8,7 @@ import { parseSchema } from '../schema/parse.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import type { MessageSchema } from '../schema/types.ts'
 import type { NestedFormat } from './nested-format.ts'
-import { byRegion, note, undecodedShape } from './payload-rows.ts'
+import { byRegion, note, undecodedShape } from './row-helpers.ts'
 
 type Fields = Readonly<Record<string, readonly [type: string, about: string]>>
 

@@ -5,7 +5,7 @@ import { utf8Encode } from '../bytes/utf8.ts'
 import { isUtf8 } from '../bytes/utf8.ts'
 import type { NodeShape, Region } from '../layout/shape.ts'
 import type { Value } from '../schema/types.ts'
-import { byRegion, isPlainText, note, undecodedShape } from './payload-rows.ts'
+import { byRegion, isPlainText, note, undecodedShape } from './row-helpers.ts'
 import type { NestedFormat } from './nested-format.ts'
 
 /** The longest text that is parsed as JSON in order to list the formats that fit. */

@@ -1,6 +1,6 @@
 /** Finds the field of a row in its message's schema. The catalog's words and meanings use these names. */
 import type { Layout } from '../layout/layout.ts'
-import { messageOfShape } from '../layout/message-of.ts'
+import { messageOfShape } from '../layout/shape.ts'
 
 /** A field by its message and the schema's names from there down; an element has the path of its array. */
 export interface FieldPath {

@@ -1,9 +1,13 @@
 /** Finds the meaning of a row's value in the tables of the catalog: its name, the other named values, and its bits. */
-import type { MeaningBitGroup, FieldMeaning, MeaningTable, MeaningValue } from '../catalog/meaning-tables.ts'
-import { MEANINGS } from '../catalog/meaning-tables.ts'
+import {
+  type FieldMeaning,
+  type MeaningBitGroup,
+  MEANINGS,
+  type MeaningTable,
+  type MeaningValue,
+} from '../catalog/meaning-tables.ts'
 import type { Layout } from '../layout/layout.ts'
-import { messageOfShape } from '../layout/message-of.ts'
-import type { NodeShape } from '../layout/shape.ts'
+import { messageOfShape, type NodeShape } from '../layout/shape.ts'
 import { fieldPathOf } from './field-path.ts'
 
 /** The meaning of a row in the catalog. */

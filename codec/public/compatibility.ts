@@ -1,7 +1,7 @@
 /** Keeps programs working that were written for earlier releases. Only the root entry imports this file. */
 import { getApi } from '../catalog/apis.ts'
 import { MEANINGS, type Meanings } from '../catalog/meaning-tables.ts'
-import { addMessages } from '../catalog/message-facts.ts'
+import { addMessages } from '../catalog/message-schemas.ts'
 import { decodePlainFrame as decodePlain } from '../frame/decode-frame.ts'
 import { openedAs } from '../frame/choose-format.ts'
 import * as codec from './released.ts'

@@ -4,12 +4,32 @@ import { EncodeError } from '../bytes/encode-error.ts'
 import { describe, writeScalar } from '../bytes/scalars.ts'
 import { Writer } from '../bytes/writer.ts'
 import { checkObject } from './check-batch.ts'
-import { codecOf, describeCodecs, compressionOf, isAllowed } from './compression/codecs.ts'
+import { codecOf, compressionOf, describeCodecs, isAllowed } from './compression/codecs.ts'
 import { compress } from './decompress.ts'
-import { largestDelta, lastDelta } from './deltas.ts'
-import { writeInt32Bytes } from './int32-bytes.ts'
-import type { RecordBatch, RecordValue } from './value.ts'
-import { LOG_OVERHEAD, MAGIC_OFFSET, MESSAGE_HEAD } from './value.ts'
+import {
+  largestDelta,
+  lastDelta,
+  LOG_OVERHEAD,
+  MAGIC_OFFSET,
+  MESSAGE_HEAD,
+  type RecordBatch,
+  type RecordValue,
+} from './value.ts'
+
+// Keys and values of messages of magic 0 and 1: bytes after an int32 length.
+
+/** Bytes after their int32 length; null is length -1. */
+export function encodeInt32Bytes(bytes: Uint8Array | null): Uint8Array {
+  const writer = new Writer((bytes?.length ?? 0) + 4)
+  writeInt32Bytes(writer, bytes)
+  return writer.finish()
+}
+
+/** Writes them. */
+function writeInt32Bytes(writer: Writer, bytes: Uint8Array | null): void {
+  writer.int32(bytes?.length ?? -1)
+  if (bytes) writer.raw(bytes)
+}
 
 interface Message {
   readonly offset: bigint

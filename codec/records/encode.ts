@@ -8,11 +8,18 @@ import { Writer } from '../bytes/writer.ts'
 import { checkBatch, checkObject } from './check-batch.ts'
 import { codecOf, compressionOf } from './compression/codecs.ts'
 import { compress } from './decompress.ts'
-import { largestDelta, lastDelta } from './deltas.ts'
+import {
+  BATCH_HEADER,
+  CRC_START,
+  largestDelta,
+  lastDelta,
+  LOG_OVERHEAD,
+  type RecordBatch,
+  type RecordHeader,
+  type RecordValue,
+} from './value.ts'
 import { encodeMessages } from './encode-message.ts'
 import { writePlainRecord } from './encode-plain-record.ts'
-import type { RecordBatch, RecordHeader, RecordValue } from './value.ts'
-import { BATCH_HEADER, CRC_START, LOG_OVERHEAD } from './value.ts'
 
 /** One batch of any magic and compression; magic 0 and 1 give messages. Rejects with EncodeError. */
 export async function encodeAnyBatch(batch: RecordBatch, path: string): Promise<Uint8Array> {

@@ -2,7 +2,7 @@
 import type { Layout } from '../layout/layout.ts'
 import { childRows } from '../message/value.ts'
 import { batchValue, isBatchComplete, messageFields, messageValue, recordsIn } from './batch-values.ts'
-import { findCompressedRecords } from './is-compressed.ts'
+import { findCompressedRecords } from './find-compressed.ts'
 import { openCompressedRecords } from './open-compressed.ts'
 import type { RecordBatch, RecordValue } from './value.ts'
 

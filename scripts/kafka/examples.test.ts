@@ -14,7 +14,7 @@ import {
   type ApiInfo,
   type StructValue,
 } from '../../codec/index.ts'
-import { EXAMPLE_CLUSTER } from '../../codec/message/world.ts'
+import { EXAMPLE_CLUSTER } from '../../codec/message/example-cluster.ts'
 import { askBroker } from './ask.ts'
 import { startKafka } from './brokers.mjs'
 

@@ -1,7 +1,7 @@
 /** What is known of a conversation's topics: names by id (KIP-516), and partition counts. Names are resolved when they are used. */
 import { uuidBytes, uuidText, ZERO_UUID } from '../../bytes/uuid.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { METADATA_TOPIC_ID } from '../../nested/carriers.ts'
+import { METADATA_TOPIC_ID } from '../../nested/field-formats.ts'
 
 export const METADATA_TOPIC = '__cluster_metadata'
 

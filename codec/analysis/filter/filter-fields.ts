@@ -2,7 +2,7 @@
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { listMessages } from '../../catalog/all-messages.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
-import { getMessage } from '../../catalog/message-facts.ts'
+import { getMessage } from '../../catalog/message-schemas.ts'
 import { decodeAs } from '../../frame/decode.ts'
 import type { Layout } from '../../layout/layout.ts'
 import type { FieldSchema, Value } from '../../schema/types.ts'

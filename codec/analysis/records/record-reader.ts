@@ -2,7 +2,7 @@
 import { API } from '../../catalog/api-keys.ts'
 import type { PrintedRecord } from '../../input/parsed-input.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
-import { recordFormats, topicFormats } from '../../nested/carriers.ts'
+import { recordFormats, topicFormats } from '../../nested/field-formats.ts'
 import { isSecretTopic, RECORD_MESSAGES } from '../../nested/secrets/secret-records.ts'
 import type { Decompressors } from '../../records/decompress.ts'
 import {

@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { encodeMessageLine } from './encode-facts.mjs'
+import { encodeMessageLine } from './encode-schema-line.mjs'
 import { encodeMeanings } from './encode-meanings.mjs'
 import { encodeWords } from './encode-words.mjs'
 import { holds, parseRange, versionsIn } from './ranges.mjs'

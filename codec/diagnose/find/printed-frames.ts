@@ -8,7 +8,7 @@ import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { formatNamed, opened } from '../../frame/nested-formats.ts'
 import { worstOf } from '../../layout/problem.ts'
 import { hasSecrets } from '../../layout/secrets.ts'
-import { topicFormats } from '../../nested/carriers.ts'
+import { topicFormats } from '../../nested/field-formats.ts'
 import { RECORD_VALUE } from '../../nested/values/value-rows.ts'
 import type { FoundFrame } from './found-frame.ts'
 

@@ -1,7 +1,7 @@
 /** Encodes a frame at other versions of its API without losing what a version cannot carry. */
 import { sameBytes } from '../../bytes/byte-arrays.ts'
 import type { ApiInfo } from '../../catalog/apis.ts'
-import { getMessage } from '../../catalog/message-facts.ts'
+import { getMessage } from '../../catalog/message-schemas.ts'
 import { decodeFrame } from '../../frame/decode.ts'
 import { encodeFrame } from '../../frame/encode-frame.ts'
 import type { Side } from '../../frame/header.ts'

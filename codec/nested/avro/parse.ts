@@ -2,7 +2,7 @@
 import type { Node } from 'jsonc-parser'
 import { quotedText, visibleText } from '../../bytes/visible-text.ts'
 import { baseName, failAt, integerOf, member, type SchemaDocument, stringOf } from '../registry/document.ts'
-import { addTo, findNearestFiles, linkNearest, Links } from '../registry/nearest.ts'
+import { addTo, findNearestFiles, linkNearest, Links } from '../registry/nearest-file.ts'
 import { findLogicalType } from './logical-types.ts'
 import { toSignature } from './schema.ts'
 import { type AvroField, type AvroType, PRIMITIVES } from './types.ts'

@@ -4,7 +4,7 @@ import { utf8Encode } from '../../bytes/utf8.ts'
 import type { ValueSchema, ValueType } from '../values/types.ts'
 import { AvroCursor } from './cursor.ts'
 import { addAvroRows } from './rows.ts'
-import { listSteps } from './steps.ts'
+import { listSteps } from './skip-steps.ts'
 import { compileReader } from './to-json.ts'
 import type { AvroType } from './types.ts'
 

@@ -5,7 +5,7 @@
 import protobuf from 'protobufjs'
 import { isScalarKind } from './shapes.ts'
 import { failAt, InvalidSchema, lineAt, type SchemaDocument } from '../registry/document.ts'
-import { addTo, findNearestFiles, foldersOf, linkNearest, type Links, PathIndex } from '../registry/nearest.ts'
+import { addTo, findNearestFiles, foldersOf, linkNearest, type Links, PathIndex } from '../registry/nearest-file.ts'
 import type { MessageSelector, SchemaProblem, ValueSchema, ValueType } from '../values/types.ts'
 import { isBuiltInImport, parseBuiltIns } from './built-in.ts'
 import { describeDeclaration, MessageTable } from './message-table.ts'

@@ -5,7 +5,7 @@ import { utf8Encode } from '../../bytes/utf8.ts'
 import { zigzag64 } from '../../bytes/varint.ts'
 import type { NodeShape, Region, ValueCode } from '../../layout/shape.ts'
 import type { Value } from '../../schema/types.ts'
-import { byRegion, undecodedShape } from '../payload-rows.ts'
+import { byRegion, undecodedShape } from '../row-helpers.ts'
 
 /** Kinds of values, with the names used in .proto files. */
 const KINDS = {

@@ -4,7 +4,7 @@ import { isOddVarint, uvarintAt, uvarintSize, varintEnd } from '../../bytes/vari
 import type { NodeShape, Region } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
 import { leaveUnread } from '../../records/read-records.ts'
-import { isPlainText, shapeOn } from '../payload-rows.ts'
+import { isPlainText, shapeOn } from '../row-helpers.ts'
 import { hasCompleteFields, lengthAt, TextFinder } from './guess.ts'
 import type { ProtobufField, ProtobufMessage } from './field-names.ts'
 import type { ScalarKind } from './shapes.ts'

@@ -2,7 +2,7 @@
 import { combineSchemas, isRegistryTarget } from './schema-by-id.ts'
 import type { SchemaBinding, SchemaProblem, Schemas, ValueSchema } from '../values/types.ts'
 import type { SchemaDocument } from './document.ts'
-import { addTo, contradicts, foldersOf, isWithinFolder, PathIndex } from './nearest.ts'
+import { addTo, contradicts, foldersOf, isWithinFolder, PathIndex } from './nearest-file.ts'
 
 export interface IdsFile {
   readonly name: string

@@ -8,7 +8,7 @@ import { MAX_SCHEMA_BYTES, MAX_SCHEMA_FILES } from '../values/types.ts'
 import { Binder, type IdsFile, toDoubtProblem } from './bind.ts'
 import { baseName, InvalidSchema, type SchemaDocument } from './document.ts'
 import { isIdsFile, readSchemaDocuments, readIds, toBadDocument } from './read-documents.ts'
-import { cleanText } from './saved-text.ts'
+import { cleanText } from './clean-schema-text.ts'
 
 export async function compileSchemas({ files, bindings = [] }: SchemaSources): Promise<Schemas> {
   const problems: SchemaProblem[] = []

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { hexDecode, loadSchemas, resolveValue } from '../../index.ts'
 import { runs } from '../../testdata/runs.ts'
 import { avroRecord, mutationsOf, schemaFiles, schemasOf, trueRecords } from '../../testdata/values.ts'
-import { tryDecode } from '../values/attempts.ts'
+import { tryDecode } from '../values/try-schemas.ts'
 import { readPrefix } from './framing.ts'
 import { indexOf } from './guess-index.ts'
 

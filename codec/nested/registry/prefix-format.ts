@@ -8,7 +8,7 @@ import { unzigzag32, uvarintAt, varintEnd } from '../../bytes/varint.ts'
 import type { NodeShape, Region } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
 import type { Value } from '../../schema/types.ts'
-import { byRegion, note, undecodedShape } from '../payload-rows.ts'
+import { byRegion, note, undecodedShape } from '../row-helpers.ts'
 import { isProtobuf, readProtobuf } from '../protobuf/wire-format.ts'
 import type { NestedFormat } from '../nested-format.ts'
 

@@ -12,7 +12,7 @@ import {
   type SchemaDocument,
   stringOf,
 } from './document.ts'
-import { hasResponse, refuseAvroIdl, splitJsonValues } from './saved-text.ts'
+import { hasResponse, refuseAvroIdl, splitJsonValues } from './clean-schema-text.ts'
 
 const MAX_REASON_LENGTH = 200
 

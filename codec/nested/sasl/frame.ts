@@ -3,7 +3,7 @@ import { utf8Decode } from '../../bytes/utf8.ts'
 import { FORMS, writtenAt } from '../../bytes/written-length.ts'
 import type { NodeShape } from '../../layout/shape.ts'
 import type { NestedFormat } from '../nested-format.ts'
-import { byRegion, isPlainText, note } from '../payload-rows.ts'
+import { byRegion, isPlainText, note } from '../row-helpers.ts'
 import { isGssapi, SASL } from './sasl.ts'
 
 const size = byRegion((region): readonly NodeShape[] => [

@@ -1,5 +1,5 @@
 /** SASL PLAIN (RFC 4616): authorization id, user name and password, separated by zero bytes. */
-import { isPlainText } from '../payload-rows.ts'
+import { isPlainText } from '../row-helpers.ts'
 import type { NestedFormat } from '../nested-format.ts'
 import { SaslRows } from './rows.ts'
 

@@ -2,7 +2,7 @@
 import { isUtf8 } from '../../bytes/utf8.ts'
 import type { Region, Role } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
-import { encodeTextWithout, note, shapeOn, undecodedShape } from '../payload-rows.ts'
+import { encodeTextWithout, note, shapeOn, undecodedShape } from '../row-helpers.ts'
 
 /** How a piece of text is shown. */
 export interface TextOptions {

@@ -1,7 +1,7 @@
 /** Messages of any SASL mechanism. SaslAuthenticate does not name the mechanism, so it is recognized from the bytes. */
 import { hexEncode } from '../../bytes/hex.ts'
 import type { NodeShape, Region } from '../../layout/shape.ts'
-import { byRegion } from '../payload-rows.ts'
+import { byRegion } from '../row-helpers.ts'
 import type { NestedFormat } from '../nested-format.ts'
 import { SASL_OAUTHBEARER } from './oauthbearer.ts'
 import { SASL_PLAIN } from './plain.ts'

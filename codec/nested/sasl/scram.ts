@@ -4,7 +4,7 @@
  */
 import { utf8Decode } from '../../bytes/utf8.ts'
 import type { NestedFormat } from '../nested-format.ts'
-import { isPlainText, note } from '../payload-rows.ts'
+import { isPlainText, note } from '../row-helpers.ts'
 import { COMMA, EQUALS, readGs2Header, SaslRows } from './rows.ts'
 
 /** Attributes by letter, with the names of section 5.1 of the RFC. */

@@ -5,7 +5,7 @@ import { uuidBytes } from '../../bytes/uuid.ts'
 import { readValue } from '../../layout/read-value.ts'
 import type { NodeShape } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
-import { METADATA_TOPIC_ID } from '../carriers.ts'
+import { METADATA_TOPIC_ID } from '../field-formats.ts'
 import { SECRET_CONFIG, textHasSecrets } from './secret-fields.ts'
 
 export const RECORD_MESSAGES: readonly string[] = [

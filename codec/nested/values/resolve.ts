@@ -11,7 +11,7 @@ import {
   readsMajority,
   tryChosen,
   tryPrefixes,
-} from './attempts.ts'
+} from './try-schemas.ts'
 import { isAvroContainer } from '../avro/container.ts'
 import { findById } from '../registry/schema-by-id.ts'
 import { areReplacementsContent, findFieldsEnd, findReplacement, findSuffix, type Suffix } from './damage.ts'
@@ -24,7 +24,7 @@ import {
   type MessagePrefix,
 } from '../registry/framing.ts'
 import { JSON_TYPE, readJsonDocument, decodePlainText } from './json.ts'
-import { findKafkaJsonFits } from './kafka-json.ts'
+import { findKafkaJsonFits } from './detect-kafka-json.ts'
 import { resolveContainer, resolveMsgpack, resolveStoreKey } from './self-describing.ts'
 import {
   KIND_NAMES,

@@ -1,9 +1,9 @@
 /** Keys and values that need no schema: MessagePack, Avro container files, and the windowed keys of Kafka Streams. */
 import { hexEncode } from '../../bytes/hex.ts'
 import { int32At, int64At, isRecentTime } from '../../bytes/numbers.ts'
-import { topicFormats } from '../carriers.ts'
+import { topicFormats } from '../field-formats.ts'
 import type { NestedFormat } from '../nested-format.ts'
-import { encodeTextWithout, note, shapeOn, undecodedShape } from '../payload-rows.ts'
+import { encodeTextWithout, note, shapeOn, undecodedShape } from '../row-helpers.ts'
 import { addContainerRows, containerToJson, isAvroContainer, readContainer } from '../avro/container.ts'
 import { findSuffix, type SuffixKind } from './damage.ts'
 import { decodePlainText } from './json.ts'

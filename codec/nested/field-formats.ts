@@ -2,8 +2,8 @@
 import { listRecordTypes } from '../catalog/record-types.ts'
 import { CONNECT_ASSIGNMENT, CONNECT_METADATA, MIRROR_TOPICS } from './framework-formats.ts'
 import type { NestedFormat, Surroundings } from './nested-format.ts'
-import { readsToEnd } from './payload-rows.ts'
-import { keyFormat, METADATA_RECORD, REMOTE_LOG_RECORD, schemaFormat } from './versioned.ts'
+import { readsToEnd } from './row-helpers.ts'
+import { keyFormat, METADATA_RECORD, REMOTE_LOG_RECORD, schemaFormat } from './catalog-formats.ts'
 
 /** Fields whose values are remembered, because the format of later fields depends on them. */
 export const CONTEXT_FIELDS = new Set([

@@ -1,10 +1,10 @@
 /** Recognises records of Kafka's own topics by their keys and values, for records without a frame around them. */
 import { Tape } from '../layout/tape.ts'
-import type { RecordFormats } from './carriers.ts'
-import { KNOWN_TOPICS, recordFormats } from './carriers.ts'
-import { contentOffset } from './carrying-rows.ts'
+import type { RecordFormats } from './field-formats.ts'
+import { KNOWN_TOPICS, recordFormats } from './field-formats.ts'
+import { contentOffset } from './row-helpers.ts'
 import type { NestedFormat } from './nested-format.ts'
-import { isControl } from './topic-around.ts'
+import { isControl } from './batch-topic.ts'
 
 let formats: readonly (readonly [string, RecordFormats])[] | undefined
 

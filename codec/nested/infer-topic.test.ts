@@ -17,7 +17,7 @@ import {
   readAs,
   sampleValue,
 } from '../index.ts'
-import { encodeInt32Bytes } from '../records/int32-bytes.ts'
+import { encodeInt32Bytes } from '../records/encode-message.ts'
 import { encodeBatch } from '../records/encode.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import { kafkaSegments, recordsFrames } from '../testdata/capture-files.ts'

@@ -1,7 +1,7 @@
 /** Gives the schema of each message, parsed at the first call. */
 import type { MessageSchema } from '../schema/types.ts'
 import { MESSAGES } from './generated/facts.ts'
-import { readSchemaLine } from './read-facts.ts'
+import { readSchemaLine } from './read-schema-line.ts'
 
 const schemas = new Map<string, MessageSchema>()
 const lines = new Map(byName(MESSAGES))

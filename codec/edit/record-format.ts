@@ -2,7 +2,7 @@
 import { EncodeError } from '../bytes/encode-error.ts'
 import type { Layout } from '../layout/layout.ts'
 import { codecOf, describeCodecs, compressionOf, isAllowed } from '../records/compression/codecs.ts'
-import { findCompressedRecords } from '../records/is-compressed.ts'
+import { findCompressedRecords } from '../records/find-compressed.ts'
 import { openBatches } from '../records/opened-batches.ts'
 import { decodeRecordSet, encodeRecords } from '../records/record-set.ts'
 import type { RecordBatch } from '../records/value.ts'

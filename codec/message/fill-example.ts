@@ -1,7 +1,7 @@
 /** Values of any message with realistic content. */
 import { hexDecode } from '../bytes/hex.ts'
 import { utf8Encode } from '../bytes/utf8.ts'
-import { getMessage } from '../catalog/message-facts.ts'
+import { getMessage } from '../catalog/message-schemas.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import type {
   ResolvedField,
@@ -24,7 +24,7 @@ import {
   STRING_RULES,
   UUID_RULES,
   type ValueRule,
-} from './believable.ts'
+} from './example-rules.ts'
 import { encodeMessage } from './encode.ts'
 import type { Fullness } from './sample.ts'
 import {
@@ -34,7 +34,7 @@ import {
   type ExampleRow,
   type ExampleScope,
   type ExampleTable,
-} from './world.ts'
+} from './example-cluster.ts'
 
 /**
  * The value, the same each time. A records field gets `records`. What is at the path `wanted`, such as `body.Topics[0].Name`,

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { parseSchema } from '../schema/parse.ts'
 import { listMessages } from './all-messages.ts'
 import { getApi } from './apis.ts'
-import { getMessage } from './message-facts.ts'
+import { getMessage } from './message-schemas.ts'
 
 const here = (path: string) => new URL(path, import.meta.url)
 const files = ['messages', 'metadata', 'storage'].flatMap((folder) =>

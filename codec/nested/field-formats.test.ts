@@ -1,7 +1,7 @@
 /** Formats of fields that depend on names chosen by a client. */
 import { describe, expect, it } from 'vitest'
 import type { NestedFormat } from './nested-format.ts'
-import { userData } from './carriers.ts'
+import { userData } from './field-formats.ts'
 
 const format = (name: string): NestedFormat => ({
   name,

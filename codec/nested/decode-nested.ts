@@ -1,8 +1,7 @@
 /** Decodes bytes that are one nested format, such as a key or value of Kafka's own topics. */
 import { Layout } from '../layout/layout.ts'
-import type { NodeShape } from '../layout/shape.ts'
+import { messageOfShape, type NodeShape } from '../layout/shape.ts'
 import { Tape } from '../layout/tape.ts'
-import { messageOfShape } from '../layout/message-of.ts'
 import type { NestedFormat } from './nested-format.ts'
 
 const ROOT: NodeShape = {

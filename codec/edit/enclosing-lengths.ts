@@ -4,8 +4,8 @@ import { crc32c } from '../bytes/crc32c.ts'
 import { encodeScalar } from '../bytes/scalars.ts'
 import type { Layout } from '../layout/layout.ts'
 import { MAGIC_OFFSET } from '../records/value.ts'
-import type { DerivedFields } from './batch-facts.ts'
-import { findDerivedFields, updateDerivedFields } from './batch-facts.ts'
+import type { DerivedFields } from './derived-fields.ts'
+import { findDerivedFields, updateDerivedFields } from './derived-fields.ts'
 import type { Patches } from './patches.ts'
 
 /** Adds patches for every length on the way from `row` to the root. A length that was wrong stays wrong by the same amount. */

@@ -1,7 +1,7 @@
 /** Recognises JSON that is no application's value but the body of a Kafka message, as the site copies it. */
 import { EncodeError } from '../../bytes/encode-error.ts'
 import { listApis } from '../../catalog/apis.ts'
-import { getMessage } from '../../catalog/message-facts.ts'
+import { getMessage } from '../../catalog/message-schemas.ts'
 import { parseExactJson } from '../../message/exact-json.ts'
 import { fromKafkaJson, toKafkaJson } from '../../message/kafka-json.ts'
 import type { MessageSchema, Value } from '../../schema/types.ts'

@@ -5,7 +5,7 @@
 import type { Layout } from '../layout/layout.ts'
 import { rowOf } from '../layout/path.ts'
 import type { Tape } from '../layout/tape.ts'
-import { CONTEXT_FIELDS, topicOf } from './carriers.ts'
+import { CONTEXT_FIELDS, topicOf } from './field-formats.ts'
 import type { Surroundings } from './nested-format.ts'
 
 /** The prefix of a chosen format that is a topic. */

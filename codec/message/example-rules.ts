@@ -2,7 +2,7 @@
  * What the fields of Kafka's messages hold in an example: rules by name, the most special ones first. The things that fields
  * name are in `world.ts`.
  */
-import type { ExampleValue, ExampleRow } from './world.ts'
+import type { ExampleValue, ExampleRow } from './example-cluster.ts'
 
 /** `at` is matched against `Message Struct.Field:kind version`. */
 export interface ValueRule {
