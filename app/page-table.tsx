@@ -3,7 +3,8 @@ import { type ComponentType } from 'react'
 import { ApiPage } from './pages/api/api-page.tsx'
 import { UnknownPage } from './pages/unknown/unknown-page.tsx'
 import { asPage, lazyPart, type LazyPart } from './ui/lazy-part.tsx'
-import { pageLoaders, type Visit } from './shell/router.ts'
+import { returnBorrowedSchemas, takeLinkedSchemas } from './shell/schemas/start-schemas.ts'
+import { navigationHooks, pageLoaders, type Visit } from './shell/router.ts'
 
 interface PageProps {
   readonly visit: Visit
@@ -48,3 +49,5 @@ export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PagePr
   }
 
 for (const [name, Page] of Object.entries(PAGES)) pageLoaders.set(name, Page.preload)
+navigationHooks.onFrontPage = () => void returnBorrowedSchemas()
+navigationHooks.prepareUrl = takeLinkedSchemas

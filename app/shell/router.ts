@@ -7,7 +7,6 @@ import type { Source } from '../document/source.ts'
 import { currentEntry, currentUrl, pushUrl, replaceUrl, resetHistoryWrites } from './browser-history.ts'
 import { rootUrl } from './root-url.ts'
 import { asksForExample, routeOf, type Route } from './route-of.ts'
-import { returnBorrowedSchemas, takeLinkedSchemas } from './schemas/start-schemas.ts'
 
 /** Frames that the next page shows instead of what its address says. */
 export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', Source>>> & {
@@ -114,12 +113,19 @@ function routeNow(): Visit['route'] {
 
 function arrive(handover: Handover = {}): void {
   current = { id: current.id + 1, ...documentNow(true), route: routeNow(), handover }
-  if (current.route.page === 'front') void returnBorrowedSchemas()
+  if (current.route.page === 'front') navigationHooks.onFrontPage?.()
   for (const listener of listeners) listener()
 }
 
 /** The page table fills it, because pages are a layer above. */
 export const pageLoaders = new Map<string, (() => Promise<unknown>) | undefined>()
+
+/** What features do on navigation. `page-table.tsx` sets them, because the router is the layer below. */
+export const navigationHooks: {
+  onFrontPage?: () => void
+  /** May take its part out of a URL that the browser has changed. The page waits for the promise. */
+  prepareUrl?: () => Promise<void> | undefined
+} = {}
 
 /** Resolves when going to a page shows it at once, or shows why it cannot be loaded. */
 export const loadPage = (page: Visit['route']['page']): Promise<unknown> =>
@@ -196,8 +202,8 @@ export function followLinks(): () => void {
     navigate(url.href)
   }
   const onPop = (): void => {
-    const schemas = takeLinkedSchemas()
-    if (schemas) return void schemas.finally(onPop)
+    const preparing = navigationHooks.prepareUrl?.()
+    if (preparing) return void preparing.finally(onPop)
     const entry = currentEntry()
     arrive()
     // A link to a place of the same page has made a new entry, and the page goes there itself.
