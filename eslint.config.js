@@ -17,7 +17,7 @@ const nodeGlobals = {
 }
 const timers = { setTimeout: 'readonly', clearTimeout: 'readonly', performance: 'readonly' }
 
-const message = 'Use app/shell/browser-history.ts: browsers limit history writes, so it delays and retries them.'
+const message = 'Use app/routing/browser-history.ts: browsers limit history writes, so it delays and retries them.'
 const HISTORY_WRITES = ['pushState', 'replaceState'].map((property) => ({ property, message }))
 const HISTORY_READS = [
   ...['href', 'pathname', 'search', 'hash'].map((property) => ({ object: 'location', property, message })),
@@ -90,13 +90,18 @@ export default defineConfig(
   },
   {
     files: ['app/**/*.{ts,tsx}', 'public/**/*.js'],
-    ignores: ['app/**/*.test.{ts,tsx}', 'app/testing/**', 'app/shell/browser-history.ts'],
+    ignores: ['app/**/*.test.{ts,tsx}', 'app/testing/**', 'app/routing/browser-history.ts'],
     rules: { 'no-restricted-properties': ['error', ...HISTORY_WRITES] },
   },
   // The embedded frame writes no history, and link.ts gets its URL as an argument.
   {
     files: ['app/{shell,pages}/**/*.{ts,tsx}'],
-    ignores: ['app/**/*.test.{ts,tsx}', 'app/shell/browser-history.ts', 'app/pages/embed/**', 'app/shell/link/link.ts'],
+    ignores: [
+      'app/**/*.test.{ts,tsx}',
+      'app/routing/browser-history.ts',
+      'app/pages/embed/**',
+      'app/features/share/link.ts',
+    ],
     rules: { 'no-restricted-properties': ['error', ...HISTORY_WRITES, ...HISTORY_READS] },
   },
   {

@@ -3,8 +3,8 @@ import { type ComponentType } from 'react'
 import { ApiPage } from './pages/api/api-page.tsx'
 import { UnknownPage } from './pages/unknown/unknown-page.tsx'
 import { asPage, lazyPart, type LazyPart } from './ui/lazy-part.tsx'
-import { returnBorrowedSchemas, takeLinkedSchemas } from './shell/schemas/start-schemas.ts'
-import { navigationHooks, pageLoaders, type Visit } from './shell/router.ts'
+import { returnBorrowedSchemas, takeLinkedSchemas } from './features/schemas/start-schemas.ts'
+import { navigationHooks, pageLoaders, type Visit } from './routing/router.ts'
 
 interface PageProps {
   readonly visit: Visit

@@ -10,8 +10,8 @@ import { REFERENCE, type Section } from './text/reference/articles.ts'
 import { providePageWords, type PageWords } from './text/use-words.ts'
 import { App } from './app.tsx'
 import { PAGES } from './page-table.tsx'
-import { defaultVersion } from './shell/route-of.ts'
-import { beginVisits } from './shell/router.ts'
+import { defaultVersion } from './routing/route-of.ts'
+import { beginVisits } from './routing/router.ts'
 
 export interface RenderedPage {
   /** What is in the page's root element. */

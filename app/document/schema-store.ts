@@ -1,4 +1,4 @@
-/** The schemas with which all documents decode keys and values. app/shell/schemas/ fills it. */
+/** The schemas with which all documents decode keys and values. app/features/schemas/ fills it. */
 import { createStore } from 'zustand/vanilla'
 import { NO_SCHEMAS, type Layout, type Schemas, type SchemaSources } from '../../codec/index.ts'
 import { viewStore } from '../ui/view-store.ts'

@@ -2,9 +2,9 @@
 import { announce, say } from '../ui/messages.ts'
 import { isOverlayOpen } from '../ui/overlay.ts'
 import { viewStore } from '../ui/view-store.ts'
-import { pageCommands } from './page-commands.ts'
-import { showPasteBox } from './paste/show-paste-box.ts'
-import { takePastes } from './paste/take-pastes.ts'
+import { pageCommands } from '../routing/page-commands.ts'
+import { showPasteBox } from '../features/paste/show-paste-box.ts'
+import { takePastes } from '../features/paste/take-pastes.ts'
 
 /** Listens for the page's keys. Returns the way to stop. */
 export function listenForShortcuts(): () => void {

@@ -1,11 +1,11 @@
 /** The dialogs that are the same on every page. Each page draws its own dialog for sharing. */
 import { Dialog } from '../ui/dialog.tsx'
 import type { DialogName } from '../ui/view-store.ts'
-import { ApiDrawer } from './apis/api-drawer.tsx'
-import { PasteBox } from './paste/paste-box.tsx'
-import { COMPARE_HREF } from './router.ts'
-import { SchemaDialog } from './schemas/schema-dialog.tsx'
-import { SendDialog } from './send/send-dialog.tsx'
+import { ApiDrawer } from './api-drawer.tsx'
+import { PasteBox } from '../features/paste/paste-box.tsx'
+import { COMPARE_HREF } from '../routing/router.ts'
+import { SchemaDialog } from '../features/schemas/schema-dialog.tsx'
+import { SendDialog } from '../features/send/send-dialog.tsx'
 import { ShortcutsDialog } from './shortcuts-dialog.tsx'
 
 interface SiteDialogProps {

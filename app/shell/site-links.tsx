@@ -4,8 +4,8 @@ import type { IconName } from '../ui/icons.tsx'
 import type { MenuGroup } from '../ui/menu-content.tsx'
 import { Menu, MenuContent, type MenuWords } from '../ui/menu.tsx'
 import { useView, viewStore, type DialogName, type Theme } from '../ui/view-store.ts'
-import { showPasteBox } from './paste/show-paste-box.ts'
-import { FRONT_HREF, useVisit, type Visit } from './router.ts'
+import { showPasteBox } from '../features/paste/show-paste-box.ts'
+import { FRONT_HREF, useVisit, type Visit } from '../routing/router.ts'
 
 const SECTIONS: Partial<Record<Visit['route']['page'], string>> = {
   api: 'APIs',

@@ -1,8 +1,8 @@
 /** The bar at the head of every page: the way home, the site's sections, the search, sharing and the theme. */
 import { Button, IconButton } from '../ui/button.tsx'
 import { useView } from '../ui/view-store.ts'
-import { FRONT_HREF } from './router.ts'
-import { SearchBox } from './search/search-box.tsx'
+import { FRONT_HREF } from '../routing/router.ts'
+import { SearchBox } from '../features/search/search-box.tsx'
 import { SiteLinks, ThemeButton } from './site-links.tsx'
 import './top-bar.css'
 

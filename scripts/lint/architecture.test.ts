@@ -55,7 +55,7 @@ describe('importObjection', () => {
     ['app/viewer/grid/byte-grid.tsx', '../../../codec/index.ts'],
     ['app/viewer/grid/byte-grid.tsx', 'react'],
     ['app/viewer/grid/byte-grid.tsx', '../../document/selection.ts'],
-    ['app/pages/api/api-page.tsx', '../../shell/router.ts'],
+    ['app/pages/api/api-page.tsx', '../../routing/router.ts'],
     ['app/pages/api/api-page.tsx', './exchange.ts'],
     ['app/page-table.tsx', './pages/api/api-page.tsx'],
     ['scripts/site/static-pages.ts', '../../codec/index.ts'],

@@ -42,6 +42,8 @@ export const APP_LAYERS = [
   'text',
   'document',
   'viewer',
+  'routing',
+  'features',
   'shell',
   'pages',
   'page-table.tsx',

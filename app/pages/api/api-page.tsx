@@ -1,9 +1,9 @@
 /** The page of one API: a low heading, the frame pane that fills the window, and the inspector at the foot. */
 import { Suspense, useEffect, useLayoutEffect, useMemo, useState, type ReactNode } from 'react'
 import { setAttempt } from '../../document/broker-store.ts'
-import { usePageCommands } from '../../shell/page-commands.ts'
-import { Rail } from '../../shell/apis/rail.tsx'
-import type { Visit } from '../../shell/router.ts'
+import { usePageCommands } from '../../routing/page-commands.ts'
+import { Rail } from '../../features/apis/rail.tsx'
+import type { Visit } from '../../routing/router.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { announce } from '../../ui/messages.ts'
 import { Awaited } from '../../ui/overlay.ts'

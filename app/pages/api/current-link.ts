@@ -3,9 +3,9 @@ import { SIDES, type Side } from '../../../codec/index.ts'
 import { linkedRows } from '../../document/opened-rows.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { encodeLink, type LinkState } from '../../shell/link/link.ts'
-import { apiHref, wholeAddress } from '../../shell/router.ts'
-import { areSmall } from '../../shell/pane/pane-view.ts'
+import { encodeLink, type LinkState } from '../../features/share/link.ts'
+import { apiHref, wholeAddress } from '../../routing/router.ts'
+import { areSmall } from '../../features/pane/pane-view.ts'
 import type { Exchange } from './exchange.ts'
 
 /** What a link to the current page contains. `side` is used if nothing is selected. */

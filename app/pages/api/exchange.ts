@@ -17,7 +17,7 @@ import { FILLING_WORDS, frameOf, type Filling } from '../../document/examples.ts
 import { createHistory, type History } from '../../document/history.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, type Source } from '../../document/source.ts'
-import { PaneView, type ViewChoice } from '../../shell/pane/pane-view.ts'
+import { PaneView, type ViewChoice } from '../../features/pane/pane-view.ts'
 import { filledFrame, headerOf } from './frame-values.ts'
 
 export interface ExchangeState {

@@ -6,9 +6,9 @@ import { onKeepNow } from '../../ui/keep-now.ts'
 import { FILLING_WORDS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { type Formats } from '../../document/source.ts'
-import { currentUrl } from '../../shell/browser-history.ts'
-import { asksForExample, defaultVersion } from '../../shell/route-of.ts'
-import { replaceAddress, type Visit } from '../../shell/router.ts'
+import { currentUrl } from '../../routing/browser-history.ts'
+import { asksForExample, defaultVersion } from '../../routing/route-of.ts'
+import { replaceAddress, type Visit } from '../../routing/router.ts'
 import { currentState } from './current-link.ts'
 import { createExchange, type Exchange } from './exchange.ts'
 import { keepExchange, openExchanges, showKept } from './keep-exchange.ts'
@@ -19,8 +19,8 @@ import {
   type BrokenLink,
   type LinkParts,
   type LinkState,
-} from '../../shell/link/link.ts'
-import { recallView } from '../../shell/pane/pane-view.ts'
+} from '../../features/share/link.ts'
+import { recallView } from '../../features/pane/pane-view.ts'
 import { ADDRESS_LIMIT } from '../../document/link-fragment.ts'
 
 /** How long the address waits for the next change before it is written, in milliseconds. */

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { decodeFrame, encodeFrame, getApi, maskSecrets, utf8Encode } from '../../../codec/index.ts'
-import { keptDocuments } from '../../shell/kept.ts'
+import { keptDocuments } from '../../features/recent/site-storage.ts'
 import { createExchange } from './exchange.ts'
 import { showKept } from './keep-exchange.ts'
 

@@ -10,8 +10,8 @@ import { MenuContent } from '../../ui/menu.tsx'
 import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { ByteWriter } from '../../viewer/grid/byte-writer.ts'
 import { openExchanges } from './keep-exchange.ts'
-import { FramePane } from '../../shell/pane/frame-pane.tsx'
-import { PaneView } from '../../shell/pane/pane-view.ts'
+import { FramePane } from '../../features/pane/frame-pane.tsx'
+import { PaneView } from '../../features/pane/pane-view.ts'
 
 const PRODUCE = 'api/Produce/?values=example'
 /** An ApiVersions request, and a response with a tag buffer in its header. */

@@ -1,8 +1,8 @@
 /** The head of an API's page: its name, what it is for, a link to its reference, its facts, and the version stepper. */
 import { useEffect } from 'react'
 import type { ApiInfo } from '../../../codec/index.ts'
-import { listedValues } from '../../shell/apis/api-groups.tsx'
-import { defaultVersion } from '../../shell/route-of.ts'
+import { listedValues } from '../../features/apis/api-groups.tsx'
+import { defaultVersion } from '../../routing/route-of.ts'
 import { apiReferenceHref } from '../../text/reference/articles.ts'
 import { useSummary } from '../../text/use-words.ts'
 import { useExchangeState, useVersion } from './exchange.ts'

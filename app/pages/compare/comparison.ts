@@ -6,8 +6,8 @@ import { createHistory } from '../../document/history.ts'
 import { decodeFragment, encodeFragment } from '../../document/link-fragment.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
 import { NO_FORMATS, type Source } from '../../document/source.ts'
-import { isWhole } from '../../shell/open-exchange.ts'
-import type { Visit } from '../../shell/router.ts'
+import { isWhole } from '../../features/share/open-exchange.ts'
+import type { Visit } from '../../routing/router.ts'
 
 export const SLOTS = ['a', 'b'] as const
 export type Slot = (typeof SLOTS)[number]

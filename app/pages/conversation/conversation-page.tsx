@@ -1,11 +1,11 @@
 /** What was pasted or opened: a capture as a list of exchanges, anything else as its frames and what it was recognised as. */
 import { useEffect, useState } from 'react'
 import { CapturePage } from './capture/capture-page.tsx'
-import { currentUrl } from '../../shell/browser-history.ts'
-import { openServedFiles, type ServedView } from '../../shell/conversation/served-files.ts'
-import type { Visit } from '../../shell/router.ts'
+import { currentUrl } from '../../routing/browser-history.ts'
+import { openServedFiles, type ServedView } from '../../features/conversation/served-files.ts'
+import type { Visit } from '../../routing/router.ts'
 import { PastePage } from './paste/paste-page.tsx'
-import '../../shell/paste/paste-box.css'
+import '../../features/paste/paste-box.css'
 import '../../viewer/diagnosis/diagnosis-panel.css'
 import './conversation-page.css'
 

@@ -9,11 +9,11 @@ import {
   ConversationProvider,
   useConversation,
   useConversationState,
-} from '../../shell/conversation/conversation-store.ts'
-import { pasteStore, usePaste } from '../../shell/paste/paste-store.ts'
-import { RecordFilter, RecordsView } from '../../shell/records/records-view.tsx'
+} from '../../features/conversation/conversation-store.ts'
+import { pasteStore, usePaste } from '../../features/paste/paste-store.ts'
+import { RecordFilter, RecordsView } from '../../features/records/records-view.tsx'
 import { foreignWords } from '../../text/spec-words.ts'
-import type { ShowSource } from '../../shell/state/state-value.tsx'
+import type { ShowSource } from '../../features/state/state-value.tsx'
 import { revealRecord } from '../../viewer/values/reveal-record.ts'
 import type { RecordRow } from '../../workers/conversation/record-list.ts'
 import type { ConversationState, ExchangeRow } from '../../workers/conversation/types.ts'

@@ -2,7 +2,7 @@
 import { sharedBytes } from '../../document/secret-content.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { LINK_LIMIT } from '../../document/link-fragment.ts'
-import { ShareDialog } from '../../shell/share/share-dialog.tsx'
+import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { bytesHref } from '../../viewer/copy/copy-forms.ts'
 
 interface ShareFramesProps {

@@ -1,7 +1,7 @@
 /** One frame or one field in the page of somebody else, with a link back. */
 import { useLayoutEffect, type ComponentType, type ReactNode } from 'react'
 import { captionFor } from '../../../codec/index.ts'
-import { siteHrefOfEmbed } from '../../shell/share/shared-frame.ts'
+import { siteHrefOfEmbed } from '../../features/share/shared-frame.ts'
 import { LoadFailure } from '../../ui/load-code.ts'
 import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
 import { embeddedFrame, type EmbeddedFrame } from './embedded-frame.ts'

@@ -3,8 +3,8 @@ import { getApi, visibleText, type Layout, type Range } from '../../../codec/ind
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import { frameOf } from '../../document/examples.ts'
 import { type Source } from '../../document/source.ts'
-import { bytesInAddress } from '../../shell/link/bytes-in-address.ts'
-import { decodeLink } from '../../shell/link/link.ts'
+import { bytesInAddress } from '../../routing/bytes-in-url.ts'
+import { decodeLink } from '../../features/share/link.ts'
 import { tryToLoad } from '../../ui/load-code.ts'
 
 export interface EmbeddedFrame {

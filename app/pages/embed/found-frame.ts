@@ -8,7 +8,7 @@ import {
   type FrameSpec,
 } from '../../../codec/index.ts'
 import type { Source } from '../../document/source.ts'
-import type { BytesInAddress } from '../../shell/link/bytes-in-address.ts'
+import type { BytesInAddress } from '../../routing/bytes-in-url.ts'
 import { namedSpec } from '../../workers/engine.ts'
 
 /**

@@ -1,7 +1,7 @@
 /** The figure of the front page: the first request of every connection, field by field, and editable. */
 import { useMemo, useState } from 'react'
 import { encodeFrame, frameParts, getApi, plural } from '../../../codec/index.ts'
-import { OpenLink } from '../../shell/open-link.tsx'
+import { OpenLink } from '../../features/share/open-link.tsx'
 import { Excerpt, useFigure } from '../../viewer/fields/figure.tsx'
 import { Legend } from '../../viewer/legend.tsx'
 

@@ -1,9 +1,9 @@
 /** One chapter: an idea, explained on one frame. */
 import { useMemo } from 'react'
 import { LEARN_TITLE, LESSONS } from '../../text/lessons.ts'
-import { Prose } from '../../shell/article/prose.tsx'
-import { OpenLink } from '../../shell/open-link.tsx'
-import { apiHref, lessonHref, type Visit } from '../../shell/router.ts'
+import { Prose } from '../../features/article/prose.tsx'
+import { OpenLink } from '../../features/share/open-link.tsx'
+import { apiHref, lessonHref, type Visit } from '../../routing/router.ts'
 import { useFigure } from '../../viewer/fields/figure.tsx'
 import { Legend } from '../../viewer/legend.tsx'
 import { chapterFrame, type Chapter } from './chapters.ts'

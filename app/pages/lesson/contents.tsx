@@ -1,5 +1,5 @@
 /** The table of contents of everything there is to learn, above the first lesson. */
-import { lessonHref } from '../../shell/router.ts'
+import { lessonHref } from '../../routing/router.ts'
 import { CONNECTION_HREF, LESSONS, STORY } from '../../text/lessons.ts'
 import { articleHref, REFERENCE } from '../../text/reference/articles.ts'
 import { STORIES } from '../../text/stories.ts'

@@ -1,6 +1,6 @@
 /** One question of the story with its answer: a line that opens into the bytes of both. */
 import type { Side } from '../../../codec/index.ts'
-import { OpenLink } from '../../shell/open-link.tsx'
+import { OpenLink } from '../../features/share/open-link.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { useFigure } from '../../viewer/fields/figure.tsx'
 import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'

@@ -1,7 +1,7 @@
 /** A frame as a text: few words, the bytes that they are about, and what can be calculated from these. */
 import { useMemo } from 'react'
 import { decodeAs, plural, type Layout } from '../../../codec/index.ts'
-import { Prose } from '../../shell/article/prose.tsx'
+import { Prose } from '../../features/article/prose.tsx'
 import { save } from '../../ui/save-bytes.ts'
 import type { FieldSelection } from '../../viewer/fields/fields-view.tsx'
 import { Excerpt, useFigure } from '../../viewer/fields/figure.tsx'

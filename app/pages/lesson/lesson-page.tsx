@@ -1,6 +1,6 @@
 /** The lessons: the illustrated connection, and the chapters behind it. */
 import { useEffect } from 'react'
-import type { Visit } from '../../shell/router.ts'
+import type { Visit } from '../../routing/router.ts'
 import { LEARN_TITLE, LESSONS } from '../../text/lessons.ts'
 import { ChapterPage } from './chapter-page.tsx'
 import { CHAPTERS } from './chapters.ts'

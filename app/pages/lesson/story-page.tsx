@@ -1,7 +1,7 @@
 /** The illustrated connection: one program writes a word, another reads it, and every byte between them is explained. */
 import { useEffect, useEffectEvent, useState } from 'react'
 import { formatNumber, listApis } from '../../../codec/index.ts'
-import { apiHref, lessonHref, PASTE_HREF, type Visit } from '../../shell/router.ts'
+import { apiHref, lessonHref, PASTE_HREF, type Visit } from '../../routing/router.ts'
 import { LEARN_TITLE, LESSONS, STORY as LESSON } from '../../text/lessons.ts'
 import { Legend } from '../../viewer/legend.tsx'
 import { Contents } from './contents.tsx'

@@ -1,8 +1,8 @@
 /** The place in a lesson that its address names: an exchange, and perhaps a field of one of its frames. */
 import { useEffect, useRef, useState } from 'react'
 import type { Side } from '../../../codec/index.ts'
-import { currentUrl } from '../../shell/browser-history.ts'
-import { replaceAddress, type Visit } from '../../shell/router.ts'
+import { currentUrl } from '../../routing/browser-history.ts'
+import { replaceAddress, type Visit } from '../../routing/router.ts'
 
 /** `#produce/request/body.Acks` in an address. */
 export interface Place {

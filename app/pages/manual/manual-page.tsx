@@ -1,6 +1,6 @@
 /** The manual. Its HTML is made from the repository's own Markdown at build time (scripts/site/manual.ts). */
-import { Article } from '../../shell/article/article.tsx'
-import type { Visit } from '../../shell/router.ts'
+import { Article } from '../../features/article/article.tsx'
+import type { Visit } from '../../routing/router.ts'
 import type { ArticleInfo } from '../../text/reference/articles.ts'
 
 const FIRST_PAGES = ['', 'site', 'cli', 'send', 'tap', 'library']

@@ -1,5 +1,5 @@
 /** The usual cause of each error code. */
-import type { ErrorPlace } from '../../shell/search/error-places.ts'
+import type { ErrorPlace } from '../../features/search/error-places.ts'
 
 /** For errors that no API's help explains, or whose first API is not the typical one. */
 const CAUSES: Readonly<Record<string, string>> = {

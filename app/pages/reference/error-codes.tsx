@@ -1,7 +1,7 @@
 /** All error codes: what each means, and APIs that return it. */
 import type { MeaningValue } from '../../../codec/index.ts'
-import { placesOf } from '../../shell/search/error-places.ts'
-import type { SearchIndex } from '../../shell/search/search-index.ts'
+import { placesOf } from '../../features/search/error-places.ts'
+import type { SearchIndex } from '../../features/search/search-index.ts'
 import { ExplainedIn } from '../../text/explained-in.tsx'
 import { linkKips } from '../../text/kip-links.tsx'
 import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'

@@ -8,11 +8,11 @@ import {
   listClientSettings,
   loadWords,
 } from '../../../codec/index.ts'
-import { defaultVersion } from '../../shell/route-of.ts'
-import { placesOf } from '../../shell/search/error-places.ts'
-import { loadIndex } from '../../shell/search/search-index.ts'
-import { searchAll } from '../../shell/search/search-all.ts'
-import { KIPS } from '../../shell/search/kips.ts'
+import { defaultVersion } from '../../routing/route-of.ts'
+import { placesOf } from '../../features/search/error-places.ts'
+import { loadIndex } from '../../features/search/search-index.ts'
+import { searchAll } from '../../features/search/search-all.ts'
+import { KIPS } from '../../features/search/kips.ts'
 import { kipHref } from '../../text/kip-links.tsx'
 import { describeNode } from '../../text/node-place.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'

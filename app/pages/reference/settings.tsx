@@ -1,9 +1,9 @@
 /** All settings that our texts name: what each does, the fields that it fills, and the errors that it explains. */
 import { apiHelp, getApi, listApis, listClientSettings } from '../../../codec/index.ts'
-import { defaultVersion } from '../../shell/route-of.ts'
-import { exampleHref } from '../../shell/search/ideas.ts'
-import type { SearchIndex } from '../../shell/search/search-index.ts'
-import { listOtherNames } from '../../shell/search/search-settings.ts'
+import { defaultVersion } from '../../routing/route-of.ts'
+import { exampleHref } from '../../features/search/ideas.ts'
+import type { SearchIndex } from '../../features/search/search-index.ts'
+import { listOtherNames } from '../../features/search/search-settings.ts'
 import { linkKips } from '../../text/kip-links.tsx'
 import { SETTINGS_BY_OWNER } from '../../text/reference/settings.ts'
 import { termId } from '../../text/reference/glossary.ts'

@@ -15,9 +15,9 @@ import {
   type Side,
   type Words,
 } from '../../../codec/index.ts'
-import { Prose } from '../../shell/article/prose.tsx'
-import { apiHref, lessonHref } from '../../shell/router.ts'
-import { BATCH, exampleHref, PRODUCE, RECORD } from '../../shell/search/ideas.ts'
+import { Prose } from '../../features/article/prose.tsx'
+import { apiHref, lessonHref } from '../../routing/router.ts'
+import { BATCH, exampleHref, PRODUCE, RECORD } from '../../features/search/ideas.ts'
 import { linkKips } from '../../text/kip-links.tsx'
 import { describeNode } from '../../text/node-place.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'

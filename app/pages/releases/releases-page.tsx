@@ -1,7 +1,7 @@
 /** The matrix of APIs against Kafka releases. */
 import { useEffect } from 'react'
 import { formatRange, listApis, listReleases, type Release } from '../../../codec/index.ts'
-import { apiHref } from '../../shell/router.ts'
+import { apiHref } from '../../routing/router.ts'
 import './releases-page.css'
 
 const rangeOf = (ranges: Release['apis'] | undefined, key: number): string => {

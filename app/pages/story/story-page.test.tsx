@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { searchAll } from '../../shell/search/search-all.ts'
-import { loadIndex } from '../../shell/search/search-index.ts'
+import { searchAll } from '../../features/search/search-all.ts'
+import { loadIndex } from '../../features/search/search-index.ts'
 import { inspector, renderApp, type } from '../../testing/render-app.tsx'
 import { stepsExplaining, STORIES, STORY_STEPS } from '../../text/stories.ts'
 

@@ -1,9 +1,9 @@
 /** Loads the variant of a story that the URL names. */
 import { type ComponentType, useEffect } from 'react'
 import loaders from 'virtual:story-loaders'
-import { currentUrl } from '../../shell/browser-history.ts'
-import { routeOf } from '../../shell/route-of.ts'
-import { lessonHref, type Visit, wholeAddress } from '../../shell/router.ts'
+import { currentUrl } from '../../routing/browser-history.ts'
+import { routeOf } from '../../routing/route-of.ts'
+import { lessonHref, type Visit, wholeAddress } from '../../routing/router.ts'
 import { STORIES } from '../../text/stories.ts'
 import { asPage, lazyPart } from '../../ui/lazy-part.tsx'
 import type { ResolvedVariant } from './resolved.ts'

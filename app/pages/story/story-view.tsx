@@ -3,7 +3,7 @@
  * the whole story reads without JavaScript and on paper.
  */
 import { useEffect, useRef } from 'react'
-import { storyCaptureHref } from '../../shell/conversation/samples.ts'
+import { storyCaptureHref } from '../../features/conversation/samples.ts'
 import type { StoryInfo, VariantInfo } from '../../text/stories.ts'
 import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'

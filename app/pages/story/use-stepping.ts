@@ -1,7 +1,7 @@
 /** Where the reader is in a story and whether it is presented. Both are in the URL, and keys change them. */
 import { type MouseEvent, useEffectEvent, useLayoutEffect, useState } from 'react'
-import { currentEntry, currentUrl, pushUrl } from '../../shell/browser-history.ts'
-import { readPresent, writePresent } from '../../shell/router.ts'
+import { currentEntry, currentUrl, pushUrl } from '../../routing/browser-history.ts'
+import { readPresent, writePresent } from '../../routing/router.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
 

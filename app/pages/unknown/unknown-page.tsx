@@ -1,8 +1,8 @@
 /** The page for an address that names no API: what is not there, what comes near, and the whole list. */
 import { useEffect } from 'react'
 import { listApis, visibleText } from '../../../codec/index.ts'
-import { searchApis } from '../../shell/search/search-apis.ts'
-import { apiHref, FRONT_HREF, type Visit } from '../../shell/router.ts'
+import { searchApis } from '../../features/search/search-apis.ts'
+import { apiHref, FRONT_HREF, type Visit } from '../../routing/router.ts'
 import './unknown-page.css'
 
 export function UnknownPage({ visit: { route } }: { readonly visit: Visit }) {

@@ -1,6 +1,6 @@
 /**
  * Every Kafka setting that our texts name, by who has it. Those that fill a request field are in the catalog instead.
- * app/shell/search/search-settings.test.ts finds the missing ones; scripts/kafka/setting-names.test.ts checks the owners.
+ * app/features/search/search-settings.test.ts finds the missing ones; scripts/kafka/setting-names.test.ts checks the owners.
  */
 
 const PRODUCER = {

@@ -1,17 +1,17 @@
 /** The page of a capture, of another file with many frames, or of live traffic: its tabs, and the selected exchange. */
 import { Suspense, useEffect, useRef, useState, type ReactNode } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
-import { currentEntry, currentUrl, goBack, pushUrl } from '../../../shell/browser-history.ts'
+import { currentEntry, currentUrl, goBack, pushUrl } from '../../../routing/browser-history.ts'
 import {
   CAPTURE_TABS,
   captureConversation,
   type CaptureTab,
   useConversationState,
-} from '../../../shell/conversation/conversation-store.ts'
-import { keepFiles } from '../../../shell/conversation/kept-files.ts'
-import { defaultTab } from '../../../shell/conversation/open-files.ts'
-import { replaceAddress, type Visit } from '../../../shell/router.ts'
-import type { ShowSource } from '../../../shell/state/state-value.tsx'
+} from '../../../features/conversation/conversation-store.ts'
+import { keepFiles } from '../../../features/conversation/kept-files.ts'
+import { defaultTab } from '../../../features/conversation/open-files.ts'
+import { replaceAddress, type Visit } from '../../../routing/router.ts'
+import type { ShowSource } from '../../../features/state/state-value.tsx'
 import { Splitter } from '../../../ui/splitter.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { Chips, ConversationList, type TabProps } from './conversation-list.tsx'

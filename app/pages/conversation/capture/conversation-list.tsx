@@ -1,7 +1,7 @@
 /** The table of exchanges, and the common filters. */
 import { useCallback, useState } from 'react'
 import { formatNumber } from '../../../../codec/index.ts'
-import { useConversation } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation } from '../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Menu } from '../../../ui/menu.tsx'
 import type { ConversationState, Counted } from '../../../workers/conversation/types.ts'

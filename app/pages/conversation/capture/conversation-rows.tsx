@@ -1,7 +1,7 @@
 /** The list of exchanges: only the rows in view are drawn, however many there are. One tab stop; arrows go from one to the next. */
 import { memo, useEffect, useRef } from 'react'
 import { formatDuration, formatSize, OUTCOME_LABELS, visibleText } from '../../../../codec/index.ts'
-import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { isOverlayOpen } from '../../../ui/overlay.ts'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import type { ConversationRow, ExchangeRow, TapState } from '../../../workers/conversation/types.ts'

@@ -1,5 +1,5 @@
 /** Offers to decrypt the connections that lack a key. */
-import { take } from '../../../shell/paste/take.ts'
+import { take } from '../../../features/paste/take.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { warn } from '../../../ui/messages.ts'
 import { formatCount } from '../../../../codec/index.ts'

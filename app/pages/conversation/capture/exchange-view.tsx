@@ -16,9 +16,9 @@ import {
   type OpenConversation,
   useConversation,
   useConversationState,
-} from '../../../shell/conversation/conversation-store.ts'
-import { isWhole, openExchange } from '../../../shell/open-exchange.ts'
-import { usePageCommands } from '../../../shell/page-commands.ts'
+} from '../../../features/conversation/conversation-store.ts'
+import { isWhole, openExchange } from '../../../features/share/open-exchange.ts'
+import { usePageCommands } from '../../../routing/page-commands.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { revealRecord } from '../../../viewer/values/reveal-record.ts'
 import type { ReadExchange } from '../../../workers/conversation/types.ts'

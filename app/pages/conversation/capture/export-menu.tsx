@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { formatNumber } from '../../../../codec/index.ts'
 import { SECRET_CHOICES } from '../../../document/secret-content.ts'
-import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { MenuContent, type MenuWords } from '../../../ui/menu.tsx'
 import { say, warn } from '../../../ui/messages.ts'
 import { saveBlob } from '../../../ui/save-bytes.ts'

@@ -1,8 +1,8 @@
 /** The head of the list of a file: what was read, how far it is, and what was left out. */
 import { useEffect, useRef } from 'react'
 import { formatCount, formatDuration, visibleText } from '../../../../codec/index.ts'
-import { useConversation } from '../../../shell/conversation/conversation-store.ts'
-import { FRONT_HREF, navigate } from '../../../shell/router.ts'
+import { useConversation } from '../../../features/conversation/conversation-store.ts'
+import { FRONT_HREF, navigate } from '../../../routing/router.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { focusList } from './conversation-rows.tsx'

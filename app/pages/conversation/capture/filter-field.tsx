@@ -3,7 +3,7 @@ import { useCombobox } from 'downshift'
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 import { completeFilter, type Completion, type FilterNames, formatCount, visibleText } from '../../../../codec/index.ts'
-import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { focusList } from './conversation-rows.tsx'
 

@@ -1,6 +1,6 @@
 /** Filters that do not fit beside the field, and what can be written in it. */
 import { formatNumber } from '../../../../codec/index.ts'
-import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { MenuContent, type MenuWords } from '../../../ui/menu.tsx'
 import type { Counted } from '../../../workers/conversation/types.ts'
 

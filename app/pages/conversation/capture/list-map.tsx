@@ -1,6 +1,6 @@
 /** The whole list in a narrow line: errors, missing answers and rebalances, and which part is in view. Click it to go there. */
 import { useLayoutEffect, useRef, useState } from 'react'
-import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { MARKS } from '../../../workers/conversation/types.ts'
 
 interface ListMapProps {

@@ -1,8 +1,8 @@
 /** What an address with a capture shows where the file is not there: it stays on the machine of the person who opened it. */
 import { visibleText } from '../../../../codec/index.ts'
-import { currentUrl } from '../../../shell/browser-history.ts'
-import { openFiles } from '../../../shell/conversation/open-files.ts'
-import { take } from '../../../shell/paste/take.ts'
+import { currentUrl } from '../../../routing/browser-history.ts'
+import { openFiles } from '../../../features/conversation/open-files.ts'
+import { take } from '../../../features/paste/take.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 
 export function MissingFile() {

@@ -1,6 +1,6 @@
 /** The Records tab of a capture. A row opens its exchange at the bytes of the record. */
-import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
-import { RecordsView } from '../../../shell/records/records-view.tsx'
+import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
+import { RecordsView } from '../../../features/records/records-view.tsx'
 import type { RecordRow } from '../../../workers/conversation/record-list.ts'
 import type { TabProps } from './conversation-list.tsx'
 

@@ -1,7 +1,7 @@
 /** Asks for the names of topic ids: typed, or pasted as the output of `kafka-topics.sh --describe`. */
 import { type ClipboardEvent, useState } from 'react'
 import { isTopicName, parseTopicDescriptions } from '../../../../codec/index.ts'
-import { useConversation } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation } from '../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
 import './topic-names-dialog.css'

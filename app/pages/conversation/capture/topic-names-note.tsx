@@ -1,6 +1,6 @@
 /** Offers to name the topic ids that no frame names, as in a capture that begins mid-stream. */
 import { Suspense, useState } from 'react'
-import { useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { lazyPart } from '../../../ui/lazy-part.tsx'
 import { Awaited } from '../../../ui/overlay.ts'

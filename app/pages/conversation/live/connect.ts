@@ -1,8 +1,8 @@
 /** Connects the page to the tap that serves it. */
-import { currentUrl } from '../../../shell/browser-history.ts'
-import { captureConversation, type CaptureTab } from '../../../shell/conversation/conversation-store.ts'
-import { tapSecret } from '../../../shell/conversation/tap-secret.ts'
-import { rootUrl } from '../../../shell/root-url.ts'
+import { currentUrl } from '../../../routing/browser-history.ts'
+import { captureConversation, type CaptureTab } from '../../../features/conversation/conversation-store.ts'
+import { tapSecret } from '../../../features/conversation/tap-secret.ts'
+import { rootUrl } from '../../../routing/root-url.ts'
 
 export const isLiveAddress = (): boolean => new URLSearchParams(currentUrl().search).has('live')
 

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react'
 import { formatCount, formatNumber, visibleText } from '../../../../codec/index.ts'
 import { useBroker } from '../../../document/broker-store.ts'
-import { useConversation } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation } from '../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import type { ConversationState, TapState } from '../../../workers/conversation/types.ts'
 import { focusList } from '../capture/conversation-rows.tsx'

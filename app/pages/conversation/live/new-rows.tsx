@@ -1,6 +1,6 @@
 /** Says at the foot of the list how many rows came that are not in view, and leads to them. */
 import { formatNumber } from '../../../../codec/index.ts'
-import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 
 interface NewRowsProps {

@@ -1,8 +1,8 @@
 /** The characters of a field in every text format, and the edits of frames while the text changes. */
 import { afterEach, expect, it, onTestFinished } from 'vitest'
 import { decodeAs } from '../../../../codec/index.ts'
-import { NOTHING, pasteStore } from '../../../shell/paste/paste-store.ts'
-import { PASTE_SAMPLES } from '../../../shell/paste/samples.ts'
+import { NOTHING, pasteStore } from '../../../features/paste/paste-store.ts'
+import { PASTE_SAMPLES } from '../../../features/paste/samples.ts'
 import { readText } from '../../../workers/engine.ts'
 import { bytesNow, documentOf } from '../frame-documents.ts'
 import { followText, liveStore, restoreEdits } from './live-paste.ts'

@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla'
 import { sameBytes, sameSpec } from '../../../../codec/index.ts'
 import type { ShownBytes } from '../../../document/shown-bytes.ts'
-import { type Pasted, pasteStore } from '../../../shell/paste/paste-store.ts'
+import { type Pasted, pasteStore } from '../../../features/paste/paste-store.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, knownDocument, shareDocument } from '../frame-documents.ts'
 

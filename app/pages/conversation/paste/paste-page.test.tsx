@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { pasteStore } from '../../../shell/paste/paste-store.ts'
-import { take } from '../../../shell/paste/take.ts'
-import { loadSchemaLibrary } from '../../../shell/schemas/start-schemas.ts'
+import { pasteStore } from '../../../features/paste/paste-store.ts'
+import { take } from '../../../features/paste/take.ts'
+import { loadSchemaLibrary } from '../../../features/schemas/start-schemas.ts'
 import { renderApp } from '../../../testing/render-app.tsx'
 
 const REQUEST = '00000012 0012 0000 00000007 0008 64656d6f2d617070'

@@ -11,9 +11,9 @@ import {
   visibleText,
 } from '../../../../codec/index.ts'
 import { selectionStore, useSelection } from '../../../document/selection.ts'
-import { PASTE_FIELD_PROPS } from '../../../shell/paste/paste-box.tsx'
-import { type Pasted, pasteStore, usePaste } from '../../../shell/paste/paste-store.ts'
-import { PASTE_FIELD } from '../../../shell/paste/show-paste-box.ts'
+import { PASTE_FIELD_PROPS } from '../../../features/paste/paste-box.tsx'
+import { type Pasted, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
+import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import { Button } from '../../../ui/button.tsx'
 import { useView } from '../../../ui/view-store.ts'
 import { type FoundFrame, MAX_MARKED_TEXT } from '../../../workers/paste-types.ts'

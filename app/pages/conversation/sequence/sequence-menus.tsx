@@ -1,7 +1,7 @@
 /** The menus of the Sequence tab: Follow, Lanes and Folded. */
 import { useEffect, useState } from 'react'
 import { DEFAULT_FOLDS, type FoldKind, formatFollowed, parseFollowed, visibleText } from '../../../../codec/index.ts'
-import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { Menu, MenuContent, type MenuWords } from '../../../ui/menu.tsx'
 import type { Followable } from '../../../workers/conversation/sequence-state.ts'
 import { useSequenceChoice, useSequenceControl } from './sequence-store.ts'

@@ -2,7 +2,7 @@
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import { DEFAULT_FOLDS, type SequenceRow } from '../../../../codec/index.ts'
-import { type Conversation, useConversation } from '../../../shell/conversation/conversation-store.ts'
+import { type Conversation, useConversation } from '../../../features/conversation/conversation-store.ts'
 import { warn } from '../../../ui/messages.ts'
 import type { SequenceState, SequenceView } from '../../../workers/conversation/sequence-run.ts'
 import { Stopped } from '../../../workers/worker-client.ts'

@@ -1,8 +1,8 @@
 /** The Sequence tab of any conversation: the diagram, and beside it the selected step. */
 import { useEffect } from 'react'
 import { parseFollowed } from '../../../../codec/index.ts'
-import { useConversation, useConversationState } from '../../../shell/conversation/conversation-store.ts'
-import type { ShowSource } from '../../../shell/state/state-value.tsx'
+import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
+import type { ShowSource } from '../../../features/state/state-value.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { useView, viewStore } from '../../../ui/view-store.ts'
 import { SequenceLegend } from '../../../viewer/sequence/row-picture.tsx'

@@ -8,13 +8,13 @@ import {
   sequencePicture,
   withUsedLanes,
 } from '../../../../codec/index.ts'
-import { CopyField } from '../../../shell/share/copy-field.tsx'
-import { PICTURE_THEMES, PictureActions, Preview, shownTheme } from '../../../shell/share/picture-parts.tsx'
+import { CopyField } from '../../../features/share/copy-field.tsx'
+import { PICTURE_THEMES, PictureActions, Preview, shownTheme } from '../../../features/share/picture-parts.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import type { SequenceState } from '../../../workers/conversation/sequence-run.ts'
 import { useSequenceControl, useStepRange } from './sequence-store.ts'
-import '../../../shell/share/share-dialog.css'
+import '../../../features/share/share-dialog.css'
 
 const WAYS = [
   { value: 'picture', label: 'Picture' },

@@ -7,10 +7,10 @@ import {
   type SequenceRow,
   visibleText,
 } from '../../../../codec/index.ts'
-import { useConversation } from '../../../shell/conversation/conversation-store.ts'
-import type { ShowSource } from '../../../shell/state/state-value.tsx'
-import { StateView } from '../../../shell/state/state-view.tsx'
-import { useMaxCells, useOpenedFold, useStateQuery } from '../../../shell/state/use-state-query.ts'
+import { useConversation } from '../../../features/conversation/conversation-store.ts'
+import type { ShowSource } from '../../../features/state/state-value.tsx'
+import { StateView } from '../../../features/state/state-view.tsx'
+import { useMaxCells, useOpenedFold, useStateQuery } from '../../../features/state/use-state-query.ts'
 
 interface StatePanelProps {
   /** The state is that after its `stateFrame`. */

@@ -2,7 +2,7 @@
 import { useMemo, useState } from 'react'
 import { type ArrowRow, findField, frameParts, type Label, type Layout } from '../../../../codec/index.ts'
 import { useDocument } from '../../../document/shown-bytes.ts'
-import { useConversationState } from '../../../shell/conversation/conversation-store.ts'
+import { useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { excerptLines } from '../../../viewer/fields/field-lines.ts'
 import { FieldsView } from '../../../viewer/fields/fields-view.tsx'
 import type { FoundFrame } from '../../../workers/paste-types.ts'

@@ -1,7 +1,7 @@
 /** Beside the diagram: the state after the selected step, and below it the step's deciding bytes. */
 import { formatCount, parseFollowed, type SequenceRow } from '../../../../codec/index.ts'
-import { useConversationState } from '../../../shell/conversation/conversation-store.ts'
-import type { ShowSource } from '../../../shell/state/state-value.tsx'
+import { useConversationState } from '../../../features/conversation/conversation-store.ts'
+import type { ShowSource } from '../../../features/state/state-value.tsx'
 import { useSequenceControl } from './sequence-store.ts'
 import { StatePanel } from './state-panel.tsx'
 import { StepBytes } from './step-bytes.tsx'

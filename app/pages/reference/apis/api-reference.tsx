@@ -1,9 +1,9 @@
 /** The reference page of one API, and the index of all. */
 import { Fragment, type ReactNode } from 'react'
 import { apiHelp, capitalise, listClientSettings, type ApiInfo, type Words } from '../../../../codec/index.ts'
-import { groupedApis } from '../../../shell/apis/grouped-apis.ts'
-import { apiHref, lessonHref } from '../../../shell/router.ts'
-import { listOtherErrors } from '../../../shell/search/error-places.ts'
+import { groupedApis } from '../../../features/apis/grouped-apis.ts'
+import { apiHref, lessonHref } from '../../../routing/router.ts'
+import { listOtherErrors } from '../../../features/search/error-places.ts'
 import { ExplainedIn } from '../../../text/explained-in.tsx'
 import { linkKips } from '../../../text/kip-links.tsx'
 import { CONNECTION_HREF, lessonsFor, STORY } from '../../../text/lessons.ts'

@@ -8,8 +8,8 @@ import {
   type Side,
   type Words,
 } from '../../../../codec/index.ts'
-import { defaultVersion } from '../../../shell/route-of.ts'
-import { exampleHref } from '../../../shell/search/ideas.ts'
+import { defaultVersion } from '../../../routing/route-of.ts'
+import { exampleHref } from '../../../features/search/ideas.ts'
 import { linkKips } from '../../../text/kip-links.tsx'
 import { apiReferenceHref } from '../../../text/reference/articles.ts'
 import { describeRelease } from '../../../text/version-marks.ts'

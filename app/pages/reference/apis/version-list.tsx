@@ -8,8 +8,8 @@ import {
   type ApiInfo,
   type Side,
 } from '../../../../codec/index.ts'
-import { defaultVersion } from '../../../shell/route-of.ts'
-import { apiHref, RELEASES_HREF } from '../../../shell/router.ts'
+import { defaultVersion } from '../../../routing/route-of.ts'
+import { apiHref, RELEASES_HREF } from '../../../routing/router.ts'
 import { changeSummary } from '../../../text/change-words.ts'
 import { linkKips } from '../../../text/kip-links.tsx'
 import { apiReferenceHref } from '../../../text/reference/articles.ts'

@@ -8,7 +8,7 @@ import {
   nestFindings,
   visibleText,
 } from '../../../../../codec/index.ts'
-import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
+import { useConversation } from '../../../../features/conversation/conversation-store.ts'
 import { ExplainedIn } from '../../../../text/explained-in.tsx'
 import { Button } from '../../../../ui/button.tsx'
 import type { ConversationState, Overview } from '../../../../workers/conversation/types.ts'

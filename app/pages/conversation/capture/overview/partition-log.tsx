@@ -1,10 +1,10 @@
 /** The offset strip of one partition, at the end of the conversation. */
 import { useRef, useState } from 'react'
 import { type PartitionRef, visibleText } from '../../../../../codec/index.ts'
-import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
-import { ShowContext, type ShowSource } from '../../../../shell/state/state-value.tsx'
-import { StripView } from '../../../../shell/state/strip-view.tsx'
-import { useMaxCells, useOpenedFold, useStateQuery } from '../../../../shell/state/use-state-query.ts'
+import { useConversation } from '../../../../features/conversation/conversation-store.ts'
+import { ShowContext, type ShowSource } from '../../../../features/state/state-value.tsx'
+import { StripView } from '../../../../features/state/strip-view.tsx'
+import { useMaxCells, useOpenedFold, useStateQuery } from '../../../../features/state/use-state-query.ts'
 import type { Overview } from '../../../../workers/conversation/types.ts'
 import './partition-log.css'
 

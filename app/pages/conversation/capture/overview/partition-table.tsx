@@ -1,8 +1,8 @@
 /** The last values seen of each partition, with a row for each of its consumers. */
 import { Suspense, useMemo, useState } from 'react'
 import { formatNumber, type PartitionFigures, quoteFilterValue, visibleText } from '../../../../../codec/index.ts'
-import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
-import type { ShowSource } from '../../../../shell/state/state-value.tsx'
+import { useConversation } from '../../../../features/conversation/conversation-store.ts'
+import type { ShowSource } from '../../../../features/state/state-value.tsx'
 import { Twist } from '../../../../ui/icons.tsx'
 import { PartitionLog } from './lazy-logs.ts'
 import { useFirstRows, useNarrowing } from './tables.tsx'

@@ -11,7 +11,7 @@ import {
   visibleText,
 } from '../../../../../codec/index.ts'
 import type { GroupHistory, LabelledRow, LabelledTable, TimeScale, TrafficFigures } from '../../../../../codec/index.ts'
-import { useConversation } from '../../../../shell/conversation/conversation-store.ts'
+import { useConversation } from '../../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../../ui/button.tsx'
 import { timeText } from '../row-words.ts'
 

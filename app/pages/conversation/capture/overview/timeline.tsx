@@ -11,7 +11,7 @@ import {
   timeRangeOf,
   withTimeRange,
 } from '../../../../../codec/index.ts'
-import { useConversation, useConversationState } from '../../../../shell/conversation/conversation-store.ts'
+import { useConversation, useConversationState } from '../../../../features/conversation/conversation-store.ts'
 import type { TimelineData } from '../../../../workers/conversation/types.ts'
 import { timeText } from '../row-words.ts'
 

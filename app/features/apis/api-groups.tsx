@@ -1,0 +1,60 @@
+/** Groups of APIs that fold, as the rail and the drawer show them. */
+import { useEffect } from 'react'
+import { createStore, useStore } from 'zustand'
+import type { Filling } from '../../document/examples.ts'
+import { apiHref, editedDocuments, wholeAddress } from '../../routing/router.ts'
+import { useView } from '../../ui/view-store.ts'
+import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { Twist } from '../../ui/icons.tsx'
+import { groupedApis } from './grouped-apis.ts'
+
+/** The values of the last API page. The list's links keep them, also in a new tab or after other pages. */
+export const listedValues = createStore<{ readonly filling: Filling }>(() => ({ filling: 'smallest' }))
+
+/** A page with edits keeps its own values. */
+const hrefWith = (name: string, filling: Filling): string =>
+  apiHref(name, filling === 'example' && !editedDocuments.has(wholeAddress(apiHref(name))) ? '?values=example' : '')
+
+/** All groups; the one that holds `current` is opened when that API's page is. */
+export function ApiGroups({ current }: { current: string }) {
+  const folded = useView((view) => view.foldedGroups)
+  const toggle = useView((view) => view.toggleGroup)
+  const unfold = useView((view) => view.unfoldGroup)
+  const filling = useStore(listedValues, (state) => state.filling)
+  const groups = groupedApis()
+  const home = groups.find(({ apis }) => apis.some(({ name }) => name === current))?.id
+  const isTakenOver = useIsTakenOver()
+  useEffect(() => {
+    if (home !== undefined) unfold(home)
+  }, [home, unfold])
+  return groups.map((group) => {
+    const open = !folded.includes(group.id) || (!isTakenOver && group.id === home)
+    return (
+      <section key={group.id} className="rail-group">
+        <h2>
+          <button type="button" aria-expanded={open} onClick={() => toggle(group.id)}>
+            <span>{group.title}</span>
+            <span className="rail-count">{group.apis.length}</span>
+            <Twist />
+          </button>
+        </h2>
+        {open && (
+          <ul>
+            {group.apis.map((api) => (
+              <li key={api.apiKey}>
+                <a
+                  href={hrefWith(api.name, filling)}
+                  aria-current={api.name === current ? 'page' : undefined}
+                  title={api.name}
+                >
+                  <span className="rail-key">{api.apiKey}</span>
+                  <span className="rail-name">{api.name}</span>
+                </a>
+              </li>
+            ))}
+          </ul>
+        )}
+      </section>
+    )
+  })
+}

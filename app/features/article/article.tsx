@@ -1,0 +1,72 @@
+/** The layout of the reference, the manual and the exercises: a page beside the list of its section. */
+import { useEffect, type ReactNode } from 'react'
+import { articleHref, articleTitle, type ArticleInfo, type Section } from '../../text/reference/articles.ts'
+import { currentUrl } from '../../routing/browser-history.ts'
+import type { Visit } from '../../routing/router.ts'
+import './article.css'
+
+interface ArticleProps<T> {
+  readonly visit: Visit
+  readonly section: Section
+  readonly articles: readonly T[]
+  /** Pages one folder below an article, such as `apis/Fetch`. The list leaves them out. */
+  readonly subpages?: readonly T[]
+  /** Follows an article's title in the lists. */
+  readonly renderMark?: (id: string) => ReactNode
+  readonly children: (article: T) => ReactNode
+}
+
+export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
+  const { visit, section, articles, subpages = [], renderMark, children } = props
+  const { route } = visit
+  const wanted = ('chapter' in route ? route.chapter : undefined) ?? ''
+  const article = [...articles, ...subpages].find(({ id }) => id === wanted)
+  const title = article?.title ?? 'Page not found'
+  useEffect(() => {
+    document.title = articleTitle(section, title)
+    // The browser has looked for the fragment before this page was rendered.
+    const target = document.getElementById(currentUrl().hash.slice(1))
+    target?.closest('details')?.setAttribute('open', '')
+    target?.scrollIntoView()
+    target?.focus({ preventScroll: true })
+  }, [title, section])
+  return (
+    <div className={`article article-${section}`}>
+      <main id="main" tabIndex={-1}>
+        <h1 tabIndex={-1}>{title}</h1>
+        {article ? children(article) : <p>This section has no page “{wanted}”. Choose one from its list.</p>}
+      </main>
+      <nav aria-label="Pages of this section">
+        {articles.map(({ id, title }) => (
+          <a
+            key={id}
+            href={articleHref(section, id)}
+            aria-current={id === wanted ? 'page' : wanted.startsWith(`${id}/`) || undefined}
+          >
+            {title}
+            {renderMark?.(id)}
+          </a>
+        ))}
+      </nav>
+    </div>
+  )
+}
+
+/** The content of a section's index page, which is the first of its articles. */
+export function ArticleIndex({ section, articles, renderMark }: Omit<ArticleProps<ArticleInfo>, 'visit' | 'children'>) {
+  return (
+    <ul className="cards">
+      {articles.slice(1).map(({ id, title, about }) => (
+        <li key={id}>
+          <a href={articleHref(section, id)}>
+            <b>
+              {title}
+              {renderMark?.(id)}
+            </b>{' '}
+            <span>{about}</span>
+          </a>
+        </li>
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,76 @@
+/** "Compare with" for the frame around: the ways to the compare page. */
+import { createStore, useStore } from 'zustand'
+import { changeVersion, exampleFrame, getApi, specWords, type VersionChange } from '../../../codec/index.ts'
+import { NO_FORMATS, type Source } from '../../document/source.ts'
+import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
+import { say, warn } from '../../ui/messages.ts'
+import { isWhole, type WholeFrame } from '../share/open-exchange.ts'
+import { COMPARE_HREF, navigate } from '../../routing/router.ts'
+
+/** Outlives pages, so that frames of different captures or pastes can be compared. */
+const markStore = createStore<{ readonly marked?: Source }>()(() => ({}))
+
+/** The conversion that each document's bytes came from, which has the values that their version lacks. */
+const conversions = new WeakMap<Uint8Array, VersionChange>()
+
+/** The same values at another version; undefined, after a warning, if they cannot be converted. */
+export function convertFrame(frame: WholeFrame, version: number): Source | undefined {
+  const converted = convert(frame, version)
+  if (!converted) warn(`This ${frame.spec.side} cannot be converted to v${version}. Fix its errors first.`)
+  return converted
+}
+
+function convert({ bytes, spec, formats }: WholeFrame, version: number): Source | undefined {
+  const { format, side, apiKey } = spec
+  const change = changeVersion(
+    { bytes, version: spec.version },
+    { api: getApi(apiKey)!, side, fallback: { bytes, version }, previous: conversions.get(bytes) },
+  )
+  if (!change.failed) conversions.set(change.bytes, change)
+  return change.failed ? undefined : { bytes: change.bytes, spec: { format, side, apiKey, version }, formats }
+}
+
+/** Shows a frame beside its previous version, or the first version beside the second. `partner` is its response or request. */
+export function compareVersions(frame: WholeFrame, partner?: Source): void {
+  const { apiKey, version } = frame.spec
+  const isFirst = version === getApi(apiKey)!.versions.lo
+  const otherVersion = isFirst ? version + 1 : version - 1
+  const other = convertFrame(frame, otherVersion)
+  if (!other) return
+  const converted = partner && isWhole(partner) ? convert(partner, otherVersion) : undefined
+  const otherSide = partner && converted ? [partner, converted] : []
+  navigate(COMPARE_HREF, isFirst ? { a: frame, b: other, otherSide } : { a: other, b: frame, otherSide })
+}
+
+/** The submenu "Compare with". `original` is the frame before any edit. */
+export function useCompareGroups(frame: Source, original: Source): MenuGroup[] {
+  const { marked } = useStore(markStore)
+  const compareWith = (a: Source): void => navigate(COMPARE_HREF, { a, b: frame })
+  const mark = (): void => {
+    markStore.setState({ marked: frame })
+    say('Marked. Now choose Compare with on the other frame')
+  }
+  const others: MenuItem[] = [
+    ...(marked
+      ? [{ label: 'The marked frame', hint: specWords(marked.spec), onSelect: () => compareWith(marked) }]
+      : []),
+    {
+      label: 'Another frame…',
+      onSelect: () => navigate(COMPARE_HREF, { a: frame }),
+    },
+    { label: 'The unedited original', onSelect: () => compareWith(original) },
+  ]
+  if (isWhole(frame)) {
+    const { format, apiKey, side, version } = frame.spec
+    const api = getApi(apiKey)!
+    const spec = { format, apiKey, side, version }
+    others.push({
+      label: 'The example',
+      onSelect: () => compareWith({ bytes: exampleFrame(api, side, version), spec, formats: NO_FORMATS }),
+    })
+    if (api.versions.hi > api.versions.lo)
+      others.push({ label: 'Another version', onSelect: () => compareVersions(frame) })
+  }
+  const marking = { label: 'Mark this frame', onSelect: mark }
+  return [{ items: others }, { items: [marking] }]
+}

@@ -1,0 +1,42 @@
+/** The files of conversations: in this tab as references, and small ones in the browser's storage, as other documents. */
+import { formatNumber } from '../../../codec/index.ts'
+import { MOST_OF_ONE } from '../../document/kept-documents.ts'
+import type { ConversationState } from '../../workers/conversation/types.ts'
+import { keptDocuments } from '../recent/site-storage.ts'
+import { takeFiles } from './open-files.ts'
+import { bundledCapturePath, captureHref } from './samples.ts'
+
+const opened = new Map<string, readonly File[]>()
+
+/** The files of a document: those that came with it, or that it had before. */
+export async function filesOf(document: string): Promise<readonly File[] | undefined> {
+  const files = takeFiles() ?? opened.get(document) ?? (await readKept(document))
+  if (files) opened.set(document, files)
+  return files
+}
+
+async function readKept(document: string): Promise<readonly File[] | undefined> {
+  const { files } = ((await keptDocuments.read(document))?.content ?? {}) as { readonly files?: readonly File[] }
+  return Array.isArray(files) && files.every((file) => file instanceof File) ? files : undefined
+}
+
+export const rememberFiles = (document: string, files: readonly File[]): void => void opened.set(document, files)
+
+/** Keeps the files of a document that was searched and has no passwords, tokens or TLS keys. */
+export function keepFiles(
+  document: string,
+  { name, size, exchanges, hasSecrets, hasKeys, phase }: ConversationState,
+): void {
+  const files = opened.get(document)
+  if (
+    !files ||
+    phase !== 'done' ||
+    hasSecrets ||
+    hasKeys === true ||
+    size > MOST_OF_ONE ||
+    bundledCapturePath(name.replace(/\.pcap$/, '')) !== undefined
+  )
+    return
+  const info = { id: document, href: captureHref(name), title: name, about: `${formatNumber(exchanges)} exchanges` }
+  void keptDocuments.write({ ...info, size, changedAt: Date.now() }, { files })
+}

@@ -1,0 +1,49 @@
+/** Brings files to the page of conversations. */
+import { storedKind } from '../../../codec/index.ts'
+import { currentUrl } from '../../routing/browser-history.ts'
+import { navigate } from '../../routing/router.ts'
+import { CAPTURE_TABS, captureConversation, type CaptureTab, type FirstView } from './conversation-store.ts'
+import { captureHref, sampleCalled } from './samples.ts'
+
+/** Files that the next visit shows. */
+let coming: readonly File[] | undefined
+
+/** The files that were brought, once. */
+export function takeFiles(): readonly File[] | undefined {
+  const files = coming
+  coming = undefined
+  return files
+}
+
+/** The tab of a URL that names none. One with a filter or an exchange has always shown the list, and so do log segments. */
+export const defaultTab = (search: URLSearchParams): CaptureTab =>
+  search.has('filter') || search.has('exchange') || storedKind(search.get('capture') ?? '')
+    ? 'exchanges'
+    : sampleCalled(search.get('capture') ?? '')?.hasSchemas === true
+      ? 'records'
+      : 'overview'
+
+/** The tab, filter and selected exchange in the URL. */
+export function addressedView(search = new URLSearchParams(currentUrl().search)): Required<FirstView> {
+  const tab = CAPTURE_TABS.find((name) => name === search.get('tab')) ?? defaultTab(search)
+  const frame = Number.parseInt(search.get('exchange') ?? '', 10)
+  const follow = search.get('follow') ?? ''
+  return { tab, follow, filter: search.get('filter') ?? '', selected: Number.isNaN(frame) ? null : frame }
+}
+
+/** Shows files on the page of conversations. */
+export function openFiles(files: readonly File[], chosen?: CaptureTab): void {
+  const { name } = files[0]!
+  // Log segments begin with their offset strip. Old URLs without a tab still show the list.
+  const hasSegments = storedKind(name) !== undefined && files.some((file) => /\d{20}\.log/.test(file.name))
+  const tab = chosen ?? (hasSegments ? 'overview' : undefined)
+  // The address can wait for this very file, with a filter and a selected exchange.
+  const isAwaited = new URLSearchParams(currentUrl().search).get('capture') === name
+  // The worker reads while the page is being drawn.
+  captureConversation.open(
+    files,
+    addressedView(isAwaited ? undefined : new URLSearchParams({ capture: name, ...(tab && { tab }) })),
+  )
+  coming = files
+  navigate(isAwaited ? `./${currentUrl().search}` : captureHref(name) + (tab ? `&tab=${tab}` : ''))
+}

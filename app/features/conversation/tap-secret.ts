@@ -1,0 +1,34 @@
+/**
+ * The token of `wirescope tap` or `serve`. The URL that the CLI prints has it in the fragment. It leaves the address at once, so
+ * that nobody copies it along, and stays in this tab for a reload.
+ */
+import { currentUrl, replaceUrl } from '../../routing/browser-history.ts'
+import { rootUrl } from '../../routing/root-url.ts'
+
+const KEY = 'wirescope.tap'
+let known = ''
+
+export function tapSecret(): string {
+  const found = new URLSearchParams(currentUrl().hash.slice(1)).get('secret')
+  try {
+    if (found !== null) sessionStorage.setItem(KEY, found)
+    known = found ?? sessionStorage.getItem(KEY) ?? known
+  } catch {
+    // Forbidden: the secret lasts until the page is loaded again.
+    known = found ?? known
+  }
+  if (found !== null) replaceUrl({ hash: '' })
+  return known
+}
+
+/** Calls a route of `wirescope serve` or `tap` with the token. Rejects with a message for the user. */
+export async function fetchFromCli(route: string, init: RequestInit = {}): Promise<Response> {
+  // Encoded because fetch() throws on a mistyped token that is not Latin-1.
+  const headers = { 'x-wirescope-secret': encodeURIComponent(tapSecret()) }
+  const response = await fetch(new URL(`live/${route}`, rootUrl), { ...init, headers }).catch(() => undefined)
+  if (response?.status === 403)
+    throw new Error('The token is missing or from an earlier run. Open the full URL that wirescope serve printed.')
+  if (response?.status === 500) throw new Error((await response.text()).replace(/\.?$/, '.'))
+  if (!response?.ok) throw new Error('wirescope serve is not running here. Start it, and open the URL that it prints.')
+  return response
+}

@@ -1,0 +1,186 @@
+/** The pane of every page that shows frames: one bar, and below it one frame at full width or two side by side. */
+import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type UIEvent } from 'react'
+import { useStore } from 'zustand'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { selectionStore } from '../../document/selection.ts'
+import { ShownBytesProvider } from '../../document/shown-bytes.ts'
+import { usePageCommands } from '../../routing/page-commands.ts'
+import { BrokerBar } from '../send/broker-bar.tsx'
+import { SendButton } from '../send/send-button.tsx'
+import type { MenuItem } from '../../ui/menu-content.tsx'
+import { Segmented } from '../../ui/segmented.tsx'
+import { Splitter } from '../../ui/splitter.tsx'
+import { Tabs } from '../../ui/tabs.tsx'
+import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { NARROW, ONE_SIDE, useMedia } from '../../ui/use-media.ts'
+import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import { VerdictSlot } from '../../viewer/diagnosis/verdict-slot.tsx'
+import { FrameSide, type Panel, type SideHandle } from './frame-side.tsx'
+import { PaneTools } from './pane-tools.tsx'
+import type { PaneView } from './pane-view.ts'
+import './frame-pane.css'
+import './pane-bar.css'
+
+const VIEWS = [
+  { value: 'grid', label: 'Grid' },
+  { value: 'fields', label: 'Fields' },
+] as const
+
+export interface FramePaneProps {
+  /** One frame, or two. */
+  readonly frames: readonly JudgedFrame[]
+  readonly view: PaneView
+  /** The index of the frame that is shown, or that commands act on in Both. */
+  readonly current?: number
+  readonly onCurrent?: (index: number) => void
+  /** The splitter between two frames. */
+  readonly split?: { readonly name: string; readonly label: string }
+  /** Whether the grids have their text column unless the visitor decides. By default they have it if there is room. */
+  readonly showsText?: boolean
+  /** False where the page has a tree of its own. */
+  readonly hasTree?: boolean
+  /** Whether the visitor's choice of tab is for this page only. */
+  readonly isTabLocal?: boolean
+  readonly send?: { readonly request: ByteDocument; readonly onSend: () => void } | undefined
+  /** The page's own buttons, before Copy. A phone hides them. */
+  readonly tools?: ReactNode
+  /** The page's own items in "…". It is called as a hook while that menu exists. */
+  readonly usePageItems?: (isPhone: boolean) => readonly MenuItem[]
+  /** The message schema of a frame, which takes the place of its tree. */
+  readonly renderSchema?: (index: number, onClose: () => void) => ReactNode
+}
+
+/** The pane fills the height that it gets. Both frames are always in the page, for print and for browsers without scripts. */
+export function FramePane(props: FramePaneProps) {
+  const { frames, view, onCurrent, split, send, hasTree = true, isTabLocal = false } = props
+  const current = Math.min(props.current ?? 0, frames.length - 1)
+  const state = useStore(view.store)
+  const canShowBoth = !useMedia(ONE_SIDE) && frames.length > 1
+  const showsText = state.showsText ?? props.showsText
+  const isBoth = state.isBoth && canShowBoth
+  const [panel, setPanel] = useState<{ readonly kind: Panel; readonly id: string }>()
+  const [first, second] = [useRef<SideHandle>(null), useRef<SideHandle>(null)]
+  const element = useRef<HTMLDivElement>(null)
+  const frame = frames[current]!
+  const idOf = (index: number): string => frames[index]!.shown.document.id
+  // Other frames have come, as with each keystroke in a pasted text. Details stays open while there is a problem.
+  if (panel && !frames.some((_, index) => idOf(index) === panel.id))
+    setPanel(panel.kind === 'details' && frame.verdict.level !== 'ok' ? { ...panel, id: idOf(current) } : undefined)
+
+  useLayoutEffect(
+    () =>
+      selectionStore.subscribe(({ selected }, before) => {
+        const index = frames.findIndex(({ shown }) => shown.document.id === selected?.document)
+        if (index >= 0 && selected !== before.selected) onCurrent?.(index)
+      }),
+    [frames, onCurrent],
+  )
+  usePageCommands(
+    useMemo(
+      () => (canShowBoth ? { toggleBoth: () => view.toggleBoth(), restoreBoth: () => view.restoreBoth() } : {}),
+      [view, canShowBoth],
+    ),
+  )
+
+  const findSelected = (): number =>
+    frames.findIndex((_, index) => idOf(index) === selectionStore.getState().selected?.document)
+  const showTab = (tab: string): void => {
+    if (canShowBoth) view.chooseBoth(tab === 'both', !isTabLocal)
+    if (tab === 'both') return
+    // The inspector must not explain a field that is hidden. A comparison shows it in its own tree.
+    if (hasTree && findSelected() !== Number(tab)) selectionStore.getState().clear()
+    onCurrent?.(Number(tab))
+  }
+  const tabs = frames.map(({ name, verdict: { level } }, index) => ({
+    id: String(index),
+    title: name,
+    mark: level !== 'ok' && (isBoth || index !== current) ? level : undefined,
+  }))
+  // In Both, a problem of the other side matters more than that this one has none.
+  const other = frames.find(({ verdict }) => verdict.level !== 'ok') ?? frames.find(({ verdict }) => verdict.isCalm)
+  const judged = (isBoth && frame.verdict.level === 'ok' && other) || frame
+  const request = frames.find(({ shown }) => shown.document === send?.request) ?? frame
+  const judgedId = judged.shown.document.id
+  const showsDetails = panel?.kind === 'details' && panel.id === judgedId
+  // On a phone the heading gives way as soon as the visitor scrolls the frame, but not when a tap does.
+  const isSwiping = useRef(false)
+  const hideHeading = ({ target }: UIEvent): void => {
+    const isInTree = (target as Element).matches('.tree-part *, .parts > :not(.parts-inside)')
+    if (isSwiping.current && isInTree && matchMedia(NARROW).matches) element.current?.scrollIntoView()
+  }
+  const toggleDetails = (): void => {
+    setPanel(showsDetails ? undefined : { kind: 'details', id: judgedId })
+    // Details needs the heading's room too.
+    if (!showsDetails && matchMedia(NARROW).matches) element.current?.scrollIntoView()
+  }
+  // The bar of a phone has no room for it.
+  const isBadgeBelow = useMedia(NARROW) && send !== undefined
+  const isHydrated = useIsTakenOver()
+
+  return (
+    <div
+      ref={element}
+      className="frame-pane"
+      data-both={isBoth ? (isHydrated ? 'shown' : 'prerendered') : undefined}
+      data-text={showsText}
+      onWheel={() => (isSwiping.current = true)}
+      onTouchMove={() => (isSwiping.current = true)}
+      onPointerDown={() => (isSwiping.current = false)}
+      onScrollCapture={hideHeading}
+    >
+      <ShownBytesProvider value={frame.shown}>
+        <div className="pane-bar">
+          <div className="pane-views">
+            <Tabs
+              className="pane-tabs"
+              label="Side"
+              panel="side-panel"
+              tabs={canShowBoth ? [...tabs, { id: 'both', title: 'Both' }] : tabs}
+              value={isBoth ? 'both' : String(current)}
+              onChange={showTab}
+            />
+            {hasTree && (
+              <Segmented
+                label="View"
+                options={VIEWS}
+                value={state.showsFields ? 'fields' : 'grid'}
+                onChange={(value) => view.store.setState({ showsFields: value === 'fields' })}
+              />
+            )}
+          </div>
+          <VerdictSlot frame={judged} namesFrame={isBoth} isOpen={showsDetails} onToggle={toggleDetails} />
+          {!isBoth && !isBadgeBelow && frame.badge}
+          <PaneTools
+            {...props}
+            frame={frame}
+            side={current === 0 ? first : second}
+            onSchema={props.renderSchema && (() => setPanel({ kind: 'schema', id: idOf(current) }))}
+            onShowTree={() => setPanel(undefined)}
+          />
+          {send && <SendButton {...send} verdict={request.verdict} />}
+        </div>
+        {send && <BrokerBar {...send}>{isBadgeBelow && frame.badge}</BrokerBar>}
+      </ShownBytesProvider>
+      <div id="side-panel" className="panes" role="tabpanel" aria-label={isBoth ? 'Both' : frame.name}>
+        {frames.flatMap((one, index) => [
+          index > 0 && split && <Splitter key={`after ${idOf(0)}`} {...split} orientation="vertical" />,
+          <FrameSide
+            key={idOf(index)}
+            ref={index === 0 ? first : second}
+            frame={one}
+            isCurrent={index === current}
+            showsBadge={isBoth}
+            isEveryField={state.isEveryField}
+            showsFields={hasTree && state.showsFields}
+            showsText={showsText}
+            hasTree={hasTree}
+            panel={panel?.id === idOf(index) ? panel.kind : undefined}
+            renderSchema={(onClose) => props.renderSchema?.(index, onClose)}
+            onClosePanel={() => setPanel(undefined)}
+            onFocus={() => findSelected() < 0 && onCurrent?.(index)}
+          />,
+        ])}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,211 @@
+/** The right end of the pane's bar: Undo, Redo, the page's own tools, Copy and "…". They act on the current frame. */
+import { createContext, Suspense, useContext, useState, type RefObject } from 'react'
+import { flushSync } from 'react-dom'
+import { useStore } from 'zustand'
+import { useBroker } from '../../document/broker-store.ts'
+import { documentHasSecrets } from '../../document/secret-content.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
+import { useCompareGroups } from '../compare/compare-menu.tsx'
+import { sendOrExplain } from '../send/send-button.tsx'
+import { IconButton } from '../../ui/button.tsx'
+import { lazyPart } from '../../ui/lazy-part.tsx'
+import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
+import { Menu, MenuContent, type MenuWords } from '../../ui/menu.tsx'
+import { announce } from '../../ui/messages.ts'
+import { Awaited } from '../../ui/overlay.ts'
+import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { useView, viewStore } from '../../ui/view-store.ts'
+import { CopyMenu, useCopyGroups } from '../../viewer/copy/copy-menu.tsx'
+import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import { PRESENTED_FRAMES, writePresent } from '../../routing/router.ts'
+import type { FramePaneProps } from './frame-pane.tsx'
+import type { SideHandle } from './frame-side.tsx'
+
+const FrameRecords = lazyPart(
+  async () => (await import('../records/frame-records.tsx')).FrameRecords,
+  'The table of records',
+  'away',
+)
+
+interface PaneToolsProps extends FramePaneProps {
+  readonly frame: JudgedFrame
+  readonly side: RefObject<SideHandle | null>
+  readonly onSchema: (() => void) | undefined
+  /** Closes what has taken the place of the tree. */
+  readonly onShowTree: () => void
+}
+
+const ToolsContext = createContext<(PaneToolsProps & { readonly onRecords: () => void }) | null>(null)
+
+export function PaneTools(props: PaneToolsProps) {
+  const { shown, name, partner } = props.frame
+  const { document } = shown
+  const { history } = document
+  const { canUndo, canRedo } = useStore(history.store)
+  const hasSecrets = useDocument(document, documentHasSecrets)
+  const secretsShown = useView((view) => view.secretsShown)
+  const showSecrets = useView((view) => view.showSecrets)
+  const [showsRecords, showRecords] = useState(false)
+  const closeRecords = (): void => showRecords(false)
+  const subject = name.length > 1 ? `the ${name.toLowerCase()}` : name
+  return (
+    <div className="pane-tools" role="group" aria-label="Edits">
+      {hasSecrets && (
+        <button
+          type="button"
+          className="menu-button"
+          aria-pressed={secretsShown}
+          onClick={() => showSecrets(!secretsShown)}
+        >
+          {secretsShown ? 'Hide secrets' : 'Show secrets'}
+        </button>
+      )}
+      <IconButton
+        icon="undo"
+        label="Undo"
+        className="pane-undo"
+        disabled={!canUndo}
+        onClick={() => history.undo() && announce('Undone')}
+      />
+      <IconButton icon="redo" label="Redo" disabled={!canRedo} onClick={() => history.redo() && announce('Redone')} />
+      <span className="pane-rule" />
+      {props.tools}
+      <Menu label="Copy" name={`Copy ${subject} as`} Open={CopyMenu} />
+      <ToolsContext value={{ ...props, onRecords: () => showRecords(true) }}>
+        <Menu label="" name="More actions" icon="more" className="pane-more" Open={MoreMenu} />
+      </ToolsContext>
+      {showsRecords && (
+        <Suspense fallback={<Awaited onLeave={closeRecords} />}>
+          <FrameRecords document={document} partner={partner} onClose={closeRecords} />
+        </Suspense>
+      )}
+    </div>
+  )
+}
+
+/** For the pages that have the share dialog, of which Present is a mode. `frame` is an index into the pane's frames. */
+export const createPresentItem = (frame: number): MenuItem => ({
+  label: 'Present',
+  hint: 'full screen',
+  movesFocus: true,
+  onSelect: () => {
+    writePresent(PRESENTED_FRAMES[frame] ?? '')
+    viewStore.getState().openDialog('share')
+  },
+})
+
+const useNoItems = (): readonly MenuItem[] => []
+
+const isItem = (item: MenuItem | false | undefined): item is MenuItem => Boolean(item)
+
+const groupOf = (...items: (MenuItem | false | undefined)[]): MenuGroup => ({ items: items.filter(isItem) })
+
+/** On a phone it also has what the bar has no room for. */
+function MoreMenu(words: MenuWords) {
+  const tools = useContext(ToolsContext)!
+  const { frame, side, view, send, onSchema, hasTree = true, usePageItems = useNoItems } = tools
+  const { document } = frame.shown
+  const state = useDocument(document, (now) => now)
+  const { canRedo } = useStore(document.history.store)
+  const { isEveryField, showsFields, showsText } = useStore(view.store)
+  const settings = useView((now) => now)
+  const hasBroker = useBroker(({ isEnabled }) => isEnabled)
+  const isPhone = useMedia(NARROW)
+  const pageItems = usePageItems(isPhone)
+  const compare = useCompareGroups(state, frame.findOriginal?.() ?? document.original)
+  const copyFrame = useCopyGroups('frame')
+  const copySelection = useCopyGroups('selection')
+  // Read when the menu opens, because the style sheet and the selection change them too.
+  const [grid, setGrid] = useState(readGrid)
+  function readGrid() {
+    return { hasText: side.current?.hasText() ?? false, isDecompressed: side.current?.isDecompressed() ?? false }
+  }
+  const hasText = showsText ?? tools.showsText ?? grid.hasText
+  const hasBatches = state.layout.tape.shapes.some(({ role }) => role === 'batch')
+  /** These commands need grid and tree. */
+  const inGrid = (run: (handle: SideHandle) => void) => (): void => {
+    flushSync(() => view.store.setState({ showsFields: false }))
+    if (side.current) run(side.current)
+  }
+  const inTree = (run: (handle: SideHandle) => void) => (): void => {
+    tools.onShowTree()
+    inGrid(run)()
+  }
+
+  const groups: MenuGroup[] = [
+    groupOf(
+      send &&
+        (isPhone || !hasBroker) && {
+          label: hasBroker ? 'Send' : 'Send…',
+          keys: 'Ctrl Enter',
+          movesFocus: true,
+          onSelect: () => sendOrExplain(send.onSend),
+        },
+      isPhone && { label: 'Redo', disabled: !canRedo, onSelect: () => document.redo() && announce('Redone') },
+      ...pageItems,
+      isPhone && { label: 'Copy', groups: copyFrame.groups },
+      isPhone && copySelection.subjects.length > 1 && { label: 'Copy the selection', groups: copySelection.groups },
+    ),
+    groupOf(
+      { label: 'Find in the bytes', keys: 'Ctrl F', movesFocus: true, onSelect: inGrid((one) => one.find()) },
+      { label: 'Go to offset', keys: 'G', movesFocus: true, onSelect: inGrid((one) => one.goTo()) },
+      { label: 'Compare with', groups: compare },
+      hasBatches && { label: 'Record table', movesFocus: true, onSelect: tools.onRecords },
+      onSchema && { label: 'Schema', movesFocus: true, onSelect: onSchema },
+    ),
+    {
+      title: 'Show',
+      ...groupOf(
+        hasTree &&
+          isPhone && {
+            label: 'Fields',
+            checked: showsFields,
+            onSelect: () => view.store.setState({ showsFields: !showsFields }),
+          },
+        hasTree && {
+          label: 'Every field',
+          hint: 'with offsets and sizes',
+          checked: isEveryField,
+          onSelect: inTree(() => view.chooseEveryField(!isEveryField)),
+        },
+        hasTree && {
+          label: 'Arrays as tables',
+          checked: settings.showsTables,
+          onSelect: () => settings.showTables(!settings.showsTables),
+        },
+        hasTree && {
+          label: 'Whole descriptions',
+          checked: settings.wrapsDescriptions,
+          onSelect: () => settings.wrapDescriptions(!settings.wrapsDescriptions),
+        },
+        {
+          label: 'Text beside the bytes',
+          checked: hasText,
+          onSelect: () => view.store.setState({ showsText: !hasText }),
+        },
+        {
+          label: 'Decompressed bytes',
+          checked: grid.isDecompressed,
+          disabled: state.opened.length === 0,
+          onSelect: inGrid((one) => one.showDecompressed(!grid.isDecompressed)),
+        },
+        isPhone &&
+          documentHasSecrets(state) && {
+            label: 'Secrets',
+            checked: settings.secretsShown,
+            onSelect: () => settings.showSecrets(!settings.secretsShown),
+          },
+      ),
+    },
+    groupOf(
+      hasTree && { label: 'Expand all', onSelect: inTree((one) => one.expandAll(true)) },
+      hasTree && { label: 'Collapse all', onSelect: inTree((one) => one.expandAll(false)) },
+    ),
+  ]
+  const refresh = (): void => setGrid(readGrid())
+  return (
+    <span className="pane-more-menu" onPointerDownCapture={refresh} onKeyDownCapture={refresh}>
+      <MenuContent {...words} groups={groups} />
+    </span>
+  )
+}

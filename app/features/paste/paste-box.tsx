@@ -1,0 +1,82 @@
+/** The box for bytes on other pages. It hands over to the paste page as soon as it has any input. */
+import { type ClipboardEvent, useLayoutEffect, useRef } from 'react'
+import { looksLikeSchema } from '../../../codec/index.ts'
+import { FileButton } from '../../ui/file-button.tsx'
+import { viewStore } from '../../ui/view-store.ts'
+import { loadPage, navigate, PASTE_HREF } from '../../routing/router.ts'
+import { pasteStore } from './paste-store.ts'
+import { loadSample, PASTE_SAMPLES } from './samples.ts'
+import { PASTE_FIELD } from './show-paste-box.ts'
+import { takeAndShow } from './take-pastes.ts'
+import { take } from './take.ts'
+import './paste-box.css'
+
+/** For this box and for that of the paste page. Only one of them is in the page at a time. */
+export const PASTE_FIELD_PROPS = {
+  id: PASTE_FIELD,
+  'aria-label': 'Bytes in any form',
+  placeholder:
+    'Paste bytes in any form: hex, xxd, tcpdump -X, base64, a byte literal, a client or broker log, or records from kcat -J or a consumer',
+  spellCheck: false,
+  autoComplete: 'off',
+  autoCapitalize: 'off',
+  onPasteCapture(event: ClipboardEvent): void {
+    const pasted = event.clipboardData.getData('text/plain')
+    if (!looksLikeSchema(pasted)) return
+    event.preventDefault()
+    event.stopPropagation()
+    void take(pasted)
+  },
+} as const
+
+export function PasteBox({ autoFocus = false }: { readonly autoFocus?: boolean }) {
+  const area = useRef<HTMLTextAreaElement>(null)
+  // What was typed before the page was hydrated.
+  useLayoutEffect(() => void handOver(area.current, true), [])
+  return (
+    <div className="paste-box">
+      <div className="paste-frame">
+        <textarea
+          {...PASTE_FIELD_PROPS}
+          ref={area}
+          aria-describedby="paste-hint"
+          autoFocus={autoFocus}
+          onInput={({ currentTarget, nativeEvent: { isComposing, data, inputType } }) => {
+            if (!isComposing) void handOver(currentTarget, inputType === 'insertText' && data?.length === 1)
+          }}
+          onCompositionEnd={({ currentTarget }) => void handOver(currentTarget, true)}
+        />
+        <div className="paste-foot">
+          <span id="paste-hint" className="paste-drop">
+            <b>or drop a file here</b> It opens at once. Nothing is uploaded.
+          </span>
+          <FileButton look="line" label="A file with bytes" onFiles={(files) => void takeAndShow(files)}>
+            Choose a file
+          </FileButton>
+        </div>
+      </div>
+      <p className="paste-line paste-try">
+        Try a sample:
+        {PASTE_SAMPLES.map((sample) => (
+          <button key={sample.title} type="button" onClick={() => void loadSample(sample).then(takeAndShow)}>
+            {sample.title}
+          </button>
+        ))}
+      </p>
+    </div>
+  )
+}
+
+/** The box stays until the page can replace it at once, so that no keystroke is lost between them. */
+async function handOver(box: HTMLTextAreaElement | null, isTyping: boolean): Promise<void> {
+  if (!box?.value.trim()) return
+  await loadPage('paste')
+  // The user may have left, or an earlier keystroke has handed over.
+  if (!box.isConnected || !box.value.trim()) return
+  const text = box.value
+  box.value = ''
+  pasteStore.getState().setText(text, true)
+  pasteStore.setState({ found: null, isTyping })
+  viewStore.getState().openDialog(null)
+  navigate(PASTE_HREF)
+}

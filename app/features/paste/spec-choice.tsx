@@ -1,0 +1,154 @@
+/** How a frame is read, chosen by hand: its format, and for a frame also side, API, version and header version. */
+import type { ReactNode } from 'react'
+import {
+  bareSpec,
+  formatWords,
+  getApi,
+  headerVersionOf,
+  isFramed,
+  listApis,
+  listFormats,
+  type Format,
+  type FrameSpec,
+  type Side,
+  UNRECOGNISED_FORMAT,
+} from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
+import { defaultVersion } from '../../routing/route-of.ts'
+
+const PARTS: readonly Format[] = ['size+header+body', 'header+body', 'body', 'recordset', 'metadata-record-value']
+/** Groups of nested formats, the most often pasted ones first. */
+const GROUPS: readonly (readonly [id: string, words: string])[] = [
+  ['topics', 'Internal topics'],
+  ['groups', 'Consumer and share groups'],
+  ['control', 'Control records'],
+  ['security', 'Security'],
+  ['registry', 'Schema registry'],
+  ['telemetry', 'Telemetry'],
+  ['files', 'Files'],
+  ['plain', 'Plain values'],
+]
+const HEADERS: Readonly<Record<Side, readonly number[]>> = { request: [0, 1, 2], response: [0, 1] }
+
+/** A row of selects; each choice is a step that can be undone. */
+export function SpecChoice({ document }: { readonly document: ByteDocument }) {
+  const spec = useDocument(document, (state) => state.spec)
+  const onChoose = (next: FrameSpec): void => document.replace({ spec: bareSpec(next) })
+  const { format, side = 'request', apiKey, version, headerVersion } = spec
+  const api = apiKey === undefined ? undefined : getApi(apiKey)
+  const framed = isFramed(spec)
+  const chooseLayout = (layout: Format): void => {
+    if (!isFramed({ format: layout })) onChoose({ format: layout })
+    else onChoose({ ...withApi(side, apiKey, version), format: layout })
+  }
+  const choose = (part: Partial<FrameSpec>): void => onChoose({ format, side, apiKey, version, ...part })
+  return (
+    <div className="spec" role="group" aria-label="Decode as">
+      <Choice label="Decode as" value={format} onChoose={(value) => chooseLayout(value as Format)}>
+        {format === UNRECOGNISED_FORMAT && <option value={format}>{formatWords(format)}</option>}
+        {PARTS.map((part) => (
+          <option key={part} value={part}>
+            {formatWords(part)}
+          </option>
+        ))}
+        {GROUPS.map(([id, words]) => (
+          <optgroup key={id} label={words}>
+            {listFormats()
+              .filter(({ group, name }) => group === id && name !== 'metadata-record')
+              .map(({ name, label }) => (
+                <option key={name} value={valueOf(name, format)}>
+                  {label}
+                </option>
+              ))}
+          </optgroup>
+        ))}
+      </Choice>
+      {framed && (
+        <>
+          <Choice label="Side" value={side} onChoose={(value) => choose({ side: value as Side })}>
+            <option value="request">request</option>
+            <option value="response">response</option>
+          </Choice>
+          <Choice
+            label="API"
+            value={api ? String(apiKey) : ''}
+            onChoose={(value) => onChoose({ ...withApi(side, Number(value), version), format })}
+          >
+            {!api && <option value="">unknown</option>}
+            {listApis().map(({ apiKey: key, name }) => (
+              <option key={key} value={key}>
+                {name} ({key})
+              </option>
+            ))}
+          </Choice>
+          {api && (
+            <Choice
+              label="Version"
+              value={String(version ?? '')}
+              onChoose={(value) => choose({ version: Number(value) })}
+            >
+              {(version === undefined || version < api.versions.lo || version > api.versions.hi) && (
+                <option value={String(version ?? '')}>{version ?? 'unknown'}</option>
+              )}
+              {Array.from({ length: api.versions.hi - api.versions.lo + 1 }, (_, i) => api.versions.lo + i).map(
+                (one) => (
+                  <option key={one} value={one}>
+                    v{one}
+                  </option>
+                ),
+              )}
+            </Choice>
+          )}
+          {format !== 'body' && (
+            <Choice
+              label="Header"
+              value={String(headerVersion ?? '')}
+              onChoose={(value) => choose({ ...(value !== '' && { headerVersion: Number(value) }) })}
+            >
+              <option value="">
+                {api ? `v${String(headerVersionOf(api, side, inRange(api.versions, version)))} ` : ''}(auto)
+              </option>
+              {HEADERS[side].map((one) => (
+                <option key={one} value={one}>
+                  v{one}
+                </option>
+              ))}
+            </Choice>
+          )}
+        </>
+      )}
+    </div>
+  )
+}
+
+/** The same format has two names; the one in use stays. */
+const valueOf = (name: string, now: Format): Format => (now === `value:${name}` ? now : `reading:${name}`)
+
+const inRange = ({ lo, hi }: { readonly lo: number; readonly hi: number }, version = hi): number =>
+  Math.min(Math.max(version, lo), hi)
+
+/** API and version, the version brought into the range of the API. */
+function withApi(side: Side, apiKey = 18, version?: number): Omit<FrameSpec, 'format'> {
+  const api = getApi(apiKey)
+  if (!api) return { side, apiKey, ...(version !== undefined && { version }) }
+  return { side, apiKey, version: version === undefined ? defaultVersion(api) : inRange(api.versions, version) }
+}
+
+interface ChoiceProps {
+  readonly label: string
+  readonly value: string
+  readonly onChoose: (value: string) => void
+  readonly children: ReactNode
+}
+
+function Choice({ label, value, onChoose, children }: ChoiceProps) {
+  return (
+    <label className="paste-choice">
+      <span>{label}</span>
+      <select value={value} onChange={(event) => onChoose(event.target.value)}>
+        {children}
+      </select>
+    </label>
+  )
+}

@@ -1,0 +1,60 @@
+/** The documents that this browser keeps, the newest first, to open again or to remove. */
+import { useEffect, useState } from 'react'
+import { formatNumber } from '../../../codec/index.ts'
+import { keepNow } from '../../ui/keep-now.ts'
+import type { KeptInfo } from '../../document/kept-documents.ts'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { keptDocuments } from './site-storage.ts'
+import { forgetEdited, keptHref } from './open-documents.ts'
+import { sinceWords } from './since-words.ts'
+import './recent-documents.css'
+
+/** How many are listed at first. */
+const FIRST = 5
+
+/** The list with its heading. Draws nothing if nothing is kept. */
+export function RecentDocuments() {
+  const [kept, setKept] = useState<readonly KeptInfo[]>([])
+  const [isWhole, setWhole] = useState(false)
+  const [now] = useState(Date.now)
+  useEffect(() => {
+    // The page that was left a moment ago may still have to be written.
+    void keepNow()
+      .then(() => keptDocuments.list())
+      .then(setKept)
+  }, [])
+  const remove = (gone: readonly KeptInfo[]): void => {
+    const ids = gone.map(({ id }) => id)
+    forgetEdited(ids)
+    setKept(kept.filter(({ id }) => !ids.includes(id)))
+    void keptDocuments.remove(ids)
+  }
+  if (kept.length === 0) return null
+  return (
+    <section className="recent" aria-labelledby="recent">
+      <div className="recent-head">
+        <h2 id="recent">Recent documents</h2>
+        <Button onClick={() => remove(kept)}>Remove all</Button>
+      </div>
+      <ul>
+        {(isWhole ? kept : kept.slice(0, FIRST)).map((info) => (
+          <li key={info.id}>
+            <a href={keptHref(info.href, info.id)}>
+              <b>{info.title}</b>
+              <span className="recent-about">{info.about}</span>
+              <span>{formatNumber(info.size)} bytes</span>
+              <time dateTime={new Date(info.changedAt).toISOString()}>{sinceWords(now - info.changedAt)}</time>
+            </a>
+            <IconButton icon="close" label={`Remove ${info.title}`} onClick={() => remove([info])} />
+          </li>
+        ))}
+      </ul>
+      {!isWhole && kept.length > FIRST && (
+        <Button look="line" onClick={() => setWhole(true)}>
+          Show all {kept.length}
+        </Button>
+      )}
+      <p className="recent-note">Stored only in this browser, for 30 days after the last change.</p>
+    </section>
+  )
+}

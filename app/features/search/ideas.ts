@@ -1,0 +1,210 @@
+/** Types and ideas of the protocol: what they are in a sentence, and a place where one can see them. */
+import type { Side } from '../../../codec/index.ts'
+import { apiHref } from '../../routing/router.ts'
+
+export interface Idea {
+  readonly name: string
+  /** Other words for it. */
+  readonly terms: string
+  readonly about: string
+  readonly api: string
+  readonly version: number
+  readonly side?: Side
+  readonly path: string
+}
+
+/** The message in which most ideas can be seen. */
+export const PRODUCE = { api: 'Produce', version: 9 } as const
+const PARTITION = 'body.TopicData[0].PartitionData[0]'
+/** Its records, and the first of them. */
+export const BATCH = `${PARTITION}.Records.batch[0]`
+export const RECORD = `${BATCH}.records[0]`
+
+export const IDEAS: readonly Idea[] = [
+  {
+    name: 'Frame size',
+    terms: 'length prefix framing',
+    about: 'A big-endian int32 before each message gives its length.',
+    ...PRODUCE,
+    path: 'size',
+  },
+  {
+    name: 'Request header',
+    terms: 'header version api key kip-482',
+    about: 'Key and version of the API, correlation id and client id.',
+    ...PRODUCE,
+    path: 'header',
+  },
+  {
+    name: 'Response header',
+    terms: 'header version',
+    about: 'Only the correlation id, and tagged fields in flexible versions.',
+    ...PRODUCE,
+    side: 'response',
+    path: 'header',
+  },
+  {
+    name: 'Correlation id',
+    terms: 'correlation_id',
+    about: 'Matches a response to its request.',
+    ...PRODUCE,
+    path: 'header.correlationId',
+  },
+  {
+    name: 'Client id',
+    terms: 'client_id',
+    about: 'The name of the client, for logs and quotas.',
+    ...PRODUCE,
+    path: 'header.clientId',
+  },
+  {
+    name: 'Compact length',
+    terms: 'compact string array bytes plus one flexible',
+    about: 'An unsigned varint of the length plus one, so that 0 can mean null.',
+    ...PRODUCE,
+    path: `${PARTITION.replace('.PartitionData[0]', '')}.Name`,
+  },
+  {
+    name: 'Tagged fields',
+    terms: 'tag buffer flexible version kip-482',
+    about: 'Optional fields at the end of a structure, each with its tag and size.',
+    api: 'ApiVersions',
+    version: 3,
+    side: 'response',
+    path: 'body._tags',
+  },
+  {
+    name: 'Flexible version',
+    terms: 'kip-482 compact tagged',
+    about: 'From this version on, lengths are compact and tagged fields follow.',
+    api: 'Metadata',
+    version: 9,
+    path: 'body._tags',
+  },
+  {
+    name: 'Unsigned varint',
+    terms: 'uvarint leb128 variable length',
+    about: 'Seven bits per byte, least significant first; the top bit is the continuation bit.',
+    ...PRODUCE,
+    path: `${PARTITION}.Records.length`,
+  },
+  {
+    name: 'Varint',
+    terms: 'zigzag signed varlong',
+    about: 'A zigzag-encoded varint: the lowest bit is the sign, so that small negative numbers are short.',
+    ...PRODUCE,
+    path: `${RECORD}.length`,
+  },
+  {
+    name: 'Null',
+    terms: 'nullable -1',
+    about: 'A length of -1, or of 0 where lengths are compact.',
+    ...PRODUCE,
+    path: 'body.TransactionalId',
+  },
+  {
+    name: 'Array',
+    terms: 'list count elements',
+    about: 'A count, then the elements one after another.',
+    ...PRODUCE,
+    path: 'body.TopicData',
+  },
+  {
+    name: 'String',
+    terms: 'text utf-8 int16 length',
+    about: 'A length in bytes, then the string in UTF-8.',
+    api: 'Produce',
+    version: 3,
+    path: 'body.TopicData[0].Name',
+  },
+  {
+    name: 'UUID',
+    terms: 'topic id guid kip-516',
+    about: 'Sixteen bytes; Kafka writes them as 22 base64url characters.',
+    api: 'Produce',
+    version: 13,
+    path: 'body.TopicData[0].TopicId',
+  },
+  {
+    name: 'Boolean',
+    terms: 'bool true false',
+    about: 'One byte: 0 is false, and 1 is true.',
+    api: 'Metadata',
+    version: 12,
+    path: 'body.AllowAutoTopicCreation',
+  },
+  {
+    name: 'Unsigned integer',
+    terms: 'uint16 uint32 big-endian port',
+    about: 'Two or four bytes, unsigned and big-endian.',
+    ...PRODUCE,
+    path: `${BATCH}.crc`,
+  },
+  {
+    name: 'Floating-point number',
+    terms: 'float64 double decimal ieee 754',
+    about: 'Eight bytes as in IEEE 754, big-endian.',
+    api: 'AlterClientQuotas',
+    version: 1,
+    path: 'body.Entries[0].Ops[0].Value',
+  },
+  {
+    name: 'Integer',
+    terms: 'int8 int16 int32 int64 big-endian byte order',
+    about: 'One, two, four or eight bytes, big-endian, in two’s complement.',
+    ...PRODUCE,
+    path: 'body.TimeoutMs',
+  },
+  {
+    name: 'High watermark',
+    terms: 'hw last stable offset lso',
+    about: 'All in-sync replicas have the records before this offset.',
+    api: 'Fetch',
+    version: 12,
+    side: 'response',
+    path: 'body.Responses[0].Partitions[0].HighWatermark',
+  },
+  {
+    name: 'Leader epoch',
+    terms: 'election fencing kip-320',
+    about: 'Bumped by each election, to fence stale leaders and clients.',
+    api: 'Metadata',
+    version: 12,
+    side: 'response',
+    path: 'body.Topics[0].Partitions[0].LeaderEpoch',
+  },
+  {
+    name: 'Error code',
+    terms: 'errors errorcode',
+    about: 'An int16 in responses; 0 means that there is no error.',
+    ...PRODUCE,
+    side: 'response',
+    path: 'body.Responses[0].PartitionResponses[0].ErrorCode',
+  },
+  {
+    name: 'Throttle time',
+    terms: 'quota throttled throttletimems',
+    about: 'How long the client should wait, because it exceeded its quota.',
+    ...PRODUCE,
+    side: 'response',
+    path: 'body.ThrottleTimeMs',
+  },
+  {
+    name: 'ISR',
+    terms: 'in-sync replicas',
+    about: 'The in-sync replicas: a partition’s leader and the followers that keep up with it.',
+    api: 'Metadata',
+    version: 12,
+    side: 'response',
+    path: 'body.Topics[0].Partitions[0].IsrNodes',
+  },
+]
+
+/** The example of an API with the field at `path` selected. */
+export const exampleHref = ({
+  api,
+  version,
+  side,
+  path,
+}: Pick<Idea, 'api' | 'side' | 'path'> & { readonly version?: number }): string =>
+  apiHref(api, `?${version === undefined ? '' : `v=${version}&`}values=example&side=${side ?? 'request'}&at=${path}`)

@@ -1,0 +1,324 @@
+/** Everything that the search finds: APIs, fields, error codes, types and ideas, and Kafka Improvement Proposals. */
+import { formatVersions, getApi, hexEncode, listApis, plural, type ApiInfo } from '../../../codec/index.ts'
+import { CONNECTION_HREF, LESSONS, STORY } from '../../text/lessons.ts'
+import { apiReferenceHref } from '../../text/reference/articles.ts'
+import { STORIES, STORY_STEPS } from '../../text/stories.ts'
+import { parseTypedHex } from '../../text/typed-hex.ts'
+import { apiHref, lessonHref, PASTE_HREF } from '../../routing/router.ts'
+import { exampleHref, IDEAS } from './ideas.ts'
+import { KIPS } from './kips.ts'
+import { SEARCHED_PAGES } from './pages.ts'
+import { RECORD_IDEAS } from './record-ideas.ts'
+import { fitName, searchApis } from './search-apis.ts'
+import type { SearchIndex } from './search-index.ts'
+import { searchSettings } from './search-settings.ts'
+
+export interface Match {
+  readonly kind: 'api' | 'error' | 'idea' | 'lesson' | 'field' | 'kip' | 'page' | 'bytes'
+  /** What is before the name: a key or a code. */
+  readonly number?: number
+  readonly name: string
+  /** The letters of the name that were typed. */
+  readonly letters: readonly number[]
+  /** A few words behind it. */
+  readonly about: string
+  readonly href: string
+}
+
+/** The headings of the kinds, in the order in which equally good ones are listed. */
+export const KINDS: Readonly<Record<Match['kind'], string>> = {
+  api: 'APIs',
+  error: 'Error codes',
+  idea: 'Types and concepts',
+  lesson: 'Lessons and stories',
+  field: 'Fields',
+  kip: 'KIPs',
+  page: 'Reference and manual',
+  bytes: 'Bytes',
+}
+
+/** How many of a kind are listed; a longer word leads to fewer. */
+const MOST: Readonly<Record<Match['kind'], number>> = {
+  api: 100,
+  error: 8,
+  idea: 6,
+  lesson: 5,
+  field: 10,
+  kip: 8,
+  page: 6,
+  bytes: 1,
+}
+
+/** Ranks a retired API, or a field of one, behind all that is current. */
+const RETIRED_PENALTY = 10
+
+/**
+ * Everything that fits, the kind with the best match first. Without an index only APIs are found. Where nothing fits, what fits
+ * the name that was probably meant.
+ */
+export function searchAll(typed: string, index: SearchIndex | null): Match[] {
+  const found = matchesFor(typed, index)
+  const meant = found.length === 0 && index ? nameMeant(typed, index) : undefined
+  return meant === undefined ? found : matchesFor(meant, index)
+}
+
+function matchesFor(typed: string, index: SearchIndex | null): Match[] {
+  const query = typed
+    .replace(/\s+/g, ' ')
+    .replace(/\bkip[\s_]*(?=\d)/i, 'kip-')
+    .replace(/^ ?0x[\da-f]{1,4} ?$/i, (hex) => String((Number(hex) << 16) >> 16))
+  const [, name = query, side, version] = /^(.+?)(?:\s*(request|response))?(?:\s+v(\d+))?$/i.exec(query.trim()) ?? []
+  const search = (api: ApiInfo): string => {
+    const has = version !== undefined && Number(version) >= api.versions.lo && Number(version) <= api.versions.hi
+    const parts = [has && `v=${version}`, side !== undefined && `side=${side.toLowerCase()}`].filter(Boolean)
+    return parts.length === 0 ? '' : `?${parts.join('&')}`
+  }
+  // A negative number is an error code.
+  const found = name.startsWith('-') ? [] : searchApis(name, listApis())
+  const apis = found.map(({ api, letters, rank }): Ranked => ({
+    kind: 'api',
+    number: api.apiKey,
+    name: api.name,
+    letters,
+    about: api.brokerVersions ? `v${String(api.versions.hi)}` : 'retired',
+    href: apiHref(api.name, search(api)),
+    // A retired API comes first only for its whole name or key.
+    rank: api.brokerVersions || rank === 0 ? rank : rank + RETIRED_PENALTY,
+  }))
+  if (query.trim() === '' || index === null) return apis
+  const kinds: readonly (readonly Ranked[])[] = [
+    apis,
+    errorsFor(query, index),
+    ideasFor(query),
+    lessonsAbout(query),
+    fieldsFor(query, index),
+    kipsFor(query, index),
+    [...pagesFor(query), ...settingsFor(query), ...referencesFor(query)],
+    bytesFor(query),
+  ]
+  return kinds
+    .map((matches) => matches.toSorted((a, b) => a.rank - b.rank))
+    .filter((matches) => matches.length > 0)
+    .sort((a, b) => nearness(a[0]!) - nearness(b[0]!))
+    .flatMap((matches) => matches.slice(0, MOST[matches[0]!.kind]))
+}
+
+/**
+ * Most people look for an API: a word of its name counts as much as the whole name of a field or an error. Only ideas are so few
+ * that their names come first.
+ */
+const nearness = ({ kind, rank }: Ranked): number =>
+  kind === 'api' ? Math.max(0, rank - 5) : kind === 'idea' && rank === 0 ? -1 : rank
+
+interface Ranked extends Match {
+  /** 0 is what was typed, and more is further away. */
+  readonly rank: number
+}
+
+const squeezed = (name: string): string => name.replace(/[\s_-]+/g, '').toLowerCase()
+
+/** The beginning of a name that differs from what was typed in one place: `fecth` means fetch. */
+function nameMeant(typed: string, { errors, fields }: SearchIndex): string | undefined {
+  const wanted = squeezed(typed)
+  if (wanted.length < 4) return undefined
+  const named = [...listApis(), ...IDEAS, ...RECORD_IDEAS, ...errors.map(([, meaning]) => meaning), ...fields]
+  for (const name of new Set(named.map((one) => squeezed(one.name)))) {
+    let same = 0
+    while (same < wanted.length && wanted[same] === name[same]) same++
+    const [first = '', second = ''] = wanted.slice(same)
+    const [rest, right = ''] = [wanted.slice(same + 1), name[same]]
+    // Two letters swapped, one missing, one too many, or a wrong one.
+    const forms = [second + first + rest.slice(1), right + first + rest, rest, right + rest]
+    const form = same > 0 ? forms.find((end) => name.startsWith(end, same)) : undefined
+    if (form !== undefined) return name.slice(0, same) + form
+  }
+  return undefined
+}
+
+/** The rank of a name for each of these words, or undefined. */
+function rankOf(query: string, name: string, terms: string): Pick<Ranked, 'rank' | 'letters'> | undefined {
+  const wanted = query.trim().toLowerCase()
+  const fit = fitName(squeezed(query), name)
+  if (fit) return fit
+  const all = `${name} ${terms}`.toLowerCase()
+  const isThere = wanted.split(/\s+/).every((word) => all.includes(word))
+  return isThere ? { rank: all.split(/\s+/).includes(wanted) ? 3 : 7, letters: [] } : undefined
+}
+
+const splitWords = (text: string): string[] => text.toLowerCase().match(/[a-z\d]+/g) ?? []
+
+/** The better rank of the query and of its singular. That must be whole words: `tls` is not about "throttle". */
+function rankWithPlural(query: string, name: string, terms: string): ReturnType<typeof rankOf> {
+  const fit = rankOf(query, name, terms)
+  const singular = query.replace(/(?<=ch)es\b|s\b/gi, '')
+  if (singular === query || singular.trim().length < 2) return fit
+  const words = splitWords(`${name} ${terms}`)
+  const other = splitWords(singular).every((word) => words.includes(word)) ? rankOf(singular, name, terms) : undefined
+  return other && (!fit || other.rank < fit.rank) ? other : fit
+}
+
+/** Errors by their code, their name, an older one, or their exception: `UnknownTopicOrPartitionException`. */
+function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
+  // Logs have the names of exceptions with those of their packages. Other dotted names are configs.
+  const wanted = query
+    .trim()
+    .replace(/^(error code\s|error\s|code\s|(?:org\.[\w.]*|[\w.]*(?:errors?|kafka\w*))\.(?=[a-z]))\s*(?=\S)/i, '')
+  const word = squeezed(wanted).replace(/exception$/, '')
+  return errors.flatMap(([code, { name, about = '', exception = '', formerly = '' }]): Ranked[] => {
+    const href = `reference/errors/#${name}`
+    if (/^-?\d+$/.test(wanted))
+      return Number(wanted) === code ? [{ kind: 'error', number: code, href, name, letters: [], about, rank: 0 }] : []
+    const places = Array.from(name.matchAll(/[^_]/g), ({ index }) => index)
+    const at = squeezed(name).indexOf(word)
+    if (word.length < 3) return []
+    if (at < 0) {
+      const isOther = [exception, formerly].some((other) => squeezed(other).startsWith(word))
+      return isOther ? [{ kind: 'error', number: code, href, name, letters: [], about, rank: 1 }] : []
+    }
+    const rank = word.length === places.length ? 0 : at === 0 ? 1 : 6
+    const letters = places.slice(at, at + word.length)
+    return [{ kind: 'error', number: code, href, name, letters, about, rank }]
+  })
+}
+
+/** Ideas by their names and other words for them, also by the plural of these. */
+function ideasFor(query: string): Ranked[] {
+  return [...IDEAS, ...RECORD_IDEAS].flatMap((idea): Ranked[] => {
+    const fit = rankWithPlural(query, idea.name, idea.terms)
+    return fit ? [{ kind: 'idea', name: idea.name, about: idea.about, href: exampleHref(idea), ...fit }] : []
+  })
+}
+
+function pagesFor(query: string): Ranked[] {
+  if (!/[a-z]{3}/i.test(query)) return []
+  return SEARCHED_PAGES.flatMap(([name, href, about]): Ranked[] => {
+    if (squeezed(name) === squeezed(query)) return [{ kind: 'page', name, about, href, rank: 0, letters: [] }]
+    const fit = rankWithPlural(query, name, about)
+    // After concepts and fields that match about as well.
+    return fit ? [{ kind: 'page', name, about, href, ...fit, rank: fit.rank + 5 }] : []
+  })
+}
+
+const settingsFor = (query: string): Ranked[] =>
+  searchSettings(query).map((setting) => ({ kind: 'page', href: `reference/settings/#${setting.name}`, ...setting }))
+
+/** The words that ask for an API's reference, and the section that each leads to. */
+const REFERENCE_WORDS: Readonly<Record<string, string | undefined>> = {
+  reference: undefined,
+  fields: 'request',
+  grammar: 'versions',
+  versions: 'versions',
+  errors: 'errors',
+}
+
+/** The reference page of an API that the query names in full: `Fetch`, `Fetch v12 grammar`. */
+function referencesFor(query: string): Ranked[] {
+  const [, name = '', version, word = ''] =
+    /^(.*?)(?: v(\d+))?(?: (reference|fields|grammar|versions|errors))?$/.exec(query.trim().toLowerCase()) ?? []
+  const whole = getApi(squeezed(query))
+  const api = whole ?? getApi(squeezed(name))
+  if (!api) return []
+  const hasVersion = Number(version) >= api.versions.lo && Number(version) <= api.versions.hi
+  const href = apiReferenceHref(
+    api.name,
+    whole ? undefined : hasVersion ? `v${Number(version)}` : REFERENCE_WORDS[word],
+  )
+  const about = 'Fields by version, errors, settings and grammar.'
+  return [{ kind: 'page', name: `${api.name} reference`, about, href, letters: [], rank: whole || word === '' ? 2 : 0 }]
+}
+
+/** Shorter hex is more likely a number or a word. */
+const MIN_PASTED_BYTES = 4
+
+function bytesFor(query: string): Ranked[] {
+  const bytes = parseTypedHex(query)
+  if (!bytes || bytes.length < MIN_PASTED_BYTES) return []
+  const href = `${PASTE_HREF}#hex=${hexEncode(bytes)}`
+  return [
+    { kind: 'bytes', name: `Decode ${plural(bytes.length, 'byte')}`, about: 'Pasted hex', href, rank: 0, letters: [] },
+  ]
+}
+
+/** With the words that find each, and how far behind others that fit as well it comes. */
+const TAUGHT: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
+  readonly terms: string
+  readonly behind: number
+})[] = [
+  ...[STORY, ...LESSONS].map(({ id, title, about }) => {
+    const href = id === undefined ? CONNECTION_HREF : lessonHref(id)
+    return { name: title, about, href, terms: 'tutorial lesson learn', behind: 0 }
+  }),
+  ...STORIES.flatMap(({ id, question, topic, variants }) =>
+    variants.map(({ title, href, terms: own }) => {
+      const terms = `story stories learn ${id} ${topic} ${question} ${own}`
+      return { name: title, about: question, href, terms, behind: 1 }
+    }),
+  ),
+  ...STORY_STEPS.map(({ title, story, number, href, explains, terms }) => {
+    return { name: title, about: `${story}, step ${number}`, href, terms: `${explains.join(' ')} ${terms}`, behind: 5 }
+  }),
+]
+
+const lessonsAbout = (query: string): Ranked[] =>
+  TAUGHT.flatMap(({ terms, behind, ...lesson }): Ranked[] => {
+    const fit = query.trim().length < 3 ? undefined : rankOf(query, lesson.name, terms)
+    return fit ? [{ kind: 'lesson', ...lesson, ...fit, rank: fit.rank + behind }] : []
+  })
+
+/** Fields by name; more words choose among the APIs: `Fetch TopicId`. */
+function fieldsFor(query: string, { fields }: SearchIndex): Ranked[] {
+  const words = query.trim().split(/\s+/)
+  const wanted = squeezed(query)
+  // Many messages have a field of the same name.
+  const fits = new Map([...new Set(fields.map(({ name }) => name))].map((name) => [name, fitName(wanted, name)]))
+  const seen = new Set<string>()
+  return fields.flatMap(({ name, api, side, path, type, version }): Ranked[] => {
+    const whole = fits.get(name)
+    const byWord = words.length < 2 ? null : fieldAndApi(words, name, `${api.name} ${side}`)
+    const fit = whole ?? byWord
+    const key = `${name} ${api.name} ${side}`
+    if (!fit || seen.has(key)) return []
+    seen.add(key)
+    const search = `?v=${String(version)}&values=example&side=${side}&at=${path}`
+    const about = `${type.replace('[]', 'array of ')} in ${api.name} ${side}`
+    const rank = api.brokerVersions ? fit.rank : fit.rank + RETIRED_PENALTY
+    return [{ kind: 'field', name, about, href: apiHref(api.name, search), ...fit, rank }]
+  })
+}
+
+function fieldAndApi(words: readonly string[], field: string, api: string): ReturnType<typeof fitName> {
+  const own = words.filter((word) => api.toLowerCase().includes(word.toLowerCase()))
+  const rest = words.filter((word) => !own.includes(word)).join('')
+  const fit = own.length === 0 || rest === '' ? null : fitName(rest.toLowerCase(), field)
+  // Not a part from the middle of a word: `client id` is not ValidateOnly of AlterClientQuotas.
+  return fit && fit.rank < 6 ? fit : null
+}
+
+/** Proposals by number, and those that changed a message also by the words about them. */
+function kipsFor(query: string, { words }: SearchIndex): Ranked[] {
+  const [, isNamed, digits] = /^(kip)?[\s-]*(\d+)$/i.exec(query.trim()) ?? []
+  const number = Number(digits)
+  const match = (kip: number, about: string, href: string, rank = isNamed ? 0 : 2): Ranked => ({
+    kind: 'kip',
+    name: `KIP-${String(kip)}`,
+    letters: [],
+    about,
+    href,
+    rank,
+  })
+  const wanted = query.trim().toLowerCase().split(/\s+/)
+  const isAbout = (about: string): boolean =>
+    query.trim().length > 3 && wanted.every((word) => about.toLowerCase().includes(word))
+  return [
+    ...listApis().flatMap((api): Ranked[] => {
+      const { kip, summary = '' } = words.api(api.apiKey)
+      const about = `${api.name} v${formatVersions(api.versions)}: ${summary}`
+      return kip !== undefined && kip === number ? [match(kip, about, apiHref(api.name))] : []
+    }),
+    ...KIPS.flatMap((one): Ranked[] => {
+      const about = `${one.api} v${String(one.version)}: ${one.about}`
+      if (one.kip === number) return [match(one.kip, about, exampleHref(one))]
+      return isAbout(one.about) ? [match(one.kip, about, exampleHref(one), 8)] : []
+    }),
+  ]
+}

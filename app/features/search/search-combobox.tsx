@@ -1,0 +1,162 @@
+/** The search combobox: type a word or a number, choose with arrows or pointer, and what was found opens. */
+import { useCombobox } from 'downshift'
+import { useEffect, useLayoutEffect, useState } from 'react'
+import { visibleText } from '../../../codec/index.ts'
+import { Icon } from '../../ui/icons.tsx'
+import { keepKeys } from '../../ui/keep-keys.ts'
+import { loadCode } from '../../ui/load-code.ts'
+import { navigate } from '../../routing/router.ts'
+import { KINDS, searchAll, type Match } from './search-all.ts'
+import { loadIndex, type SearchIndex } from './search-index.ts'
+
+interface SearchComboboxProps {
+  readonly id: string
+  readonly hint: string
+  /** What was typed before this code had arrived. */
+  readonly startText: string
+}
+
+/** What the field says of its list while that is empty, also if an entry was highlighted before. */
+const NO_LIST = { 'aria-activedescendant': undefined, 'aria-expanded': false } as const
+
+/** The field with its list; takes the focus when it appears, because a focused field is what it replaces. */
+export default function SearchCombobox({ id, hint, startText }: SearchComboboxProps) {
+  const [text, setText] = useState(startText)
+  const [index, setIndex] = useState<SearchIndex | null>(null)
+  useEffect(() => {
+    let isGone = false
+    // Until then, APIs are found.
+    void loadCode(loadIndex).then((loaded) => isGone || setIndex(loaded))
+    return () => {
+      isGone = true
+    }
+  }, [])
+  const matches = searchAll(text, index)
+  const field = (): HTMLInputElement | null => document.querySelector(`input#${id}`)
+  const combobox = useCombobox<Match>({
+    id: `${id}-list`,
+    inputId: id,
+    items: matches,
+    inputValue: text,
+    selectedItem: null,
+    initialIsOpen: true,
+    defaultHighlightedIndex: 0,
+    itemToString: (match) => match?.name ?? '',
+    // Leaving the field, by Tab for instance, closes the list and chooses nothing.
+    stateReducer: (state, { type, changes }) =>
+      type === useCombobox.stateChangeTypes.InputBlur
+        ? { ...changes, selectedItem: state.selectedItem, inputValue: state.inputValue }
+        : changes,
+    onSelectedItemChange: ({ selectedItem }) => {
+      if (!selectedItem) return
+      setText('')
+      field()?.blur()
+      navigate(selectedItem.href)
+    },
+  })
+  const isUnmarked = combobox.isOpen && matches.length > 0 && combobox.highlightedIndex < 0
+  const { setHighlightedIndex } = combobox
+  // The first match can come later than the text. Enter chooses it as soon as it is seen.
+  useLayoutEffect(() => {
+    if (isUnmarked) setHighlightedIndex(0)
+  }, [isUnmarked, setHighlightedIndex])
+  useLayoutEffect(() => {
+    const input = document.querySelector<HTMLInputElement>(`input#${id}`)
+    input?.focus()
+    input?.setSelectionRange(startText.length, startText.length)
+  }, [id, startText])
+
+  const input = combobox.getInputProps({
+    'aria-label': hint,
+    // Here and not in onInputValueChange, which comes a moment later, when the next letter may have been typed.
+    onChange: (event) => setText(event.currentTarget.value),
+    onFocus: () => combobox.openMenu(),
+    onKeyDown: (event) => {
+      if (event.key === 'Enter' && index === null && matches.length === 0) keepKeys(loadIndex(), event.nativeEvent)
+      if (event.key !== 'Escape') return
+      setText('')
+      combobox.closeMenu()
+      field()?.blur()
+    },
+  })
+  return (
+    <>
+      <div className="search-field">
+        <Icon name="search" />
+        <input
+          {...input}
+          {...(matches.length === 0 && NO_LIST)}
+          type="text"
+          placeholder={hint}
+          autoComplete="off"
+          spellCheck={false}
+        />
+        <kbd aria-hidden="true">/</kbd>
+      </div>
+      <ul
+        {...combobox.getMenuProps({ 'aria-label': 'What was found' })}
+        // Browsers stop at what scrolls, but this list goes when the field is left.
+        tabIndex={-1}
+        className="search-list"
+        hidden={!combobox.isOpen || matches.length === 0}
+      >
+        {combobox.isOpen &&
+          matches.map((match, at) => (
+            <Item
+              key={`${match.kind} ${match.name} ${match.href}`}
+              match={match}
+              heading={text.trim() !== '' && match.kind !== matches[at - 1]?.kind ? KINDS[match.kind] : undefined}
+              isActive={at === combobox.highlightedIndex}
+              option={combobox.getItemProps({ item: match, index: at })}
+            />
+          ))}
+      </ul>
+      {combobox.isOpen && matches.length === 0 && (
+        <p className="search-list search-none" role="status">
+          No API, field, error code or concept matches “{visibleText(text)}”. Try a part of a name, the initials of its
+          words (<b>dtp</b> finds DescribeTopicPartitions), a number such as <b>35</b>, or a KIP.
+        </p>
+      )}
+    </>
+  )
+}
+
+interface ItemProps {
+  readonly match: Match
+  /** Above the first of a kind. */
+  readonly heading: string | undefined
+  readonly isActive: boolean
+  readonly option: object
+}
+
+function Item({ match: { kind, number, name, letters, about }, heading, isActive, option }: ItemProps) {
+  return (
+    <>
+      {heading !== undefined && (
+        <li className="search-heading" role="presentation">
+          {heading}
+        </li>
+      )}
+      <li {...option} className={`search-item is-${kind}${isActive ? ' is-active' : ''}`}>
+        <span className="search-key">{number}</span>
+        <span className="search-name">
+          <Marked name={name} letters={letters} />
+        </span>
+        <span className="search-about">{about}</span>
+      </li>
+    </>
+  )
+}
+
+/** The name with the letters that were found in bold. */
+function Marked({ name, letters }: { name: string; letters: readonly number[] }) {
+  if (letters.length === 0) return name
+  const marked = new Set(letters)
+  const runs: { text: string; bold: boolean }[] = []
+  Array.from(name).forEach((letter, index) => {
+    const last = runs.at(-1)
+    if (last?.bold === marked.has(index)) last.text += letter
+    else runs.push({ text: letter, bold: marked.has(index) })
+  })
+  return runs.map((run, index) => (run.bold ? <b key={index}>{run.text}</b> : run.text))
+}

@@ -1,0 +1,83 @@
+/** What the search looks through, apart from the names of the APIs: all fields of their messages, error codes, and words. */
+import {
+  getMessage,
+  listApis,
+  loadWords,
+  MEANINGS,
+  SIDES,
+  type ApiInfo,
+  type FieldSchema,
+  type MeaningValue,
+  type Side,
+  type Words,
+} from '../../../codec/index.ts'
+import { defaultVersion } from '../../routing/route-of.ts'
+
+/** One field of one message. */
+export interface Field {
+  readonly name: string
+  readonly api: ApiInfo
+  readonly side: Side
+  readonly path: string
+  readonly type: string
+  readonly version: number
+}
+
+export interface SearchIndex {
+  readonly fields: readonly Field[]
+  readonly errors: readonly (readonly [code: number, meaning: MeaningValue])[]
+  readonly words: Words
+}
+
+let loading: Promise<SearchIndex> | undefined
+
+/** Loads what is more than the names of the APIs, once. Rejects where a part cannot be loaded, and may then be called again. */
+export function loadIndex(): Promise<SearchIndex> {
+  loading ??= makeIndex().catch((error: unknown) => {
+    loading = undefined
+    throw error
+  })
+  return loading
+}
+
+async function makeIndex(): Promise<SearchIndex> {
+  const words = await loadWords()
+  const errors = Object.entries(MEANINGS.table('errors')?.values ?? {})
+  return {
+    fields: listApis()
+      .flatMap((api) =>
+        SIDES.flatMap((side) => fieldsOf(api, side, getMessage(api[side]).fields, 'body', api.versions)),
+      )
+      // Of several fields with one name, that of the version which the page opens with.
+      .sort((a, b) => Number(isOld(a)) - Number(isOld(b))),
+    errors: errors.map(([code, meaning]) => [Number(code), meaning] as const).sort(([a], [b]) => a - b),
+    words,
+  }
+}
+
+const isOld = ({ api, version }: Field): boolean => version !== defaultVersion(api)
+
+/** The fields at the newest version that they and all around them have. */
+function fieldsOf(
+  api: ApiInfo,
+  side: Side,
+  fields: readonly FieldSchema[],
+  parent: string,
+  around: ApiInfo['versions'],
+): Field[] {
+  const { commonStructs } = getMessage(api[side])
+  return fields.flatMap((field): Field[] => {
+    const lo = Math.max(around.lo, field.versions?.lo ?? 0)
+    const hi = Math.min(around.hi, field.versions?.hi ?? around.hi)
+    if (lo > hi) return []
+    const path = `${parent}.${field.name}`
+    const version = Math.max(lo, Math.min(hi, defaultVersion(api)))
+    const type = field.type.replace('[]', '')
+    const inner = field.fields ?? commonStructs.find(({ name }) => name === type)?.fields ?? []
+    const isArray = field.type.startsWith('[]')
+    return [
+      { name: field.name, api, side, path, type: field.type, version },
+      ...fieldsOf(api, side, inner, isArray ? `${path}[0]` : path, { ...around, lo, hi }),
+    ]
+  })
+}

@@ -1,0 +1,145 @@
+/**
+ * The address of a page: API in the path; version, ready-made values, side, selection, open compressed rows (`open=PATH`) and formats chosen
+ * by hand (`as=PATH~FORMAT`) in the query, both with `response~` before a path in the response; edited bytes in the fragment.
+ * `tab=both`, `tree=every|compact` and `view=fields` say how the pane shows the frames.
+ */
+import { getApi, SIDES, visibleText, type Side } from '../../../codec/index.ts'
+import { defaultVersion } from '../../routing/route-of.ts'
+import type { ViewChoice } from '../pane/pane-view.ts'
+import { decodeFragment, encodeFragment, type EditedSides } from '../../document/link-fragment.ts'
+
+/** What a link shows. Only edited sides have bytes. */
+export interface LinkState extends EditedSides {
+  /** The API's name, as in the path. */
+  readonly api: string
+  readonly version: number
+  readonly side?: Side
+  /** What both sides began with, if it is not the smallest instance. */
+  readonly filling?: 'example'
+  /** The path of the selected node. */
+  readonly at?: string
+  readonly view?: ViewChoice
+  /** The compressed rows whose content is open. */
+  readonly open?: readonly NodeAddress[]
+  /** Formats that were chosen for nested bytes. */
+  readonly formats?: readonly ChosenFormat[]
+}
+
+/** A row, by what outlives edits. */
+export interface NodeAddress {
+  readonly side: Side
+  readonly path: string
+}
+
+export interface ChosenFormat extends NodeAddress {
+  readonly format: string
+}
+
+/** A link that cannot be used completely: the reason, and the parts that are valid. */
+export interface BrokenLink {
+  /** A sentence for the page. */
+  readonly broken: string
+  readonly api?: string
+  readonly version?: number
+}
+
+/** The query and fragment of an address; `omitted` says what is too large to be in it. */
+export interface LinkParts {
+  readonly search: string
+  readonly hash: string
+  readonly omitted?: string
+}
+
+/** The most opened rows and the most formats that a link can have: more than anybody chooses by hand. */
+const MOST_ADDRESSES = 100
+
+/** Percent-encoded for a query, what addresses may hold as they are left readable. */
+const queryText = (text: string): string =>
+  encodeURIComponent(text).replaceAll('%5B', '[').replaceAll('%5D', ']').replaceAll('%3A', ':')
+
+const addressText = (side: Side, path: string): string => (side === 'request' ? path : `${side}~${path}`)
+
+function addressOf(text: string): NodeAddress {
+  const side = SIDES.find((known) => text.startsWith(`${known}~`))
+  return side === undefined ? { side: 'request', path: text } : { side, path: text.slice(side.length + 1) }
+}
+
+function formatOf(text: string): ChosenFormat[] {
+  const at = text.lastIndexOf('~')
+  return at <= 0 ? [] : [{ ...addressOf(text.slice(0, at)), format: text.slice(at + 1) }]
+}
+
+/** What a query says about the pane. */
+export function decodeView(query: URLSearchParams): ViewChoice {
+  const tree = query.get('tree')
+  return {
+    ...(query.get('tab') === 'both' && { isBoth: true }),
+    ...((tree === 'every' || tree === 'compact') && { isEveryField: tree === 'every' }),
+    ...(query.get('view') === 'fields' && { showsFields: true }),
+  }
+}
+
+/** Writes what a link shows as query and fragment, which has at most `limit` bytes. */
+export function encodeLink(state: LinkState, limit?: number): LinkParts {
+  let search = `?v=${String(state.version)}`
+  if (state.filling !== undefined) search += `&values=${state.filling}`
+  if (state.side !== undefined) search += `&side=${state.side}`
+  if (state.at !== undefined) search += `&at=${queryText(state.at)}`
+  const { isBoth, isEveryField, showsFields } = state.view ?? {}
+  if (isBoth) search += '&tab=both'
+  if (isEveryField !== undefined) search += `&tree=${isEveryField ? 'every' : 'compact'}`
+  if (showsFields) search += '&view=fields'
+  for (const { side, path } of state.open ?? []) search += `&open=${queryText(addressText(side, path))}`
+  for (const { side, path, format } of state.formats ?? [])
+    search += `&as=${queryText(`${addressText(side, path)}~${format}`)}`
+  if (!state.request && !state.response) return { search, hash: '' }
+  const fragment = encodeFragment(state, limit)
+  return fragment === null
+    ? { search, hash: '', omitted: 'The edited bytes are more than a link can carry (1 MiB).' }
+    : { search, hash: `#${fragment}` }
+}
+
+/** Reads an address; whatever is in it, the answer is a state or a sentence. */
+export function decodeLink(location: {
+  readonly pathname: string
+  readonly search: string
+  readonly hash: string
+}): LinkState | BrokenLink {
+  const name = decodePart(/\/api\/([^/]+)(?:\/(?:index\.html)?)?$/.exec(location.pathname)?.[1] ?? '')
+  const api = name === '' ? undefined : getApi(name)
+  if (api === undefined)
+    return { broken: name === '' ? 'This URL names no API.' : `Kafka has no API named ${visibleText(name)}.` }
+  const query = new URLSearchParams(location.search)
+  const { lo, hi } = api.versions
+  const stated = query.get('v')
+  const version = stated === null ? defaultVersion(api) : /^\d{1,4}$/.test(stated) ? Number(stated) : -1
+  if (version < lo || version > hi)
+    return {
+      broken: `${api.name} has no version ${visibleText((stated ?? '').slice(0, 12))}; it has ${lo === hi ? `only ${String(lo)}` : `${String(lo)} to ${String(hi)}`}.`,
+      api: api.name,
+    }
+  const side = SIDES.find((known) => known === query.get('side'))
+  const at = query.get('at') ?? undefined
+  const open = query.getAll('open').slice(0, MOST_ADDRESSES).map(addressOf)
+  const formats = query.getAll('as').slice(0, MOST_ADDRESSES).flatMap(formatOf)
+  const state: LinkState = {
+    api: api.name,
+    version,
+    ...(side && { side }),
+    ...(query.get('values') === 'example' && { filling: 'example' }),
+    ...(at !== undefined && { at }),
+    ...(open.length > 0 && { open }),
+    ...(formats.length > 0 && { formats }),
+  }
+  if (location.hash.length <= 1) return state
+  const edited = decodeFragment(location.hash.slice(1))
+  return typeof edited === 'string' ? { broken: edited, api: api.name, version } : { ...state, ...edited }
+}
+
+function decodePart(text: string): string {
+  try {
+    return decodeURIComponent(text).slice(0, 80)
+  } catch {
+    return text.slice(0, 80)
+  }
+}

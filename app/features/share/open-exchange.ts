@@ -1,0 +1,50 @@
+/** Takes frames to the page of their API, where they can be edited beside their partner and shared by a link. */
+import { getApi, headerVersionOf, type FrameSpec, type Side } from '../../../codec/index.ts'
+import type { Attempt } from '../../document/broker-store.ts'
+import { sourceOfResponse, type Source } from '../../document/source.ts'
+import { apiHref, navigate } from '../../routing/router.ts'
+
+/** A frame that the page of an API can show. */
+export interface WholeFrame extends Source {
+  readonly spec: FrameSpec & { readonly side: Side; readonly apiKey: number; readonly version: number }
+}
+
+/** Whether a frame is one: with its size, of a known API and version, and with the header that goes with them. */
+export function isWhole(frame: Source): frame is WholeFrame {
+  const { format, side, apiKey, version, headerVersion } = frame.spec
+  const api = apiKey === undefined ? undefined : getApi(apiKey)
+  if (format !== 'size+header+body' || !side || !api || version === undefined) return false
+  if (version < api.versions.lo || version > api.versions.hi) return false
+  return headerVersion === undefined || headerVersion === headerVersionOf(api, side, version)
+}
+
+/** Goes to the page of the API with the frame on its side, and the partner of the same API and version on the other. */
+export function openExchange(frame: WholeFrame, partner?: Source): void {
+  const { side, apiKey, version } = frame.spec
+  const fits = partner && isWhole(partner) && fitsBeside(frame, partner)
+  // A URL that names a side shows only that one, even if both frames are small.
+  const query = `?v=${String(version)}${fits && side === 'request' ? '' : `&side=${side}`}`
+  navigate(apiHref(getApi(apiKey)?.name ?? String(apiKey), query), {
+    ...(fits && { [partner.spec.side]: partner }),
+    [side]: frame,
+  })
+}
+
+/** Whether two frames can be on one page. */
+const fitsBeside = (frame: WholeFrame, partner: WholeFrame): boolean =>
+  partner.spec.apiKey === frame.spec.apiKey &&
+  partner.spec.version === frame.spec.version &&
+  partner.spec.side !== frame.spec.side
+
+/** Shows a request that was sent from another page beside the broker's response. */
+export function openSentExchange(request: Source, attempt: Attempt): void {
+  const { bytes, spec } = attempt.result?.response ?? {}
+  const api = getApi(spec?.apiKey ?? -1)
+  if (!bytes || !spec || !api) return
+  const version = Math.min(request.spec.version ?? 0, api.versions.hi)
+  navigate(apiHref(api.name, `?v=${version}&side=response`), {
+    request: { bytes: attempt.bytes, spec: { ...spec, side: 'request', version }, formats: request.formats },
+    response: sourceOfResponse(attempt.bytes, { bytes, spec }),
+    attempt,
+  })
+}

@@ -1,0 +1,89 @@
+/** The dialog that shares what a page shows: as a link, inside another page, or as a picture. */
+import { useState } from 'react'
+import { documentHasSecrets, SECRET_CHOICES } from '../../document/secret-content.ts'
+import type { ShownBytes } from '../../document/shown-bytes.ts'
+import { Dialog } from '../../ui/dialog.tsx'
+import { Segmented } from '../../ui/segmented.tsx'
+import { PRESENTED_FRAMES, readPresent, writePresent } from '../../routing/router.ts'
+import { EmbedPanel } from './embed-panel.tsx'
+import { LinkPanel, type SharedLink } from './link-panel.tsx'
+import { PicturePanel } from './picture-panel.tsx'
+import { Presentation } from './presentation.tsx'
+import { sharedIn } from './shared-frame.ts'
+import './share-dialog.css'
+
+interface ShareDialogProps {
+  readonly shown: readonly ShownBytes[]
+  readonly link: (showSecrets: boolean) => SharedLink
+  readonly onClose: () => void
+}
+
+const WAYS = [
+  { value: 'link', label: 'Link' },
+  { value: 'embed', label: 'Embed' },
+  { value: 'picture', label: 'Picture' },
+  { value: 'present', label: 'Present' },
+] as const
+
+/** Open as long as it is mounted. If the URL has `present`, it is the presentation. */
+export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
+  const [presented, setPresented] = useState(readPresent)
+  const present = (frame: number): void => {
+    const value = PRESENTED_FRAMES[frame] ?? ''
+    writePresent(value)
+    setPresented(value)
+  }
+  if (presented === null) return <ShareChoices {...{ shown, link, onClose }} onPresent={present} />
+  const close = (): void => {
+    writePresent(null)
+    onClose()
+  }
+  const frame = Math.min(Math.max(0, PRESENTED_FRAMES.indexOf(presented)), shown.length - 1)
+  return <Presentation shown={shown} frame={frame} onFrame={present} onClose={close} />
+}
+
+function ShareChoices({
+  shown,
+  link,
+  onClose,
+  onPresent,
+}: ShareDialogProps & { readonly onPresent: (frame: number) => void }) {
+  const [subjects] = useState(() => sharedIn(shown))
+  const [way, setWay] = useState<(typeof WAYS)[number]['value']>('link')
+  const [chosen, setChosen] = useState(0)
+  const [secrets, setSecrets] = useState<(typeof SECRET_CHOICES)[number]['value']>('mask')
+  const showSecrets = secrets === 'include'
+  const subject = subjects[chosen]!
+  return (
+    <Dialog title="Share" onClose={onClose}>
+      <div className="share-choices">
+        <Segmented
+          label="How to share"
+          options={WAYS}
+          value={way}
+          onChange={(next) =>
+            next === 'present'
+              ? onPresent(shown.findIndex(({ document }) => document === subject.document))
+              : setWay(next)
+          }
+        />
+        {way !== 'link' && subjects.length > 1 && (
+          <Segmented
+            label="What to share"
+            options={subjects.map(({ label }, i) => ({ value: String(i), label }))}
+            value={String(chosen)}
+            onChange={(value) => setChosen(Number(value))}
+          />
+        )}
+        {(way === 'link' || way === 'embed') && subjects.some(({ state }) => documentHasSecrets(state)) && (
+          <Segmented label="Secrets" options={SECRET_CHOICES} value={secrets} onChange={setSecrets} />
+        )}
+      </div>
+      {way === 'link' && (
+        <LinkPanel link={link(showSecrets)} showSecrets={showSecrets} frames={subjects.filter(({ part }) => !part)} />
+      )}
+      {way === 'embed' && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
+      {way === 'picture' && <PicturePanel subject={subject} />}
+    </Dialog>
+  )
+}

@@ -1,0 +1,114 @@
+/** What can be shared of a page: its frames, and what is selected of one of them. */
+import {
+  bareSpec,
+  captionFor,
+  frameLine,
+  frameParts,
+  getApi,
+  sameBytes,
+  specTitle,
+  utf8Encode,
+  type Layout,
+} from '../../../codec/index.ts'
+import type { ByteDocument, DocumentState } from '../../document/byte-document.ts'
+import { frameOf } from '../../document/examples.ts'
+import { linkedRows } from '../../document/opened-rows.ts'
+import { sharedBytes } from '../../document/secret-content.ts'
+import { selectionStore } from '../../document/selection.ts'
+import { layoutShown, layoutWith, type ShownBytes } from '../../document/shown-bytes.ts'
+import { bytesHref, fileNameOf, partOfFrame, type SelectedPart } from '../../viewer/copy/copy-forms.ts'
+import { bytesInAddress } from '../../routing/bytes-in-url.ts'
+import { encodeLink } from './link.ts'
+import { LINK_LIMIT } from '../../document/link-fragment.ts'
+import { isWhole } from './open-exchange.ts'
+import { apiHref, wholeAddress } from '../../routing/router.ts'
+
+/** A frame, or a part of one. */
+export interface Shared {
+  /** `Request`, `Acks`. */
+  readonly label: string
+  /** `Produce v9 request, 245 bytes`. */
+  readonly caption: string
+  readonly document: ByteDocument
+  readonly state: DocumentState
+  /** The rows that have the part: those of the frame, or of one of its opened rows. */
+  readonly layout: Layout
+  readonly part?: SelectedPart
+}
+
+/** The selected part if there is one, then each frame. */
+export function sharedIn(shown: readonly ShownBytes[]): Shared[] {
+  const { selected, range } = selectionStore.getState()
+  const frames = shown.map(({ document, title }): Shared => {
+    const state = document.store.getState()
+    return { label: title, caption: captionFor(state.spec, state.layout), document, state, layout: state.layout }
+  })
+  const at = shown.findIndex(({ document }) => document.id === selected?.document)
+  const frame = frames[at]
+  if (!frame || !selected) return frames
+  const layout = range ? layoutShown(frame.state, range.row) : layoutWith(frame.state, selected.path)
+  const part = partOfFrame(layout, selected.document, selected, range)
+  if (!part) return frames
+  const caption = captionFor(frame.state.spec, layout, part)
+  return [{ ...frame, label: part.name || 'Selected bytes', caption, layout, part }, ...frames]
+}
+
+/**
+ * The address that shows the frame or its part alone, without the site around it; undefined if the frame is too large for
+ * one. Selected bytes are named by a field that has some of them, and by their offsets.
+ */
+export function embedHref({ state, layout, part }: Shared, showSecrets: boolean): string | undefined {
+  const { formats } = state
+  const bytes = sharedBytes(state, showSecrets)
+  const isField = part !== undefined && part.row >= 0
+  const at = part && (isField ? layout.path(part.row) : frameParts(layout, part)[0]?.path)
+  const opened = linkedRows(state.opened, at)
+  const range = part && !isField ? `&bytes=${String(part.start)}-${String(part.end)}` : ''
+  if (!isWhole(state)) {
+    if (bytes.length > LINK_LIMIT) return undefined
+    const query = new URLSearchParams({ ...(at !== undefined && { at }) })
+    for (const [key, value] of Object.entries(bareSpec(state.spec))) query.append(key, String(value))
+    for (const { path } of opened) query.append('open', path)
+    for (const [path, format] of formats) query.append('as', `${path}~${format}`)
+    return bytesHref(bytes).replace('?paste', `?embed&${query.toString()}${range}`)
+  }
+  const { side, version, apiKey } = state.spec
+  const api = getApi(apiKey)!
+  const filling = (['smallest', 'example'] as const).find((one) =>
+    sameBytes(frameOf(one, api, side, version), state.bytes),
+  )
+  const { search, hash, omitted } = encodeLink({
+    api: api.name,
+    version,
+    side,
+    ...(filling === 'example' && { filling }),
+    ...(filling === undefined && { [side]: bytes }),
+    ...(at !== undefined && { at }),
+    open: opened.map(({ path }) => ({ side, path })),
+    formats: [...formats].map(([path, format]) => ({ side, path, format })),
+  })
+  return omitted === undefined ? wholeAddress(apiHref(api.name, `${search}${range}&embed`)) + hash : undefined
+}
+
+/** The page of the site that shows the same as an embed. */
+export function siteHrefOfEmbed(href: string): string {
+  const url = new URL(href)
+  url.searchParams.delete('embed')
+  url.searchParams.delete('bytes')
+  if (bytesInAddress(url.hash)) url.search = '?paste'
+  return url.href
+}
+
+/** A file that the page opens again: lines that name API and version, or only bytes where these are not known. */
+export function fileOf(
+  frames: readonly Shared[],
+  showSecrets: boolean,
+): { readonly bytes: Uint8Array; readonly name: string } {
+  const { spec } = frames[0]!.state
+  const whole = frames.flatMap(({ state }) =>
+    isWhole(state) ? [{ ...state.spec, bytes: sharedBytes(state, showSecrets) }] : [],
+  )
+  if (whole.length === 0) return { bytes: sharedBytes(frames[0]!.state, showSecrets), name: fileNameOf(spec, '') }
+  const name = `${specTitle(spec).replaceAll(' ', '-')}.jsonl`
+  return { bytes: utf8Encode(whole.map((frame) => `${frameLine(frame)}\n`).join('')), name }
+}

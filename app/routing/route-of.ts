@@ -1,0 +1,50 @@
+/** What an address means, apart from the browser that holds it. */
+import type { ApiInfo } from '../../codec/index.ts'
+import { STORY_IDS } from '../text/story-ids.ts'
+import { bytesInAddress } from './bytes-in-url.ts'
+import { rootUrl } from './root-url.ts'
+
+/** A page of the site: the front page, what was pasted, one API, or an address that means nothing to us. */
+export type Route =
+  | { readonly page: 'front' | 'paste' | 'compare' | 'releases' }
+  | { readonly page: 'api'; readonly name: string }
+  | { readonly page: 'lesson' | 'reference' | 'manual' | 'exercises'; readonly chapter: string | undefined }
+  | { readonly page: 'story'; readonly story: string; readonly variant: string | undefined }
+  | { readonly page: 'unknown'; readonly wanted: string }
+
+/** The version that a page opens at when the address has none: the newest that is stable. */
+export const defaultVersion = (api: Pick<ApiInfo, 'versions' | 'latestVersionUnstable'>): number =>
+  api.latestVersionUnstable && api.versions.hi > api.versions.lo ? api.versions.hi - 1 : api.versions.hi
+
+/** Whether the query of an API's page asks for the example in place of the smallest instance. */
+export const asksForExample = (query: string): boolean => /[?&]values=example\b/.test(query)
+
+/** Reads a route from an address under `root`. */
+export function routeOf(url: URL, root: URL = rootUrl): Route {
+  const path = url.pathname.startsWith(root.pathname) ? url.pathname.slice(root.pathname.length) : url.pathname
+  const parts = path.split('/').filter((part) => part !== '' && part !== 'index.html')
+  // A query and not a folder: a separate page would be empty after a reload.
+  if (parts.length === 0) {
+    const isPaste = /[?&](paste|capture|live|serve)\b/.test(url.search) || Boolean(bytesInAddress(url.hash)?.form)
+    return { page: isPaste ? 'paste' : 'front' }
+  }
+  const name = parts[1]
+  if (name === undefined && (parts[0] === 'compare' || parts[0] === 'releases')) return { page: parts[0] }
+  if (parts[0] === 'learn' && STORY_IDS.includes(name!) && parts.length < 4)
+    return { page: 'story', story: name!, variant: parts[2] }
+  if (parts[0] === 'learn' && parts.length < 3) return { page: 'lesson', chapter: name }
+  if ((parts[0] === 'reference' || parts[0] === 'manual' || parts[0] === 'exercises') && parts.length < 3)
+    return { page: parts[0], chapter: name }
+  if (parts[0] === 'reference' && name === 'apis' && parts.length === 3)
+    return { page: 'reference', chapter: `apis/${decode(parts[2]!)}` }
+  if (parts[0] === 'api' && parts.length === 2 && name !== undefined) return { page: 'api', name: decode(name) }
+  return { page: 'unknown', wanted: decode(path) }
+}
+
+function decode(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return text
+  }
+}
