@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { encodeFrame, hexEncode } from '../codec/index.ts'
 import { pcapFile } from '../codec/testdata/traffic/files.ts'
 import { exchanges, heartbeat, scripted, toPackets } from '../codec/testdata/traffic/scripted.ts'
-import { runWith } from './fake-io.ts'
+import { runWith } from './testing/fake-io.ts'
 import { type Io, OutputClosed } from './io.ts'
-import { startScriptedBroker } from './send/scripted-broker.ts'
+import { startScriptedBroker } from './testing/scripted-broker.ts'
 
 const fixture = (name: string) => readFileSync(new URL(`../codec/testdata/faults/${name}`, import.meta.url))
 const write = () => Promise.reject(new OutputClosed())

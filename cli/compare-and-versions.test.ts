@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { encodeFrame, frameLine, hexEncode } from '../codec/index.ts'
-import { runWith } from './fake-io.ts'
+import { runWith } from './testing/fake-io.ts'
 import { Readable } from 'node:stream'
 
 describe('compare', () => {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { encodeFrame, encodeRecords, hexEncode, type Summary, utf8Encode } from '../codec/index.ts'
 import { pcapFile } from '../codec/testdata/traffic/files.ts'
 import { exchanges, heartbeat, scripted, toPackets } from '../codec/testdata/traffic/scripted.ts'
-import { runWith } from './fake-io.ts'
+import { runWith } from './testing/fake-io.ts'
 
 const fixture = (path: string) => readFileSync(new URL(`../codec/testdata/${path}`, import.meta.url))
 const run = (command: string, input: Uint8Array) => runWith(command.split(' '), input)

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { encodeFrame, getApi, hexEncode, type StructValue, utf8Encode } from '../codec/index.ts'
 import { pcapFile } from '../codec/testdata/traffic/files.ts'
 import { scripted, type Step, toPackets } from '../codec/testdata/traffic/scripted.ts'
-import { runWith } from './fake-io.ts'
-import { startScriptedBroker } from './send/scripted-broker.ts'
+import { runWith } from './testing/fake-io.ts'
+import { startScriptedBroker } from './testing/scripted-broker.ts'
 
 const PASSWORD = 'Pw7testQz9abcdefX'
 const IN_HEX = hexEncode(utf8Encode(PASSWORD))

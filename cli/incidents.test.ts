@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { RULES } from '../codec/analysis/findings/rules.ts'
 import { decodeFrame, hexDecode, type Side, type Summary } from '../codec/index.ts'
-import { runWith } from './fake-io.ts'
+import { runWith } from './testing/fake-io.ts'
 
 const FOLDER = 'codec/testdata/incidents'
 const FILES = readdirSync(FOLDER).filter((file) => file.includes('.pcap'))

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { zstdCompress } from '../codec/records/compression/zstd-encode.ts'
-import { runWith } from './fake-io.ts'
-import { TEST_KEY } from './tap/forward/test-certificate.ts'
+import { runWith } from './testing/fake-io.ts'
+import { TEST_KEY } from './testing/test-certificate.ts'
 
 const LOG = readFileSync(new URL('../codec/testdata/files/request-log-line.txt', import.meta.url), 'utf8')
 const FRAMES = [1, 2].map((correlationId) => ({

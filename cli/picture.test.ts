@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { encodeFrame, encodeRecords, exampleFrame, getApi, hexEncode } from '../codec/index.ts'
-import { runWith } from './fake-io.ts'
+import { runWith } from './testing/fake-io.ts'
 
 const HELLO = '0000000f00120000000000010005 68656c6c6f'
 const PRODUCE = ['--api', 'Produce', '--version', '9', '--side', 'request']

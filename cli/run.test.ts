@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import packageJson from '../package.json' with { type: 'json' }
-import { runWith } from './fake-io.ts'
+import { runWith } from './testing/fake-io.ts'
 import { OutputClosed } from './io.ts'
 
 describe('wirescope', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { listApis, listMessages, parseSchema, schemaToJson } from '../codec/index.ts'
-import { runWith } from './fake-io.ts'
+import { runWith } from './testing/fake-io.ts'
 
 describe('diff', () => {
   it('says what changed in both messages of an API', async () => {

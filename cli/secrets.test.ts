@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { ConversationReader } from '../app/workers/conversation/conversation-reader.ts'
 import * as codec from '../codec/index.ts'
 import { chunksOf } from '../codec/testdata/traffic/found-frames.ts'
-import { runWith } from './fake-io.ts'
+import { runWith } from './testing/fake-io.ts'
 import { TappedConversation } from './tap/tapped-conversation.ts'
 
 /** Also in the captures of the folder, which were made for these tests. */

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import type { Summary } from '../codec/index.ts'
-import { runWith } from './fake-io.ts'
+import { runWith } from './testing/fake-io.ts'
 
 const FOLDER = 'public/captures/stories'
 const NAMES = readdirSync(FOLDER).map((file) => file.replace('.pcap.gz', ''))

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { decodeFrame, hexDecode, type Side, type Summary } from '../codec/index.ts'
 import { runs } from '../codec/testdata/runs.ts'
 import { pcapFile } from '../codec/testdata/traffic/files.ts'
-import { runWith } from './fake-io.ts'
+import { runWith } from './testing/fake-io.ts'
 
 const FOLDER = 'codec/testdata/captures'
 const capture = (name: string): Buffer => readFileSync(`${FOLDER}/${name}.pcap.gz`)

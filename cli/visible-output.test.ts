@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodeFrame, encodeRecords, hexEncode, utf8Encode } from '../codec/index.ts'
 import { NEVER_SHOWN, oddText } from '../codec/testdata/odd-text.ts'
-import { runWith } from './fake-io.ts'
+import { runWith } from './testing/fake-io.ts'
 
 /** Everything that a user sees. */
 const seen = async (args: readonly string[], input: string | Uint8Array = ''): Promise<string> => {

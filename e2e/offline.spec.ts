@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, type Page } from '@playwright/test'
-import { createStaticServer } from '../cli/tap/page/static-server.mjs'
+import { createStaticServer } from '../cli/server/static-server.mjs'
 import { expectHex, grid, more, openApi, showSide, type } from './support/workbench.ts'
 
 test.use({ serviceWorkers: 'allow' })

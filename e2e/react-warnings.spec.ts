@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { build } from 'vite'
 import apis from '../codec/catalog/apis.json' with { type: 'json' }
-import { createStaticServer } from '../cli/tap/page/static-server.mjs'
+import { createStaticServer } from '../cli/server/static-server.mjs'
 
 test('React finds nothing to warn about when it takes over the pages', async ({ page }) => {
   // A build and 96 pages: 200 seconds where two processors are slow.

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { expect, test, type Page } from '@playwright/test'
-import { runWith } from '../cli/fake-io.ts'
+import { runWith } from '../cli/testing/fake-io.ts'
 import { encodeFrame, encodeRecords, hexEncode, utf8Encode } from '../codec/index.ts'
 import { findings } from './support/axe.ts'
 import { grid, hex, openApi, row } from './support/workbench.ts'

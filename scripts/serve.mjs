@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { createStaticServer } from '../cli/tap/page/static-server.mjs'
+import { createStaticServer } from '../cli/server/static-server.mjs'
 
 const DEFAULT_PORT = 4180
 const site = fileURLToPath(new URL('../dist', import.meta.url))

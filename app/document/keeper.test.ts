@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { keepNow } from '../ui/keep-now.ts'
 import { createKeeper, type Draft } from './keeper.ts'
 import { createKeptDocuments, type KeptDocuments } from './kept-documents.ts'
-import { createMemoryShelf } from './memory-shelf.ts'
+import { createMemoryShelf } from '../testing/memory-storage.ts'
 
 const draftOf = (content: string): Draft => ({ href: 'api/Fetch/', title: 'Fetch v12', about: '', size: 1, content })
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createKeptDocuments, LONGEST, MOST_BYTES, MOST_OF_ONE, sortOut, type KeptInfo } from './kept-documents.ts'
-import { createMemoryShelf } from './memory-shelf.ts'
+import { createMemoryShelf } from '../testing/memory-storage.ts'
 
 const NOW = Date.UTC(2026, 0, 31)
 const info = (id: string, part: Partial<KeptInfo> = {}): KeptInfo => ({

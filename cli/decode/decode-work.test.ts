@@ -1,7 +1,7 @@
 /** The work of `wirescope decode` for each row, counted by how often it asks the tape of a layout where rows are. */
 import { expect, it } from 'vitest'
 import { decodeRecords, encodeFrame, encodeRecords, utf8Encode, type Layout } from '../../codec/index.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 const TAPE = Object.getPrototypeOf(decodeRecords(new Uint8Array(0)).tape) as Layout['tape']
 

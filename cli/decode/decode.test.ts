@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { encodeFrame, encodeRecords, hexEncode, utf8Encode } from '../../codec/index.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 const HELLO = '0000000f001200000000000100056865 6c6c6f'
 const SASL = '0000001d00240001000000020003636c690000000c007573657200706135357764'

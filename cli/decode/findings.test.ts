@@ -3,7 +3,7 @@ import { deflateSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { encodeFrame, exampleFrame, getApi } from '../../codec/index.ts'
 import { bytesOf } from '../../codec/testdata/fixtures.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 const decode = async (input: string | Uint8Array, ...options: string[]) =>
   (await runWith(['decode', ...options], input)).out

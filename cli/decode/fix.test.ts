@@ -4,7 +4,7 @@ import { encodeFrame, encodeRecords, getMessage, hexEncode, isBroken, sampleValu
 import { decodePlain } from '../../codec/frame/decode.ts'
 import { bytesOf } from '../../codec/testdata/fixtures.ts'
 import { MISTAKES, mutatedSubjects } from '../../codec/testdata/mutated-vectors.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 /** The test uses one of this many frames. */
 const EVERY = 8

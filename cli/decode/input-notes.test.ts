@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 it('does not list the header of a logged message as skipped, because it was read', async () => {
   const header = 'RequestHeader(apiKey=HEARTBEAT, apiVersion=4, clientId=a, correlationId=3, headerVersion=2)'

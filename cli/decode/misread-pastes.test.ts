@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { type Outcome, runWith } from '../fake-io.ts'
+import { type Outcome, runWith } from '../testing/fake-io.ts'
 import { processIo } from '../io.ts'
 
 interface ExpectedFrame {

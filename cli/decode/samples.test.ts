@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { getApi } from '../../codec/index.ts'
 import { caseFiles } from '../../codec/testdata/case-files.ts'
 import { formSamples, inputSamples } from '../../codec/testdata/paste/samples.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 interface Decoded {
   readonly form: string | null

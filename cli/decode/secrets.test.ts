@@ -5,7 +5,7 @@ import { diagnose, encodeFrame, maskBytes, secretsIn } from '../../codec/index.t
 import { bytesOf } from '../../codec/testdata/fixtures.ts'
 import { caseFiles } from '../../codec/testdata/case-files.ts'
 import { runs } from '../../codec/testdata/runs.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 const FORMATS = ['tree', 'hex', 'json', 'jsonl'] as const
 

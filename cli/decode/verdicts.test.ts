@@ -1,7 +1,7 @@
 /** `decode` on requests that a real broker got, with what it did. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 interface Case {
   readonly id: string

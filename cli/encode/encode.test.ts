@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { isInputProblem, LITERAL_LANGUAGES, parseInput } from '../../codec/index.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 const BODY = '{"groupId":"g","topics":[{"name":"t","partitions":[{"partitionIndex":3}]}]}'
 const OPTIONS = [

@@ -5,7 +5,7 @@ import { hexEncode } from '../../codec/index.ts'
 import { pcapFile, pcapngSection } from '../../codec/testdata/traffic/files.ts'
 import { chunksOf } from '../../codec/testdata/traffic/found-frames.ts'
 import { exchanges, heartbeat, scripted, toPackets } from '../../codec/testdata/traffic/scripted.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 import { markIdle } from '../live-input.ts'
 
 const packets = toPackets(scripted(exchanges(1, 2)))

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { encodeFrame, encodeMessage, encodeRecords, frameLine, getMessage } from '../../codec/index.ts'
-import { runWith, type Outcome } from '../fake-io.ts'
+import { runWith, type Outcome } from '../testing/fake-io.ts'
 import { OutputClosed, type Io } from '../io.ts'
 
 const packed = (name: string): Buffer =>

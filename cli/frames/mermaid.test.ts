@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import mermaid from 'mermaid'
 import { expect, it } from 'vitest'
 import { encodeFrame, hexEncode } from '../../codec/index.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 const ENTITIES: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', '#39': "'" }
 const decode = (text: string): string => text.replace(/&([#\w]+);/g, (_, name: string) => ENTITIES[name]!)

@@ -6,7 +6,7 @@ import { encodeRecords, findFrames, hexEncode, utf8Encode } from '../../codec/in
 import { type Packet, pcapFile, pcapngSection } from '../../codec/testdata/traffic/files.ts'
 import { exchanges, readSteps, scripted, toPackets } from '../../codec/testdata/traffic/scripted.ts'
 import { cutInto } from '../../codec/testdata/traffic/segments.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 import type { Io } from '../io.ts'
 
 const sample = (name: string): Uint8Array => new Uint8Array(readFileSync(`public/captures/samples/${name}.pcap`))

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { chunksOf } from '../../codec/testdata/traffic/found-frames.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 const load = (name: string): Buffer => readFileSync(`codec/testdata/captures/tls/${name}.gz`)
 const KEYS = gunzipSync(load('tls13-aes256-scram-resumed.keylog')).toString()

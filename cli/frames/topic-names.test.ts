@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { captureOf, ORDERS_ID, ORDERS_UUID, produce, topicIdCaptures } from '../../codec/testdata/topic-id-captures.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 function runOn(capture: Uint8Array, args: readonly string[], description = '') {
   const reads: string[] = []

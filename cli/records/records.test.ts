@@ -9,9 +9,9 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { concat } from '../../codec/bytes/byte-arrays.ts'
 import { encodeFrame, encodeRecords, type RecordBatch, utf8Encode } from '../../codec/index.ts'
 import { capturePath, SCHEMA_FOLDER, schemaText, trueRecords, VALUE_CAPTURES } from '../../codec/testdata/values.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 import { type Io, plainBytes, processIo } from '../io.ts'
-import { ask, startBroker } from '../tap/forward/fake-broker.ts'
+import { ask, startBroker } from '../testing/fake-broker.ts'
 
 const SEGMENT = 'orders-3/00000000000000000000.log'
 const SCHEMAS = ['--schemas', SCHEMA_FOLDER]

@@ -1,7 +1,7 @@
 /** `records` and `decode` on what tools print. The files are real output for the same six records. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 
 const read = (name: string): Buffer =>
   readFileSync(new URL(`../../codec/testdata/tool-output/${name}`, import.meta.url))

@@ -3,8 +3,8 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { concat } from '../../codec/bytes/byte-arrays.ts'
 import { encodeFrame, encodeRecords, hexDecode, loadSchemas, resolveValue, type SchemaFile } from '../../codec/index.ts'
 import { avroRecord } from '../../codec/testdata/values.ts'
-import { runWith } from '../fake-io.ts'
-import { apicurio, confluent, listen, type Respond } from './fake-registry.ts'
+import { runWith } from '../testing/fake-io.ts'
+import { apicurio, confluent, listen, type Respond } from '../testing/fake-registry.ts'
 import { Registry } from './registry.ts'
 
 const USER = avroRecord('User', { age: 'int' })

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 import { processIo } from '../io.ts'
 
 const FOLDER = 'codec/testdata/values/faults'

@@ -18,7 +18,7 @@ import {
 } from '../../codec/index.ts'
 import { EXIT } from '../command.ts'
 import type { Io } from '../io.ts'
-import type { Routes } from '../tap/page/page-server.ts'
+import type { Routes } from '../server/page-server.ts'
 import { RegistryError } from './registry-http.ts'
 import type { Registry, SchemaRequest } from './registry.ts'
 

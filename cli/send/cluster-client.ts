@@ -1,7 +1,7 @@
 /** Connects and logs in to the given broker or to a node of its metadata, and looks up what the cluster has. */
 import { API, ERROR, errorName, quotedText } from '../../codec/index.ts'
 import type { BrokerAddress, Cluster, ClusterNode, Misrouting, StructValue, SupportedApi } from '../../codec/index.ts'
-import { addressText } from '../tap/forward/broker-link.ts'
+import { addressText } from '../broker/broker-link.ts'
 import { BrokerConnection, type ConnectionOptions, SendError } from './connection.ts'
 import { authenticate, type Credentials } from './sasl.ts'
 

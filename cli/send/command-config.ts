@@ -2,8 +2,8 @@
 import { parseLines } from 'dot-properties'
 import { readSettingsFile } from '../input.ts'
 import type { Io } from '../io.ts'
-import type { TlsOptions } from '../tap/forward/broker-link.ts'
-import { explainConversion } from '../tap/tls-options.ts'
+import type { TlsOptions } from '../broker/broker-link.ts'
+import { explainConversion } from '../broker/tls-options.ts'
 import { UsageError } from '../usage-error.ts'
 import { node } from '../node-modules.ts'
 

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net'
 import { API, apiName, decodeFrame, encodeFrame, formatSize, getApi, partOf } from '../../codec/index.ts'
 import type { BrokerAddress, SendFailure, StructValue, SupportedApi } from '../../codec/index.ts'
 import { plainBytes } from '../io.ts'
-import { addressText, connectTo, type TlsOptions } from '../tap/forward/broker-link.ts'
+import { addressText, connectTo, type TlsOptions } from '../broker/broker-link.ts'
 import { reasonOf } from '../tap/forward/remarks.ts'
 import type { ConnectionWatcher, TapWatcher } from '../tap/tap-watcher.ts'
 

@@ -1,12 +1,12 @@
 import { createPrivateKey } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 import type { Io } from '../io.ts'
-import { TEST_CERTIFICATE, TEST_KEY } from '../tap/forward/test-certificate.ts'
+import { TEST_CERTIFICATE, TEST_KEY } from '../testing/test-certificate.ts'
 import { readBrokerOptions } from './broker-options.ts'
 import { runScram } from './sasl.ts'
-import { requestOf, startScriptedBroker } from './scripted-broker.ts'
+import { requestOf, startScriptedBroker } from '../testing/scripted-broker.ts'
 
 describe('SCRAM, with the example of RFC 7677', () => {
   const nonce = 'rOprNGfwEbeRWgbNEkqO'

@@ -2,11 +2,11 @@ import type { Socket } from 'node:net'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { encodeRecords, type StructValue, utf8Encode } from '../../codec/index.ts'
-import { runWith } from '../fake-io.ts'
+import { runWith } from '../testing/fake-io.ts'
 import type { Io } from '../io.ts'
 import { brokerNamed } from '../tap/tap-options.ts'
 import { TappedConversation } from '../tap/tapped-conversation.ts'
-import { requestOf, type ScriptedBroker, startScriptedBroker } from './scripted-broker.ts'
+import { requestOf, type ScriptedBroker, startScriptedBroker } from '../testing/scripted-broker.ts'
 import { Sender } from './sender.ts'
 
 let broker: ScriptedBroker

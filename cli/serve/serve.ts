@@ -17,7 +17,7 @@ import { openSchemas, SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-opti
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { BROKER_HELP, BROKER_OPTIONS, hasBrokerOptions, readBrokerOptions } from '../send/broker-options.ts'
 import { openPage } from '../tap/page/open-page.ts'
-import { newSecret, type Page, type PageOptions, type Route, type Routes } from '../tap/page/page-server.ts'
+import { newSecret, type Page, type PageOptions, type Route, type Routes } from '../server/page-server.ts'
 import { UsageError } from '../usage-error.ts'
 import { startBrokerSession } from './broker-session.ts'
 

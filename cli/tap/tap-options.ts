@@ -5,7 +5,7 @@ import type { Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
 import { nodeMemory } from './forward/node-memory.ts'
 import type { TapOptions } from './forward/tap.ts'
-import { checkTlsFiles, readTlsOptions, TLS_OPTIONS } from './tls-options.ts'
+import { checkTlsFiles, readTlsOptions, TLS_OPTIONS } from '../broker/tls-options.ts'
 
 export const FORWARD_OPTIONS = {
   listen: { type: 'string' },

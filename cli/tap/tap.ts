@@ -16,15 +16,15 @@ import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { UsageError } from '../usage-error.ts'
 import { captureStream, lostText } from './capture-stream.ts'
 import { openExample } from './example.ts'
-import { addressText } from './forward/broker-link.ts'
+import { addressText } from '../broker/broker-link.ts'
 import { startTap } from './forward/tap.ts'
 import type { KeptFrames } from './kept-frames.ts'
 import { openTapPage, PAGE_OPTIONS } from './page/tap-page.ts'
-import type { Page } from './page/page-server.ts'
+import type { Page } from '../server/page-server.ts'
 import { readKept } from './read-kept.ts'
 import { FORWARD_OPTIONS, forwardOptions } from './tap-options.ts'
 import { TappedConversation } from './tapped-conversation.ts'
-import { CERTIFICATE_HELP } from './tls-options.ts'
+import { CERTIFICATE_HELP } from '../broker/tls-options.ts'
 
 const HELP = `Usage: wirescope tap [OPTIONS] HOST:PORT[,HOST:PORT...]
 

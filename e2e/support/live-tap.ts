@@ -3,7 +3,7 @@ import { createServer, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import { FrameList, PcapngWriter, readConversation, type Connection } from '../../codec/index.ts'
-import { createStaticServer } from '../../cli/tap/page/static-server.mjs'
+import { createStaticServer } from '../../cli/server/static-server.mjs'
 import { captureBytes } from './conversation.ts'
 
 const site = fileURLToPath(new URL('../../dist', import.meta.url))

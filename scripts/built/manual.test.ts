@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } fr
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { runWith } from '../../cli/fake-io.ts'
+import { runWith } from '../../cli/testing/fake-io.ts'
 import { listInputForms } from '../../codec/index.ts'
 import packageJson from '../../package.json' with { type: 'json' }
 import { HAS_SH } from '../../codec/testdata/shell.ts'

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { connectTo, startServer } from '../../cli/tap/forward/fake-broker.ts'
+import { connectTo, startServer } from '../../cli/testing/fake-broker.ts'
 import { encodeFrame } from '../../codec/index.ts'
 
 /** More lines than a pipe holds. */

@@ -1,7 +1,7 @@
 /** Which read-only requests make a new broker create an internal topic. docs/send.md must name exactly those. */
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { requestOf } from '../../cli/send/scripted-broker.ts'
+import { requestOf } from '../../cli/testing/scripted-broker.ts'
 import { decodeFrame, exampleFrame, getApi, partOf, READ_ONLY_APIS, type StructValue } from '../../codec/index.ts'
 import { findMisrouting } from '../../codec/broker/send/misrouting.ts'
 import { askBroker } from './ask.ts'

@@ -7,10 +7,10 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { chromium } from '@playwright/test'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
-import { runWith } from '../../cli/fake-io.ts'
+import { runWith } from '../../cli/testing/fake-io.ts'
 import { processIo } from '../../cli/io.ts'
-import { requestOf } from '../../cli/send/scripted-broker.ts'
-import { TEST_CERTIFICATE, TEST_KEY } from '../../cli/tap/forward/test-certificate.ts'
+import { requestOf } from '../../cli/testing/scripted-broker.ts'
+import { TEST_CERTIFICATE, TEST_KEY } from '../../cli/testing/test-certificate.ts'
 import {
   decodeFrame,
   encodeRecords,

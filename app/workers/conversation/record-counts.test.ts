@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { runWith } from '../../../cli/fake-io.ts'
+import { runWith } from '../../../cli/testing/fake-io.ts'
 import { ORDERS_ID, topicIdCaptures } from '../../../codec/testdata/topic-id-captures.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import type { RecordsState } from './record-list.ts'

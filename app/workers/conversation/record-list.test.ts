@@ -1,7 +1,7 @@
 /** The worker's list of records: the same as the CLI's, with filters, notes and cancelling. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { runWith } from '../../../cli/fake-io.ts'
+import { runWith } from '../../../cli/testing/fake-io.ts'
 import { encodeRecords, RECORD_FORMATS, utf8Encode } from '../../../codec/index.ts'
 import { readCapture, schemaFiles } from '../../../codec/testdata/values.ts'
 import { ConversationReader } from './conversation-reader.ts'

@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net'
 import { type Broker, type BrokerAddress, forwardedStreams } from '../../../codec/index.ts'
 import type { ConnectionWatcher, TapWatcher } from '../tap-watcher.ts'
-import { addressText } from './broker-link.ts'
+import { addressText } from '../../broker/broker-link.ts'
 import { type Direction, relay } from './relay.ts'
 import { reasonOf, type Remarks } from './remarks.ts'
 import type { TapOptions } from './tap.ts'

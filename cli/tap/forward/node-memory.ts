@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import type { Broker, BrokerAddress } from '../../../codec/index.ts'
 import type { Io } from '../../io.ts'
 import { stateFile } from '../state-file.ts'
-import { addressText } from './broker-link.ts'
+import { addressText } from '../../broker/broker-link.ts'
 
 export interface KnownNode extends Broker {
   /** The port of the tap that leads to it. */

@@ -1,6 +1,6 @@
 /** What people should know of connections, each sentence only once until the matter is over. */
 import type { PeerCertificate } from 'node:tls'
-import type { TlsOptions } from './broker-link.ts'
+import type { TlsOptions } from '../../broker/broker-link.ts'
 
 const UNTRUSTED = 'its certificate is not trusted. Pass its CA certificate with --ca'
 const WITHOUT_TLS = 'it does not seem to use TLS. If so, leave out --tls'

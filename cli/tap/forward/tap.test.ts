@@ -8,10 +8,10 @@ import type { BrokerAddress } from '../../../codec/index.ts'
 import { runs } from '../../../codec/testdata/runs.ts'
 import type { TapWatcher } from '../tap-watcher.ts'
 import { TappedConversation } from '../tapped-conversation.ts'
-import { ask, connectTo, startBroker, startServer } from './fake-broker.ts'
+import { ask, connectTo, startBroker, startServer } from '../../testing/fake-broker.ts'
 import type { KnownNode } from './node-memory.ts'
 import { startTap, type TapOptions } from './tap.ts'
-import { TEST_CERTIFICATE, TEST_KEY } from './test-certificate.ts'
+import { TEST_CERTIFICATE, TEST_KEY } from '../../testing/test-certificate.ts'
 
 const closers: (() => Promise<void>)[] = []
 afterEach(async () => {

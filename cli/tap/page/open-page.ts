@@ -2,7 +2,7 @@
 import type { Io } from '../../io.ts'
 import { UsageError } from '../../usage-error.ts'
 import { reasonOf } from '../forward/remarks.ts'
-import { servePage, type Page, type PageOptions } from './page-server.ts'
+import { servePage, type Page, type PageOptions } from '../../server/page-server.ts'
 
 interface OpenOptions extends Omit<PageOptions, 'site' | 'port'> {
   /** The port that the user chose. It is an error if it is in use. */

@@ -9,7 +9,7 @@ import { captureStream } from '../capture-stream.ts'
 import type { KeptFrames } from '../kept-frames.ts'
 import { stateFile } from '../state-file.ts'
 import { openPage } from './open-page.ts'
-import { newSecret, type Page, type Routes } from './page-server.ts'
+import { newSecret, type Page, type Routes } from '../../server/page-server.ts'
 
 export const PAGE_OPTIONS = { open: { type: 'boolean' }, 'page-port': { type: 'string' } } as const
 

@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { NODE_CRYPTO } from '../../../cli/node-engines.ts'
-import { TEST_CERTIFICATE, TEST_KEY } from '../../../cli/tap/forward/test-certificate.ts'
+import { TEST_CERTIFICATE, TEST_KEY } from '../../../cli/testing/test-certificate.ts'
 import { concat, sameBytes } from '../../bytes/byte-arrays.ts'
 import {
   FrameList,

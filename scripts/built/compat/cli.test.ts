@@ -1,7 +1,7 @@
 /** Command lines and files of earlier releases still give the same results. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { runWith } from '../../../cli/fake-io.ts'
+import { runWith } from '../../../cli/testing/fake-io.ts'
 import type { Io } from '../../../cli/io.ts'
 import { CLI_RELEASES, type Names, parseJsonLines, readFixture, readJson, RELEASES } from './fixtures.ts'
 

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { ask, startBroker } from '../../../cli/tap/forward/fake-broker.ts'
+import { ask, startBroker } from '../../../cli/testing/fake-broker.ts'
 import { freePort } from '../../../e2e/support/free-port.ts'
 import { readFixture } from './fixtures.ts'
 

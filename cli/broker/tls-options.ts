@@ -4,7 +4,7 @@ import type { Arguments } from '../command.ts'
 import { readSettingsFile } from '../input.ts'
 import type { Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
-import type { TlsOptions } from './forward/broker-link.ts'
+import type { TlsOptions } from './broker-link.ts'
 import { node } from '../node-modules.ts'
 
 export const TLS_OPTIONS = {

@@ -1,6 +1,6 @@
 /** Input and output for tests: reads from memory and keeps the output. */
-import type { Io } from './io.ts'
-import { run } from './run.ts'
+import type { Io } from '../io.ts'
+import { run } from '../run.ts'
 
 /** Chunks are small, so that frames begin and end inside them. */
 const CHUNK = 5000

@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { createServer as createTlsServer, type TlsOptions } from 'node:tls'
-import { decodeFrame, encodeFrame, getApi, type StructValue, type Value, valueOf } from '../../../codec/index.ts'
+import { decodeFrame, encodeFrame, getApi, type StructValue, type Value, valueOf } from '../../codec/index.ts'
 
 export interface FakeBroker {
   readonly address: { readonly host: string; readonly port: number }

@@ -3,10 +3,10 @@ import { type IncomingHttpHeaders, request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { encodeFrame, FrameList, readConversation } from '../../../codec/index.ts'
-import { TappedConversation } from '../tapped-conversation.ts'
+import { encodeFrame, FrameList, readConversation } from '../../codec/index.ts'
+import { TappedConversation } from '../tap/tapped-conversation.ts'
 import { hostsOf, newSecret, servePage, type Page } from './page-server.ts'
-import { tapRoutes } from './tap-page.ts'
+import { tapRoutes } from '../tap/page/tap-page.ts'
 
 const secret = newSecret()
 const conversation = new TappedConversation({ keep: 1 << 20, showSecrets: false, note: () => undefined })

@@ -7,7 +7,7 @@ import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { filesOf } from './static-server.mjs'
-import { node } from '../../node-modules.ts'
+import { node } from '../node-modules.ts'
 
 export type Route = (response: ServerResponse) => void | Promise<void>
 

@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net'
 import type { TlsOptions } from 'node:tls'
 import { API, decodeRequest, encodeFrame, getApi, listApis, type StructValue } from '../../codec/index.ts'
-import { startServer } from '../tap/forward/fake-broker.ts'
+import { startServer } from './fake-broker.ts'
 
 export interface ScriptedBroker {
   readonly address: string

@@ -1,9 +1,9 @@
 import { TLSSocket } from 'node:tls'
 import { expect, it, onTestFinished } from 'vitest'
-import { brokerNamed } from '../tap-options.ts'
+import { brokerNamed } from '../tap/tap-options.ts'
 import { connectTo } from './broker-link.ts'
-import { startServer } from './fake-broker.ts'
-import { TEST_CERTIFICATE, TEST_KEY } from './test-certificate.ts'
+import { startServer } from '../testing/fake-broker.ts'
+import { TEST_CERTIFICATE, TEST_KEY } from '../testing/test-certificate.ts'
 
 /** With TEST_KEY, for 192.0.2.7 and 2001:db8::7. Nothing connects to these addresses. */
 const ADDRESS_CERTIFICATE = `-----BEGIN CERTIFICATE-----

@@ -2,8 +2,8 @@
 import type { Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import type { ConnectionOptions } from 'node:tls'
-import type { BrokerAddress } from '../../../codec/index.ts'
-import { node } from '../../node-modules.ts'
+import type { BrokerAddress } from '../../codec/index.ts'
+import { node } from '../node-modules.ts'
 
 /** Contents of files in PEM form, and the name for which the certificate of the brokers has to be valid. */
 export interface TlsOptions {

@@ -1,5 +1,5 @@
 /** A shelf in memory, for tests. */
-import type { KeptInfo, Shelf } from './kept-documents.ts'
+import type { KeptInfo, Shelf } from '../document/kept-documents.ts'
 
 /** Holds at most `most` documents; then writing another one fails as it does where a browser has no room left. */
 export function createMemoryShelf(): Shelf & { most: number } {
