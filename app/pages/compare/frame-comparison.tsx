@@ -27,7 +27,7 @@ import { Splitter } from '../../ui/splitter.tsx'
 import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
-import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
+import { ReadoutSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { AlignedTree } from './aligned-tree.tsx'
 import { findComparedVersions, SLOTS, type Slot } from './comparison.ts'
 

@@ -21,7 +21,7 @@ import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts
 import { createPresentItem } from '../../features/pane/pane-tools.tsx'
 import { FramePane, type FramePaneProps } from '../../features/pane/frame-pane.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
-import { ReadoutSlot } from '../../viewer/readout-slot.tsx'
+import { ReadoutSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { LeftOut, Others } from './other-candidates.tsx'
 import { ShareFrames } from './share-frames.tsx'

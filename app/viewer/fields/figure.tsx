@@ -3,10 +3,10 @@ import { useMemo } from 'react'
 import { sameBytes, type FramePart, type FrameSpec, type Layout } from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
-import { NodeDetails } from '../readout/node-details.tsx'
+import { NodeDetails } from '../inspector/node-details.tsx'
 import { excerptLines, locate, scatteredLines } from './field-lines.ts'
 import { FieldsView, type FieldSelection } from './fields-view.tsx'
-import '../readout/readout.css'
+import '../inspector/inspector.css'
 import './figure.css'
 
 const documents = new WeakMap<Uint8Array, ByteDocument>()

@@ -13,7 +13,7 @@ import { exampleHref } from '../../../features/search/ideas.ts'
 import { linkKips } from '../../../text/kip-links.tsx'
 import { apiReferenceHref } from '../../../text/reference/articles.ts'
 import { describeRelease } from '../../../text/version-marks.ts'
-import { fieldHistory, type FieldSpan } from '../../../viewer/readout/field-history.ts'
+import { fieldHistory, type FieldSpan } from '../../../viewer/inspector/field-history.ts'
 
 const MARKS: Readonly<Record<FieldSpan['look'], string>> = { absent: '', plain: '●', flexible: 'C', tagged: 'T' }
 

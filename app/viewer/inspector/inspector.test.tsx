@@ -2,7 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { selectionStore } from '../../document/selection.ts'
 import { grid, inspector, renderApp, type } from '../../testing/render-app.tsx'
-import { openInspector } from '../readout-slot.tsx'
+import { openInspector } from './inspector-slot.tsx'
 
 const PRODUCE = 'api/Produce/?v=13&values=example'
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'

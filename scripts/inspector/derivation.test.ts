@@ -21,8 +21,8 @@ import {
 import { payloadFrames, recordsFrames, type CapturedFrame } from '../../codec/testdata/capture-files.ts'
 import { caseFiles } from '../../codec/testdata/case-files.ts'
 import { bytesOf, messageVectors, recordSets, unknownTagVectors, type Vector } from '../../codec/testdata/fixtures.ts'
-import { derivation } from '../../app/viewer/readout/derivation.ts'
-import { realNumber } from '../../app/viewer/readout/derive/numbers.ts'
+import { derivation } from '../../app/viewer/inspector/derivation.ts'
+import { realNumber } from '../../app/viewer/inspector/derive/numbers.ts'
 
 /** A generator of numbers from 0 to 1, the same for the same seed (Mulberry32). */
 function seeded(seed: number): () => number {

@@ -1,14 +1,14 @@
 /** The foot of the window: the inspector and the legend. Only the user changes its height. */
 import { useEffect, useState } from 'react'
 import { createStore, useStore } from 'zustand'
-import type { ShownBytes } from '../document/shown-bytes.ts'
-import { Icon } from '../ui/icons.tsx'
-import { setSplit, Splitter, useSplit } from '../ui/splitter.tsx'
-import { NARROW, useMedia } from '../ui/use-media.ts'
-import { KeyHint } from './grid/grid-status.tsx'
-import { Legend } from './legend.tsx'
-import { Readout } from './readout/readout.tsx'
-import './readout-slot.css'
+import type { ShownBytes } from '../../document/shown-bytes.ts'
+import { Icon } from '../../ui/icons.tsx'
+import { setSplit, Splitter, useSplit } from '../../ui/splitter.tsx'
+import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { KeyHint } from '../grid/grid-status.tsx'
+import { Legend } from '../legend.tsx'
+import { Readout } from './inspector.tsx'
+import './inspector-slot.css'
 
 /** Heights in per cent of the window: from which on all details are shown, and what the button chooses. */
 const MIN_EXPANDED = 22

@@ -7,17 +7,17 @@ import { layoutWith, useDocument, type ShownBytes } from '../../document/shown-b
 import { ReadAs } from '../read-as/read-as.tsx'
 import { readableKind } from '../read-as/readable.ts'
 import { ValueTools } from '../values/value-tools.tsx'
-import { BriefReadout, type ReadoutContent } from './brief-readout.tsx'
+import { BriefReadout, type ReadoutContent } from './brief-inspector.tsx'
 import { FaultColumns, SideEffectsColumn } from './column.tsx'
 import { Crumbs, NodePlace, type InspectedNode } from './crumbs.tsx'
 import { GoTo, useGoToKeys } from './go-to.tsx'
-import { IdleReadout } from './idle-readout.tsx'
+import { IdleReadout } from './idle-inspector.tsx'
 import { NodeBytes } from './node-bytes.tsx'
 import { NodeCopies } from './node-copies.tsx'
 import { NodeDetails } from './node-details.tsx'
 import { findSideEffects } from './side-effects.ts'
-import './readout.css'
-import './brief-readout.css'
+import './inspector.css'
+import './brief-inspector.css'
 
 interface ReadoutProps {
   /** The first is the current one. */
