@@ -35,7 +35,7 @@ async function search(page: Page, ...texts: readonly string[]): Promise<void> {
 async function select(page: Page): Promise<void> {
   await openApi(page, 'OffsetDelete')
   await row(page, 'request', 'body.GroupId').locator('.row-name').click()
-  await expect(page.locator('.readout')).toContainText('GroupId')
+  await expect(page.locator('.inspector')).toContainText('GroupId')
   await expect(row(page, 'request', 'body.GroupId').getByRole('textbox')).toBeVisible()
 }
 
@@ -103,7 +103,7 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
     await press(page, 'Encoding')
     await expect(page.getByRole('button', { name: 'Close the inspector' })).toBeVisible()
   },
-  'the whole readout': async (page) => {
+  'the whole inspector': async (page) => {
     await select(page)
     await press(page, 'More details')
   },

@@ -18,7 +18,7 @@ function findCovered(): string[] {
     'a, button, input, select, textarea, summary, [role=treeitem], [role=option]',
   )
   // Where the page scrolls as a whole, it scrolls behind its bars. The selected row must be clear of them.
-  const bars = [...document.querySelectorAll('.topbar, .readout-slot')].filter(
+  const bars = [...document.querySelectorAll('.topbar, .inspector-slot')].filter(
     (bar) => getComputedStyle(bar).position === 'sticky' && document.documentElement.scrollHeight > innerHeight,
   )
   const isScrolledBehind = (control: Element, top: Element): boolean =>

@@ -53,7 +53,7 @@ for (const size of [{ width: 1440, height: 900 }, LAPTOP])
       }
       await check()
       await row(page, 'request', `${BATCH}.records[0].key`).locator('.row-name').click()
-      await expect(page.locator('.readout')).toContainText('Record[0] / key')
+      await expect(page.locator('.inspector')).toContainText('Record[0] / key')
       await check()
     },
   )
@@ -199,13 +199,13 @@ test('hovering previews every field of Produce without scrolling the inspector',
   await page.setViewportSize(LAPTOP)
   await openApi(page, 'Produce', '?v=9&values=example&tree=every')
   await row(page, 'request', 'body.Acks').hover()
-  await expect(page.locator('.readout')).toContainText(/Acks.*Preview.*Replicas that must acknowledge/)
+  await expect(page.locator('.inspector')).toContainText(/Acks.*Preview.*Replicas that must acknowledge/)
   const overflowing = await page.locator('.is-current .tree-row[data-path]').evaluateAll(async (rows) => {
     const paths = []
     for (const one of rows) {
       one.dispatchEvent(new MouseEvent('mousemove', { bubbles: true }))
       await Promise.resolve()
-      const { scrollHeight, clientHeight } = document.querySelector('.readout')!
+      const { scrollHeight, clientHeight } = document.querySelector('.inspector')!
       if (!one.matches('.is-hovered') || scrollHeight > clientHeight) paths.push(one.dataset.path)
     }
     return paths

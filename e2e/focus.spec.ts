@@ -134,24 +134,24 @@ test('after an element is moved or duplicated by its menu', async ({ page }) => 
   }
 })
 
-test('after each button of the readout that goes to another row', async ({ page }) => {
+test('after each button of the inspector that goes to another row', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
-  const readout = page.getByRole('complementary', { name: 'Selected field' })
+  const inspector = page.getByRole('complementary', { name: 'Selected field' })
   const start = row(page, 'request', 'body.Topics[0].Name').locator('.row-name')
   await start.click()
-  await readout.getByRole('button', { name: 'More details' }).click()
+  await inspector.getByRole('button', { name: 'More details' }).click()
   for (const name of ['Request', 'Topics']) {
     await start.click()
-    await readout.getByRole('button', { name, exact: true }).focus()
+    await inspector.getByRole('button', { name, exact: true }).focus()
     await page.keyboard.press('Enter')
-    await expect(readout.locator('[aria-current]')).toHaveText(name)
+    await expect(inspector.locator('[aria-current]')).toHaveText(name)
     expect(await onBody(page), name).toBe(false)
   }
   // Up to the frame, which nothing encloses.
-  const up = readout.getByRole('button', { name: 'Parent field' })
+  const up = inspector.getByRole('button', { name: 'Parent field' })
   await start.click()
   await up.focus()
   for (let steps = 0; steps < 6; steps++) await page.keyboard.press('Enter')
-  await expect(readout.locator('[aria-current]')).toHaveText('Request')
+  await expect(inspector.locator('[aria-current]')).toHaveText('Request')
   await expect(up).toBeFocused()
 })

@@ -5,8 +5,8 @@ import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
 import { fill, grid, openApi, row, tree } from './support/workbench.ts'
 
-const readout = (page: Page): Locator => page.getByRole('complementary', { name: 'Selected field' })
-const details = (page: Page): Locator => readout(page).getByRole('button', { name: 'More details' })
+const inspector = (page: Page): Locator => page.getByRole('complementary', { name: 'Selected field' })
+const details = (page: Page): Locator => inspector(page).getByRole('button', { name: 'More details' })
 
 /** Lays out the page as a browser does before it prints. */
 async function print(page: Page): Promise<void> {
@@ -36,20 +36,20 @@ const isSeen = (what: Locator): Promise<boolean> =>
     return [top + 1, bottom - 1].every((y) => element.contains(document.elementFromPoint(x + 12, y)))
   })
 
-test('paper has every row of grid and tree, of both sides, and the whole readout', async ({ page }) => {
+test('paper has every row of grid and tree, of both sides, and the whole inspector', async ({ page }) => {
   // A sheet is narrow: a screen of this width shows one side.
   await page.setViewportSize({ width: 794, height: 1123 })
   await openApi(page, 'Produce', '?v=9')
   await fill(page, 'request')
   await row(page, 'request', 'body.Acks').locator('.row-name').click()
-  await expect(readout(page).locator('.node-steps')).toBeVisible()
+  await expect(inspector(page).locator('.node-steps')).toBeVisible()
   await print(page)
   for (const side of ['request', 'response'] as const)
     for (const rows of [grid(page, side).locator('.byte-row'), tree(page, side).locator('.tree-row')]) {
       await expect(rows.last()).toBeVisible()
       expect(await cutBy(rows)).toEqual([])
     }
-  expect(await cutBy(readout(page).locator('.node-steps'))).toEqual([])
+  expect(await cutBy(inspector(page).locator('.node-steps'))).toEqual([])
 })
 
 test('paper also has the rows of a long message that the screen does not draw', async ({ page }) => {
@@ -81,8 +81,8 @@ test('at 200 % zoom the page scrolls as a whole, and a clicked byte stays in vie
     expect(await cutBy(rows), api).toEqual([])
     const run = grid(page, 'request').locator('.run').nth(3)
     await run.click()
-    await expect(readout(page).locator('.crumbs')).toContainText('correlation_id')
-    expect([await isSeen(run), await isSeen(readout(page).locator('.crumbs'))], api).toEqual([true, true])
+    await expect(inspector(page).locator('.crumbs')).toContainText('correlation_id')
+    expect([await isSeen(run), await isSeen(inspector(page).locator('.crumbs'))], api).toEqual([true, true])
     await page.keyboard.press('Enter')
     await expect.poll(() => isSeen(row(page, 'request', 'header.correlationId')), api).toBe(true)
     expect(await page.evaluate(() => scrollY), api).toBeGreaterThan(0)
@@ -94,14 +94,14 @@ test('at 200 % zoom the page scrolls as a whole, and a clicked byte stays in vie
   expect(await cutBy(page.locator('.is-current :is(.byte-row, .tree-row)'))).toEqual([])
 })
 
-test('in a low window the readout is brief, and all of it opens on demand', async ({ page }) => {
+test('in a low window the inspector is brief, and all of it opens on demand', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 560 })
   await openApi(page, 'Produce', '?v=9')
   await row(page, 'request', 'body.Acks').locator('.row-name').click()
-  const whole = readout(page).getByRole('group', { name: 'Details' })
+  const whole = inspector(page).getByRole('group', { name: 'Details' })
   await expect(details(page)).toHaveAttribute('aria-expanded', 'false')
   await expect(whole).toBeHidden()
-  expect((await readout(page).boundingBox())!.height).toBeLessThan(90)
+  expect((await inspector(page).boundingBox())!.height).toBeLessThan(90)
   await details(page).click()
   await expect(whole).toBeVisible()
   expect(await isSeen(whole.locator('.node-steps'))).toBe(true)
@@ -109,7 +109,7 @@ test('in a low window the readout is brief, and all of it opens on demand', asyn
   await expect(whole).toBeHidden()
 })
 
-test('a window that is lower than 400 px scrolls, with grid, tree and readout in it', async ({ page }) => {
+test('a window that is lower than 400 px scrolls, with grid, tree and inspector in it', async ({ page }) => {
   // A phone on its side.
   await page.setViewportSize({ width: 844, height: 390 })
   for (const address of ['api/Fetch/?v=13', 'api/OffsetDelete/']) {
@@ -118,11 +118,11 @@ test('a window that is lower than 400 px scrolls, with grid, tree and readout in
     await expect(first).toBeVisible()
     expect(await isSeen(first), address).toBe(true)
     await first.click()
-    await expect(readout(page).locator('.crumbs')).toContainText('size')
+    await expect(inspector(page).locator('.crumbs')).toContainText('size')
     await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight))
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(100)
     await expect.poll(() => isSeen(tree(page, 'request').getByRole('treeitem').last()), address).toBe(true)
-    expect(await isSeen(readout(page).locator('.crumbs')), address).toBe(true)
+    expect(await isSeen(inspector(page).locator('.crumbs')), address).toBe(true)
   }
 })
 

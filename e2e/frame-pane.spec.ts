@@ -106,7 +106,7 @@ for (const { name } of someOf(APIS))
     }
   })
 
-test('the row and the bytes of a link are in view, also when the readout arrives late', async ({ page }) => {
+test('the row and the bytes of a link are in view, also when the inspector arrives late', async ({ page }) => {
   for (const [api, query, path] of [
     ['Fetch', '?v=13&side=request&at=body.Topics[0].TopicId', 'body.Topics[0].TopicId'],
     ['JoinGroup', '?v=9&side=response&at=body.Members[0].GroupInstanceId', 'body.Members[0].GroupInstanceId'],

@@ -3,8 +3,8 @@ import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
 import { openApi, row } from './support/workbench.ts'
 
-const readout = (page: Page) => page.getByRole('complementary', { name: 'Selected field' })
-const steps = (page: Page) => readout(page).locator('.node-steps li')
+const inspector = (page: Page) => page.getByRole('complementary', { name: 'Selected field' })
+const steps = (page: Page) => inspector(page).locator('.node-steps li')
 
 const expand = (page: Page) => page.getByRole('button', { name: 'More details' }).click()
 
@@ -17,11 +17,11 @@ async function openProduce(page: Page, path: string): Promise<void> {
 test('a compact string is taken apart: length, one less, text', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'Produce', '?v=9&values=example')
   await row(page, 'request', 'body.TopicData[0].Name').locator('.row-name').click()
-  await expect(readout(page).locator('.crumbs')).toHaveText('TopicData[0] / Name')
-  await expect(readout(page).locator('.run-big')).toHaveText(['07', '6f 72 64 65 72 73'])
+  await expect(inspector(page).locator('.crumbs')).toHaveText('TopicData[0] / Name')
+  await expect(inspector(page).locator('.run-big')).toHaveText(['07', '6f 72 64 65 72 73'])
   await expand(page)
-  await expect(readout(page).locator('.crumbs')).toHaveText('RequestTopicData[0]Name')
-  await expect(readout(page).locator('.run-big')).toHaveText(['07', '6f 72 64 65 72 73'])
+  await expect(inspector(page).locator('.crumbs')).toHaveText('RequestTopicData[0]Name')
+  await expect(inspector(page).locator('.run-big')).toHaveText(['07', '6f 72 64 65 72 73'])
   await expect(steps(page)).toHaveText([/Varint 00000111 = 7/, /7 − 1.*6 bytes/, /UTF-8/])
 })
 
@@ -34,7 +34,7 @@ test('path, value and bytes are copied', async ({ page, context }) => {
     ['value', 'orders'],
     ['hex', '07 6f 72 64 65 72 73'],
   ] as const) {
-    await readout(page)
+    await inspector(page)
       .getByRole('button', { name: `Copy the ${name}` })
       .click()
     await expect.poll(copied).toBe(text)

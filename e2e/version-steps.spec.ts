@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
 import { chooseVersion, openApi, row } from './support/workbench.ts'
 
-const readout = (page: Page) => page.getByRole('complementary', { name: 'Selected field' })
+const inspector = (page: Page) => page.getByRole('complementary', { name: 'Selected field' })
 
 async function expectSelected(page: Page, path: string): Promise<void> {
   await expect(row(page, 'request', path)).toHaveAttribute('aria-selected', 'true')
@@ -17,6 +17,6 @@ test('the selection stays, also where its bytes have moved', async ({ page }) =>
     await chooseVersion(page, version)
     await expectSelected(page, 'body.Topics[0].Partitions[0].FetchOffset')
     await expect(page.locator('.mark.selected').first()).toBeInViewport()
-    await expect(readout(page).locator('.readout-note')).toHaveCount(0)
+    await expect(inspector(page).locator('.inspector-note')).toHaveCount(0)
   }
 })

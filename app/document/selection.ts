@@ -1,10 +1,10 @@
-/** The one selection and the one hover of the page, from which grid, tree, schema and readout all draw. */
+/** The one selection and the one hover of the page, from which grid, tree, schema and inspector all draw. */
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import type { Range } from '../../codec/index.ts'
 
 /** Which part of the page made the selection; a part does not scroll for a selection of its own. */
-export type SelectionSource = 'grid' | 'tree' | 'fields' | 'schema' | 'link' | 'readout'
+export type SelectionSource = 'grid' | 'tree' | 'fields' | 'schema' | 'link' | 'inspector'
 
 /** A row of a document. Paths outlive edits, rows do not. */
 export interface NodePlace {

@@ -99,7 +99,7 @@ describe('loadCode for something that the reader asked for', () => {
 
   it('gives up when the message is closed', async () => {
     html = undefined
-    const loading = loadCode(failing(Infinity), 'The readout')
+    const loading = loadCode(failing(Infinity), 'The inspector')
     await expect.poll(() => shown()).toBeDefined()
     shown()?.onClose?.()
     await expect(loading).rejects.toBeInstanceOf(LoadFailure)

@@ -1,5 +1,5 @@
 /**
- * Tests that the readout computes the same values from the bytes as the codec, for every row of fifty frames and of the
+ * Tests that the inspector computes the same values from the bytes as the codec, for every row of fifty frames and of the
  * structures inside them.
  */
 import { inspect } from 'node:util'

@@ -8,7 +8,7 @@ import { lazyPart } from '../../ui/lazy-part.tsx'
 import { announce } from '../../ui/messages.ts'
 import { Awaited } from '../../ui/overlay.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
-import { ReadoutSlot } from '../../viewer/inspector/inspector-slot.tsx'
+import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { ExchangeProvider, useExchange, useExchangeState, useVersion } from './exchange.ts'
 import { followVersion } from './follow-version.ts'
 import { Notice } from './notice.tsx'
@@ -76,7 +76,7 @@ function Workbench({ heading }: { readonly heading: ReactNode }) {
         <ExchangePane frames={frames} />
         <Notice />
       </main>
-      <ReadoutSlot shown={inspected} />
+      <InspectorSlot shown={inspected} />
     </div>
   )
 }

@@ -27,7 +27,7 @@ import { Splitter } from '../../ui/splitter.tsx'
 import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
-import { ReadoutSlot } from '../../viewer/inspector/inspector-slot.tsx'
+import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { AlignedTree } from './aligned-tree.tsx'
 import { findComparedVersions, SLOTS, type Slot } from './comparison.ts'
 
@@ -171,7 +171,7 @@ export function FrameComparison({ inspectorPlace, onOtherSide, ...documents }: F
         <button
           type="button"
           className="bad-news"
-          onClick={() => selectionStore.getState().select(departure.side, departure.path, 'readout')}
+          onClick={() => selectionStore.getState().select(departure.side, departure.path, 'inspector')}
         >
           <b>{withRowLabels(formatDeparture(departure))}</b>{' '}
           <span className="compare-mistake">{withRowLabels(describeMistake(mistakes[0]!))}</span>
@@ -186,7 +186,7 @@ export function FrameComparison({ inspectorPlace, onOtherSide, ...documents }: F
           isTabLocal
         />
       </div>
-      {inspectorPlace && createPortal(<ReadoutSlot shown={inspected} />, inspectorPlace)}
+      {inspectorPlace && createPortal(<InspectorSlot shown={inspected} />, inspectorPlace)}
       {view !== 'trees' && (
         <>
           <Splitter name="compare-grids" label="Height of both grids" orientation="horizontal" />

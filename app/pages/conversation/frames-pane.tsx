@@ -21,7 +21,7 @@ import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts
 import { createPresentItem } from '../../features/pane/pane-tools.tsx'
 import { FramePane, type FramePaneProps } from '../../features/pane/frame-pane.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
-import { ReadoutSlot } from '../../viewer/inspector/inspector-slot.tsx'
+import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { LeftOut, Others } from './other-candidates.tsx'
 import { ShareFrames } from './share-frames.tsx'
@@ -70,7 +70,7 @@ export function FramesPane({ frames, shown, isListed = false, placeInspector, on
   ]
   const request = shown[0]!.document
   const canSend = first.name === 'Request' && first.foreign === undefined
-  const inspector = <ReadoutSlot shown={inspected} />
+  const inspector = <InspectorSlot shown={inspected} />
   return (
     <>
       <FramePane

@@ -23,7 +23,7 @@ export function LeftOut({ paths }: { readonly paths: readonly string[] }) {
               type="button"
               className="diagnosis-place"
               disabled={layout.row(path) < 0}
-              onClick={() => selectionStore.getState().select(document.id, path, 'readout')}
+              onClick={() => selectionStore.getState().select(document.id, path, 'inspector')}
             >
               {path}
             </button>

@@ -53,7 +53,7 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
   const select = (path: string): void => {
     // On a phone the selected row is the inspector, so the tree has to return.
     if (matchMedia(NARROW).matches) flushSync(onClose)
-    selectionStore.getState().select(shown.document.id, path, 'readout')
+    selectionStore.getState().select(shown.document.id, path, 'inspector')
   }
   return (
     <section

@@ -19,7 +19,7 @@ export function applyFix({ shown: { document, fault }, onStep }: JudgedFrame, fi
     for (const edit of fix) void document.edit(edit)
     document.settle()
     // Only the problem kept its row unfolded.
-    if (fault) selectionStore.getState().select(document.id, fault.path, 'readout')
+    if (fault) selectionStore.getState().select(document.id, fault.path, 'inspector')
   } else if (onStep) onStep(fix)
   else document.replace({ bytes: fix.bytes, spec: fix.spec })
   say(isSame ? `Decoded as ${specWords(fix.spec)}.` : 'Fix applied. Undo restores the bytes.')

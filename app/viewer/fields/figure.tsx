@@ -65,7 +65,7 @@ export function FieldDetails({ layout, row }: { readonly layout: Layout; readonl
       <p className="mono">
         {layout.path(row)} <span>{layout.shape(row).type}</span>
       </p>
-      <div className="readout-columns">
+      <div className="inspector-columns">
         <NodeDetails layout={layout} row={row} />
       </div>
     </div>

@@ -50,7 +50,7 @@ export function useSearch(editor: GridEditor) {
     if (signal.aborted) return
     const layout = layoutShown(document.store.getState(), path)
     handedSearches.set(document, { query: { ...query, index }, spaces })
-    selectionStore.getState().select(document.id, layout.path(Math.max(0, layout.at(found.start))), 'readout')
+    selectionStore.getState().select(document.id, layout.path(Math.max(0, layout.at(found.start))), 'inspector')
   })
   useEffect(() => {
     const stop = new AbortController()

@@ -11,7 +11,7 @@ import { StepList } from './node-details.tsx'
 import { MeaningText, useMeaning } from './node-meaning.tsx'
 import type { SideEffect } from './side-effects.ts'
 
-export interface ReadoutContent extends InspectedNode {
+export interface InspectorContent extends InspectedNode {
   /** Whether the node is under the pointer, and not the selected one. */
   readonly isPreview: boolean
   /** Why the node is selected although nobody chose it. */
@@ -20,7 +20,7 @@ export interface ReadoutContent extends InspectedNode {
   readonly effects: readonly SideEffect[]
 }
 
-export function BriefReadout({ isPreview, note, fault, effects, ...node }: ReadoutContent) {
+export function BriefInspector({ isPreview, note, fault, effects, ...node }: InspectorContent) {
   const { layout, row } = node
   const secretsShown = useView((view) => view.secretsShown)
   const masked = !secretsShown && secretsIn(layout, row).length > 0
@@ -30,8 +30,8 @@ export function BriefReadout({ isPreview, note, fault, effects, ...node }: Reado
     </>
   )
   return (
-    <div className="readout readout-brief" data-open="false" data-region={layout.shape(row).region}>
-      <Column title={place} className="readout-field">
+    <div className="inspector inspector-brief" data-open="false" data-region={layout.shape(row).region}>
+      <Column title={place} className="inspector-field">
         {fault?.change ? <FaultChange {...fault.change} /> : <NodeBytes layout={layout} row={row} isExpanded={false} />}
       </Column>
       {fault ? <FaultColumns fault={fault} /> : <Encoding {...node} masked={masked} />}
@@ -68,13 +68,13 @@ function Encoding({ layout, row, masked }: MaskedNode) {
   )
 }
 
-function Description({ layout, row, masked, note }: MaskedNode & Pick<ReadoutContent, 'note'>) {
+function Description({ layout, row, masked, note }: MaskedNode & Pick<InspectorContent, 'note'>) {
   const meaning = useMeaning(layout, row, masked)
   const { description, value } = meaning
   if (note !== undefined)
     return (
       <Column title="Note" length={note.length}>
-        <p className="readout-note">{note}</p>
+        <p className="inspector-note">{note}</p>
       </Column>
     )
   if (description === undefined && value === undefined) return null

@@ -20,7 +20,7 @@ interface ColumnProps {
 export function Column({ title, length = 0, className = '', children }: ColumnProps) {
   const look = length > MAX_THREE_LINES ? 'is-long is-very-long' : length > MAX_TWO_LINES ? 'is-long' : ''
   return (
-    <section className={`readout-column ${look} ${className}`}>
+    <section className={`inspector-column ${look} ${className}`}>
       <h3>{title}</h3> {children}
     </section>
   )

@@ -52,7 +52,7 @@ export function Crumbs({ bytes, layout, row }: InspectedNode) {
               onClick={() => {
                 // This button goes with the selection.
                 list.current?.focus({ preventScroll: true })
-                selectionStore.getState().select(bytes.document.id, path, 'readout')
+                selectionStore.getState().select(bytes.document.id, path, 'inspector')
               }}
             >
               {name}

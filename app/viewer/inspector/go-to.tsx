@@ -14,7 +14,7 @@ const PLACES = [
 ] as const
 
 const select = ({ bytes, layout }: InspectedNode, row: number): void =>
-  selectionStore.getState().select(bytes.document.id, layout.path(row), 'readout')
+  selectionStore.getState().select(bytes.document.id, layout.path(row), 'inspector')
 
 /** Grid, tree and editors come first where a key is theirs too. */
 export function useGoToKeys(node: InspectedNode | undefined): void {
@@ -37,7 +37,7 @@ export function useGoToKeys(node: InspectedNode | undefined): void {
 export function GoTo(node: InspectedNode) {
   const places = PLACES.map((place) => ({ ...place, to: place.find(node.layout, node.row) }))
   return (
-    <div className="readout-steps" role="group" aria-label="Go to">
+    <div className="inspector-steps" role="group" aria-label="Go to">
       {places.map(({ label, icon, key, to }) => (
         <button
           key={key}

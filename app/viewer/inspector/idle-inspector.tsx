@@ -9,21 +9,22 @@ import { countShares, describeEncoding, suggestEdit, type Share } from './frame-
 
 const MAX_SHARES_IN_LINE = 4
 
-interface IdleReadoutProps {
+interface IdleInspectorProps {
   readonly bytes: ShownBytes
   /** Whether there is a selection that these bytes do not have. */
   readonly isMissing: boolean
 }
 
-export function IdleReadout({ bytes: { document }, isMissing }: IdleReadoutProps) {
+export function IdleInspector({ bytes: { document }, isMissing }: IdleInspectorProps) {
   const layout = useDocument(document, (state) => state.layout)
   const [shares, encoding, suggestion] = useMemo(
     () => [countShares(layout), describeEncoding(layout), suggestEdit(layout)] as const,
     [layout],
   )
-  const select = (row: number): void => selectionStore.getState().select(document.id, layout.path(row), 'readout', true)
+  const select = (row: number): void =>
+    selectionStore.getState().select(document.id, layout.path(row), 'inspector', true)
   return (
-    <div className="readout-brief readout-idle">
+    <div className="inspector-brief inspector-idle">
       <Column title="Where the bytes go" className={shares.length > MAX_SHARES_IN_LINE ? 'has-many-shares' : ''}>
         <Shares shares={shares} size={layout.bytes.length} />
       </Column>
@@ -68,7 +69,7 @@ function Shares({ shares, size }: { readonly shares: readonly Share[]; readonly 
       <div className="region-strip">
         <StripPicture stretches={stretches} width={sum(widths.length)} />
       </div>
-      <ul className="readout-shares">
+      <ul className="inspector-shares">
         {shares.map(({ region, size: count }) => (
           <li key={region} data-region={region ?? undefined}>
             <b>{formatNumber(count)}</b> {region === null ? 'not decoded' : REGION_NAMES[region]}{' '}

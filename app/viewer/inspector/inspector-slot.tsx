@@ -7,7 +7,7 @@ import { setSplit, Splitter, useSplit } from '../../ui/splitter.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { KeyHint } from '../grid/grid-status.tsx'
 import { Legend } from '../legend.tsx'
-import { Readout } from './inspector.tsx'
+import { Inspector } from './inspector.tsx'
 import './inspector-slot.css'
 
 /** Heights in per cent of the window: from which on all details are shown, and what the button chooses. */
@@ -33,12 +33,12 @@ function closeSheet(): void {
 
 const focus = (button: HTMLElement | null): void => button?.focus({ preventScroll: true })
 
-interface ReadoutSlotProps {
+interface InspectorSlotProps {
   /** What the page shows, the current frame first. The selection is in one of these. */
   readonly shown: readonly ShownBytes[]
 }
 
-export function ReadoutSlot({ shown }: ReadoutSlotProps) {
+export function InspectorSlot({ shown }: InspectorSlotProps) {
   const height = useSplit('inspector')
   const isPhone = useMedia(NARROW)
   const isSheet = useStore(sheetStore, ({ isOpen }) => isOpen) && isPhone
@@ -46,7 +46,7 @@ export function ReadoutSlot({ shown }: ReadoutSlotProps) {
   useEffect(() => () => sheetStore.setState({ isOpen: false, opener: null }), [])
   return (
     <aside
-      className={isSheet ? 'readout-slot is-sheet' : 'readout-slot'}
+      className={isSheet ? 'inspector-slot is-sheet' : 'inspector-slot'}
       aria-label="Selected field"
       onKeyDown={(event) => {
         if (!isSheet || event.key !== 'Escape' || event.defaultPrevented) return
@@ -57,13 +57,13 @@ export function ReadoutSlot({ shown }: ReadoutSlotProps) {
       {height !== undefined && !isPhone && (
         <Splitter name="inspector" label="Inspector height" orientation="horizontal" resizes="parentElement" />
       )}
-      <Readout shown={shown} isExpanded={isExpanded} />
+      <Inspector shown={shown} isExpanded={isExpanded} />
       {isSheet ? (
         <button
           key="close"
           ref={focus}
           type="button"
-          className="readout-fold"
+          className="inspector-fold"
           aria-label="Close the inspector"
           onClick={closeSheet}
         >
@@ -72,7 +72,7 @@ export function ReadoutSlot({ shown }: ReadoutSlotProps) {
       ) : (
         <button
           type="button"
-          className="readout-fold"
+          className="inspector-fold"
           aria-label="More details"
           aria-expanded={isExpanded}
           title="The whole path, versions, formatted JSON and the bytes as other types"

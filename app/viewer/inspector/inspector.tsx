@@ -7,11 +7,11 @@ import { layoutWith, useDocument, type ShownBytes } from '../../document/shown-b
 import { ReadAs } from '../read-as/read-as.tsx'
 import { readableKind } from '../read-as/readable.ts'
 import { ValueTools } from '../values/value-tools.tsx'
-import { BriefReadout, type ReadoutContent } from './brief-inspector.tsx'
+import { BriefInspector, type InspectorContent } from './brief-inspector.tsx'
 import { FaultColumns, SideEffectsColumn } from './column.tsx'
 import { Crumbs, NodePlace, type InspectedNode } from './crumbs.tsx'
 import { GoTo, useGoToKeys } from './go-to.tsx'
-import { IdleReadout } from './idle-inspector.tsx'
+import { IdleInspector } from './idle-inspector.tsx'
 import { NodeBytes } from './node-bytes.tsx'
 import { NodeCopies } from './node-copies.tsx'
 import { NodeDetails } from './node-details.tsx'
@@ -19,7 +19,7 @@ import { findSideEffects } from './side-effects.ts'
 import './inspector.css'
 import './brief-inspector.css'
 
-interface ReadoutProps {
+interface InspectorProps {
   /** The first is the current one. */
   readonly shown: readonly ShownBytes[]
   readonly isExpanded: boolean
@@ -52,7 +52,7 @@ function useFreshEdit({ document }: ShownBytes, path: string | undefined) {
  * Previews the field under the pointer; the buttons and their keys stay with the selection. A fault is shown until
  * another field is selected.
  */
-export function Readout({ shown, isExpanded }: ReadoutProps) {
+export function Inspector({ shown, isExpanded }: InspectorProps) {
   const selection = useSelection((state) => state.selected)
   const selected = useNode(shown, selection)
   useGoToKeys(selected)
@@ -74,44 +74,44 @@ export function Readout({ shown, isExpanded }: ReadoutProps) {
     hovered !== undefined &&
     ![own, selected].some((node) => node?.layout === hovered.layout && node.row === hovered.row)
   const node = isPreview ? hovered : own
-  if (!node) return <IdleReadout bytes={bytes} isMissing={selection !== null} />
-  const content: ReadoutContent = isPreview
+  if (!node) return <IdleInspector bytes={bytes} isMissing={selection !== null} />
+  const content: InspectorContent = isPreview
     ? { ...node, isPreview, note: undefined, fault: undefined, effects: [] }
     : { ...node, isPreview, note: selection?.note, fault, effects }
-  if (!isExpanded) return <BriefReadout {...content} />
-  return <FullReadout {...content} {...(!isPreview && selected)} tools={selected && <Tools {...selected} />} />
+  if (!isExpanded) return <BriefInspector {...content} />
+  return <FullInspector {...content} {...(!isPreview && selected)} tools={selected && <Tools {...selected} />} />
 }
 
-function FullReadout({
+function FullInspector({
   isPreview,
   note,
   fault,
   effects,
   tools,
   ...node
-}: ReadoutContent & { readonly tools: ReactNode }) {
+}: InspectorContent & { readonly tools: ReactNode }) {
   const { layout, row } = node
   const type = labelType(layout.shape(row))
   return (
-    <div className="readout" data-open="true">
-      <div className="readout-head">
+    <div className="inspector" data-open="true">
+      <div className="inspector-head">
         <Crumbs {...node} />
         <p>
           {type !== '' && <span className="node-type">{type}, </span>}
           <NodePlace layout={layout} row={row} />
         </p>
-        {isPreview && <p className="readout-tools">Preview</p>}
-        <div className="readout-tools" hidden={isPreview}>
+        {isPreview && <p className="inspector-tools">Preview</p>}
+        <div className="inspector-tools" hidden={isPreview}>
           {tools}
         </div>
       </div>
-      <div className="readout-details" role="group" aria-label="Details" tabIndex={0}>
-        <div className="readout-columns">
-          {note !== undefined && <p className="readout-note">{note}</p>}
+      <div className="inspector-details" role="group" aria-label="Details" tabIndex={0}>
+        <div className="inspector-columns">
+          {note !== undefined && <p className="inspector-note">{note}</p>}
           {fault && <FaultColumns fault={fault} />}
           {effects.length > 0 && <SideEffectsColumn effects={effects} isExpanded />}
         </div>
-        <div className="readout-columns" data-region={layout.shape(row).region}>
+        <div className="inspector-columns" data-region={layout.shape(row).region}>
           <NodeBytes layout={layout} row={row} isExpanded />
           <NodeDetails layout={layout} row={row} />
         </div>
@@ -127,7 +127,7 @@ function Tools(node: InspectedNode) {
     <>
       <ValueTools document={document} layout={layout} row={row} />
       {readableKind(layout, row) !== null && (
-        <div className="readout-inside">
+        <div className="inspector-inside">
           <ReadAs key={layout.path(row)} layout={layout} document={document} row={row} stop />
         </div>
       )}

@@ -1,4 +1,4 @@
-/** The first column of the readout: the field's bytes, length and content apart, and its value. */
+/** The first column of the inspector: the field's bytes, length and content apart, and its value. */
 import { hexText, labelValue, MASK, printable, secretsIn, visibleText, type Layout } from '../../../codec/index.ts'
 import { formatJson, isJson } from '../editors/json-text.ts'
 import { fieldStart, prefixLength } from '../grid/leaves.ts'

@@ -1,4 +1,4 @@
-/** The other columns of the readout: how the bytes become the value, which versions have the field, and what it means. */
+/** The other columns of the inspector: how the bytes become the value, which versions have the field, and what it means. */
 import { secretsIn, type Layout } from '../../../codec/index.ts'
 import { useView } from '../../ui/view-store.ts'
 import { prefixRow } from '../grid/leaves.ts'

@@ -7,7 +7,7 @@ export interface OtherType {
   readonly text: string
 }
 
-/** Types whose value the readout shows as text already. */
+/** Types whose value the inspector shows as text already. */
 const SHOWN_AS_TEXT: ReadonlySet<ValueCode> = new Set([
   'string',
   'compactString',

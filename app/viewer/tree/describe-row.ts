@@ -39,7 +39,7 @@ function describeAbsent(flat: FlatTree, entry: number, words: Words | null): str
   return words && schema ? (words.field(schema.name, [...names, field.name]) ?? field.schema.about) : undefined
 }
 
-/** Parts that every message has many of; the readout explains them, in the tree it would be the same words over and over. */
+/** Parts that every message has many of; the inspector explains them, in the tree it would be the same words over and over. */
 const FAMILIAR = new Set<Role>([
   'root',
   'group',

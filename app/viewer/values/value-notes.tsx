@@ -131,7 +131,7 @@ function ProblemList({
           <li key={code} className={same[0]!.severity === 'info' ? undefined : 'is-bad'}>
             <button
               type="button"
-              onClick={() => selectionStore.getState().select(document.id, same[0]!.path, 'readout')}
+              onClick={() => selectionStore.getState().select(document.id, same[0]!.path, 'inspector')}
             >
               {visibleText(describeAll(same))}
             </button>

@@ -30,7 +30,7 @@ export function ValueTools({ document, layout, row: selected }: ValueToolsProps)
     `${part}:${findTopic(layout, row) ?? ''}`,
   ]
   return (
-    <div className="readout-inside">
+    <div className="inspector-inside">
       {part === 'key' && (
         <button type="button" aria-haspopup="dialog" onClick={() => setOpen(true)}>
           Why this partition?

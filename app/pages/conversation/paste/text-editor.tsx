@@ -49,7 +49,7 @@ export function TextEditor({ shown }: { readonly shown: Pasted | null }) {
     const frame = found.frames[byte.index]!
     const layout = pastedLayout(frame)
     pasteStore.getState().select(byte.index)
-    selectionStore.getState().select(documentOf(frame).id, layout.path(layout.at(byte.offset)), 'readout')
+    selectionStore.getState().select(documentOf(frame).id, layout.path(layout.at(byte.offset)), 'inspector')
   }
   return (
     <div className="text-editor">
