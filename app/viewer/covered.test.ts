@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { decodeFrame, encodeFrame, getApi, getMessage, sampleValue, type Layout } from '../../codec/index.ts'
 import { frameName, kafkaFrames, payloadFrames, recordsFrames } from '../../codec/testdata/capture-files.ts'
 import { bytesOf } from '../../codec/testdata/fixtures.ts'
-import { coveredBy } from './covered.ts'
+import { coveredBy } from './grid/marks.tsx'
 
 function populated(name: string, side: 'request' | 'response', version: number): Layout {
   const api = getApi(name)!

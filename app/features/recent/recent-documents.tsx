@@ -6,8 +6,22 @@ import type { KeptInfo } from '../../document/kept-documents.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { keptDocuments } from './site-storage.ts'
 import { forgetEdited, keptHref } from './open-documents.ts'
-import { sinceWords } from './since-words.ts'
 import './recent-documents.css'
+
+// How long ago something was, in words.
+
+const UNITS = [
+  ['day', 24 * 60 * 60 * 1000],
+  ['hour', 60 * 60 * 1000],
+  ['minute', 60 * 1000],
+] as const
+
+/** `milliseconds` ago, in the largest unit that fits: `3 hours ago`. */
+function sinceWords(milliseconds: number): string {
+  const [unit, length] = UNITS.find(([, length]) => milliseconds >= length) ?? []
+  if (unit === undefined) return 'just now'
+  return new Intl.RelativeTimeFormat('en').format(-Math.floor(milliseconds / length), unit)
+}
 
 /** How many are listed at first. */
 const FIRST = 5

@@ -1,5 +1,5 @@
 /** The page of one API: a low heading, the frame pane that fills the window, and the inspector at the foot. */
-import { Suspense, useEffect, useLayoutEffect, useMemo, useState, type ReactNode } from 'react'
+import { type ReactNode, Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { setAttempt } from '../../document/broker-store.ts'
 import { usePageCommands } from '../../routing/page-commands.ts'
 import { Rail } from '../../features/apis/rail.tsx'
@@ -11,11 +11,33 @@ import { useView, viewStore } from '../../ui/view-store.ts'
 import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { ExchangeProvider, useExchange, useExchangeState, useVersion } from './exchange.ts'
 import { followVersion } from './follow-version.ts'
-import { Notice } from './notice.tsx'
+import { IconButton } from '../../ui/button.tsx'
 import { beginExchange, followAddress } from './follow-address.ts'
 import { ExchangePane, useSides } from './pane.tsx'
 import { TitleBlock } from './title-block.tsx'
 import './api-page.css'
+
+// The one sentence about something that the page did not do as asked, such as a link that was cut short.
+
+/** Nothing while there is nothing to say. */
+function Notice() {
+  const { store } = useExchange()
+  const notice = useExchangeState((state) => state.notice)
+  const hasSecrets = useExchangeState((state) => state.hasSecrets)
+  return (
+    <>
+      {hasSecrets && <p className="secrets-note">Not added to recent documents: it holds a password or a token.</p>}
+      <div role="alert" className={notice === null ? undefined : 'notice'}>
+        {notice !== null && (
+          <>
+            <p>{notice}</p>
+            <IconButton icon="close" label="Dismiss" onClick={() => store.setState({ notice: null })} />
+          </>
+        )}
+      </div>
+    </>
+  )
+}
 
 const ShareDialog = lazyPart(async () => (await import('./share-page.tsx')).SharePage, 'The link', 'away')
 

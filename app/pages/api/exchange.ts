@@ -3,22 +3,54 @@ import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import {
-  changeVersion,
-  sameBytes,
-  SIDES,
   type ApiInfo,
   type applyEdit,
+  changeVersion,
+  encodeFrame,
+  getMessage,
+  type Layout,
+  sameBytes,
   type SampleKind,
+  sampleValue,
   type Side,
+  SIDES,
+  type StructValue,
+  valueOf,
   type VersionChange,
 } from '../../../codec/index.ts'
-import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
-import { FILLING_WORDS, frameOf, type Filling } from '../../document/examples.ts'
+import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
+import { type Filling, FILLING_WORDS, frameOf } from '../../document/examples.ts'
 import { createHistory, type History } from '../../document/history.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, type Source } from '../../document/source.ts'
 import { PaneView, type ViewChoice } from '../../features/pane/pane-view.ts'
-import { filledFrame, headerOf } from './frame-values.ts'
+
+// Values read back from frames: the header that stays when a body is filled.
+
+/** The header of a frame that decodes, or undefined. */
+function headerOf(layout: Layout): StructValue | undefined {
+  return frameValue(layout)?.header
+}
+
+/** A frame whose body is a sample of any kind, with `header` where it is given. */
+function filledFrame(
+  api: ApiInfo,
+  side: Side,
+  version: number,
+  kind: SampleKind,
+  header: StructValue | undefined,
+): Uint8Array {
+  const body = sampleValue(getMessage(api[side]), version, kind)
+  return encodeFrame({ side, apiKey: api.apiKey, version, header, body })
+}
+
+function frameValue(layout: Layout): { header: StructValue; body: StructValue } | undefined {
+  try {
+    return valueOf(layout) as unknown as { header: StructValue; body: StructValue }
+  } catch {
+    return undefined
+  }
+}
 
 export interface ExchangeState {
   /** What both sides began with. A link carries only the bytes of sides that differ from it. */

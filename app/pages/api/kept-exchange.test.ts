@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { addressChecksum, isAhead, readExchange, type KeptExchange } from './kept-exchange.ts'
+import { addressChecksum, isAhead, readExchange, type KeptExchange } from './keep-exchange.ts'
 
 const SIDE = { bytes: Uint8Array.of(1), formats: new Map([['body.Data', 'json']]) }
 const kept = (hash: string): KeptExchange => ({ version: 3, addressed: addressChecksum(hash), request: SIDE })

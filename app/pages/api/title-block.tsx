@@ -1,14 +1,44 @@
 /** The head of an API's page: its name, what it is for, a link to its reference, its facts, and the version stepper. */
 import { useEffect } from 'react'
-import type { ApiInfo } from '../../../codec/index.ts'
+import { type ApiInfo, formatNumber } from '../../../codec/index.ts'
 import { listedValues } from '../../features/apis/api-groups.tsx'
 import { defaultVersion } from '../../routing/route-of.ts'
 import { apiReferenceHref } from '../../text/reference/articles.ts'
 import { useSummary } from '../../text/use-words.ts'
-import { useExchangeState, useVersion } from './exchange.ts'
-import { Facts } from './facts.tsx'
+import { useExchange, useExchangeState, useVersion } from './exchange.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
+import { flexibleWords, rangeWords } from '../../text/range-words.ts'
 import { VersionNote, VersionStepper } from './version-stepper.tsx'
 import './title-block.css'
+
+// The facts of an API in one line.
+
+/** Sizes are those of the bytes on the page. */
+function Facts({ api }: { readonly api: ApiInfo }) {
+  const exchange = useExchange()
+  const version = useVersion()
+  const request = useDocument(exchange.request, ({ bytes }) => bytes.length)
+  const response = useDocument(exchange.response, ({ bytes }) => bytes.length)
+  const facts: readonly (readonly [name: string, value: string])[] = [
+    ['API key', String(api.apiKey)],
+    ['Versions', rangeWords(api.versions)],
+    ['Flexible', flexibleWords(api.flexible, api.versions)],
+    ['Headers', `request v${api.requestHeaderVersion(version)}, response v${api.responseHeaderVersion(version)}`],
+    ['Sizes', `request ${formatNumber(request)} bytes, response ${formatNumber(response)}`],
+  ]
+  return (
+    <div className="facts" role="group" aria-label={`Facts about ${api.name}`}>
+      <dl>
+        {facts.map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+    </div>
+  )
+}
 
 /** Two lines. */
 export function TitleBlock({ api }: { readonly api: ApiInfo }) {

@@ -1,30 +1,52 @@
 /** A pasted or captured frame and its partner in the frame pane, with the inspector and the Share dialog. */
-import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import {
   describePrinted,
-  formatNumber,
   formatForeign,
+  formatNumber,
   isBroken,
   isFramed,
-  specTitle,
   type Layout,
+  specTitle,
 } from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
-import { useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
+import { type ShownBytes, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { isWhole, openExchange, openSentExchange } from '../../features/share/open-exchange.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
 import { Button } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { useView, viewStore } from '../../ui/view-store.ts'
-import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import { type PaneFrame, useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { createPresentItem } from '../../features/pane/pane-tools.tsx'
 import { FramePane, type FramePaneProps } from '../../features/pane/frame-pane.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
 import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { LeftOut, Others } from './other-candidates.tsx'
-import { ShareFrames } from './share-frames.tsx'
+import { sharedBytes } from '../../document/secret-content.ts'
+import { LINK_LIMIT } from '../../document/link-fragment.ts'
+import { ShareDialog } from '../../features/share/share-dialog.tsx'
+import { bytesHref } from '../../viewer/copy/copy-forms.ts'
+
+// Shares the frames that are shown of a conversation.
+
+interface ShareFramesProps {
+  readonly shown: readonly ShownBytes[]
+  readonly onClose: () => void
+}
+
+/** Open as long as it is mounted. */
+function ShareFrames({ shown, onClose }: ShareFramesProps) {
+  const frames = shown.map(({ document }) => document.store.getState())
+  const isTooLarge = frames.reduce((sum, { bytes }) => sum + bytes.length, 0) > LINK_LIMIT
+  const link = (showSecrets: boolean) => ({
+    href: isTooLarge ? undefined : bytesHref(...frames.map((state) => sharedBytes(state, showSecrets))),
+    what: `It opens ${shown.map(({ title }) => title).join(' and ')} as pasted bytes.`,
+    ...(isTooLarge && { omitted: 'These bytes are more than a link can carry (1 MiB).' }),
+  })
+  return <ShareDialog shown={shown} link={link} onClose={onClose} />
+}
 
 /** A change of the pasted text by up to so many bytes is typing, which leaves tab and tree as they are. */
 const MAX_TYPED_BYTES = 16

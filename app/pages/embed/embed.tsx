@@ -1,10 +1,66 @@
 /** One frame or one field in the page of somebody else, with a link back. */
-import { useLayoutEffect, type ComponentType, type ReactNode } from 'react'
-import { captionFor } from '../../../codec/index.ts'
+import { type ComponentType, type ReactNode, useLayoutEffect } from 'react'
+import { captionFor, getApi, type Layout, type Range, visibleText } from '../../../codec/index.ts'
 import { siteHrefOfEmbed } from '../../features/share/shared-frame.ts'
-import { LoadFailure } from '../../ui/load-code.ts'
+import { LoadFailure, tryToLoad } from '../../ui/load-code.ts'
 import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
-import { embeddedFrame, type EmbeddedFrame } from './embedded-frame.ts'
+import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
+import { frameOf } from '../../document/examples.ts'
+import type { Source } from '../../document/source.ts'
+import { bytesInAddress } from '../../routing/bytes-in-url.ts'
+import { decodeLink } from '../../features/share/link.ts'
+
+// Finds what an address with `?embed` shows: one frame, or a part of it.
+
+interface EmbeddedFrame {
+  readonly document: ByteDocument
+  readonly layout: Layout
+  /** The row that is shown; 0 is the whole frame. */
+  readonly row: number
+  /** Only these bytes, which need not be those of a row. */
+  readonly bytes?: Range
+}
+
+type Address = Pick<Location, 'pathname' | 'search' | 'hash'>
+
+/** Rejects with an Error whose message is a sentence for the reader. */
+async function embeddedFrame(address: Address): Promise<EmbeddedFrame> {
+  const query = new URLSearchParams(address.search)
+  const pasted = bytesInAddress(address.hash)
+  const source = pasted
+    ? await (await tryToLoad(() => import('./found-frame.ts'))).foundFrame(pasted, query)
+    : linkedFrame(address)
+  const document = createByteDocument({ id: 'embedded', ...source })
+  await Promise.all(query.getAll('open').map((path) => document.open(path.replace(/^response~/, ''))))
+  const { layout, opened } = document.store.getState()
+  const at = query.get('at') ?? ''
+  for (const one of [layout, ...opened.flatMap((inside) => inside.layout ?? [])]) {
+    const row = at === '' ? 0 : one.row(at)
+    if (row >= 0) return { document, layout: one, row, ...bytesIn(query, one) }
+  }
+  throw new Error(`This frame has no ${visibleText(at.replace(/^body\./, ''))}.`)
+}
+
+/** The bytes that `bytes=12-19` names: from an offset up to another. */
+function bytesIn(query: URLSearchParams, layout: Layout): Pick<EmbeddedFrame, 'bytes'> {
+  const asked = query.get('bytes')
+  if (asked === null) return {}
+  const [start = 0, end = 0] = /^\d+-\d+$/.test(asked) ? asked.split('-').map(Number) : []
+  if (start >= end || end > layout.bytes.length) throw new Error(`This frame has no bytes ${visibleText(asked)}.`)
+  return { bytes: { start, end } }
+}
+
+function linkedFrame(address: Address): Source {
+  const link = decodeLink(address)
+  if ('broken' in link) throw new Error(link.broken)
+  const { side = 'request', version, filling = 'smallest', formats = [] } = link
+  const api = getApi(link.api)!
+  return {
+    bytes: link[side] ?? frameOf(filling, api, side, version, link.at),
+    spec: { format: 'size+header+body', side, apiKey: api.apiKey, version },
+    formats: new Map(formats.filter((one) => one.side === side).map(({ path, format }) => [path, format])),
+  }
+}
 
 interface EmbedProps {
   /** Called when the page takes input. */

@@ -1,6 +1,6 @@
 /** The front page: one real request taken apart, a box for bytes of one's own, four places to begin, and every API by what it is for. */
-import { useEffect } from 'react'
-import { listApis, listReleases } from '../../../codec/index.ts'
+import { useEffect, useMemo, useState } from 'react'
+import { encodeFrame, frameParts, getApi, listApis, listReleases, plural } from '../../../codec/index.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { PasteBox } from '../../features/paste/paste-box.tsx'
 import { RecentDocuments } from '../../features/recent/recent-documents.tsx'
@@ -9,9 +9,41 @@ import { FileButton } from '../../ui/file-button.tsx'
 import { apiHref, COMPARE_HREF, lessonHref, PASTE_HREF, RELEASES_HREF } from '../../routing/router.ts'
 import { captureHref, SAMPLES } from '../../features/conversation/samples.ts'
 import { groupedApis } from '../../features/apis/grouped-apis.ts'
-import { FirstRequest } from './first-request.tsx'
+import { OpenLink } from '../../features/share/open-link.tsx'
+import { Excerpt, useFigure } from '../../viewer/fields/figure.tsx'
+import { Legend } from '../../viewer/legend.tsx'
 import '../../features/article/article.css'
 import './front-page.css'
+
+const API = 'ApiVersions'
+const SPEC = { format: 'size+header+body', side: 'request', apiKey: getApi(API)!.apiKey, version: 3 } as const
+const BYTES = encodeFrame({
+  ...SPEC,
+  header: { correlationId: 1, clientId: 'lab' },
+  body: { clientSoftwareName: 'wirescope', clientSoftwareVersion: '1.0' },
+})
+
+/** The figure of the front page: the first request of every connection, field by field, and editable. */
+function FirstRequest() {
+  const { document, layout, isEdited, reset } = useFigure({ bytes: BYTES, spec: SPEC })
+  const parts = useMemo(() => frameParts(layout), [layout])
+  const [selected, onSelect] = useState<string>()
+  return (
+    <figure className="first">
+      <h2 className="visually-hidden">A first request</h2>
+      <Excerpt {...{ document, layout, parts, selected, onSelect }} label={`${API} request fields`} />
+      <Legend />
+      <figcaption>
+        A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '}
+        <b>Change the client id, and watch its length and the size follow.</b>{' '}
+        <OpenLink request={{ bytes: layout.bytes, spec: SPEC }} />{' '}
+        <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>
+          Reset
+        </button>
+      </figcaption>
+    </figure>
+  )
+}
 
 const BEGINNINGS: readonly {
   readonly name: string

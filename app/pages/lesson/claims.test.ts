@@ -11,7 +11,7 @@ import {
   type Layout,
 } from '../../../codec/index.ts'
 import { fillText } from '../../text/fill-text.ts'
-import { partsOf } from './frame-parts.ts'
+import { partsOf } from './frame-text.tsx'
 import { TOLD_FRAMES, type ToldFrame } from './told-frames.ts'
 
 const PRODUCED = 'body.TopicData[0].PartitionData[0].Records.batch[0]'

@@ -1,16 +1,40 @@
 /** A frame as a text: few words, the bytes that they are about, and what can be calculated from these. */
 import { useMemo } from 'react'
-import { decodeAs, plural, type Layout } from '../../../codec/index.ts'
+import { decodeAs, type FramePart, frameParts, type Layout, plural } from '../../../codec/index.ts'
 import { Prose } from '../../features/article/prose.tsx'
 import { save } from '../../ui/save-bytes.ts'
 import type { FieldSelection } from '../../viewer/fields/fields-view.tsx'
 import { Excerpt, useFigure } from '../../viewer/fields/figure.tsx'
 import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'
 import { fillText } from '../../text/fill-text.ts'
-import { partsOf } from './frame-parts.ts'
-import type { RecordedFrame } from './recording.ts'
 import type { Calculation, Passage } from './story.ts'
+import type { RecordedFrame } from './recording.ts'
 import './frame-text.css'
+
+// A frame as the passages of a text, and each passage as its fields.
+
+/** The parts of each passage: from its first field up to that of the next one. */
+export function partsOf(layout: Layout, passages: readonly Passage[]): FramePart[][] {
+  const starts = passages.map(({ from }) => {
+    const row = layout.row(from)
+    // An edit can remove the field, as compression does with records.
+    return row < 0 ? Infinity : layout.start(row)
+  })
+  const groups: FramePart[][] = passages.map(() => [])
+  for (const part of frameParts(layout)) groups[starts.findLastIndex((start) => start <= part.start)]?.push(part)
+  return groups.map((parts, i) =>
+    passages[i]!.isKnown === true && parts.length > 0 ? [restOf(parts[0]!, parts.at(-1)!.end)] : parts,
+  )
+}
+
+/** All bytes from a part on, as one. */
+const restOf = (first: FramePart, end: number): FramePart => ({
+  ...first,
+  name: 'as before',
+  content: first.start,
+  end,
+  value: plural(end - first.start, 'byte'),
+})
 
 const layouts = new WeakMap<RecordedFrame, Layout>()
 

@@ -1,11 +1,12 @@
 /** The illustrated connection: one program writes a word, another reads it, and every byte between them is explained. */
 import { useEffect, useEffectEvent, useState } from 'react'
-import { formatNumber, listApis } from '../../../codec/index.ts'
+import { formatNumber, listApis, utf8Encode } from '../../../codec/index.ts'
 import { apiHref, lessonHref, PASTE_HREF, type Visit } from '../../routing/router.ts'
 import { LEARN_TITLE, LESSONS, STORY as LESSON } from '../../text/lessons.ts'
 import { Legend } from '../../viewer/legend.tsx'
 import { Contents } from './contents.tsx'
-import { ExamplePrograms } from './example-programs.tsx'
+import { Button } from '../../ui/button.tsx'
+import { save } from '../../ui/save-bytes.ts'
 import { Exchange } from './exchange.tsx'
 import { fillText } from '../../text/fill-text.ts'
 import { layoutOf } from './frame-text.tsx'
@@ -13,6 +14,34 @@ import { recordedExchanges } from './recording.ts'
 import { STORY } from './story.ts'
 import { usePlace } from './use-place.ts'
 import { RecordingLink } from './recording-link.tsx'
+
+const SOURCES = import.meta.glob<string>('../../../examples/*.mjs', { query: '?raw', import: 'default', eager: true })
+const PROGRAMS = {
+  'write.mjs': 'the producer',
+  'read.mjs': 'the consumer',
+  'find-topic.mjs': 'finds the leader',
+  'connection.mjs': 'sends requests and reads responses',
+}
+
+/** The programs whose traffic the lesson shows, to read and to download. */
+function ExamplePrograms() {
+  return Object.entries(PROGRAMS).map(([name, role]) => {
+    const source = SOURCES[`../../../examples/${name}`]!
+    return (
+      <details key={name} className="program">
+        <summary>
+          <code>{name}</code>: {role}
+        </summary>
+        <Button look="line" onClick={() => save(utf8Encode(source), name)}>
+          Download {name}
+        </Button>
+        <pre tabIndex={0}>
+          <code>{source}</code>
+        </pre>
+      </details>
+    )
+  })
+}
 
 const RECORDED = recordedExchanges('ping')
 const BYTES = RECORDED.reduce((sum, { request, response }) => sum + request.bytes.length + response.bytes.length, 0)

@@ -2,13 +2,18 @@
 import { flushSync } from 'react-dom'
 import { withRowLabels } from '../../text/row-labels.ts'
 import {
+  bareSpec,
+  type Explanation,
+  explanationTitle,
   findStop,
+  formatExplanation,
   formatNumber,
   formatProblem,
   formatRemark,
-  withoutViolations,
   type Layout,
+  specWords,
   type Violation,
+  withoutViolations,
 } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
@@ -17,12 +22,60 @@ import { Button, IconButton } from '../../ui/button.tsx'
 import { useFocusAfter } from '../../ui/use-focus-after.ts'
 import { NARROW } from '../../ui/use-media.ts'
 import type { ToldDiagnosis } from '../../workers/paste-types.ts'
-import { ExplanationItem } from './explanation-item.tsx'
-import { offsetText } from './fix-preview.tsx'
+import {
+  afterFix,
+  describeViolation,
+  findPath,
+  judgeState,
+  listProblems,
+  type NextStep,
+  type Verdict,
+} from './verdict.ts'
+import { FixPreview, offsetText } from './fix-preview.tsx'
 import type { JudgedFrame } from './use-verdicts.ts'
 import { applyFix } from './verdict-slot.tsx'
-import { describeViolation, findPath, judgeState, listProblems, type NextStep, type Verdict } from './verdict.ts'
 import './diagnosis-panel.css'
+
+interface ExplanationItemProps {
+  readonly explanation: Explanation
+  readonly layout: Layout
+  /** The sentence above the list, which is not repeated. */
+  readonly said: string | undefined
+  readonly onStep: (next: NextStep) => void
+}
+
+/** One explanation of broken bytes: what it means, and the ways to follow it. */
+function ExplanationItem({ explanation, layout, said, onStep }: ExplanationItemProps) {
+  const { fix, asIs, problems } = explanation
+  const sentence = withRowLabels(formatExplanation(explanation))
+  const { bytes } = layout
+  return (
+    <li>
+      <div className="explanation-words">
+        <b>{explanationTitle(explanation)}</b>
+        {sentence !== said && <p>{sentence}</p>}
+        <small>
+          {specWords(explanation)}
+          {problems.length === 0 ? ', decodes to the last byte' : `, ${String(problems.length)} problems remain`}
+          {!asIs && fix ? ' after the fix' : ''}
+        </small>
+      </div>
+      <div className="explanation-acts">
+        {asIs && (
+          <Button look="line" onClick={() => onStep({ bytes, spec: bareSpec(explanation) })}>
+            Decode this way
+          </Button>
+        )}
+        {fix && (
+          <Button look="line" onClick={() => onStep(afterFix(bytes, explanation))}>
+            Apply fix
+          </Button>
+        )}
+      </div>
+      <div className="explanation-fix">{fix && <FixPreview layout={layout} fix={fix} />}</div>
+    </li>
+  )
+}
 
 const MAX_INNER_PROBLEMS = 10
 

@@ -1,21 +1,67 @@
 /** The frames of a pane with their verdicts. A page calls this once, for the pane and the inspector. */
-import { useMemo, useRef, type ReactNode } from 'react'
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { ByteDocument } from '../../document/byte-document.ts'
-import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+import { type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import type { Source } from '../../document/source.ts'
 import { repairedBytes } from '../grid/byte-writer.ts'
-import { useDiagnosis, type DiagnosisState } from './use-diagnosis.ts'
+import type { FrameSpec } from '../../../codec/index.ts'
+import type { ToldDiagnosis } from '../../workers/paste-types.ts'
+import { diagnoseInWorker } from '../../workers/run-job.ts'
+import { Stopped } from '../../workers/worker-client.ts'
 import {
-  judge,
-  judgeState,
   findValueWarning,
-  listProblems,
-  WELL_FORMED,
+  judge,
   type JudgedState,
+  judgeState,
+  listProblems,
   type NextStep,
   type Verdict,
+  WELL_FORMED,
 } from './verdict.ts'
+
+// The diagnosis of bytes as they are shown, made by the worker; an older one is given up when the bytes change.
+
+/** What is known so far. */
+interface DiagnosisState {
+  /** Null until it is there. */
+  readonly diagnosis: ToldDiagnosis | null
+  /** Why there will be none. */
+  readonly failure: string | null
+}
+
+interface Known extends DiagnosisState {
+  readonly bytes: Uint8Array
+  readonly spec: FrameSpec
+}
+
+const NOT_YET: DiagnosisState = { diagnosis: null, failure: null }
+
+/** Diagnoses `bytes` read by `spec`; null while it is not wanted. `spec` has to stay the same object while it says the same. */
+function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, expectedCorrelationId?: number): DiagnosisState {
+  const [known, setKnown] = useState<Known | null>(null)
+  useEffect(() => {
+    if (bytes === null) return
+    const stop = new AbortController()
+    const tell = (state: DiagnosisState): void => {
+      if (!stop.signal.aborted) setKnown({ ...state, bytes, spec })
+    }
+    const ask = (): void =>
+      void diagnoseInWorker(bytes, spec, stop, expectedCorrelationId).then(
+        (diagnosis) => tell({ diagnosis, failure: null }),
+        (error: unknown) => {
+          if (!(error instanceof Stopped)) tell({ diagnosis: null, failure: String(error) })
+        },
+      )
+    // After the page has drawn the bytes: the worker gets a copy of them.
+    const timer = setTimeout(ask)
+    return () => {
+      clearTimeout(timer)
+      stop.abort()
+    }
+  }, [bytes, spec, expectedCorrelationId])
+  return known !== null && known.bytes === bytes && known.spec === spec ? known : NOT_YET
+}
 
 /** One frame of a pane, and what its page knows about it. */
 export interface PaneFrame {

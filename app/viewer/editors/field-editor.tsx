@@ -1,14 +1,114 @@
 /** The editor of a selected row: the null switch where the row is nullable, and what fits its type. */
-import type { NodeShape, Value } from '../../../codec/index.ts'
-import { BitsEditor } from './bits-editor.tsx'
-import { BoolEditor } from './bool-editor.tsx'
+import { compressionsFor, type NodeShape, type Value } from '../../../codec/index.ts'
+import { useEditorHost } from './editor-host.ts'
+import { BitSwitches } from './bit-switches.tsx'
+import { Choice } from './choice.tsx'
 import { BytesEditor } from './bytes-editor.tsx'
 import { contentWord, type EditKind } from './edit-kind.ts'
 import { LineEditor } from './line-editor.tsx'
 import { ListEditor } from './list-editor.tsx'
-import { MagicEditor } from './magic-editor.tsx'
 import { NullSwitch } from './null-switch.tsx'
 import './editors.css'
+
+// The magic of a batch or message, chosen by name: the records are written again in the other format.
+
+interface MagicEditorProps {
+  readonly path: string
+  readonly label: string
+  readonly value: number
+}
+
+const FORMATS = [
+  { value: 0, label: '0, message set' },
+  { value: 1, label: '1, message set with timestamps' },
+  { value: 2, label: '2, record batch' },
+]
+
+/** One choice of three. */
+function MagicEditor({ path, label, value }: MagicEditorProps) {
+  const host = useEditorHost()
+  return (
+    <Choice
+      path={path}
+      label={label}
+      value={value}
+      options={FORMATS}
+      onChoose={(magic) => void host.set(path, magic)}
+    />
+  )
+}
+
+// The switch of a bool.
+
+interface BoolEditorProps {
+  readonly path: string
+  readonly label: string
+  readonly value: boolean
+}
+
+/** Two words, the pressed one in ink; the first also takes the keyboard when the row is edited. */
+function BoolEditor({ path, label, value }: BoolEditorProps) {
+  const host = useEditorHost()
+  return (
+    <button
+      ref={(button) => host.arrive(button, path)}
+      type="button"
+      role="switch"
+      className="two-way"
+      data-editor=""
+      tabIndex={-1}
+      aria-label={label}
+      aria-checked={value}
+      onClick={() => void host.set(path, !value)}
+      onKeyDown={(event) => {
+        if (event.key === 'ArrowUp' || event.key === 'ArrowDown') host.leaveEditor(event.key === 'ArrowUp' ? -1 : 1)
+        if (event.key === 'Tab' && host.editNext(path, event.shiftKey ? -1 : 1)) event.preventDefault()
+        if (event.key === 'Escape') host.leaveEditor()
+      }}
+    >
+      <span data-on={!value}>false</span>
+      <span data-on={value}>true</span>
+    </button>
+  )
+}
+
+// The attributes of a batch or message: compression by name, the rest bit by bit.
+
+interface BitsEditorProps {
+  readonly path: string
+  readonly label: string
+  readonly value: number
+  /** Whether they are those of a message, which has fewer. */
+  readonly ofMessage: boolean
+}
+
+const BITS = [
+  { bit: 3, name: 'append time', about: 'LogAppendTime: the broker sets the timestamps, not the producer' },
+  { bit: 4, name: 'transactional', about: 'The batch belongs to a transaction' },
+  { bit: 5, name: 'control', about: 'The batch holds transaction markers, not data' },
+  {
+    bit: 6,
+    name: 'delete horizon',
+    about: 'The base timestamp is the time after which compaction may remove tombstones',
+  },
+]
+
+/** One choice, and one switch a bit; the other bits stay as they are. Choosing a compression compresses the records again. */
+function BitsEditor({ path, label, value, ofMessage }: BitsEditorProps) {
+  const host = useEditorHost()
+  return (
+    <span className="editor is-wide">
+      <Choice
+        path={path}
+        label="Compression"
+        value={value & 7}
+        options={compressionsFor(ofMessage ? 1 : 2).map(({ id, name }) => ({ value: id, label: name }))}
+        onChoose={(codec) => void host.set(path, (value & ~7) | codec)}
+      />
+      <BitSwitches path={path} label={label} value={value} bits={ofMessage ? BITS.slice(0, 1) : BITS} />
+    </span>
+  )
+}
 
 interface FieldEditorProps {
   readonly kind: EditKind

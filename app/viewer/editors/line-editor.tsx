@@ -3,27 +3,59 @@ import { useState } from 'react'
 import {
   base64UrlEncode,
   bitsOf,
+  type Cluster,
   entityTypeOf,
   hexDigits,
+  type MeaningChoice,
   meaningsOf,
+  type NodeShape,
   plural,
   utf8Encode,
-  type Cluster,
-  type MeaningChoice,
-  type NodeShape,
   type Value,
 } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'
 import { layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { BitSwitches } from './bit-switches.tsx'
-import { openChoices } from './choice.tsx'
+import { Choice, openChoices } from './choice.tsx'
 import { DraftField } from './draft-field.tsx'
 import { useEditorHost } from './editor-host.ts'
-import { NamedValue } from './named-value.tsx'
-import { parseText, type Parsed } from './parse-text.ts'
+import { type Parsed, parseText } from './parse-text.ts'
 import { PartSteps } from './part-steps.tsx'
 import { useDraft } from './use-draft.ts'
 import { usePart } from './use-part.ts'
+
+// The names that a number, a text or a uuid may have, beside the line in which it is typed.
+
+interface NamedValueProps {
+  readonly path: string
+  readonly label: string
+  readonly value: Value
+  readonly choices: readonly MeaningChoice[]
+  /** What the list shows for any other value. */
+  readonly unnamed: string
+  readonly onChoose: (value: Value) => void
+}
+
+/** One choice. A value without a name does not change. */
+function NamedValue({ path, label, value, choices, unnamed, onChoose }: NamedValueProps) {
+  if (typeof value !== 'number' && typeof value !== 'bigint' && typeof value !== 'string') return null
+  // A text that is its own name is not repeated.
+  const options = choices.map((choice) => ({
+    value: choice.value,
+    label: choice.name === String(choice.value) ? choice.name : `${choice.name} (${String(choice.value)})`,
+  }))
+  return (
+    <Choice
+      path={path}
+      label={`${label} by name`}
+      value={value}
+      options={options}
+      onChoose={onChoose}
+      first={false}
+      unnamed={unnamed}
+    />
+  )
+}
 
 interface LineEditorProps {
   readonly shape: NodeShape

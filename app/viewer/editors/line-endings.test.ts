@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { withLineEndings } from './line-endings.ts'
+import { withLineEndings } from './use-draft.ts'
 
 /** What a textarea makes of its text (HTML, "API value" of textarea). */
 const inTextarea = (text: string): string => text.replace(/\r\n?/g, '\n')

@@ -1,18 +1,17 @@
 /** The bytes of one side as a grid: one tab stop, walked by arrows, linked by hover and selection with the tree. */
 import {
+  type KeyboardEvent,
+  type PointerEvent,
+  type Ref,
+  type RefObject,
   useCallback,
   useEffectEvent,
   useImperativeHandle,
   useLayoutEffect,
   useRef,
   useState,
-  type KeyboardEvent,
-  type PointerEvent,
-  type Ref,
-  type RefObject,
 } from 'react'
-import { formatNumber } from '../../../codec/index.ts'
-import type { Layout, Range } from '../../../codec/index.ts'
+import { formatNumber, type Layout, type Range } from '../../../codec/index.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { showRows } from '../../ui/show-rows.ts'
@@ -20,14 +19,71 @@ import { useView } from '../../ui/view-store.ts'
 import { ByteRows, CHUNK_BYTES } from './byte-rows.tsx'
 import { columnAt, offsetDigits } from './columns.ts'
 import { createGridCursor } from './grid-cursor.ts'
-import type { GridTools } from './marks-and-keys.tsx'
+import { type GridTools, MarksAndKeys } from './marks-and-keys.tsx'
 import { fieldStart, leafAt } from './leaves.ts'
-import { MarksAndKeys } from './marks-and-keys.tsx'
 import { textX } from './outline.ts'
-import { RegionStrip } from './region-strip.tsx'
-import { chunkHeight, useDrawnChunks } from './use-drawn-chunks.ts'
-import { measureGrid, useGridSize, type GridSize } from './use-grid-size.ts'
+import { StripPicture, useStretches } from './strip-picture.tsx'
+import { StripView } from './strip-view.tsx'
+import { usePrinting } from '../../ui/use-printing.ts'
+import { type GridSize, measureGrid, useGridSize } from './use-grid-size.ts'
 import './byte-grid.css'
+
+// Which chunks of rows a grid draws: those in view and one more on either side, or all of them on paper.
+
+/** Chunks from `first` to before `end`. */
+interface ChunkWindow {
+  readonly first: number
+  readonly end: number
+}
+
+/** Chunks of the first render, which does not know how much is in view. */
+const FIRST_CHUNKS = 1024 / CHUNK_BYTES
+
+/** A frame up to this size is drawn whole, so that scrolling it renders nothing. */
+const MAX_WHOLE_CHUNKS = 512 / CHUNK_BYTES
+
+/** The height of a chunk in pixels. */
+const chunkHeight = ({ columns, rowHeight }: GridSize): number => (CHUNK_BYTES / columns) * rowHeight
+
+/** The window of `scroller` over `count` chunks. */
+function useDrawnChunks(scroller: RefObject<HTMLElement | null>, count: number, size: GridSize | null): ChunkWindow {
+  const [seen, setSeen] = useState<ChunkWindow>({ first: 0, end: FIRST_CHUNKS })
+  const isPrinting = usePrinting()
+  const height = size === null ? 0 : chunkHeight(size)
+  useLayoutEffect(() => {
+    const element = scroller.current
+    if (height === 0 || element === null) return
+    const look = (): void => {
+      const first = Math.max(0, Math.floor(element.scrollTop / height) - 1)
+      const end = Math.ceil((element.scrollTop + element.clientHeight) / height) + 1
+      setSeen((old) => (old.first === first && old.end === end ? old : { first, end }))
+    }
+    look()
+    element.addEventListener('scroll', look, { passive: true })
+    const observer = new ResizeObserver(look)
+    observer.observe(element)
+    return () => {
+      element.removeEventListener('scroll', look)
+      observer.disconnect()
+    }
+  }, [scroller, height])
+  if (isPrinting || count <= MAX_WHOLE_CHUNKS) return { first: 0, end: count }
+  return { first: Math.min(seen.first, Math.max(0, count - 1)), end: Math.min(seen.end, count) }
+}
+
+// The strip above a grid: the regions of the frame, and which of its bytes the grid shows.
+
+/** For the eye only, since legend, grid and tree say the same. */
+function RegionStrip({ grid }: { readonly grid: RefObject<HTMLElement | null> }) {
+  const line = useStretches(useShownLayout())
+  return (
+    <div className="region-strip" aria-hidden="true">
+      <StripPicture {...line} />
+
+      <StripView grid={grid} {...line} />
+    </div>
+  )
+}
 
 /** Bytes that a grid draws at most: browsers draw nothing higher than some 17 million pixels. */
 const MOST_BYTES = 450_000 * 8

@@ -1,11 +1,43 @@
 /** A few rows of the grid: drawn again when the bytes change, but not for hover, selection or another width. */
-import { memo, useLayoutEffect, useRef, type ReactNode } from 'react'
+import { memo, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { hexDigits, type Layout } from '../../../codec/index.ts'
 import { useShownBytes } from '../../document/shown-bytes.ts'
 import { offsetDigits } from './columns.ts'
-import { dimText } from './dim-text.ts'
-import { findLabels, placeLabels, type PlacedLabel } from './labels.ts'
-import { asciiOf, hexOf, maskedHex, runsOfRows, type Run } from './runs.ts'
+import { findLabels, type PlacedLabel, placeLabels } from './labels.ts'
+import { asciiOf, hexOf, maskedHex, type Run, runsOfRows } from './runs.ts'
+
+// Dims zero bytes and unprintable characters by CSS highlights, which colour stretches of text without elements of their own.
+
+/** Null in browsers without highlights, which show all bytes alike. */
+const highlight = typeof Highlight === 'undefined' ? null : new Highlight()
+if (highlight !== null) CSS.highlights.set('dim', highlight)
+
+/** Stretches of zero bytes in spaced hexadecimal. */
+const ZEROS = /00(?: +00)*/g
+const DOTS = /·+/g
+
+/** Dims what is dull below `root`: zeros in `.run` outside prefixes, dots in `.ascii`. Returns how to undo it. */
+function dimText(root: Element): () => void {
+  if (highlight === null) return () => undefined
+  const ranges: StaticRange[] = []
+  const dim = (selector: string, pattern: RegExp): void => {
+    for (const element of root.querySelectorAll(selector)) {
+      const text = element.firstChild
+      if (!(text instanceof Text)) continue
+      for (const match of text.data.matchAll(pattern)) {
+        const startOffset = match.index
+        const endOffset = startOffset + match[0].length
+        ranges.push(new StaticRange({ startContainer: text, startOffset, endContainer: text, endOffset }))
+      }
+    }
+  }
+  dim('.run:not(.run-prefix)', ZEROS)
+  dim('.ascii', DOTS)
+  for (const range of ranges) highlight.add(range)
+  return () => {
+    for (const range of ranges) highlight.delete(range)
+  }
+}
 
 /** Rows of sixteen bytes that are drawn and dropped together. */
 const CHUNK_ROWS = 2

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { decodeFrame, exampleFrame, getApi, type Layout, type Side } from '../../../codec/index.ts'
-import { foundPlaces } from './found-places.ts'
+import { foundPlaces } from './search-spaces.ts'
 
 const example = (name: string, side: Side, version: number): Layout => {
   const api = getApi(name)!

@@ -1,18 +1,71 @@
 /** What is drawn over the bytes: boxes of selection and hover, corners of change, the bar where decoding stops. */
 import { useMemo } from 'react'
-import { findStop, hexDigits, type Layout, type Range } from '../../../codec/index.ts'
+import { findStop, formatNumber, hexDigits, type Layout, type Range } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { boxesOf } from './columns.ts'
 import { EditMarks, useWriting } from './edit-marks.tsx'
-import { CoveredMark } from './covered-mark.tsx'
+import { outlineOf, place, placeInText } from './outline.ts'
+import { OverLabel } from './over-label.tsx'
 import type { GridEditor } from './grid-editor.ts'
 import { elementName } from './labels.ts'
 import { fieldStart } from './leaves.ts'
-import { outlineOf, place, placeInText } from './outline.ts'
-import { OverLabel } from './over-label.tsx'
 import { runsOfRows } from './runs.ts'
 import type { GridSize } from './use-grid-size.ts'
+
+// Outlines the bytes that the selected length, count or checksum covers, and says so.
+
+// Which bytes a length, a count or a checksum covers.
+
+interface Covered extends Range {
+  /** A few words for the label line: `69 bytes`. */
+  readonly words: string
+}
+
+/** The bytes after `row` that it covers; undefined for rows that cover no bytes. */
+export function coveredBy(layout: Layout, row: number): Covered | undefined {
+  if (row < 0 || !layout.isLeaf(row)) return undefined
+  const start = layout.end(row)
+  const until = (end: number, words: (size: string) => string): Covered | undefined =>
+    end > start ? { start, end, words: words(`${formatNumber(end - start)} bytes`) } : undefined
+  const parentEnd = (): number => layout.end(layout.parent(row))
+  switch (layout.shape(row).role) {
+    case 'checksum':
+      return until(parentEnd(), (size) => `under the CRC: ${size}`)
+    case 'measure':
+    case 'compactMeasure':
+    case 'prefix':
+      // As many as it states, also where it is wrong. Cut input has fewer.
+      return until(Math.min(start + Number(layout.value(row)), layout.bytes.length), (size) => size)
+    case 'count':
+    case 'compactCount':
+    case 'tagCount': {
+      const count = Number(layout.value(row))
+      return count > 0 ? until(parentEnd(), (size) => `${formatNumber(count)} in ${size}`) : undefined
+    }
+    default:
+      return undefined
+  }
+}
+
+/** Draws nothing if the selected row covers no other bytes. */
+function CoveredMark(area: MarkArea) {
+  const { layout } = area
+  const { id } = useShownBytes().document
+  const row = useSelection(({ selected }) => (selected?.document === id ? layout.row(selected.path) : -1))
+  const covered = coveredBy(layout, row)
+  if (!covered) return null
+  const { path, ends } = outlineOf(covered, area)
+  return (
+    <>
+      <svg className="mark-outline">
+        <path d={path} />
+        <path className="ends" d={ends} />
+      </svg>
+      <OverLabel {...area} offset={covered.start} text={covered.words} className="mark-covered-words" />
+    </>
+  )
+}
 
 /** Where marks go: the rows in sight, and how they are laid out. */
 export interface MarkArea extends GridSize {

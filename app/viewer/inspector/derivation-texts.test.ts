@@ -3,8 +3,8 @@ import { decodeFrame, encodeFrame, getMessage, loadWords, type Layout, valueWord
 import { derivation } from './derivation.ts'
 import { fieldHistory, spanVersions } from './field-history.ts'
 import { describeNode, schemaPlace } from '../../text/node-place.ts'
-import { otherTypes } from './other-types.ts'
-import { recordFormat } from './record-format.ts'
+import { otherTypes } from './node-meaning.tsx'
+import { recordFormat } from './node-details.tsx'
 
 const context = { side: 'request' as const, apiKey: 0, version: 9 }
 const body = {

@@ -1,23 +1,39 @@
 /** The inspector: where the selected or hovered field is, its bytes, and how they are decoded. */
-import { useMemo, useState, type ReactNode } from 'react'
+import { type ReactNode, useMemo, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { labelType } from '../../../codec/index.ts'
-import { useSelection, type NodePlace as Place } from '../../document/selection.ts'
-import { layoutWith, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+import { labelType, type Layout } from '../../../codec/index.ts'
+import { type NodePlace as Place, useSelection } from '../../document/selection.ts'
+import { layoutWith, type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import { ReadAs } from '../read-as/read-as.tsx'
 import { readableKind } from '../read-as/readable.ts'
 import { ValueTools } from '../values/value-tools.tsx'
 import { BriefInspector, type InspectorContent } from './brief-inspector.tsx'
 import { FaultColumns, SideEffectsColumn } from './column.tsx'
-import { Crumbs, NodePlace, type InspectedNode } from './crumbs.tsx'
+import { Crumbs, type InspectedNode, NodePlace } from './crumbs.tsx'
 import { GoTo, useGoToKeys } from './go-to.tsx'
 import { IdleInspector } from './idle-inspector.tsx'
 import { NodeBytes } from './node-bytes.tsx'
-import { NodeCopies } from './node-copies.tsx'
+import { useView } from '../../ui/view-store.ts'
+import { rowCopies } from '../copy/copy-row.ts'
 import { NodeDetails } from './node-details.tsx'
 import { findSideEffects } from './side-effects.ts'
 import './inspector.css'
 import './brief-inspector.css'
+
+/** Buttons that copy a row's path, its value, or its bytes as hexadecimal. */
+function NodeCopies({ layout, row }: { readonly layout: Layout; readonly row: number }) {
+  const secretsShown = useView((view) => view.secretsShown)
+  return (
+    <p className="node-copies">
+      Copy{' '}
+      {rowCopies(layout, row, secretsShown).map(({ name, copy }) => (
+        <button key={name} type="button" aria-label={`Copy the ${name}`} onClick={copy}>
+          {name}
+        </button>
+      ))}
+    </p>
+  )
+}
 
 interface InspectorProps {
   /** The first is the current one. */

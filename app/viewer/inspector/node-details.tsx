@@ -1,10 +1,70 @@
 /** The other columns of the inspector: how the bytes become the value, which versions have the field, and what it means. */
-import { secretsIn, type Layout } from '../../../codec/index.ts'
+import { useMemo } from 'react'
+import { type Layout, type NodeShape, secretsIn } from '../../../codec/index.ts'
 import { useView } from '../../ui/view-store.ts'
 import { prefixRow } from '../grid/leaves.ts'
 import { derivation, type Step } from './derivation.ts'
 import { NodeMeaning } from './node-meaning.tsx'
-import { NodeVersions } from './node-versions.tsx'
+import { fieldHistory, spanVersions } from './field-history.ts'
+import { KipText } from '../../text/kip-text.tsx'
+import { schemaPlace } from '../../text/node-place.ts'
+
+// The versions in which a field is sent, and what changed when.
+
+// Which record formats have a row that is not a field of a schema.
+
+/** A sentence about the formats that have such a row; undefined for rows outside of records. */
+export function recordFormat({ words, role }: NodeShape): string | undefined {
+  if (words === undefined || role === 'opaque' || role === 'root') return undefined
+  if (words === 'message.timestamp') return 'Message format v1 only, since Kafka 0.10 (KIP-32).'
+  if (words.startsWith('message.')) return 'Message formats v0 and v1, before Kafka 0.11.'
+  if (/^(batch|record)(\.|$)|^header\.(?!re)/.test(words)) return 'Record batches (magic 2), since Kafka 0.11 (KIP-98).'
+  return undefined
+}
+
+/** A line of all versions with the present one, and the stretches that are alike in words; nothing for what is in no schema. */
+function NodeVersions({ layout, row }: { readonly layout: Layout; readonly row: number }) {
+  const { schema, version } = schemaPlace(layout, row)
+  const shape = layout.shape(row)
+  const { field } = shape
+  const spans = useMemo(
+    () => (field === undefined || schema === undefined ? [] : fieldHistory(field.schema, schema)),
+    [field, schema],
+  )
+  const format = field === undefined ? recordFormat(shape) : undefined
+  if (spans.length === 0)
+    return format === undefined ? null : (
+      <section className="node-versions">
+        <h3 className="visually-hidden">Versions</h3>
+        <p>
+          <KipText text={format} />
+        </p>
+      </section>
+    )
+  const own = schema === layout.subject.schema
+  return (
+    <section className="node-versions">
+      <h3 className="visually-hidden">{own ? 'Versions' : `Versions of ${schema?.name ?? ''}`}</h3>
+      <ol className="version-line" aria-hidden="true">
+        {spans.flatMap(({ from, to, look }) =>
+          Array.from({ length: to - from + 1 }, (_, i) => (
+            <li key={from + i} className={`in-${look}${from + i === version ? ' now' : ''}`}>
+              {from + i}
+            </li>
+          )),
+        )}
+      </ol>
+      <ul className="version-spans">
+        {spans.map((span) => (
+          <li key={span.from} className={`in-${span.look}`}>
+            <i />
+            {spanVersions(span)}, {span.words}
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
 
 interface NodeProps {
   readonly layout: Layout

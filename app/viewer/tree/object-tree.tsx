@@ -1,5 +1,10 @@
 /** The object tree of the bytes around, compact or with every field. Its rows are selected, folded and edited in place. */
 import {
+  type MouseEvent,
+  type PointerEvent,
+  type ReactElement,
+  type Ref,
+  type RefObject,
   useCallback,
   useEffect,
   useEffectEvent,
@@ -8,11 +13,9 @@ import {
   useMemo,
   useRef,
   useState,
-  type ReactElement,
-  type Ref,
 } from 'react'
-import type { VirtualizerHandle } from 'virtua'
-import { selectionStore, type Selection } from '../../document/selection.ts'
+import { Virtualizer, type VirtualizerHandle } from 'virtua'
+import { type Selection, selectionStore } from '../../document/selection.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { useWords } from '../../text/use-words.ts'
 import { showRows } from '../../ui/show-rows.ts'
@@ -22,19 +25,107 @@ import { useView } from '../../ui/view-store.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
 import { offsetDigits } from '../grid/columns.ts'
 import { ALL_CLOSED, ALL_OPEN } from './expansion.ts'
-import { LongTree } from './long-tree.tsx'
+import { usePrinting } from '../../ui/use-printing.ts'
 import { measureColumns } from './row-labels.ts'
 import { TableLine } from './table-line.tsx'
-import { TreeCommands, TreeCommandsProvider, type RowPopup } from './tree-commands.ts'
+import { type RowPopup, TreeCommands, TreeCommandsProvider } from './tree-commands.ts'
 import { TreeHead } from './tree-head.tsx'
 import type { TreeMarks } from './tree-item.ts'
 import { treeKey, treePaste } from './tree-keys.ts'
 import { TreeRow } from './tree-row.tsx'
 import { useListing } from './use-listing.ts'
-import { usePinnedRow } from './use-pinned-row.ts'
 import './tree.css'
 import './tree-widths.css'
 import './row-value.css'
+
+// Keeps a clicked row under the pointer while the editor of another row closes and gives its height back.
+
+/** The row that this event is about to select. */
+const findNewRow = ({ target }: MouseEvent): Element | null =>
+  (target as Element).closest('select, input, textarea')
+    ? null
+    : (target as Element).closest('.tree-row:not(.is-selected)')
+
+/** Empty room in pixels before the first row (negative) or after the last, for what scrolling cannot make up. */
+const setSlack = (tree: HTMLElement, slack: number): void => tree.style.setProperty('--slack', `${slack}px`)
+
+/** `handlers` go on the tree. Call `restore` when a new selection is rendered; `reveal` runs after each correction. */
+function usePinnedRow(element: RefObject<HTMLElement | null>) {
+  const pinned = useRef<{ row: Element; top: number }>(null)
+  const leavesEditor = (event: MouseEvent): boolean =>
+    findNewRow(event) !== null && event.currentTarget.querySelector('.is-editing:focus-within') !== null
+
+  const restore = (reveal: () => void): void => {
+    const [tree, pin] = [element.current!, pinned.current]
+    pinned.current = null
+    setSlack(tree, 0)
+    if (!pin?.row.matches('.is-selected')) return reveal()
+    const drift = (): number => Math.round(pin.row.getBoundingClientRect().top - pin.top)
+    const correct = (): void => {
+      setSlack(tree, 0)
+      tree.scrollBy(0, drift())
+      setSlack(tree, drift())
+      tree.scrollBy(0, drift())
+      reveal()
+    }
+    correct()
+    if (pin.row.parentElement === tree) return
+    // A virtualised tree moves its rows in its own ResizeObserver, which runs before this one.
+    const observer = new ResizeObserver(() => {
+      observer.disconnect()
+      if (pin.row.isConnected && pin.row.matches('.is-selected')) correct()
+    })
+    observer.observe(pin.row)
+  }
+
+  const handlers = {
+    // The editor keeps the focus until the click: its error message would go, and the release would hit another row.
+    onMouseDown: (event: MouseEvent): void => {
+      if (leavesEditor(event)) event.preventDefault()
+    },
+    onClickCapture: (event: MouseEvent<HTMLElement>): void => {
+      const row = findNewRow(event)
+      pinned.current = row && { row, top: row.getBoundingClientRect().top }
+      if (leavesEditor(event)) event.currentTarget.focus({ preventScroll: true })
+    },
+    onKeyDownCapture: (): void => void (pinned.current = null),
+    onPointerLeave: (event: PointerEvent<HTMLElement>): void => {
+      pinned.current = null
+      // A finger leaves before its click.
+      if (event.pointerType === 'mouse') setSlack(event.currentTarget, 0)
+    },
+  }
+  return { handlers, restore }
+}
+
+// The rows of a long tree: only those in view are in the page, and all of them on paper.
+
+/** Pixels of a row, before it is measured. */
+const ROW_HEIGHT = 25
+
+interface LongTreeProps {
+  readonly entries: readonly number[]
+  readonly row: (entry: number) => ReactElement
+  /** The index of the active line. It is always rendered, because it can have the focus; the tree first scrolls to it. */
+  readonly active: number
+  readonly ref: RefObject<VirtualizerHandle | null>
+}
+
+/** Scrolls within the tree element around it. */
+function LongTree({ entries, row, active, ref }: LongTreeProps) {
+  const begin = useEffectEvent(() => {
+    if (active > 0) ref.current?.scrollToIndex(active, { align: 'center' })
+  })
+  useEffect(() => {
+    begin()
+  }, [])
+  if (usePrinting()) return entries.map(row)
+  return (
+    <Virtualizer ref={ref} data={entries} itemSize={ROW_HEIGHT} bufferSize={100} keepMounted={[active]}>
+      {row}
+    </Virtualizer>
+  )
+}
 
 /** Rows and cells up to which all are in the page; beyond, the page has only those in view. */
 const MAX_RENDERED_ENTRIES = 400

@@ -1,7 +1,7 @@
 import { bytesText } from '../../../codec/index.ts'
 import { describe, expect, it } from 'vitest'
-import { elementNoun } from './element-noun.ts'
-import { typeAhead } from './type-ahead.ts'
+import { elementNoun } from './growth.ts'
+import { typeAhead } from './tree-keys.ts'
 
 describe('elementNoun', () => {
   it.each([

@@ -8,7 +8,7 @@ import {
   schemaLines,
   type Layout,
 } from '../../../../codec/index.ts'
-import { fieldNames, pathOfNames, rowOfField } from './schema-place.ts'
+import { fieldNames, pathOfNames, rowOfField } from './schema-source.tsx'
 
 function smallest(name: string, version: number): Layout {
   const { apiKey, request } = getApi(name)!

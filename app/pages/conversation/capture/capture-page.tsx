@@ -1,15 +1,16 @@
 /** The page of a capture, of another file with many frames, or of live traffic: its tabs, and the selected exchange. */
-import { Suspense, useEffect, useRef, useState, type ReactNode } from 'react'
+import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
 import { currentEntry, currentUrl, goBack, pushUrl } from '../../../routing/browser-history.ts'
 import {
   CAPTURE_TABS,
   captureConversation,
   type CaptureTab,
+  useConversation,
   useConversationState,
 } from '../../../features/conversation/conversation-store.ts'
 import { keepFiles } from '../../../features/conversation/kept-files.ts'
-import { defaultTab } from '../../../features/conversation/open-files.ts'
+import { defaultTab, openFiles } from '../../../features/conversation/open-files.ts'
 import { replaceAddress, type Visit } from '../../../routing/router.ts'
 import type { ShowSource } from '../../../features/state/state-value.tsx'
 import { Splitter } from '../../../ui/splitter.tsx'
@@ -18,11 +19,13 @@ import { Chips, ConversationList, type TabProps } from './conversation-list.tsx'
 import { focusList, isPageKey } from './conversation-rows.tsx'
 import { ExchangeView } from './exchange-view.tsx'
 import { openAddressed } from './open-addressed.ts'
-import { MissingFile } from './missing-file.tsx'
+import { take } from '../../../features/paste/take.ts'
+import { FileButton } from '../../../ui/file-button.tsx'
 import { FileHead } from './file-head.tsx'
 import { FILTER_FIELD } from './filter-field.tsx'
 import { Overview } from './overview/overview.tsx'
-import { RecordsTab } from './records-tab.tsx'
+import { RecordsView } from '../../../features/records/records-view.tsx'
+import type { RecordRow } from '../../../workers/conversation/record-list.ts'
 import { Tabs } from '../../../ui/tabs.tsx'
 import { LiveHead } from '../live/live-head.tsx'
 import { NoTap } from '../live/no-tap.tsx'
@@ -30,6 +33,44 @@ import { SequenceMenus, SequenceTab } from '../sequence/lazy-sequence.ts'
 import './capture-page.css'
 import './exchange-table.css'
 import '../live/live-page.css'
+
+/** The Records tab of a capture. A row opens its exchange at the bytes of the record. */
+function RecordsTab({ onOpen }: TabProps) {
+  const conversation = useConversation()
+  const hasSelection = useConversationState(({ selected }) => selected !== null)
+  const select = (record: RecordRow): void =>
+    void conversation.select(record.exchange, undefined, { isResponse: record.isResponse, path: undefined, record })
+  return (
+    <RecordsView
+      onPreview={hasSelection ? select : undefined}
+      onOpen={(row) => {
+        select(row)
+        onOpen()
+      }}
+    />
+  )
+}
+
+/** What an address with a capture shows where the file is not there: it stays on the machine of the person who opened it. */
+function MissingFile() {
+  const name = visibleText(new URLSearchParams(currentUrl().search).get('capture') ?? '')
+  return (
+    <main id="main" className="missing-file" tabIndex={-1} data-page="conversation">
+      <h1 tabIndex={-1}>Open {name === '' ? 'a capture' : name} to continue</h1>
+      <p>
+        The URL has the filter and the selected exchange, but not the file: files stay on the machine where they are
+        opened. Choose the file again, or drop it here.
+      </p>
+      <FileButton
+        look="solid"
+        label="The file of the conversation"
+        onFiles={(files) => void take(files).then((isPaste) => isPaste && openFiles(files))}
+      >
+        Choose the file
+      </FileButton>
+    </main>
+  )
+}
 
 /** Windows that show either the list or the exchange. */
 const ONE_PART = '(max-width: 1023px)'

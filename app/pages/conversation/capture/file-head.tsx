@@ -6,10 +6,34 @@ import { FRONT_HREF, navigate } from '../../../routing/router.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { focusList } from './conversation-rows.tsx'
-import { EncryptedNote } from './encrypted-note.tsx'
+import { take } from '../../../features/paste/take.ts'
+import { FileButton } from '../../../ui/file-button.tsx'
+import { warn } from '../../../ui/messages.ts'
 import { FilterField } from './filter-field.tsx'
 import { Remarks, SaveMenu } from './head-parts.tsx'
 import { TopicNamesNote } from './topic-names-note.tsx'
+
+const refuse = (): void =>
+  warn('This is not a TLS key log: it has no line such as CLIENT_RANDOM or CLIENT_TRAFFIC_SECRET_0.')
+
+/** Offers to decrypt the connections that lack a key. */
+function EncryptedNote({ count }: { readonly count: number }) {
+  return (
+    <p className="encrypted-note">
+      <span>
+        No key for {formatCount(count, 'TLS connection')}. Drop a key log (SSLKEYLOGFILE) here to decrypt. Keys stay in
+        this tab and are never stored.
+      </span>
+      <FileButton
+        look="line"
+        label="TLS key log"
+        onFiles={(files) => void take(files, refuse, { setText: refuse, setFile: refuse })}
+      >
+        Add key log
+      </FileButton>
+    </p>
+  )
+}
 
 export function FileHead({ state }: { readonly state: ConversationState }) {
   const conversation = useConversation()
