@@ -5,7 +5,7 @@ import { getApi, listApis, SIDES } from '../codec/index.ts'
 import type { Arguments } from './command.ts'
 import { UsageError } from './usage-error.ts'
 
-/** Options and arguments, as `options` allows them; `-h` and `--help` are always allowed. */
+/** `-h` and `--help` are always allowed. */
 export function readArguments(args: readonly string[], options: NonNullable<ParseArgsConfig['options']>): Arguments {
   const all = { ...options, help: { type: 'boolean', short: 'h' } as const }
   try {
@@ -24,7 +24,7 @@ export function fileOf({ positionals }: Pick<Arguments, 'positionals'>): string 
   return positionals[0]
 }
 
-/** What to do with hexadecimal that was given in place of a file name; empty for other names. */
+/** Advice for a file name that looks like hex bytes; empty for other names. */
 export const hexAdvice = (name: string): string =>
   /^(?:0x)?(?:[\da-f]{2}[\s:]*){4,}$/i.test(name)
     ? '. Bytes are read from a file or from standard input: echo ... | wirescope decode'
@@ -35,14 +35,13 @@ export const textOption = ({ values }: Arguments, name: string): string | undefi
 
 export const flagOption = ({ values }: Arguments, name: string): boolean => values[name] === true
 
-/** A whole number within bounds. */
 export function integerOption(args: Arguments, name: string, least: number, most: number): number | undefined {
   const text = textOption(args, name)
   if (text === undefined) return undefined
   return toInteger(text, `--${name}`, least, most)
 }
 
-/** A whole number; `what` is its name in the message. A `v` before a version is allowed. */
+/** `what` names the value in the error message. A `v` before a version is allowed. */
 export function toInteger(text: string, what: string, least: number, most: number): number {
   const digits = /^v?(-?\d{1,16})$/.exec(text)?.[1]
   const value = Number(digits)
@@ -51,7 +50,7 @@ export function toInteger(text: string, what: string, least: number, most: numbe
   return value
 }
 
-/** One word of a list. */
+/** One of `choices`, in any case. */
 export function choiceOption<T extends string>(args: Arguments, name: string, choices: readonly T[]): T | undefined {
   const text = textOption(args, name)
   if (text === undefined) return undefined

@@ -2,7 +2,7 @@
 import { EXIT } from './command.ts'
 import { type Io, OutputClosed } from './io.ts'
 
-/** A failure can lie in the rest of the input, but nobody wants to wait long for `| head`. In microseconds. */
+/** The rest of the input can hold a failure, but `| head` should return soon. */
 const MAX_CPU_TIME = 2e6
 
 /**

@@ -1,10 +1,9 @@
-/** Colours of a terminal, by their meaning. Without colours the text does not change. */
+/** Terminal colours, named by their meaning. */
 import type { Region } from '../codec/index.ts'
 import type { Io } from './io.ts'
 
 export type Ink = Region | 'dim' | 'bold' | 'error' | 'warning'
 
-/** Text in a colour. */
 export type Paint = (ink: Ink, text: string) => string
 
 /** SGR codes, so the terminal's own palette is used. */

@@ -1,4 +1,7 @@
-/** The input and output of the command: files, standard input, its two outputs, and whether they are terminals. */
+/**
+ * All that a command needs of its process: files, standard streams, signals and the browser. Tests supply their own
+ * `Io`.
+ */
 import {
   accessSync,
   closeSync,
@@ -21,9 +24,7 @@ import { Interrupt, markIdle, openPipe } from './live-input.ts'
 import { node } from './node-modules.ts'
 import { UsageError } from './usage-error.ts'
 
-// Opens an address in the browser, with the system's own command.
-
-/** Programs and their arguments before the address. Without a shell, so nothing in an address can be a command. */
+/** The commands that open a URL. They run without a shell, so nothing in a URL can be executed. */
 const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
   darwin: ['open'],
   win32: ['rundll32', 'url.dll,FileProtocolHandler'],
@@ -44,7 +45,7 @@ export interface Io {
   readonly read: (name: string | undefined) => Promise<Uint8Array>
   /** The same in chunks, as they arrive. An empty one means that a pipe is idle. With `mayReuse`, each can overwrite the last. */
   readonly chunks: (name: string | undefined, mayReuse?: boolean) => AsyncIterable<Uint8Array>
-  /** The paths of what is in a folder; undefined for a file. */
+  /** The paths of a folder's entries; undefined for a file. */
   readonly filesIn: (name: string) => Promise<readonly string[] | undefined>
   /** Whether it is a readable regular file, which unlike a pipe can be read twice. */
   readonly isFile?: (name: string) => boolean
@@ -58,7 +59,7 @@ export interface Io {
   readonly note: (text: string) => void
   /** Writes a line to standard error that the next one replaces; undefined if standard error is not a terminal. */
   readonly status?: (text: string) => void
-  /** Makes a file, or empties it. Rejects with UsageError if that is not possible. */
+  /** Creates or truncates a file. Rejects with UsageError. */
   readonly create: (name: string) => Promise<OutputFile>
   /** Resolves when the user ends the command with Ctrl+C, or the system does. */
   readonly stopped: () => Promise<void>
@@ -68,7 +69,7 @@ export interface Io {
   readonly isInterrupted?: () => Promise<boolean>
   /** Whether output is discarded, so that it need not be made. */
   readonly isOutputClosed?: () => boolean
-  /** Opens an address in the browser. Resolves to whether that could be tried. */
+  /** Resolves to whether the system's command for opening URLs could be started. */
   readonly openAddress: (address: string) => Promise<boolean>
   /** The folder of the site that is part of the package. */
   readonly site: string
@@ -81,13 +82,12 @@ export interface OutputFile {
   readonly close: () => Promise<void>
 }
 
-/** Bytes that are read from a file at once. */
 const CHUNK = 1 << 20
 
-/** How long a command that was stopped waits for somebody who reads its output, in milliseconds. */
+/** How long a stopped command waits for its output to be read. */
 const PATIENCE = 2000
 
-/** Thrown when nobody reads the output any more, for example after `| head`. */
+/** Thrown when standard output is closed, for example after `| head`. */
 export class OutputClosed extends Error {}
 
 /** The input and output of this process. */
@@ -114,7 +114,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
   const isClosed = (): boolean => closed
   let giveUp = (): void => undefined
   const givenUp = new Promise<void>((resolve) => (giveUp = resolve))
-  /** Ends the output if nobody has read it for a while, as behind a `less` that waits. */
+  /** Abandons the output if the reader makes no progress, as when `less` waits for a key. */
   const waitForReader = (before = -1): void => {
     const left = stdout.writableLength
     if (left > 0 && left === before) {
@@ -155,7 +155,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
         throw new UsageError(`${name} cannot be written: ${reasonOf(error as NodeJS.ErrnoException)}`)
       }
     },
-    // Only once: who presses Ctrl+C again does not want to wait.
+    // Only once: a second Ctrl+C ends the process at once.
     stopped: () =>
       new Promise((resolve) => {
         for (const signal of ['SIGINT', 'SIGTERM'] as const)
@@ -169,7 +169,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     closePipes: () => interrupt.closePipes(),
     isGivenUp: () => closed && stdout.writableLength > 0,
     openAddress,
-    // The built command is in a folder beside it.
+    // `lib/site/` is beside `lib/cli/`.
     site: fileURLToPath(new URL('../site', import.meta.url)),
     outIsTerminal: stdout.isTTY,
     env,
@@ -219,7 +219,7 @@ async function* readable(stream: AsyncIterable<unknown>, name: string | undefine
     for await (const chunk of stream) yield plainBytes(chunk as Buffer)
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    // Errors of the one who reads are not about the file.
+    // An error without a code comes from the consumer, not from the file.
     if (code === undefined) throw error
     const reason = `${reasonOf(error as NodeJS.ErrnoException)}${hexAdvice(name ?? '')}`
     throw new UsageError(`${name ?? 'standard input'} cannot be read: ${reason}`)

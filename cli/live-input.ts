@@ -45,7 +45,10 @@ export class Interrupt {
     }
   }
 
-  /** The writer can be gone before this process has handled the same signal, so a no takes a moment. */
+  /**
+   * The writer can exit before this process has handled the same signal, so this waits a moment before it returns
+   * false.
+   */
   async hasHappened(): Promise<boolean> {
     if (this.#hasReadPipe && !this.#hasHappened) await new Promise((resolve) => setTimeout(resolve, FLUSH_MS))
     return this.#hasHappened

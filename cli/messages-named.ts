@@ -1,4 +1,4 @@
-/** Finds messages by the names that people use. */
+/** Finds message schemas by the name of a message or of its API. */
 import type { MessageSchema, Side } from '../codec/index.ts'
 import { getMessage, listMessages, messageOf, SIDES } from '../codec/index.ts'
 import { apiNamed } from './arguments.ts'

@@ -24,8 +24,6 @@ import { columns } from './help.ts'
 import type { Io } from './io.ts'
 import { UsageError } from './usage-error.ts'
 
-// Finds a field or a structure of a frame by its path.
-
 interface Place {
   readonly layout: Layout
   readonly row: number

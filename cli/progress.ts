@@ -2,7 +2,7 @@
 import { setImmediate } from 'node:timers/promises'
 import type { Io } from './io.ts'
 
-/** Shorter work needs no message. */
+/** Shorter work shows no progress. */
 const PATIENCE_MS = 1000
 const EVERY_MS = 100
 
@@ -17,7 +17,6 @@ export class Progress {
     this.#started = now()
   }
 
-  /** Shows the next step. */
   step(text: string): void {
     const { status } = this.io
     const now = this.now()

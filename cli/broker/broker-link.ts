@@ -5,7 +5,7 @@ import type { ConnectionOptions } from 'node:tls'
 import type { BrokerAddress } from '../../codec/index.ts'
 import { node } from '../node-modules.ts'
 
-/** Contents of files in PEM form, and the name for which the certificate of the brokers has to be valid. */
+/** `ca`, `cert` and `key` are PEM text. `servername` is the name that the brokers' certificates must have. */
 export interface TlsOptions {
   readonly ca?: string
   readonly cert?: string
@@ -15,10 +15,12 @@ export interface TlsOptions {
   readonly checkServerIdentity?: () => undefined
 }
 
-/** Each side can end before the other, nothing waits for more bytes, and little waits for a slow reader. */
+/**
+ * Half-open so that each direction ends on its own, without Nagle's delay, and with little buffering for a slow reader.
+ */
 export const SOCKET_OPTIONS = { allowHalfOpen: true, noDelay: true, highWaterMark: 1 << 18 }
 
-/** How long a broker may take to accept a connection: as long as clients wait for one. */
+/** As long as Kafka's clients wait for a connection. */
 const MOST_WAIT = 10_000
 
 export const addressText = ({ host, port }: BrokerAddress): string =>
@@ -55,7 +57,7 @@ export function connectTo(
   })
 }
 
-/** Addresses that stand for all of this machine, and where a connection to them arrives. */
+/** The wildcard addresses, and where a connection to each arrives. */
 const ALL: Readonly<Record<string, string>> = { '0.0.0.0': '127.0.0.1', '::': '::1' }
 
 /** Whether a connection to a host arrives at a listener with this address, if both have the same port. */

@@ -37,7 +37,9 @@ export async function readTlsOptions(args: Arguments, io: Io): Promise<TlsOption
   return flagOption(args, 'tls') || Object.keys(tls).length > 0 ? tls : undefined
 }
 
-/** Finds useless files before the first connection does. `sourceOf` names where a part came from. */
+/**
+ * Rejects unusable files before the first connection. `sourceOf` names the option or property that a part came from.
+ */
 export function checkTlsFiles(tls: TlsOptions, sourceOf = (part: (typeof FILES)[number]): string => `--${part}`): void {
   const { cert, key } = tls
   if ((cert === undefined) !== (key === undefined))

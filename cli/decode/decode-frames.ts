@@ -46,7 +46,7 @@ export interface OpenOptions {
   readonly onLimit?: (note: string) => void
 }
 
-/** `chosen`: the options that apply to every frame. */
+/** `chosen` is what the options say about every frame. */
 export async function* decodeFrames(
   { count, frames }: Pick<FoundInput, 'count' | 'frames'>,
   chosen: Partial<FrameSpec>,

@@ -1,4 +1,4 @@
-/** The help of `wirescope decode`, and the part of it that `wirescope picture` has too. */
+/** The help of `wirescope decode`, and the parts that other commands share. */
 import { KEYLOG_HELP } from '../frames/tls-keys.ts'
 import { TOPIC_NAME_HELP } from '../frames/topic-names.ts'
 import { columns } from '../help.ts'

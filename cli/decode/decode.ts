@@ -108,10 +108,9 @@ function* frameParts(
   if (found.length > 0) yield ['', ...found]
 }
 
-/** Texts that are written at once. */
 const AT_ONCE = 1000
 
-/** Writes texts with `end` after each, some at once: the text of a large frame is many times as long as the frame. */
+/** Writes the texts in batches, each followed by `end`. The output for a large frame is too long for one string. */
 async function writeAll(parts: Iterable<Iterable<string>>, io: Io, end = ''): Promise<void> {
   const waiting: string[] = []
   const write = (): Promise<void> => io.write(waiting.splice(0).join(end) + end)

@@ -58,7 +58,7 @@ export function findings(frame: DecodedFrame, paint: Paint, showSecrets: boolean
   const said = [...problems, ...inside].map(formatProblem)
   const isMistake = rootCause && problems.some(({ severity }) => isBroken(severity))
   const mistake = isMistake ? withoutEnd(formatRootCause(rootCause, explanations[0]), said) : ''
-  // Then its sentence says so.
+  // A doubtful explanation says so itself, and gets no label.
   const isPossible = rootCause?.problem === undefined && explanations[0]?.doubt !== undefined
   const label = found.sure ? 'Cause' : 'Likely cause'
   const unlessSaid = (text: string): string => (text === mistake ? '' : `: ${text}`)
@@ -96,7 +96,7 @@ function foldConsequences(lines: readonly string[], paint: Paint): string[] {
   return more > 0 ? [...shown, `  and ${more} more (--format json lists all)`] : shown
 }
 
-/** A text without a sentence at its end that was already said. */
+/** Removes the last sentence of the text if it is among those already printed. */
 function withoutEnd(text: string, said: readonly string[]): string {
   const end = said.find((sentence) => text.endsWith(sentence)) ?? ''
   return text.slice(0, text.length - end.length).trim()
@@ -104,7 +104,10 @@ function withoutEnd(text: string, said: readonly string[]): string {
 
 const MOST_OTHERS = 5
 
-/** How many fits are not listed. One API can be among them in several ways: as a request, a response, or a body alone. */
+/**
+ * Counts the alternatives that are not listed. One API can fit in several ways: as a request, a response, or a bare
+ * body.
+ */
 function moreText(others: readonly OtherFit[]): string[] {
   if (others.length === 0) return []
   const apis = new Set(others.flatMap(({ spec }) => spec.apiKey ?? []))

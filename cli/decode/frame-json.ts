@@ -29,7 +29,7 @@ import type { DecodedFrame } from './decode-frames.ts'
 import { otherFits } from './other-fits.ts'
 import type { Json } from './json-pieces.ts'
 
-/** One element of `frames`, or one line of JSON Lines. Its long lists can be gone through once. */
+/** One element of `frames`, or one line of JSON Lines. Its long lists are generators, and can be iterated once. */
 export function frameJson(frame: DecodedFrame, showSecrets: boolean): Record<string, Json> {
   const { bytes, diagnosis, spaces, found } = frame
   const { layout, rootCause, explanations } = diagnosis

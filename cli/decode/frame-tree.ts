@@ -1,12 +1,12 @@
-/** A decoded frame as a tree in text, in colours where there are any. */
+/** Prints a decoded frame as an indented tree. */
 import type { Layout, Words } from '../../codec/index.ts'
 import { describeRow, hexDigits, lengthText, shownValue, typeText } from '../../codec/index.ts'
 import type { Paint } from '../colours.ts'
 
-/** One line for each row: name, type, value, [offset, size], and with words the description. */
+/** One line for each row: name, type, value, [offset, size], and the description if `words` is given. */
 export function* treeLines(layout: Layout, paint: Paint, showSecrets: boolean, words?: Words): Iterable<string> {
   if (layout.rowCount === 0) return
-  // A frame can have millions of rows, and the time goes with the number of strings that are joined.
+  // A frame can have millions of rows, and the time grows with the number of strings that are joined.
   const root = new Indent('', '')
   const open = [{ end: layout.rowCount, indent: root }]
   for (let row = 0; row < layout.rowCount; row++) {

@@ -56,7 +56,7 @@ function recordsLeftOut([first, ...others]: readonly string[]): string[] {
 const MOST_SKIPS = 20
 const LONGEST_SKIP = 100
 
-/** What was skipped. Beside a password or a token it can show the same in another form, and is masked. */
+/** Skipped text near a password or token can repeat it in another encoding, so it is masked. */
 export function skippedIn({ skipped }: Pick<ParsedInput, 'skipped'>, hide: boolean): ParsedInput['skipped'] {
   return skipped.map((part) => (hide || textHasSecrets(part.text) ? { ...part, text: MASK } : part))
 }

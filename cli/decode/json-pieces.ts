@@ -1,15 +1,12 @@
-/**
- * JSON in pieces. That of a large frame is many times as long as the frame, and can be longer than the longest string
- * there can be.
- */
+/** Serialises JSON piece by piece, because that of a large frame can exceed the maximum length of a string. */
 import { visibleJson } from '../../codec/index.ts'
 
-/** A value for JSON. A list that is made while it is written needs no memory for its elements. */
+/** Arrays may be generators, so their elements need not be in memory together. */
 export type Json = null | boolean | number | string | Iterable<Json> | { readonly [key: string]: Json }
 
 /**
- * The text that `visibleJson` gives, after the text `before`. Each line begins with `line`, a line break and a margin;
- * without it all is in one line.
+ * Yields `before`, and then the same text as `visibleJson`. `line` is the line break and indentation that start each
+ * line; if it is empty, the output is one line.
  */
 export function* jsonPieces(value: Json, line = '', before = ''): Iterable<string> {
   const indent = line === '' ? 0 : 2
@@ -36,5 +33,5 @@ const isSimple = (value: Json): value is null | boolean | number | string => typ
 
 const isIterable = (value: object): value is Iterable<Json> => Symbol.iterator in value
 
-/** Whether there is no list and no other object in the object. Then its text is made at once, which is faster. */
+/** An object with only scalar values is serialised in one call, which is faster. */
 const isFlat = (value: object): boolean => !isIterable(value) && Object.values(value).every(isSimple)

@@ -59,7 +59,7 @@ async function* findInCapture(
   progress: Progress,
 ): AsyncGenerator<FoundSection, undefined> {
   const listed = new ListedChunks(list)
-  // Reading waits until its section is taken.
+  // Reading pauses until the section has been consumed.
   const sections = new PassThrough({ objectMode: true, highWaterMark: 1 })
   async function* follow(chunks: Input['chunks']): Input['chunks'] {
     for await (const chunk of chunks) {

@@ -1,4 +1,4 @@
-/** For bytes that do not show what they are: the other possibilities, with the options that choose them. */
+/** Lists the other ways to decode ambiguous bytes, with the options that select each. */
 import type { FrameSpec } from '../../codec/index.ts'
 import { getApi, groupCandidates, listFormats } from '../../codec/index.ts'
 import type { DecodedFrame } from './decode-frames.ts'
@@ -10,7 +10,7 @@ export interface OtherFit {
   readonly spec: FrameSpec
 }
 
-/** Topics of Kafka's own that closed records could be of. */
+/** The internal topics that undecoded records could belong to. */
 const topicFits = ({ found, spaces }: Pick<DecodedFrame, 'found' | 'spaces'>): OtherFit[] =>
   [...new Set(spaces.map(({ subject }) => subject.possibleTopic))].flatMap((topic) =>
     topic === undefined

@@ -87,7 +87,7 @@ export interface ReadFrames {
 /** What to read, and how. */
 export interface FrameOptions {
   readonly inputs: Inputs
-  /** That of the file, if it was read already. */
+  /** The file's bytes, if they were read already. */
   readonly content?: Uint8Array
   readonly form: InputForm | undefined
   /** Applies to every frame. */

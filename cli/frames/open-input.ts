@@ -28,7 +28,7 @@ export interface Inputs {
 
 interface OpenOptions {
   readonly note: Io['note']
-  /** Is told of truncated or corrupt compression. */
+  /** Called if the compression is truncated or corrupt. */
   readonly onDamage?: () => void
 }
 
@@ -72,7 +72,7 @@ async function* followKeyLogs(chunks: SourceInput['chunks'], { keyLogs, tls }: I
 
 interface ReadInputsOptions extends Pick<ReadOptions, 'sink' | 'onClose'> {
   readonly progress: Progress
-  /** Leaves it to a later reading to say what is wrong with the input. */
+  /** Prints no notes, because a later pass will. */
   readonly isQuiet?: boolean
   /** Wraps the chunks of each input, to print between them. */
   readonly follow?: (chunks: SourceInput['chunks']) => SourceInput['chunks']

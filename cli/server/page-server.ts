@@ -1,7 +1,7 @@
 /**
- * Serves the site, and the data of `tap` or `serve`, only to this machine and only to this page. Other sites that are open in the
- * same browser can send requests here too, so each request is checked: the host against rebound names, the origin and the secret
- * against other pages and other people on this machine.
+ * Serves the site, and the data of `tap` or `serve`, only to this machine and only to our own page. Other sites in the
+ * same browser can send requests here too, so each request is checked: its Host against DNS rebinding, and its Origin
+ * and token against other pages and other users of this machine.
  */
 import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
@@ -22,21 +22,23 @@ export interface PageOptions {
   readonly secret: string
   /** Tells the page what to show. Without it the URL is that of the front page, which needs no token. */
   readonly query: string | undefined
-  /** Of the first page. */
+  /** The path of the first page. */
   readonly path?: string
   readonly routes: Routes
 }
 
 export interface Page {
-  /** The address with the secret. */
+  /** The page's URL, with the token. */
   readonly address: string
-  /** An address that leads there once: programs that are started with it show it to everybody on this machine. */
+  /**
+   * A single-use URL that redirects to the page. The browser gets this one, because other users can see its arguments.
+   */
   readonly ticket: () => string
-  /** Ends when the pages have what is kept, or after a short time. */
+  /** Resolves when open pages have received the buffered frames, or after a timeout. */
   readonly close: () => Promise<void>
 }
 
-/** How long pages have to take the last frames, in milliseconds. */
+/** How long open pages get to receive the last frames. */
 const MOST_WAIT = 500
 
 const SAFE: Readonly<Record<string, string>> = {
@@ -102,7 +104,7 @@ async function respond(response: ServerResponse, route: Route | undefined): Prom
   }
 }
 
-/** The names of the page's server, as browsers write them: without port 80. */
+/** The valid values of the Host header, as browsers write them: without port 80. */
 export const hostsOf = (port: number): string[] =>
   ['127.0.0.1', 'localhost'].map((name) => new URL(`http://${name}:${String(port)}`).host)
 
@@ -112,7 +114,7 @@ const NEVER_KEPT = { 'cache-control': 'no-store' }
 
 const refuse = (response: ServerResponse): void => void response.writeHead(403, { ...SAFE, ...NEVER_KEPT }).end()
 
-/** Browsers name the origin of each request that changes something, and say of all whether they come from another site. */
+/** Browsers send Origin with each request that can change something, and Sec-Fetch-Site with all of them. */
 function isFromPage({ headers }: IncomingMessage, host: string, secret: string): boolean {
   const { origin = `http://${host}`, 'sec-fetch-site': site = 'same-origin' } = headers
   const given = Buffer.from(String(headers['x-wirescope-secret'] ?? ''))

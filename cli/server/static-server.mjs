@@ -1,6 +1,6 @@
 /**
  * Serves a folder like GitHub Pages: adds the slash after folders, sends 404.html for missing files, compresses text, and
- * sends nothing from outside the folder. The command serves its page with it, and `npm start` the whole site.
+ * sends nothing from outside the folder. The CLI serves its page with it, and `npm start` the whole site.
  */
 // @ts-check
 import { createReadStream } from 'node:fs'
@@ -46,12 +46,12 @@ export function createStaticServer(folder, mount = '/') {
 }
 
 /**
- * Answers requests with the files of a folder.
+ * Responds with the files of a folder.
  * @param {string} folder
  * @param {object} options
  * @param {string} [options.mount]
- * @param {string} [options.page] the file that is sent for addresses of pages that have no file of their own
- * @param {Readonly<Record<string, string>>} [options.headers] sent with each answer
+ * @param {string} [options.page] the file that is sent for URLs of pages that have no file of their own
+ * @param {Readonly<Record<string, string>>} [options.headers] sent with each response
  * @returns {import('node:http').RequestListener}
  */
 export function filesOf(folder, { mount = '/', page, headers = {} }) {

@@ -1,14 +1,14 @@
-/** What a tap keeps, and then what comes, as a capture that never ends. */
+/** Streams the tap's buffered and future frames as an endless pcapng capture. */
 import { ConversationWriter } from '../../codec/index.ts'
 import type { KeptFrames } from './kept-frames.ts'
 import { readKept, type Step } from './read-kept.ts'
 
-/** `skipsCleared`: without the frames that somebody cleared in a page. */
+/** With `skipsCleared`, it leaves out the frames that were cleared in a page. */
 export async function* captureStream(kept: KeptFrames, skipsCleared = false): AsyncGenerator<Uint8Array> {
   const { list } = kept
-  // The tap masks frames before it keeps them.
+  // The buffer's frames are masked already.
   const writer = new ConversationWriter(list, { format: 'pcapng', showSecrets: true })
-  /** Of the last frame or close. */
+  /** The time of the last frame or close. */
   let time = 0
   const write = (step: Step): void => {
     if ('bytes' in step) {

@@ -1,7 +1,4 @@
-/**
- * Clients and a broker for `wirescope tap --example`: they send again, through the tap, what real ones have sent. So people can try
- * the tap without a cluster.
- */
+/** `wirescope tap --example`: stand-ins for clients and a broker, which replay the sample captures through the tap. */
 import { once } from 'node:events'
 import type { AddressInfo, Socket } from 'node:net'
 import { basename, join } from 'node:path'
@@ -31,7 +28,7 @@ interface Ends {
 
 export interface Example {
   readonly broker: TapOptions['brokers'][number]
-  /** Sends everything to the tap at this address, as fast as it was. Ends early when `signal` says so. */
+  /** Replays the recordings to the tap at this address, at their original speed, until `signal` aborts. */
   readonly play: (address: string, signal: AbortSignal) => Promise<void>
   readonly close: () => void
 }
@@ -87,7 +84,7 @@ async function playOne(frames: readonly Recorded[], open: () => Promise<Ends>, s
     await sleep(Math.max(0, started + time - performance.now()), undefined, { signal })
     const ends = connections.get(connection) ?? (await open())
     connections.set(connection, ends)
-    // A broker answers what it has got.
+    // A response must not overtake its request.
     while (isResponse && ends.broker.bytesRead < ends.asked) await once(ends.broker, 'data', { signal })
     if (!isResponse) ends.asked += bytes.length
     ;(isResponse ? ends.broker : ends.client).write(bytes)

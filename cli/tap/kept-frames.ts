@@ -1,20 +1,19 @@
 /**
- * The newest frames of a tap, up to a number of bytes. The terminal, the file and each page read them from here at their own speed:
- * a slow one loses frames, but never slows the clients, and never fills the memory.
+ * A bounded buffer of the tap's newest frames. The terminal, the file and each page read it at their own pace: a slow
+ * reader loses frames, but never slows the clients or fills the memory.
  */
 import type { Connection, FrameList } from '../../codec/index.ts'
 
 /** What happened between two frames. */
 export interface TapEvent {
-  /** The frame that comes after it. */
+  /** The index of the next frame. */
   readonly at: number
   /** The connection that ended. */
   readonly closed?: Connection
-  /** A sentence for people. */
   readonly remark?: string
 }
 
-/** Frames that are kept and dropped together. */
+/** Frames that share an allocation, and are dropped together. */
 interface Block {
   readonly first: number
   readonly bytes: Uint8Array
@@ -23,11 +22,11 @@ interface Block {
 }
 
 const MOST_BLOCK = 1 << 20
-/** The list has 40 bytes for each frame, and a block where it ends. */
+/** 40 bytes in the frame list, and 8 in `ends`. */
 const EACH = 48
-/** So many frames stay in the list without their bytes, because requests can wait for an answer. */
+/** Frames stay in the list after their bytes are dropped, because a request can still be waiting for its response. */
 const MOST_OPEN = 100_000
-/** In place of each connection that ended before the oldest frame. */
+/** Replaces each connection that ended before the oldest frame. */
 const FORGOTTEN: Connection = { index: -1, names: ['', ''] }
 
 export class KeptFrames {
@@ -82,7 +81,6 @@ export class KeptFrames {
     this.#wake()
   }
 
-  /** No more frames come. */
   end(): void {
     this.isEnded = true
     this.#wake()
@@ -99,7 +97,7 @@ export class KeptFrames {
     return this.#droppedEvents
   }
 
-  /** Events have numbers from 0. */
+  /** Events are numbered from 0. */
   event(number: number): TapEvent | undefined {
     return this.#events[number - this.#droppedEvents]
   }

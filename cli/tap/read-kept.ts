@@ -1,10 +1,10 @@
-/** Reads what a tap keeps, and then what comes, in order and at the speed of the reader. */
+/** Reads the tap's buffered and future frames in order, at the reader's pace. */
 import { setImmediate } from 'node:timers/promises'
 import type { KeptFrames, TapEvent } from './kept-frames.ts'
 
 export interface KeptFrame {
   readonly index: number
-  /** Without secrets. They stay until the next step is asked for. */
+  /** Masked, and valid until the next entries are requested. */
   readonly bytes: Uint8Array
 }
 
@@ -15,11 +15,11 @@ export interface LostFrames {
 
 export type Step = KeptFrame | TapEvent | LostFrames
 
-/** The other connections get a turn after so many bytes or steps. */
+/** After this much, the reader yields to the connections that are being forwarded. */
 const MOST_BYTES = 1 << 16
 const MOST_STEPS = 500
 
-/** Ends when the tap has ended and all was read. `skipsCleared`: as pages do. */
+/** Ends when the tap has ended and everything was read. Pages set `skipsCleared`. */
 export async function* readKept(kept: KeptFrames, skipsCleared = false): AsyncGenerator<readonly Step[]> {
   let next = Math.max(kept.first, skipsCleared ? kept.cleared : 0)
   let event = kept.firstEvent
@@ -27,7 +27,7 @@ export async function* readKept(kept: KeptFrames, skipsCleared = false): AsyncGe
     const steps: Step[] = []
     if (skipsCleared) next = Math.max(next, kept.cleared)
     if (next < kept.first) {
-      // In the middle there is time for this reader before it is too late again.
+      // Resumes in the middle of the buffer, so that the reader does not fall off its end again at once.
       const newer = Math.floor((kept.first + kept.list.length) / 2)
       steps.push({ lost: newer - next })
       next = newer

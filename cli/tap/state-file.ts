@@ -1,4 +1,4 @@
-/** Files that stay when the tap ends. */
+/** The tap's state files, which outlast a run. */
 import { mkdirSync } from 'node:fs'
 import { isAbsolute, join } from 'node:path'
 import type { Io } from '../io.ts'

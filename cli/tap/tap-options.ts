@@ -15,7 +15,7 @@ export const FORWARD_OPTIONS = {
   'allow-remote': { type: 'boolean' },
 } as const
 
-/** `example` takes the place of brokers. */
+/** `example` is the broker of `--example`. */
 export async function forwardOptions(
   args: Arguments,
   io: Io,
@@ -35,7 +35,7 @@ export async function forwardOptions(
     )
   if (tls) checkTlsFiles(tls)
   if (example && tls) throw new UsageError('the broker of --example does not use TLS')
-  // The recorded answers name brokers that are not there, or are others.
+  // The recorded responses name brokers that do not exist here.
   const transparent = example !== undefined || flagOption(args, 'transparent')
   const memory = port === undefined || transparent ? undefined : nodeMemory(io.env, port, brokers)
   return {

@@ -1,4 +1,4 @@
-/** What the tap tells about the connections that it forwards. */
+/** The events that the tap emits for the connections that it forwards. */
 export interface TappedConnection {
   /** `127.0.0.1:43122`. */
   readonly client: string
@@ -20,6 +20,6 @@ export interface ConnectionWatcher {
 
 export interface TapWatcher {
   readonly connected: (connection: TappedConnection) => ConnectionWatcher
-  /** A connection to a broker that failed, and other things that people should know, as a sentence. */
+  /** Gets a sentence for the user, such as why a connection to a broker failed. */
   readonly remark: (text: string) => void
 }

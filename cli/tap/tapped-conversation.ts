@@ -1,18 +1,17 @@
-/** Divides the bytes that go through a tap into frames, masks their secrets, and keeps them. */
+/** Splits the bytes that go through the tap into frames, masks their secrets, and buffers them. */
 import { FrameList, KafkaStream, maskFrame, type PeerClose } from '../../codec/index.ts'
 import { plainBytes } from '../io.ts'
 import { KeptFrames } from './kept-frames.ts'
 import type { ConnectionWatcher, TappedConnection, TapWatcher } from './tap-watcher.ts'
 
 export interface ConversationOptions {
-  /** Bytes of frames that are kept. */
+  /** The size of the buffer in bytes. */
   readonly keep: number
   readonly showSecrets: boolean
-  /** Gets sentences for people. */
   readonly note: (text: string) => void
 }
 
-/** More of them than somebody reads about. */
+/** Further clients that do not speak Kafka are not reported. */
 const MOST_OTHERS = 100
 
 export class TappedConversation implements TapWatcher {
@@ -20,7 +19,7 @@ export class TappedConversation implements TapWatcher {
   readonly kept: KeptFrames
   readonly #options: ConversationOptions
   readonly #started = performance.now()
-  /** The hosts of clients that do not speak Kafka, and what they speak: they often try again. */
+  /** Host and protocol of the clients that do not speak Kafka. They often reconnect, and are reported once. */
   readonly #others = new Set<string>()
   #isFull = false
 

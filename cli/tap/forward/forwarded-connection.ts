@@ -55,7 +55,7 @@ export function forward(connection: Forwarded): void {
 const AS_IT_CAME: Direction = { push: (data) => [data], end: () => [] }
 const UNTOUCHED = { requests: AS_IT_CAME, responses: AS_IT_CAME }
 
-/** The watcher of a connection, whose errors do not reach the connection. */
+/** Wraps the watcher, so that its errors do not break the connection. */
 function watch({ client, name, watcher, remarks }: Forwarded): Required<ConnectionWatcher> {
   const guarded = <Result>(call: () => Result): Result | undefined => {
     try {
@@ -66,7 +66,7 @@ function watch({ client, name, watcher, remarks }: Forwarded): Required<Connecti
     }
   }
   const address = addressText({ host: client.remoteAddress ?? '', port: client.remotePort ?? 0 })
-  // It begins with the first bytes, so that health checks leave nothing behind.
+  // Created at the first bytes, so that health checks are not listed.
   let own: ConnectionWatcher | undefined
   return {
     bytes: (isResponse, data) =>
@@ -115,5 +115,5 @@ function rewriting({ client, broker, name, options, remarks, portOf }: Forwarded
   }
 }
 
-/** What a listener for TLS answers to anything else. */
+/** A TLS listener responds to plaintext with an alert. */
 const isTlsAlert = (data: Uint8Array): boolean => data[0] === 0x15 && data[1] === 3

@@ -11,12 +11,12 @@ export interface KnownNode extends Broker {
 }
 
 export interface NodeMemory {
-  /** Those that the last tap knew at its end. */
+  /** The nodes that the previous run knew. */
   readonly nodes: readonly KnownNode[]
   readonly keep: (nodes: readonly KnownNode[]) => void
 }
 
-/** In a file for each first port. It counts only for the same brokers. */
+/** There is one file for each bootstrap port. It applies only if the bootstrap brokers are the same. */
 export function nodeMemory(env: Io['env'], port: number, brokers: readonly BrokerAddress[]): NodeMemory | undefined {
   const file = stateFile(env, `nodes-${String(port)}.json`)
   if (file === undefined) return undefined
@@ -27,7 +27,7 @@ export function nodeMemory(env: Io['env'], port: number, brokers: readonly Broke
       try {
         writeFileSync(file, JSON.stringify({ brokers: names, nodes }), { mode: 0o600 })
       } catch {
-        // Then the next tap opens the ports when an answer names the brokers.
+        // The next run then opens the ports when a response names the brokers.
       }
     },
   }

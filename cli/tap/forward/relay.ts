@@ -1,10 +1,10 @@
 /** Passes bytes between a client and a broker, at the pace of the slower one. */
 import type { Socket } from 'node:net'
 
-/** Gets the bytes of one side and gives those that go on. */
+/** Turns the bytes that one side sends into those that are forwarded. */
 export interface Direction {
   readonly push: (data: Buffer) => readonly Uint8Array[] | Promise<readonly Uint8Array[]>
-  /** What is left when the side sends no more. */
+  /** Returns what is still buffered when the side ends. */
   readonly end: () => readonly Uint8Array[]
 }
 
@@ -19,9 +19,9 @@ export function relay(
   pass(broker, client, directions.responses, onError)
 }
 
-/** Works without a stream between the sockets, which would take as much time as all the rest for small frames. */
+/** Uses no Transform stream, which would double the time for small frames. */
 function pass(from: Socket, to: Socket, direction: Direction, onError: (error: unknown) => void): void {
-  /** What has to be done before the next bytes. */
+  /** A rewrite in progress. Reading pauses until it is done. */
   let work: Promise<void> | undefined
   let hasEnded = false
 
@@ -72,7 +72,7 @@ function pass(from: Socket, to: Socket, direction: Direction, onError: (error: u
   // It can have ended while the broker was not connected yet.
   if (from.readableEnded) void end()
   from.on('close', () => {
-    // What has arrived still goes on. After that, nobody is left to read what the other side sends.
+    // Forwards what has arrived, and then closes the other socket, whose data would have no receiver.
     void end()
     if (to.writableFinished) to.destroy()
     else to.once('finish', () => to.destroy())

@@ -1,11 +1,11 @@
-/** What people should know of connections, each sentence only once until the matter is over. */
+/** Words connection errors for users, and reports each only once until its cause is gone. */
 import type { PeerCertificate } from 'node:tls'
 import type { TlsOptions } from '../../broker/broker-link.ts'
 
 const UNTRUSTED = 'its certificate is not trusted. Pass its CA certificate with --ca'
 const WITHOUT_TLS = 'it does not seem to use TLS. If so, leave out --tls'
 
-/** Errors of connections in words; others have a message of their own. */
+/** Other errors keep their own message. */
 const REASONS: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'connection refused',
   ENOTFOUND: 'the host name does not resolve',
@@ -17,7 +17,7 @@ const REASONS: Readonly<Record<string, string>> = {
 
 /** The same for connections with TLS, with the option that helps. */
 const TLS_REASONS: Readonly<Record<string, string>> = {
-  // Kafka closes the connection, other programs answer without TLS.
+  // Kafka closes the connection; other programs respond in plaintext.
   ECONNRESET: WITHOUT_TLS,
   ERR_SSL_WRONG_VERSION_NUMBER: WITHOUT_TLS,
   DEPTH_ZERO_SELF_SIGNED_CERT: UNTRUSTED,
@@ -28,10 +28,10 @@ const TLS_REASONS: Readonly<Record<string, string>> = {
   ERR_TLS_CERT_ALTNAME_INVALID: 'its certificate is for another name. Choose one of its names with --servername',
 }
 
-/** What a broker sends about the certificate of the client. Java sends the same for none. */
+/** The TLS alerts about a client certificate. Java sends the same ones if there is no certificate. */
 const REFUSAL = /_ALERT_(?:.*CERTIFICATE|UNKNOWN_CA)/
 
-/** `tls`: how the tap connects, where it uses TLS. */
+/** `tls` has the options of the connection, if it uses TLS. */
 export function reasonOf(error: unknown, tls?: TlsOptions): string {
   if (!(error instanceof Error)) return String(error)
   const { code = '', cert } = error as NodeJS.ErrnoException & { cert?: PeerCertificate }
@@ -52,14 +52,14 @@ export class Remarks {
     this.#say = say
   }
 
-  /** Says a sentence about a matter, unless it is the last one that was said about it. */
+  /** Reports the text, unless it was the last one for this subject. */
   say(matter: string, text: string): void {
     if (this.#said.get(matter) === text) return
     this.#said.set(matter, text)
     this.#say(text)
   }
 
-  /** The matter is over: the same sentence would be news again. */
+  /** Lets the subject's last text be reported again. */
   forget(matter: string): void {
     this.#said.delete(matter)
   }

@@ -1,4 +1,11 @@
-/** The tap: listens on this machine, at one port for the first connection and one for each broker, and forwards to the brokers. */
+/**
+ * The tap's listeners: one bootstrap port, and one more port for each broker.
+ *
+ *   client --> bootstrap port --> the first bootstrap broker that accepts
+ *   client --> port of node 2 --> broker 2, wherever a response last said it is
+ *
+ * When a response names a broker, `portOf` opens that broker's port before the rewritten response reaches the client.
+ */
 import { once } from 'node:events'
 import type { AddressInfo, Server, Socket } from 'node:net'
 import type { Broker, BrokerAddress } from '../../../codec/index.ts'
@@ -9,18 +16,16 @@ import type { KnownNode, NodeMemory } from './node-memory.ts'
 import { reasonOf, Remarks } from './remarks.ts'
 import { node } from '../../node-modules.ts'
 
-// Gives each broker a port of its own, the same one each time if that is free.
-
 const LOWEST = 1024
 const PORTS = 65_536 - LOWEST
 /** How many ports are tried for a broker before any free one is taken. */
 const TRIES = 20
-/** From one try to the next. A larger step seldom meets the port of another broker: most ids are close to each other. */
+/** Node ids are mostly close together, so a large step seldom hits another broker's port. */
 const STEP = 1009
 
 /**
- * The ports that a broker can have, best first. The broker with the id 0 comes after the first port of the tap, then the others
- * in the order of their ids.
+ * The ports to try for a broker, the same on every run. Node 0 gets the port after the bootstrap port, node 1 the next,
+ * and so on.
  */
 const portsFor = (nodeId: number, first: number): number[] =>
   Array.from({ length: TRIES }, (_, i) => {
@@ -45,25 +50,25 @@ async function listenAtOneOf(ports: readonly number[], listen: Listen): Promise<
 }
 
 /**
- * How long a client stays connected that gets no broker. The tap accepts before it knows that, so clients do not wait longer
- * after each try, as they do where nobody listens.
+ * How long a client is held if no broker can be reached. The tap has already accepted the connection, so the client
+ * would not back off as it does after a refusal.
  */
 const PAUSE = 500
 
-/** How long a broker may take to answer before the next one is tried too. */
+/** How long a broker may take to accept before the next one is tried too. */
 const PATIENCE = 1000
 
 export interface TapOptions {
-  /** Brokers to begin with. The others are found in their answers. */
+  /** The bootstrap brokers. Their responses name the others. */
   readonly brokers: readonly BrokerAddress[]
   /** The address of this machine at which clients connect. */
   readonly listen: string
-  /** The first port; without it a free one. */
+  /** The bootstrap port; by default a free one. */
   readonly port?: number
   /** Forwards everything untouched. Clients then leave the tap for the brokers that they find. */
   readonly transparent: boolean
   readonly tls?: TlsOptions
-  /** What the tap before this one knew. Only for a chosen port. */
+  /** The ports of the previous run. Only with a fixed `port`. */
   readonly memory?: NodeMemory
 }
 
@@ -74,7 +79,7 @@ export interface Tap {
   readonly close: () => Promise<void>
 }
 
-/** A broker that an answer has named, to this tap or to the one before it. */
+/** A broker that a response has named, in this run or the previous one. */
 interface Node {
   /** Where it was when it was last named. */
   address: BrokerAddress
@@ -88,15 +93,15 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
   const servers = new Set<Server>()
   const sockets = new Set<Socket>()
   const nodes = new Map<number, Node>()
-  /** What the next tap needs of them. */
+  /** What is stored for the next run. */
   const known = new Map(memory?.nodes.map((node): [number, KnownNode] => [node.nodeId, node]))
-  /** Those that an answer has named to this tap. */
+  /** The nodes that a response has named in this run. */
   const named = new Set<number>()
-  /** `brokers`, first the one that has answered last. */
+  /** `brokers`, with the one that accepted last at the front. */
   let bootstrap = brokers
   let isEnding = false
 
-  /** `candidates` are asked for with each connection; the first that answers gets it. */
+  /** `candidates` is called for each connection. The first of them that accepts gets it. */
   async function open(at: number, candidates: () => readonly BrokerAddress[]): Promise<Server> {
     const server = node.net.createServer(SOCKET_OPTIONS, (client) => accept(client, candidates()))
     await once(server.listen(at, listen), 'listening')
@@ -111,7 +116,7 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
     const left = [...candidates]
     let tries = 0
     let isJoined = false
-    // A health check can be gone before a broker answers.
+    // A health check can disconnect before a broker accepts.
     const isOver = (): boolean => isJoined || client.destroyed
     const tryNext = async (): Promise<void> => {
       const address = left.shift()
@@ -164,7 +169,7 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
     socket.on('error', () => undefined).on('close', () => sockets.delete(socket))
   }
 
-  /** Listens for a node, if possible where the tap before this one did. */
+  /** Listens for a node, if possible on its port of the previous run. */
   function openNode({ nodeId, host, port }: Broker, before: readonly number[] = []): Node {
     const ports = [...before, ...portsFor(nodeId, firstPort)]
     const node: Node = {
@@ -172,18 +177,18 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
       port: listenAtOneOf(ports, (at) => open(at, () => [node.address])).then(numberOf),
     }
     nodes.set(nodeId, node)
-    // The next answer that names it tries again.
+    // The next response that names the node tries again.
     node.port.catch(() => nodes.delete(nodeId))
     return node
   }
 
-  /** The port that leads to a broker, wherever it moves. The tap listens there before anybody learns of it. */
+  /** The port that leads to a broker, even after it has moved. It is open before any client learns of it. */
   async function portOf({ nodeId, host, port }: Broker): Promise<number> {
     const node = nodes.get(nodeId) ?? openNode({ nodeId, host, port })
     const at = await node.port
     const isSame = node.address.host === host && node.address.port === port
     if (isSame && named.has(nodeId)) return at
-    // The node has moved since the last tap. Another broker can be where it was.
+    // The node has moved since the previous run, and another broker can be at its old address.
     if (!isSame && !named.has(nodeId)) for (const socket of sockets) if (socket.localPort === at) socket.destroy()
     node.address = { host, port }
     named.add(nodeId)

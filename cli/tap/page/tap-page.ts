@@ -18,7 +18,7 @@ const DEFAULT_PORT = 4181
 
 interface TapSource {
   readonly kept: KeptFrames
-  /** What the page says of the tap. */
+  /** What the page shows about the tap. */
   readonly tap: {
     readonly address: string
     readonly brokers: readonly string[]
