@@ -71,7 +71,7 @@ class Merger {
       const match = ours[candidates.find((i) => i >= next) ?? candidates[0]]
       const found = candidates
         .filter((i) => i >= next)
-        .map((index) => ({ index, whole: this.#united(ours[index], field, at) }))
+        .map((index) => ({ index, whole: this.#merged(ours[index], field, at) }))
         .find(({ whole }) => whole)
       if (found) {
         keepUntil(found.index)
@@ -101,7 +101,7 @@ class Merger {
   }
 
   /** One field for both, if this is possible: same type, tag and default, and ranges without gaps. */
-  #united(a, b, path) {
+  #merged(a, b, path) {
     const versions = this.union(parseRange(a.versions), parseRange(b.versions), { lo: 0, hi: OPEN })
     if (!versions) return undefined
     if (this.old && common(parseRange(a.versions), this.old) && !this.#alike(a, b)) return undefined

@@ -18,7 +18,7 @@ export function planImport(folder, catalog = CATALOG) {
   const { messages, skipped, ignored } = readSchemas(folder)
   if (messages.length === 0) throw new Error(`${folder}: there is no message schema in it`)
   const ours = new Map(readMessages(catalog).map((entry) => [entry.schema.name, entry]))
-  const united = new Map([...ours].map(([name, { schema }]) => [name, schema]))
+  const merged = new Map([...ours].map(([name, { schema }]) => [name, schema]))
   const newer = new Map(messages.map(({ schema }) => [schema.name, schema]))
   const files = new Map()
   const report = []
@@ -27,17 +27,21 @@ export function planImport(folder, catalog = CATALOG) {
     const entry = ours.get(theirs.name)
     const { schema, lines } = entry ? changed(entry.schema, theirs, report) : added(theirs)
     if (lines.length === 0) continue
-    united.set(schema.name, schema)
-    files.set(entry?.file ?? placeOf(theirs, file), schemaText(schema))
-    report.push(entry ? schema.name : `${schema.name} is new`, ...lines.map((line) => `  ${line}`), ...wordless(schema))
+    merged.set(schema.name, schema)
+    files.set(entry?.file ?? catalogPathOf(theirs, file), schemaText(schema))
+    report.push(
+      entry ? schema.name : `${schema.name} is new`,
+      ...lines.map((line) => `  ${line}`),
+      ...listUndescribed(schema),
+    )
   }
 
-  const index = updateApis(readJson(join(catalog, 'apis.json')), united, newer)
+  const index = updateApis(readJson(join(catalog, 'apis.json')), merged, newer)
   report.push(...index.lines)
   const before = readJson(join(catalog, 'apis.json'))
   if (!isDeepStrictEqual(before, JSON.parse(JSON.stringify(index.apis)))) files.set('apis.json', indexText(index.apis))
   const records = readJson(join(catalog, 'records.json'))
-  const recordFile = updateRecords(records, united, report)
+  const recordFile = updateRecords(records, merged, report)
   if (recordFile) files.set('records.json', recordFile)
 
   const absent = [...ours.keys()].filter((name) => !newer.has(name)).length
@@ -70,12 +74,12 @@ function added(theirs) {
   return { schema: theirs, lines: [`${theirs.type}${key}, versions ${theirs.validVersions}`] }
 }
 
-const placeOf = (schema, file) => {
+const catalogPathOf = (schema, file) => {
   const folder = /storage|remote/i.test(file) ? 'storage' : schema.type === 'metadata' ? 'metadata' : 'messages'
   return join(folder, `${schema.name}.json`)
 }
 
-function wordless(schema) {
+function listUndescribed(schema) {
   const without = (fields, path) =>
     fields.flatMap((field) => [
       ...(field.about ? [] : [`${path}${field.name}`]),
@@ -88,16 +92,16 @@ function wordless(schema) {
   return found.length ? [`  to describe: ${found.join(', ')}`] : []
 }
 
-function updateRecords(index, united, report) {
+function updateRecords(index, merged, report) {
   let differs = false
   const known = new Set(index.records.map(({ name }) => name))
   const records = index.records.map((record) => {
-    const versions = united.get(record.name)?.validVersions ?? record.versions
+    const versions = merged.get(record.name)?.validVersions ?? record.versions
     if (versions === record.versions) return record
     differs = true
     return { ...record, versions }
   })
-  for (const { name, type } of united.values())
+  for (const { name, type } of merged.values())
     if (!known.has(name) && !['request', 'response', 'header'].includes(type))
       report.push(`${name}: add to records.json where it is stored and what precedes it`)
   return differs ? indexText({ ...index, records }) : undefined

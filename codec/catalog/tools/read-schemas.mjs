@@ -5,9 +5,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { parseRange } from './ranges.mjs'
-import { isKept } from './schema-text.mjs'
+import { isCatalogKey } from './schema-text.mjs'
 
-const UNKEPT = new Set(['releases', 'formerNames', 'headerVersions'])
+const KNOWN_UNUSED_KEYS = new Set(['releases', 'formerNames', 'headerVersions'])
 
 /**
  * The message schemas of a folder with their files, sorted by name, without `about`; `ignored` lists the keys that the
@@ -65,8 +65,8 @@ function checked(json, file, ignored) {
   const clean = (node, path) => {
     const kept = {}
     for (const [key, value] of Object.entries(node)) {
-      if (!isKept(key)) {
-        if (!UNKEPT.has(key)) ignored.add(key)
+      if (!isCatalogKey(key)) {
+        if (!KNOWN_UNUSED_KEYS.has(key)) ignored.add(key)
       } else if (key === 'tag') kept.tag = Number(value)
       // For Kafka's generator, the JSON value null means no default, and the text "null" means the default null.
       else if (key === 'default') value === null || (kept.default = String(value))

@@ -43,7 +43,7 @@ function differences(before, after) {
   return [...flexible, ...fieldChanges(before.fields, after.fields, before.flexible !== after.flexible)]
 }
 
-function fieldChanges(before, after, turned) {
+function fieldChanges(before, after, flexibilityChanged) {
   const old = new Map(before.map((field) => [field.name, field]))
   const now = new Map(after.map((field) => [field.name, field]))
   const removed = before.filter(({ name }) => !now.has(name)).map(({ path }) => `${path} removed`)
@@ -55,7 +55,10 @@ function fieldChanges(before, after, turned) {
   const changed = after.flatMap((field) => {
     const was = old.get(field.name)
     if (!was) return [`${field.path} added (${describe(field)})`]
-    return [...attributeChanges(was, field, turned), ...fieldChanges(was.fields ?? [], field.fields ?? [], turned)]
+    return [
+      ...attributeChanges(was, field, flexibilityChanged),
+      ...fieldChanges(was.fields ?? [], field.fields ?? [], flexibilityChanged),
+    ]
   })
   return [...removed, ...moved, ...changed]
 }
@@ -63,7 +66,7 @@ function fieldChanges(before, after, turned) {
 const describe = ({ type, nullable, tag }) =>
   `${type}${nullable ? ', nullable' : ''}${tag === null ? '' : `, tag ${tag}`}`
 
-function attributeChanges(was, is, turned) {
+function attributeChanges(was, is, flexibilityChanged) {
   const changes = []
   const say = (key, what) => was[key] !== is[key] && changes.push(`${is.path} ${what(was[key], is[key])}`)
   const became = (name) => (a, b) => `${name} ${named(a)} became ${named(b)}`
@@ -74,7 +77,7 @@ function attributeChanges(was, is, turned) {
   )
   say('default', became('default'))
   // If the whole message becomes flexible, so does each field. This is reported only once.
-  if (!turned) say('compact', (_, compact) => (compact ? 'becomes compact' : 'is no longer compact'))
+  if (!flexibilityChanged) say('compact', (_, compact) => (compact ? 'becomes compact' : 'is no longer compact'))
   for (const hint of ['ignorable', 'mapKey', 'entityType', 'zeroCopy']) say(hint, became(hint))
   return changes
 }

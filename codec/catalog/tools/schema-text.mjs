@@ -1,5 +1,5 @@
 /**
- * Writes a message schema in the style of the catalog's JSON files: keys in a fixed order, the facts of a field on one
+ * Writes a message schema in the style of the catalog's JSON files: keys in a fixed order, a field's attributes on one
  * line, its description below.
  */
 
@@ -40,5 +40,5 @@ function list(nodes, keys, indent) {
 }
 
 /** Whether the catalog keeps a key of a message, a struct or a field. */
-export const isKept = (key) =>
+export const isCatalogKey = (key) =>
   LISTS.has(key) || MESSAGE_KEYS.includes(key) || FIELD_KEYS.includes(key) || STRUCT_KEYS.includes(key)

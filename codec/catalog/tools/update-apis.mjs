@@ -2,17 +2,17 @@
 import { common, formatRange, holds, joined, OPEN, parseRange, versionsIn } from './ranges.mjs'
 
 /**
- * The updated index and a line for each change. The newer schemas give the versions that brokers answer, listeners and
- * stability; the merged schemas give all versions and flexible versions. `united` and `newer` are schemas by name.
+ * The updated index and a line for each change. The newer schemas give the versions that brokers support, listeners and
+ * stability; the merged schemas give all versions and flexible versions. `merged` and `newer` are schemas by name.
  */
-export function updateApis(apis, united, newer) {
+export function updateApis(apis, merged, newer) {
   const lines = []
   const known = new Set(apis.map(({ apiKey }) => apiKey))
   const updated = apis.map((api) => {
     const theirs = newer.get(api.request)
     // If a schema ends at an older version than ours, its entry in the index does not change.
     const older = parseRange(theirs?.validVersions ?? 'none')?.hi < parseRange(api.versions).hi
-    const entry = theirs && !older ? updatedApi(api, united.get(api.request), theirs, newer.get(api.response)) : api
+    const entry = theirs && !older ? updatedApi(api, merged.get(api.request), theirs, newer.get(api.response)) : api
     if (entry.brokerVersions !== api.brokerVersions)
       lines.push(`${api.name}: brokers answer ${named(entry.brokerVersions)}, before ${named(api.brokerVersions)}`)
     return entry
@@ -29,14 +29,14 @@ export function updateApis(apis, united, newer) {
 
 const named = (range) => range ?? 'no version'
 
-function updatedApi(api, united, theirs, response) {
-  const brokerVersions = stillAnswered(api.brokerVersions, parseRange(theirs.validVersions))
+function updatedApi(api, merged, theirs, response) {
+  const brokerVersions = stillSupported(api.brokerVersions, parseRange(theirs.validVersions))
   return {
     ...api,
-    versions: united.validVersions,
-    flexible: united.flexibleVersions,
-    requestHeaders: grown(api.requestHeaders, api, united, theirs, ['1', '2']),
-    responseHeaders: grown(api.responseHeaders, api, united, response, ['0', '1']),
+    versions: merged.validVersions,
+    flexible: merged.flexibleVersions,
+    requestHeaders: extendHeaderRanges(api.requestHeaders, api, merged, theirs, ['1', '2']),
+    responseHeaders: extendHeaderRanges(api.responseHeaders, api, merged, response, ['0', '1']),
     brokerVersions,
     listeners: brokerVersions === null ? api.listeners : (theirs.listeners ?? api.listeners),
     latestVersionUnstable: theirs.latestVersionUnstable === true ? true : undefined,
@@ -47,7 +47,7 @@ function updatedApi(api, united, theirs, response) {
  * Kafka never brings back versions that it removed. Older versions in a file mean that it was merged from several
  * releases.
  */
-function stillAnswered(ours, theirs) {
+function stillSupported(ours, theirs) {
   const range = ours === null ? null : common({ lo: parseRange(ours).lo, hi: OPEN }, theirs)
   return range === null ? null : formatRange(range)
 }
@@ -56,14 +56,14 @@ function stillAnswered(ours, theirs) {
  * The header version of each version, as ranges by header. The newer schema says it since Kafka 4.5. Otherwise old
  * versions keep theirs, and new ones have that of the last one, unless the message has become flexible.
  */
-function grown(headers, api, united, theirs, [rigid, flexible]) {
+function extendHeaderRanges(headers, api, merged, theirs, [rigid, flexible]) {
   const last = parseRange(api.versions).hi
-  const isFlexible = (version) => holds(parseRange(united.flexibleVersions), version)
+  const isFlexible = (version) => holds(parseRange(merged.flexibleVersions), version)
   const known = (version) => Object.keys(headers).find((header) => holds(parseRange(headers[header]), version))
   const guessed = (version) =>
     isFlexible(version) === isFlexible(last) ? (known(last) ?? rigid) : isFlexible(version) ? flexible : rigid
   return byHeader(
-    parseRange(united.validVersions),
+    parseRange(merged.validVersions),
     (version) => stated(theirs, version) ?? (version > last ? guessed(version) : known(version)),
   )
 }
