@@ -46,7 +46,7 @@ describe('the index of APIs', () => {
     expect([...used].sort()).toEqual(GROUPS.map(({ id }) => id).sort())
   })
 
-  it('knows which APIs brokers have removed, and has all versions that brokers answer', () => {
+  it('knows which APIs brokers have removed, and has all versions that brokers support', () => {
     expect(
       listApis()
         .filter(({ brokerVersions }) => brokerVersions === null)

@@ -15,10 +15,10 @@ export interface ApiInfo {
   /** The names of the two messages. */
   readonly request: string
   readonly response: string
-  /** Every version that ever existed, including those that brokers no longer answer. */
+  /** Every version that ever existed, including those that brokers no longer support. */
   readonly versions: Versions
   readonly flexible: VersionRange
-  /** The versions that a current broker answers; null if the API was removed. */
+  /** The versions that a current broker supports; null if the API was removed. */
   readonly brokerVersions: VersionRange
   /** Whether the newest version can still change. */
   readonly latestVersionUnstable: boolean

@@ -1,4 +1,4 @@
-/** What leads people to an API: who sends it, its error codes, and what is logged when it fails. */
+/** Troubleshooting help for each API: who sends it, its error codes, and what is logged when it fails. */
 import { HELP } from './generated/help.ts'
 
 export interface ApiHelp {

@@ -8,9 +8,9 @@ export interface MeaningValue {
   readonly name: string
   /** A sentence that explains it. */
   readonly about?: string
-  /** For an error code: whether the same request can succeed later. */
+  /** For an error code: whether it is retriable. */
   readonly retriable?: boolean
-  /** For an error code: the Java exception, where its name is not that of the error in other letters. */
+  /** For an error code: the Java exception, if its name is not simply the error's name in CamelCase. */
   readonly exception?: string
   /** The name in older releases of Kafka, which old programs still write. */
   readonly formerly?: string
@@ -39,7 +39,7 @@ export interface MeaningBitGroup {
 export interface BitTable {
   readonly about: string
   readonly groups: readonly MeaningBitGroup[]
-  /** A value that means that there are no bits. */
+  /** A special value that stands for "not set", and is not split into bits. */
   readonly unset?: { readonly value: string; readonly name: string }
 }
 
@@ -86,7 +86,7 @@ export class Meanings {
   readonly #byPath = new Map<string, FieldMeaning>()
   readonly #byName = new Map<string, MeaningRule>()
   readonly #byEnding: { readonly ending: string; readonly rule: MeaningRule }[] = []
-  /** The last names of all paths. For fields with other names, no path has to be computed. */
+  /** The last segment of every path rule. For fields with other names, no path has to be computed. */
   readonly #lastNames = new Set<string>()
   #apiKeys: MeaningTable | undefined
 

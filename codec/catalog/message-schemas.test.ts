@@ -11,7 +11,7 @@ const files = ['messages', 'metadata', 'storage'].flatMap((folder) =>
   readdirSync(here(`${folder}/`)).map((name) => here(`${folder}/${name}`)),
 )
 
-describe('the facts of messages', () => {
+describe('the schemas of messages', () => {
   it('lists the message of every file', () => {
     const names = files.map(({ pathname }) => pathname.replace(/^.*\/|\.json$/g, ''))
     expect(names).toContain('FetchRequest')
@@ -39,7 +39,7 @@ describe('the facts of messages', () => {
     expect(listMessages().find(({ name }) => name === 'TopicRecord')?.headerVersions).toBeUndefined()
   })
 
-  it('takes at most 18 kB of gzip for all facts', () => {
+  it('takes at most 18 kB of gzip for all schemas', () => {
     const facts = readFileSync(here('generated/facts.ts'))
     expect(gzipSync(facts).length).toBeLessThan(18_000)
   })

@@ -1,6 +1,6 @@
 /**
- * Reads a message's facts from the dense line that `tools/encode-facts.mjs` wrote; the comment there describes the
- * format.
+ * Reads a message's schema from the dense line that `tools/encode-schema-line.mjs` wrote; the comment there describes
+ * the format.
  */
 import type { FieldSchema, MessageSchema, StructSchema, VersionRange } from '../schema/types.ts'
 import { parseVersions } from '../schema/versions.ts'
@@ -53,7 +53,7 @@ export function readHead(line: string): MessageHead {
   }
 }
 
-/** Reads the whole line. Throws if the generated facts are broken; input cannot cause this. */
+/** Reads the whole line. Throws if the generated line is broken; input cannot cause this. */
 export function readSchemaLine(line: string): MessageSchema {
   const { apiKey, ...head } = readHead(line)
   const [deprecated = '', listeners = '', fields = '', structs = ''] = line.split('\t').slice(5)

@@ -4,7 +4,7 @@
  */
 import { RECORD_TYPES } from './generated/record-types.ts'
 
-/** The place where the bytes of a record are stored. */
+/** Where the bytes of a record are stored. */
 export interface RecordLocation {
   /** A topic's name; `*` for any. */
   readonly topic?: string

@@ -47,7 +47,7 @@ function pathsOf(message: string): string[][] {
   return below(fields, [])
 }
 
-describe('the words of the catalog', () => {
+describe('the descriptions in the catalog', () => {
   it('describe every part of a layout that is not a schema field', async () => {
     const words = await loadWords()
     for (const key of new Set([...keys, ...Object.keys(NODES)])) isSentence(words.node(key))
@@ -85,7 +85,7 @@ describe('the words of the catalog', () => {
     expect(words.field('OffsetDeleteRequest', ['Topics'])).toBe('Topics whose committed offsets are deleted.')
   })
 
-  it('describe throttling in the same way everywhere: the client waits, the broker does not delay the answer', async () => {
+  it('describe throttling in the same way everywhere: the client waits, the broker does not delay the response', async () => {
     const words = await loadWords()
     const throttled = listMessages().filter(({ name }) => getMessage(name).fields.some(isThrottle))
     expect(throttled.length).toBeGreaterThan(70)

@@ -24,7 +24,7 @@ export async function applyEdit(original: Layout, edit: Edit): Promise<Uint8Arra
   const holder = ancestor < 0 ? undefined : findCompressedRecords(layout, ancestor)
   if (holder) {
     const inside = editInside(layout, holder, edit, editDecompressed)
-    // If they cannot be read, the field that the layout shows can still be edited.
+    // If the compressed records cannot be read, a field that the layout shows can still be edited.
     return edit.op !== 'set' || layout.row(edit.path) < 0 ? inside : inside.catch(() => spliceEdit(layout, edit))
   }
   const field = ancestor < 0 ? undefined : compressedField(layout, ancestor)
@@ -48,7 +48,9 @@ function nearestRow(layout: Layout, whole: string): number {
   }
 }
 
-/** The row with the edited node in its compressed content; -1 for a node that the layout shows, or that does not exist. */
+/**
+ * The row whose compressed content holds the edited node; -1 for a node that the layout shows, or that does not exist.
+ */
 function findCompressedAncestor(layout: Layout, edit: Edit): number {
   const row = layout.row(edit.path)
   // A new record of a compressed batch can only be inside it; the max timestamp follows from the content.

@@ -1,4 +1,7 @@
-/** What a batch header says about its records, and whether it is true: an edit keeps true what was true before. */
+/**
+ * The fields of a batch header that are derived from its records: last offset delta and max timestamp. An edit updates
+ * them only if they were correct before, so that a deliberately wrong value stays.
+ */
 import type { Layout } from '../layout/layout.ts'
 import { decodeRecordSet } from '../records/record-set.ts'
 import { LOG_OVERHEAD } from '../records/value.ts'
@@ -23,7 +26,7 @@ const valueIn = (layout: Layout, row: number, name: string): unknown => {
   return child < 0 ? undefined : layout.value(child)
 }
 
-/** Undefined for a batch that is cut off, because its CRC cannot be known. */
+/** Undefined for a batch that is truncated, because its CRC cannot be known. */
 export function findDerivedFields(layout: Layout, batch: number): DerivedFields | undefined {
   const length = valueIn(layout, batch, 'batchLength')
   const crc = fieldRow(layout, batch, 'crc')

@@ -150,7 +150,7 @@ async function replaceMessages(
   return applyWithBatch(layout, row, patches)
 }
 
-/** Offset of the last and largest timestamp of messages; only messages of magic 1 have a timestamp. */
+/** The offset of the last message, and the largest timestamp. Only messages of magic 1 have a timestamp. */
 function summariseMessages(messages: Uint8Array): { readonly lastOffset: bigint; readonly largest?: bigint } {
   const set = decodeRecordSet(messages)
   const rows = set.children(0).filter((row) => set.shape(row).role === 'message')
@@ -166,7 +166,7 @@ function summariseMessages(messages: Uint8Array): { readonly lastOffset: bigint;
   }
 }
 
-/** The formats chosen for paths inside the batch, and the topic, on which the others depend. */
+/** The formats chosen for paths inside the batch, plus its topic, which decides the formats of its other records. */
 function formatsInside(
   layout: Layout,
   { owner }: CompressedRecords,
@@ -180,7 +180,10 @@ function formatsInside(
   return formats
 }
 
-/** Gives errors the path that the caller knows: `owner` for `inside` in a copy. */
+/**
+ * Runs `make` on a copy, and rewrites the paths of its errors from `inside` (in the copy) to `owner` (in the caller's
+ * layout).
+ */
 export async function atOuterPath<T>(owner: string, inside: string, make: () => T | Promise<T>): Promise<T> {
   try {
     return await make()

@@ -1,4 +1,17 @@
-/** An edit replaces only the bytes of the changed node and corrects the lengths and checksums around it; all other bytes stay. */
+/**
+ * Edits a layout by splicing its bytes. The message is never encoded again as a whole, so all that the edit does not
+ * touch stays byte for byte: unknown tags, overlong varints, even mistakes. An edit takes three steps:
+ *
+ * 1. `addPatches` encodes the changed node, and the count of its array if that changes, as patches to the old bytes.
+ * 2. `updateEnclosingLengths` walks up to the root and patches each length by the growth of the bytes after it.
+ * 3. `applyWithBatch` applies the patches, then updates the batch's derived fields and its CRC.
+ *
+ *     set a record's value from "ab" to "abcd":
+ *     size | ... | records length | batchLength | crc | ... | length | ... | valueLength value
+ *      +2                +2             +2        new          +2            step 1
+ *
+ * Paths into compressed content are handled by `apply-edit.ts`, which calls this on the decompressed bytes.
+ */
 import { EncodeError } from '../bytes/encode-error.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Role } from '../layout/shape.ts'
@@ -15,9 +28,11 @@ import { Patches } from './patches.ts'
 import { unzigzag32, uvarintAt, varintEnd, varintSize } from '../bytes/varint.ts'
 import { Writer } from '../bytes/writer.ts'
 
-// Inserts, removes or moves records within a batch: offset deltas that were 0, 1, 2 stay consecutive.
-
-/** Replaces the records of `batch` by those at `order`; -1 is the first of the new records `added`, -2 the second. Throws EncodeError without a record count. */
+/**
+ * Inserts, removes or moves the records of a batch. `order` lists the old indexes in their new order; -1 stands for
+ * `added[0]`, -2 for `added[1]`. Offset deltas that were 0, 1, 2 stay consecutive. Throws EncodeError if the batch has
+ * no record count.
+ */
 function arrangeRecords(
   layout: Layout,
   batch: number,
@@ -74,7 +89,7 @@ export type Edit =
       readonly path: string
       readonly index?: number
       readonly value?: Value
-      /** In place of `value`: several, one after the other. Undefined ones are empty. */
+      /** Instead of `value`: several elements to insert in order. An undefined one is an empty element. */
       readonly values?: readonly (Value | undefined)[]
     }
   /** Removes an element, a record, a header, a batch or a tagged field. */
@@ -166,7 +181,7 @@ function addTag(layout: Layout, struct: number, tag: number, data: Uint8Array, p
   return struct
 }
 
-/** Which rows can replace each other: batches and messages are distinguished only by their format. */
+/** The entries of a record set. Batches and legacy messages differ only in their format, so they share one list. */
 const BATCH_ROLES: readonly Role[] = ['batch', 'message', 'opaqueMessage']
 const ELEMENT_ROLES: readonly Role[] = ['element', 'entry', ...BATCH_ROLES, 'record', 'recordHeader']
 
@@ -175,7 +190,7 @@ function elementRows(layout: Layout, row: number): readonly number[] {
   return layout.children(row).filter((child) => ELEMENT_ROLES.includes(layout.shape(child).role))
 }
 
-/** Writes an array of blocks again, with other elements. */
+/** Rewrites an array that is stored in blocks (Avro) with other elements. */
 function rewriteBlocks(
   layout: Layout,
   row: number,

@@ -10,8 +10,8 @@ import type { Value } from '../schema/types.ts'
 type JsonObject = Readonly<Record<string, unknown>>
 
 /**
- * `path` is that of the list, as for an edit that inserts. Elements of messages are in the form of Kafka's JSON; fields that
- * are left out get their defaults. A record has a key, a value and headers; other JSON than text becomes text. Throws
+ * `path` is that of the array, as for an insert. Elements of messages are in the form of Kafka's JSON; omitted fields
+ * get their defaults. A record has a key, a value and headers; JSON that is not a string is serialised. Throws
  * EncodeError.
  */
 export function elementsFromJson(layout: Layout, path: string, text: string): Value[] {

@@ -1,4 +1,4 @@
-/** Corrects what is around a change: lengths of fields, records, batches and the frame, and the CRC of a batch. */
+/** Updates what encloses a change: the lengths of fields, records, batches and the frame, and the CRC of a batch. */
 import { crc32 } from '../bytes/crc32.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { encodeScalar } from '../bytes/scalars.ts'

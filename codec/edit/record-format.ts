@@ -89,7 +89,8 @@ function convertBatch(
   const { baseOffset = 0n, baseTimestamp = before === 0 ? NO_TIMESTAMP : 0n } = batch
   const converted: RecordBatch =
     magic === before ? { ...batch, attributes } : { magic, attributes, baseOffset, baseTimestamp, records }
-  // The one timestamp of all records is in each message that is not wrapped, otherwise in the wrapper.
+  // With log-append time all records share one timestamp. Uncompressed messages each store it; otherwise the wrapper or
+  // batch does.
   if (maxTimestamp === undefined || magic === 0 || ((batch.attributes ?? 0) & attributes & LOG_APPEND_TIME) === 0)
     return converted
   if (!plain) return { ...converted, maxTimestamp }

@@ -1,4 +1,4 @@
-/** Ready-made values of any message, and the frames of an example: a request, and the response that answers it. */
+/** Ready-made values of any message, with example records, and example frames: a request and its matching response. */
 import type { ApiInfo } from '../catalog/apis.ts'
 import { getMessage } from '../catalog/message-schemas.ts'
 import { encodeFrame } from '../frame/encode-frame.ts'
@@ -13,9 +13,7 @@ import type { RecordValue } from '../records/value.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import type { MessageSchema, Value } from '../schema/types.ts'
 
-// Ready-made records for samples: the smallest batch that Kafka reads, and the records of a shop.
-
-/** 61 bytes: no record, every number zero. */
+/** The smallest batch that Kafka reads: 61 bytes, no record, every number zero. */
 const emptyBatch = (): Uint8Array =>
   encodeBatch({ partitionLeaderEpoch: 0, producerId: 0n, producerEpoch: 0, baseSequence: 0, records: [] })
 
@@ -50,8 +48,9 @@ const RECORD_VERSIONS: Readonly<Record<string, readonly [magic1: number, magic2:
 }
 
 /**
- * `smallest`, Kafka's `defaults`, `nulls` wherever legal, `populated` with believable content in every field, or `example`
- * with the content of an ordinary message and what is at the path `wanted`. Throws SchemaError for a version that does not exist.
+ * The kinds are `smallest`, Kafka's `defaults`, `nulls` wherever legal, `populated` with example content in every
+ * field, and `example`, which fills the fields of an ordinary message and the one at the path `wanted`. Throws
+ * SchemaError for a version that does not exist.
  */
 export function sampleValue(schema: MessageSchema, version: number, kind: SampleKind, wanted?: string): Value {
   if (kind !== 'populated' && kind !== 'example')
@@ -72,8 +71,9 @@ function topicRecord(): Uint8Array {
 }
 
 /**
- * One side of an exchange between a shop and its cluster. Request and response of an API have the same correlation id, and
- * name the same topics, partitions and offsets. The body has what is at the path `at`, also if that is optional and rare.
+ * One side of an exchange between the example shop and its cluster. Request and response of an API have the same
+ * correlation id, and name the same topics, partitions and offsets. The body includes the field at the path `at`, even
+ * if that is optional and rare.
  */
 export const exampleFrame = (api: ApiInfo, side: Side, version: number, at = ''): Uint8Array =>
   encodeFrame({

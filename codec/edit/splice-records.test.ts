@@ -132,7 +132,7 @@ describe('an edit of a batch', () => {
     expect(decodeRecords(edited).problems).toMatchObject([{ code: 'crc-mismatch' }])
   })
 
-  it('that is cut off can be made in the part that is there', async () => {
+  it('that is truncated can be made in the part that is there', async () => {
     const bytes = named('truncated-in-records')
     const layout = decodeRecords(bytes)
     const edited = await applyEdit(layout, { op: 'set', path: 'records.batch[1].baseOffset', value: 99n })
@@ -185,7 +185,7 @@ describe('an edit that does not give a valid record', async () => {
     }
   })
 
-  it('is refused in a batch that is cut off anywhere before its records', async () => {
+  it('is refused in a batch that is truncated anywhere before its records', async () => {
     for (let length = 13; length < 61; length++) {
       const insert = applyEdit(decodeRecords(bytes.subarray(0, length)), { op: 'insert', path: 'records.batch[0]' })
       await expect(insert, String(length)).rejects.toMatchObject({ path: 'records.batch[0]' })

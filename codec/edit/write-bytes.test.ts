@@ -69,7 +69,7 @@ describe('bytes written by hand', () => {
     expect(compared).toBeGreaterThan(100)
   })
 
-  it('that are record batches follow the last one, and have nothing to mend', () => {
+  it('that are record batches follow the last one, and have nothing to repair', () => {
     const batch = produce.row('body.TopicData[0].PartitionData[0].Records.batch[0]')
     const [start, end] = [produce.start(batch), produce.end(batch)]
     const bytes = produce.bytes.slice(start, end)
@@ -89,7 +89,7 @@ describe('bytes written by hand', () => {
     }
   })
 
-  it('that take away whole elements leave nothing to mend', () => {
+  it('that take away whole elements leave nothing to repair', () => {
     for (const layout of EXAMPLES)
       for (const row of rowsOf(layout)) {
         if (!['element', 'record', 'batch', 'recordHeader'].includes(layout.shape(row).role)) continue
@@ -190,7 +190,7 @@ describe('bytes written by hand', () => {
     expect(writeBytes(wrong, x).checksum).toBe(false)
   })
 
-  it('leave lengths and checksums that are written over, or mend them', () => {
+  it('leave lengths and checksums that are written over, or repair them', () => {
     const typed = Uint8Array.of(0, 0, 0, 9)
     for (const path of ['size', CRC, 'body.TopicData[0].PartitionData[0].Records.batch[0].batchLength']) {
       const start = produce.start(produce.row(path))

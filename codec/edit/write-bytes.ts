@@ -1,4 +1,6 @@
-/** Bytes that somebody writes into a layout by hand. The lengths, counts and checksums around them follow. */
+/**
+ * Writes raw bytes into a layout, as the hex editor does, and updates the lengths, counts and checksums around them.
+ */
 import type { Splice } from '../bytes/byte-arrays.ts'
 import { spliced } from '../bytes/byte-arrays.ts'
 import { crc32 } from '../bytes/crc32.ts'
@@ -16,8 +18,8 @@ import { updateEnclosingLengths, writeCount } from './enclosing-lengths.ts'
 import { Patches } from './patches.ts'
 
 /**
- * What happens to the lengths, counts and checksums around the written bytes: they follow, if they were right and were not
- * written over; or they stay (`leave`); or they follow also where they were written over (`mend`).
+ * What happens to the lengths, counts and checksums around the written bytes. `follow` updates those that were correct
+ * and were not overwritten, `leave` updates none, and `mend` also repairs those that were overwritten.
  */
 export type LengthPolicy = 'follow' | 'leave' | 'mend'
 
@@ -25,12 +27,12 @@ export interface WriteResult {
   readonly bytes: Uint8Array
   /** Where the written bytes begin: a length before them can now take more bytes. */
   readonly at: number
-  /** What followed. */
+  /** Whether lengths or counts, and a checksum, were updated. */
   readonly lengths: boolean
   readonly checksum: boolean
 }
 
-/** Puts bytes in the place of a range. Without a change of length, only checksums can follow. */
+/** Replaces a range with bytes. If the size stays the same, only checksums are updated. */
 export function writeBytes(original: Layout, change: Splice, policy: LengthPolicy = 'follow'): WriteResult {
   const { start, end, bytes } = change
   const layout = policy === 'leave' ? original : withRecords(original, start)
@@ -78,7 +80,7 @@ const LENGTH_ROLES: readonly Role[] = [
   'checksum',
 ]
 
-/** The lengths, counts and checksums that a range touches, those in front of texts and bytes included. */
+/** The lengths, counts and checksums that a range touches, including the length prefixes of strings and bytes. */
 function measuresIn(layout: Layout, { start, end }: Range): Range[] {
   const found: Range[] = []
   for (let row = Math.max(0, layout.at(start)); row < layout.rowCount && layout.start(row) < end; row++) {
@@ -91,7 +93,7 @@ function measuresIn(layout: Layout, { start, end }: Range): Range[] {
   return found
 }
 
-/** The change with the old bytes in its lengths and checksums. Where it replaces them by more or fewer bytes, they are gone. */
+/** The change with its lengths and checksums restored to the old bytes. A change of size is returned as it is. */
 function withoutMeasures(layout: Layout, change: Splice): Splice {
   const { start, end } = change
   const measures = measuresIn(layout, change)
@@ -106,11 +108,14 @@ function withoutMeasures(layout: Layout, change: Splice): Splice {
 
 const ELEMENT_ROLES: readonly Role[] = ['element', 'entry', 'batch', 'message', 'record', 'recordHeader', 'tag']
 
-/** The outermost list that gets new elements by a change between two of them. A single byte rather belongs to the text before it. */
+/**
+ * The outermost array that gains elements by an insertion between two of them. A single byte more likely belongs to the
+ * string before it.
+ */
 function listAround(layout: Layout, change: Splice): number | undefined {
   if (change.start < change.end || change.bytes.length < 2) return undefined
   const lineage = layout.lineage(Math.max(0, layout.at(change.start - 1)))
-  // Batches have no count, but a length that says whether the new bytes are some.
+  // A record set has no count, so the new bytes are recognised as batches by their own lengths.
   if (areBatches(change.bytes)) {
     const records = lineage.find((row) => /records$/i.test(layout.shape(row).code) && layout.end(row) === change.start)
     if (records !== undefined) return records
@@ -124,7 +129,10 @@ function areBatches(bytes: Uint8Array): boolean {
   return at === bytes.length && at > 0
 }
 
-/** The innermost row that holds a range and grows with it: for whole elements their array, for a place between two rows the text that ends there. */
+/**
+ * The innermost row that contains a range and grows with it: the array for whole elements, and for an offset between
+ * two rows the string that ends there.
+ */
 function rowAround(layout: Layout, start: number, end: number): number {
   if (start === end) return rowAt(layout, start)
   const lineage = layout.lineage(Math.max(0, layout.at(start)))
@@ -154,7 +162,7 @@ function grows(layout: Layout, row: number): boolean {
   return role !== 'undecoded' && layout.isLeaf(row) && (layout.content(row) ?? null) !== null
 }
 
-/** Whether a row is null that can be text or bytes of a message. New bytes behind its length make it a value. */
+/** Whether a row is a null string or bytes field of a message. New bytes after its length give it a value. */
 const isNullText = (layout: Layout, row: number): boolean =>
   PREFIXES[layout.shape(row).code] !== undefined && layout.content(row) === null
 
@@ -165,7 +173,7 @@ const PREFIXES: Partial<Record<ValueCode, 'int16' | 'int32' | 'uvarint'>> = {
   compactBytes: 'uvarint',
 }
 
-/** Texts and bytes of messages have their length in the same row. */
+/** Strings and bytes of messages have their length prefix in the same row. */
 function updatePrefix(layout: Layout, row: number, { start, end, bytes }: Splice, patches: Patches): void {
   const shape = layout.shape(row)
   const code = PREFIXES[shape.code]
@@ -176,7 +184,7 @@ function updatePrefix(layout: Layout, row: number, { start, end, bytes }: Splice
   patches.add(from, content, encodeScalar(code, code === 'uvarint' ? length + 1 : length, layout.path(row)))
 }
 
-/** The number of elements, where whole elements were put in or taken out. */
+/** Updates the count of an array if whole elements were inserted or removed. */
 function updateCount(layout: Layout, row: number, change: Splice, patches: Patches): void {
   const added = addedElements(layout, row, change)
   const count = countOf(layout, row)
@@ -207,7 +215,9 @@ function addedElements(layout: Layout, row: number, change: Splice): number | un
   return countWholeElements(layout, row, change, withCount) - removed
 }
 
-/** How often the number of new elements is guessed. The second guess is right for elements of one size. */
+/**
+ * The number of new elements is found by guessing and decoding. If they all have one size, the second guess is right.
+ */
 const MAX_GUESSES = 8
 
 /** How many whole elements the new bytes are; 0 if they are not whole elements. */

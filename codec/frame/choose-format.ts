@@ -1,4 +1,4 @@
-/** Lists the nested formats, and opens bytes in a format that somebody chose. */
+/** Lists the nested formats, and opens bytes in a format that the user chose. */
 import { quotedText } from '../bytes/visible-text.ts'
 import type { Layout } from '../layout/layout.ts'
 import { SECRET_FORMAT } from '../nested/secrets/echoed-secrets.ts'

@@ -140,7 +140,7 @@ class FrameReader {
     if (whole) {
       const { length } = tape.problems
       this.#body(base, message, side)
-      // It is no error if another layout does not fit.
+      // The body of a newer version is read with an older layout, so a mismatch is only a warning.
       if (readAs !== undefined) tape.soften(length)
     }
     if (this.#pos < this.#end) {
@@ -180,7 +180,7 @@ class FrameReader {
     this.tape.note({ code, severity, start, end, row: this.root, expected, actual })
   }
 
-  /** False if the size itself is cut off. */
+  /** False if the size itself is truncated. */
   #size(base: number, shape: NodeShape): boolean {
     const { bytes } = this.tape
     const start = this.#start

@@ -14,9 +14,10 @@ import { decodeRecordSet } from '../records/record-set.ts'
 import { type FrameSpec, hasHeader, hasSize } from './frame-spec.ts'
 import { formatNamed, opened } from './nested-formats.ts'
 
-// Reads the body of one message, without size and header.
-
-/** Rows over the body. Does not open nested formats. Throws SchemaError for a version that the schema does not have. */
+/**
+ * Rows over the body of one message, without size and header. Does not open nested formats. Throws SchemaError for a
+ * version that the schema does not have.
+ */
 function decodePlainMessage(
   schema: MessageSchema,
   version: number,

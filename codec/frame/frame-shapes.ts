@@ -4,7 +4,7 @@ import type { ResolvedMessage } from '../schema/types.ts'
 import type { Side } from './header.ts'
 import { planHeader } from './header.ts'
 
-/** Their indexes in the table. */
+/** Indexes into the table that `frameShapes` returns. */
 export const ROOT = 0
 export const FRAME_GROUP = 1
 export const SIZE = 2
@@ -13,7 +13,10 @@ export const BODY = 4
 export const UNREAD_REST = 5
 export const AFTER_FRAME = 6
 
-/** What is before a frame by mistake: one more size, or one of another width. The first fits the most widths. */
+/**
+ * Shapes for a wrong size before a frame: a second size, or one of another width. The varint covers all widths but 2
+ * and 4.
+ */
 const ODD_SIZES = (['uvarint', 'int16', 'int32'] as const).map((code): readonly NodeShape[] => [
   {
     name: code === 'int32' ? 'extraSize' : 'size',

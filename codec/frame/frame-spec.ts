@@ -1,4 +1,4 @@
-/** Says how to read bytes, as plain data. */
+/** `FrameSpec`: plain data that says how to decode bytes (format, side, API and version). */
 import { getApi } from '../catalog/apis.ts'
 import { headerVersionOf } from './header.ts'
 import type { Side } from './header.ts'
@@ -28,11 +28,14 @@ export interface FrameSpec {
   readonly sizeWidth?: number
   /** Whether `header+body` was recognised, not chosen, so that the missing size is likely a mistake. */
   readonly lacksSize?: true
-  /** Where the bytes of a frame have gaps: how many bytes are missing after their length, or a whole field without a number. */
+  /**
+   * Gaps in the frame's bytes. With `length`, a field's content is missing after its length prefix; without it, the
+   * whole field.
+   */
   readonly holes?: readonly { readonly at: number; readonly length?: number }[]
 }
 
-/** How bytes are read that fit nothing. */
+/** The format of bytes that are not recognised. */
 export const UNRECOGNISED_FORMAT = 'reading:unrecognised'
 
 /** Whether two specs read bytes in the same way. */

@@ -1,6 +1,6 @@
 /**
- * The list of all nested formats: those of payloads/ and the one that needs frames. Says which fields hold them, and
- * opens them in a layout.
+ * The registry of nested formats: those of nested/, and the Envelope's request, which needs the frame decoder. Says
+ * which fields hold them, and opens them in a layout.
  */
 import { hasMessage } from '../catalog/message-schemas.ts'
 import { listRecordTypes } from '../catalog/record-types.ts'
@@ -29,7 +29,7 @@ import { SELF_DESCRIBING } from '../nested/values/self-describing.ts'
 import { NO_SCHEMAS } from '../nested/values/types.ts'
 import { createValueFormat } from '../nested/values/value-rows.ts'
 
-/** The reading of bytes that fit nothing: one row, and a problem that names the choices. It is in no menu. */
+/** The format of unrecognised bytes: one row, and a problem that names the choices. It is in no menu. */
 const UNRECOGNISED: NestedFormat = {
   name: 'unrecognised',
   label: 'Not recognised',
@@ -42,9 +42,7 @@ const UNRECOGNISED: NestedFormat = {
   },
 }
 
-// The request inside an Envelope (KIP-590): a frame without its size, which a broker forwards to the controller.
-
-/** The nested format of a request without its size. */
+/** The request inside an Envelope (KIP-590): a frame without its size, which a broker forwards to the controller. */
 const REQUEST: NestedFormat = {
   name: 'request',
   label: 'Request without its size',

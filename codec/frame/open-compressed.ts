@@ -9,9 +9,10 @@ import type { NestedFormat } from '../nested/nested-format.ts'
 import { TELEMETRY } from '../nested/protobuf/telemetry.ts'
 import { openedLike } from './nested-formats.ts'
 
-// Opens the compressed content of a bytes field.
-
-/** The decompressed content as a separate layout, read as `format`. Its paths continue the path of the field. */
+/**
+ * The decompressed content of a bytes field as a separate layout, read as `format`. Its paths continue the path of the
+ * field.
+ */
 async function openCompressedField(
   layout: Layout,
   field: CompressedField,
@@ -64,7 +65,7 @@ const MAX_BATCHES = 10_000
 
 interface OpenAllOptions {
   readonly limit?: number | undefined
-  /** Gets a sentence if batches are left compressed. */
+  /** Called with a note for the user if batches stay compressed because of `MAX_BATCHES`. */
   readonly onLimit?: ((note: string) => void) | undefined
 }
 

@@ -1,6 +1,6 @@
 /**
- * Opens the keys and values of applications in a layout. It runs after nested formats and secrets are known, and only for
- * layouts that people look at: diagnosis and filters decode without it.
+ * Decodes applications' record keys and values in a layout. It runs after nested formats and secrets are known, and
+ * only for layouts that are displayed: diagnosis and filters decode without it.
  */
 import { uint16At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
@@ -201,7 +201,7 @@ class ValuePass {
   }
 
   #isNewProblem({ problem, framing }: ResolvedValue): boolean {
-    // The decompressed content reports its own.
+    // The decompressed content reports its own problems.
     if (framing?.isCompressed === true) return false
     if (problem?.code !== 'schema-missing') return true
     const isNew = !this.#missingIds.has(problem.actual)

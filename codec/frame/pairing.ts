@@ -41,7 +41,7 @@ export class PendingRequests<Request> {
     if (this.#count % MAX_PENDING === 0) this.#evict(entries)
   }
 
-  /** The request that a response with this key would take. */
+  /** The request that a response with this key would match. */
   peek(key: Key): Request | undefined {
     const same = this.#withKey(key)
     return same?.[this.#match(same)]!.request

@@ -7,8 +7,7 @@ import { readRecordSet } from '../records/decode.ts'
 import { readUnaligned } from '../records/unaligned.ts'
 
 /**
- * A last batch that is cut off is normal in a response, because a broker cuts at a number of bytes; in a request it is
- * an error.
+ * A truncated last batch is normal in a response, because a broker stops at a byte limit; in a request it is an error.
  */
 export const recordsReader =
   (side: Side): RecordsReader =>

@@ -29,7 +29,7 @@ describe.each<[Format, number]>([
   ['size+header+body', 0],
   ['header+body', 4],
 ])('any frame read as %s and cut anywhere', (format, from) => {
-  it('has each whole value before the cut, no other, and is called incomplete', () => {
+  it('has each whole value before the truncation, no other, and is called incomplete', () => {
     fc.assert(
       fc.property(anyCut, ({ subject: { side, apiKey, version }, body, at }) => {
         const bytes = encodeFrame({ side, apiKey, version, body }).subarray(from)

@@ -45,7 +45,7 @@ export function valueOf(layout: Layout): Value {
 
 /**
  * The value of the header or body; undefined if there is no such part or it cannot be read to its end. Records stay
- * bytes here, so problems inside them do not matter unless the frame is cut off there.
+ * bytes here, so problems inside them do not matter unless the frame is truncated there.
  */
 export function partOf(layout: Layout, part: 'header' | 'body'): Value | undefined {
   const row = layout.row(part)

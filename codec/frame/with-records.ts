@@ -1,4 +1,6 @@
-/** Lays out the records of large batches in their places, for edits and for output that shows every row. */
+/**
+ * Adds the rows of records that the decoder postponed in large batches, for edits and for output that shows every row.
+ */
 import { Layout } from '../layout/layout.ts'
 import { layOutRecords } from '../records/later-records.ts'
 import { openedLike } from './nested-formats.ts'

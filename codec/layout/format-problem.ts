@@ -168,6 +168,6 @@ export function formatProblem(problem: Problem): string {
   return visibleText(`${where}${subject} ${sentence}.`.replace(/\.\.$/, '.'))
 }
 
-/** The sentence without its place: it follows the name of what has the problem. */
+/** The sentence without offset and path. It is written after the name of what has the problem. */
 export const describeProblem = (problem: Omit<Problem, 'path' | 'end'>): string =>
   SENTENCES[problem.code](problem.expected, problem.actual, { ...problem, path: '', end: problem.start })

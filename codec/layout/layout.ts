@@ -1,4 +1,6 @@
-/** The rows over some bytes. Names, paths and values are computed only when somebody asks for them. */
+/**
+ * `Layout`: the decoded tree of rows over some bytes. It wraps a tape, and computes names, paths and values on demand.
+ */
 import type { MessageSchema, Value } from '../schema/types.ts'
 import { isIndexed, PathFinder, rowOf } from './path.ts'
 import type { Problem, ProblemCode } from './problem.ts'
@@ -26,9 +28,11 @@ export interface LayoutSubject {
   readonly formats?: ReadonlyMap<string, string>
   /** @deprecated Use `formats`. */
   readonly readings?: ReadonlyMap<string, string>
-  /** The topic of Kafka's own that the records show, if nothing names their topic. */
+  /** The internal topic that was inferred from the records, if no field names their topic. */
   readonly topic?: string
-  /** A topic of Kafka's own that the records could be of. Their keys and values are closed, because this is not sure. */
+  /**
+   * An internal topic that the records may belong to. Their keys and values are not opened, because it is only a guess.
+   */
   readonly possibleTopic?: string
   readonly schema?: MessageSchema
   readonly version?: number
@@ -45,7 +49,7 @@ export interface LayoutSubject {
 
 export interface LayoutNode {
   readonly row: number
-  /** -1 of the root. */
+  /** -1 for the root. */
   readonly parent: number
   readonly depth: number
   readonly start: number
@@ -64,7 +68,7 @@ export class Layout {
   readonly #paths: PathFinder
   #childrenOf = -1
   #children: number[] = []
-  /** Every view asks for the selected path after each edit, and a search reads all siblings before the row. */
+  /** A cache: every view looks up the selected path after each edit, and a lookup reads all siblings before the row. */
   #lastFound: { readonly path: string; readonly length: number; readonly row: number } | undefined
 
   constructor(
@@ -87,7 +91,7 @@ export class Layout {
   get steps(): number {
     return this.tape.length + this.tape.extraSteps
   }
-  /** All problems in order of offset; checksums are verified when this is first asked for. */
+  /** All problems in order of offset; checksums are verified on first access. */
   get problems(): readonly Problem[] {
     return (this.#problems ??= this.#collectProblems()
       .map(({ row, child, path = this.#paths.path(row, child), ...problem }) => ({ ...problem, path }))
@@ -147,7 +151,7 @@ export class Layout {
   lineage(row: number): number[] {
     return [...this.#paths.lineage(row)]
   }
-  /** -1 of the root. */
+  /** -1 for the root. */
   parent(row: number): number {
     return this.#paths.lineage(row).at(-2) ?? -1
   }
@@ -206,7 +210,10 @@ export class Layout {
   }
 }
 
-/** Where the rows end, which can be after the first error, because the decoder goes on where it can. -1 if they do not. */
+/**
+ * The offset where decoding stopped, or -1 if it reached the end. It can be after the first error, because the decoder
+ * continues where it can.
+ */
 export function findStop(layout: Layout): number {
   for (let row = layout.rowCount - 1; row >= 0; row--)
     if (layout.shape(row).role === 'undecoded') return layout.start(row)

@@ -10,7 +10,7 @@ function decoded(name: string, apiKey: number, version: number): Layout {
 }
 
 describe('paths', () => {
-  it('are the same in whichever order rows are asked for', () => {
+  it('are the same in whichever order rows are looked up', () => {
     for (const [name, apiKey, version] of [
       ['ProduceRequest', 0, 9],
       ['FetchRequest', 1, 12],

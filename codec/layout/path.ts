@@ -17,14 +17,14 @@ interface Counted {
 }
 
 /**
- * Finds what is above and before a row. It continues from its last answers, so that rows that are asked for in order do
- * not read their siblings again.
+ * Finds a row's ancestors, index and path. It resumes from its last results, so that rows that are looked up in order
+ * do not scan their siblings again.
  */
 export class PathFinder {
   readonly #tape: Tape
   #length = 0
   #lastLineage: readonly number[] = []
-  /** The last answer of `indexOf` at each depth. */
+  /** The last result of `indexOf` at each depth. */
   #counted: Counted[] = []
 
   constructor(tape: Tape) {

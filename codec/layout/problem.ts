@@ -33,7 +33,7 @@ export type ProblemCode =
   | 'count-exceeds' // bytes that remain; elements claimed
   | 'null-not-allowed' // 0 or more; length found
   | 'bad-null-marker' // '1 or -1' or '0 or 1'; the byte found
-  | 'varint-too-long' // most bytes; bytes that went on
+  | 'varint-too-long' // maximum bytes; 'more', or the bytes that remain
   | 'trailing-bytes' // 0; bytes left over
   | 'size-mismatch' // bytes that follow; the size stated
   | 'inner-length-mismatch' // bytes used; bytes stated
@@ -43,30 +43,30 @@ export type ProblemCode =
   | 'unknown-record-type' // the types known here; type found
   | 'unknown-version' // range known; version found
   | 'newer-version' // the newest known version, whose layout is used; version found
-  | 'wrong-api' // key that was asked for; key found
-  | 'wrong-version' // version that was asked for; version found
-  | 'not-this-side' // the side asked for
+  | 'wrong-api' // key that was selected; key found
+  | 'wrong-version' // version that was selected; version found
+  | 'not-this-side' // the selected side
   | 'duplicate-tag' // one; tag found
   | 'tags-out-of-order' // more than the tag before; tag found
   | 'large-tag' // largest tag that an encoder writes; tag found
   | 'explicit-default' // absent; present
-  | 'long-varint' // fewest bytes; bytes used, as many where it has bits beyond its type
+  | 'long-varint' // minimum bytes; bytes used (equal if it only has bits beyond its type)
   | 'odd-boolean' // 0 or 1; byte found
   | 'bad-utf8' // valid UTF-8; offset of the first bad byte
   | 'crc-mismatch' // computed, stored, both '0x...'
-  | 'record-count' // records promised; records found
-  | 'record-length' // bytes stated; bytes used
+  | 'record-count' // records declared; records found
+  | 'record-length' // bytes used or needed; bytes stated
   | 'batch-tail' // a batch; the rest of one
   | 'partial-batch' // bytes the batch needs; bytes that remain
   | 'unknown-magic' // 0 to 2; magic found
   | 'too-many-rows' // rows that are shown; bytes after them
-  | 'zero-padding' // fewest bytes of a batch; zeros
+  | 'zero-padding' // minimum bytes of a batch; zeros
   | 'inner-magic' // magic of the message around it; magic found
   | 'nested-wrapper' // no compression; the codec found
   | 'stream-truncated' // what the compressed stream needs at `offset`; what is there
   | 'stream-corrupt' // what it may hold there; what it holds
   | 'stream-checksum' // computed; stored
-  | 'stream-over-limit' // most bytes that are taken; more
+  | 'stream-over-limit' // the limit in bytes; 'more'
   | 'stream-trailing-bytes' // the start of a further stream; the bytes found
   | 'stream-nonstandard' // what Kafka writes at `offset`; the form that was tolerated
   | 'lz4-header-checksum' // over which bytes it should be computed; over which it was
@@ -119,7 +119,7 @@ export interface Problem {
   readonly path: string
   readonly expected: string | number
   readonly actual: string | number
-  /** For a count that is too high: the smallest size of an element in bytes. */
+  /** For a count that is too high: the minimum size of an element in bytes. */
   readonly least?: number
   /** For truncated bytes: whether they end inside a varint, whose full length is unknown. */
   readonly inVarint?: true

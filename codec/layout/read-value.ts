@@ -61,7 +61,7 @@ function scalarAt(shape: NodeShape, bytes: Uint8Array, start: number, end: numbe
   }
 }
 
-/** Apart from the others, because making a DataView takes longer than reading a varint. */
+/** Separate from `scalarAt`, because creating a DataView takes longer than reading a varint. */
 function fixedAt(shape: NodeShape, view: DataView, start: number): Value {
   switch (shape.code) {
     case 'int16':

@@ -74,7 +74,9 @@ export const maskSecrets = (layout: Layout, opened?: readonly Layout[]): Uint8Ar
 export const maskHex = (bytes: Uint8Array, secrets: readonly Range[]): string =>
   secrets.length === 0 ? hexEncode(bytes) : hexPairs(bytes, secrets).join('')
 
-/** Whether asterisks have replaced a secret, or records whose checksum is wrong because of that. */
+/**
+ * Whether the layout was masked: asterisks have replaced a secret, or a record's value, which made its checksum wrong.
+ */
 export function isMasked(layout: Layout): boolean {
   const isFilled = ({ start, end }: Range): boolean =>
     start < end && layout.bytes.subarray(start, end).every((byte) => byte === ASTERISK)

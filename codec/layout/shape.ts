@@ -2,9 +2,10 @@
 import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType, Value } from '../schema/types.ts'
 import type { Tape } from './tape.ts'
 
-// The message whose fields are the rows below a row: a body or header, or a structure found inside bytes.
-
-/** The message's schema; undefined for structs that are only part of a message. */
+/**
+ * The message whose fields are a row's children: a body, a header or a nested structure. Undefined for structs that are
+ * only part of a message.
+ */
 export const messageOfShape = ({ struct }: NodeShape): ResolvedMessage | undefined =>
   struct && 'schema' in struct ? (struct as ResolvedMessage) : undefined
 
@@ -24,8 +25,8 @@ export const REGION_NAMES: Readonly<Record<Region, string>> = {
 
 /**
  * How the bytes of a row become a value; `none` for groups and for bytes that were not read. `uvarlong` to `double` are
- * the encodings of Protocol Buffers: varints of 64 bits without a sign and in two's complement, and little-endian
- * numbers. `msgpack` is a type byte with its number, boolean, nil, length or count.
+ * the encodings of Protocol Buffers: 64-bit varints, unsigned and in two's complement, and little-endian numbers.
+ * `msgpack` is a type byte with its number, boolean, nil, length or count.
  */
 export type ValueCode =
   | 'bool'
@@ -119,9 +120,9 @@ export interface NodeShape {
   readonly carries?: string
   /** The name of that format. */
   readonly format?: string
-  /** Whether the value is a password or a token, which is masked unless somebody asks for it. */
+  /** Whether the value is a password or a token, which is masked unless the user reveals it. */
   readonly secret?: boolean
-  /** Key of the sentence that explains a row without a schema field: `frame.size`, `batch.crc`, `array.count`. */
+  /** The key of the description of a row without a schema field: `frame.size`, `batch.crc`, `array.count`. */
   readonly words?: string
   /** For an array: the type of its elements. */
   readonly element?: ResolvedType

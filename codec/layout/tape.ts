@@ -1,15 +1,26 @@
-/** The tape that a decoder writes: two integers for each row, in pre-order, and no objects. */
+/**
+ * The tape: the flat array in which every decoder writes its tree. A frame can have millions of nodes ("rows"), so a
+ * row is not an object but two integers, and rows are stored in pre-order. All that rows have in common (name, type,
+ * role) is in a `NodeShape`, which a row refers to by index. Values are not stored; they are read from the bytes.
+ *
+ *     bytes: 00 00 00 02 | 00 05 | 00 07      an array of two int16
+ *
+ *     row  first integer       second integer
+ *      0   4 (subtree end)     shape "array",   depth 0, PARENT
+ *      1   0 (start offset)    shape "count",   depth 1
+ *      2   4 (start offset)    shape "element", depth 1
+ *      3   6 (start offset)    shape "element", depth 1
+ *
+ * Leaves cover every byte in order, so no end is stored: a row ends where the next row outside its subtree starts, or
+ * at `reach`. A parent starts where its first child does, which frees its first integer for the row after its subtree.
+ * Decoders call `open`, `leaf` and `close`; `Layout` is the interface for reading.
+ */
 import { plainBytes } from '../bytes/plain-bytes.ts'
 import type { Problem } from './problem.ts'
 import type { NodeShape } from './shape.ts'
 
-/**
- * Integers for each row. The first is the offset where a leaf starts; for a row with children it is the number of the
- * row after its last descendant, because such a row starts where its first child starts. The second holds shape, depth
- * and two flags. Leaves cover every byte in order, so a row ends where the next row starts that is not below it.
- */
 export const CELLS_PER_ROW = 2
-/** The second integer: the shape begins at this bit; below it are eight bits of depth, then the flags. */
+/** In the second integer the shape's index begins at this bit; below it are eight bits of depth, then the two flags. */
 export const SHAPE_BIT = 10
 /** One level of depth in the second integer. */
 export const DEPTH_UNIT = 4
@@ -21,25 +32,23 @@ const OPEN = 2
 export type NotedProblem = Omit<Problem, 'path'> & {
   readonly row: number
   readonly child?: NodeShape
-  /** Where the row is not on the tape. */
+  /** Set if the problem's own row is not on the tape. */
   readonly path?: string
 }
 
-/** A check that runs only when somebody asks for the problems, because it reads every byte or row again (a CRC). */
+/** A check that runs only when the problems are requested, because it reads every byte or row again (a CRC). */
 export type DeferredCheck = () => readonly NotedProblem[]
 
-/** The most problems of one kind that are kept: hostile input can have one in every byte. */
+/** Further problems with the same code are dropped: hostile input can have one in every byte. */
 export const MAX_PROBLEMS_PER_CODE = 100
 
-/** A good `rowsAtOnce` for people who wait: so many rows take a few milliseconds, and 2 MB. */
+/** The `rowsAtOnce` for interactive use: this many rows take a few milliseconds and 2 MB. */
 export const ROWS_AT_ONCE = 2 ** 18
 
-/** The most rows that a new tape has room for; it grows when it is full. */
+/** Limits the first allocation; a tape grows when it is full. */
 const MAX_INITIAL_ROWS = 2 ** 20
 
-/**
- * Rows for each byte of the last tape. It predicts the size of the next one, which often covers nearly the same bytes.
- */
+/** Measured on the last tape. It predicts the size of the next one, which often covers nearly the same bytes. */
 let rowsPerByte = 1 / 8
 
 export class Tape {
@@ -53,11 +62,14 @@ export class Tape {
   reach = 0
   /** Work besides the rows (text checked, rows visited again). Tests add both to check that the work is linear. */
   extraSteps = 0
-  /** Where the input leaves bytes out, in order, and how many after their length; without a number the length is missing too. */
+  /**
+   * Gaps in the input, in order. With `length`, a field's content is missing after its length prefix; without it, the
+   * whole field.
+   */
   holes: readonly { readonly at: number; readonly length?: number }[] = []
   #nextHole = 0
   #late: readonly NotedProblem[] | undefined
-  /** Whether there are records that are not laid out. */
+  /** Whether the rows of some records were postponed; see `later`. */
   hasLater = false
   readonly #problemCounts = new Map<string, number>()
   readonly #shapeIndexes = new Map<NodeShape, number>()
@@ -65,7 +77,7 @@ export class Tape {
 
   readonly bytes: Uint8Array
 
-  /** With more rows than `rowsAtOnce`, records are laid out when somebody looks at them (records/later-records.ts). */
+  /** Beyond `rowsAtOnce` rows, the records of a batch get their rows only on demand (records/later-records.ts). */
   constructor(
     bytes: Uint8Array,
     readonly rowsAtOnce = Infinity,
@@ -76,7 +88,7 @@ export class Tape {
     )
   }
 
-  /** Whether so many bytes are left out here. Each hole is found once. */
+  /** Whether the next hole is at this offset and has this length. If so, it is consumed. */
   takeHole(at: number, length?: number): boolean {
     const hole = this.holes[this.#nextHole]
     if (hole?.at !== at || hole.length !== length) return false
@@ -105,7 +117,7 @@ export class Tape {
     if (count <= MAX_PROBLEMS_PER_CODE) this.problems.push(problem)
   }
 
-  /** Makes the problems from number `from` on warnings at most. */
+  /** Downgrades the errors from index `from` on to warnings. */
   soften(from: number): void {
     for (let i = from; i < this.problems.length; i++) {
       const problem = this.problems[i]!
@@ -155,7 +167,9 @@ export class Tape {
     return row
   }
 
-  /** Leaves side by side from `start`, of `sizes` bytes each; their shapes follow one another from `shape` on. */
+  /**
+   * Adds adjacent leaves from `start`, of `sizes` bytes each. Their shapes have consecutive indexes from `shape` on.
+   */
   leaves(shape: number, start: number, sizes: readonly number[]): void {
     const cells = this.room(sizes.length)
     let at = this.length * CELLS_PER_ROW

@@ -1,4 +1,4 @@
-/** A place in the bytes of a message: reads numbers there, and notes what is wrong with them. */
+/** A position in the bytes of a message. It reads numbers there, and notes problems on the tape. */
 import { isOddVarint, uvarintAt, uvarintSize } from '../bytes/varint.ts'
 import type { Problem, ProblemCode, Severity } from '../layout/problem.ts'
 import type { NodeShape } from '../layout/shape.ts'
@@ -20,7 +20,7 @@ export class Cursor {
     readonly tape: Tape,
     start: number,
     end: number,
-    /** Where the bytes end in the whole input: after `end` if it is cut. */
+    /** Where the bytes would end if the input were complete: after `end` if it is truncated. */
     declaredEnd = end,
   ) {
     this.pos = start
@@ -30,8 +30,8 @@ export class Cursor {
   }
 
   /**
-   * `neededEnd` is where a value ends that needs more bytes: they are only missing if the whole input can have them. `least` is
-   * as in `Problem`.
+   * Notes a problem and stops reading. `neededEnd` is where the failing value would end. If that is within the declared
+   * size, the input is only incomplete; otherwise the value is an error.
    */
   protected fail(
     code: ProblemCode,

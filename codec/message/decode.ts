@@ -17,10 +17,10 @@ import {
   UNDECODED,
 } from './plan.ts'
 
-// Finds tagged fields that are sent although they hold their default; Kafka leaves them out. Runs only when somebody
-// asks for the problems.
-
-/** A problem of severity `info` if the tagged field at `row` holds its default. */
+/**
+ * A problem of severity `info` if the tagged field at `row` holds its default, which Kafka would omit. It is a deferred
+ * check.
+ */
 function explicitDefault(tape: Tape, row: number): NotedProblem[] {
   const { field } = tape.shape(row)
   if (!field || !isDefault(field, valueOfRow(tape, row))) return []
@@ -47,7 +47,9 @@ export class Decoder extends Cursor {
     super(tape, start, end, whole)
   }
 
-  /** Adds the fields of a message below the open row. False if a read failed; `pos` is then the place. */
+  /**
+   * Adds the fields of a message below the open row. False if a read failed; `pos` is then the offset of the failure.
+   */
   message(plan: MessagePlan): boolean {
     this.table = plan.table
     this.base = this.tape.use(plan.table)

@@ -42,7 +42,7 @@ export function encodeBody(message: ResolvedMessage, value: Value, path = 'body'
   return writer.finish()
 }
 
-/** The same into a writer, which notes a hole for each part that is `Missing`. Throws CUT after a missing rest. */
+/** The same into a writer, which notes a hole for each part that is `Missing`. Throws STOP_ENCODING after a missing rest. */
 export function writeMessage(writer: Writer, message: ResolvedMessage, value: Value, path = 'body'): void {
   writeAt(path, structWriter(message), writer, value)
 }
@@ -90,7 +90,7 @@ function structWriter(struct: ResolvedStruct): Write {
   if (known) return known
   const { fields } = struct
   const writes = fields.map((field) => valueWriter(field.type, field))
-  // V8 compares names of properties by their address, but other texts letter by letter.
+  // V8 compares interned strings, such as property names, by pointer, but other strings character by character.
   const keys = fields.map(({ key }) => Object.keys({ [key]: 0 })[0])
   const numbers = fields.map(numbersOf)
   const write: Write = (writer, value) => {
@@ -106,7 +106,7 @@ function structWriter(struct: ResolvedStruct): Write {
         if (!inOrder) break
         const value = values[key]
         const kind = numbers[i]!
-        // Most values are such numbers. Here they need no call for each.
+        // Most values are int32 or int16, so they are written inline, without a call for each.
         if (kind === INT32 && typeof value === 'number' && (value | 0) === value) writer.int32(value)
         else if (kind === INT16 && typeof value === 'number' && (value << 16) >> 16 === value) writer.int16(value)
         else if (kind < INT32S || !Array.isArray(value) || !writer.int32s(value, kind === COMPACT_INT32S))
@@ -128,7 +128,7 @@ function structWriter(struct: ResolvedStruct): Write {
   return write
 }
 
-/** Kinds of fields that have most of the values of large messages. */
+/** The kinds of fields with a fast path. They hold most of the values of large messages. */
 const OTHER = 0
 const INT16 = 1
 const INT32 = 2
@@ -178,7 +178,7 @@ function writeTags(writer: Writer, struct: ResolvedStruct, values: StructValue):
 }
 
 function writeField(writer: Writer, field: ResolvedField, write: Write, value: Value): void {
-  // Only an object can be missing, null or a struct.
+  // Only a value of type `object` can be Missing, null or a struct.
   if (typeof value === 'object' && !Array.isArray(value)) {
     if (value instanceof Missing) return writeMissing(writer, field, value)
     if (value === null) {

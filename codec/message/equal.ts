@@ -73,7 +73,10 @@ const missing = (value: StructValue, field: ResolvedField): Value =>
 const isStruct = (value: Value): value is StructValue =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
 
-/** Tags that the encoder refuses have a text too, so that they do not equal the default and are left out. */
+/**
+ * Invalid tags get a text too. Otherwise the struct would equal its default and be omitted before the encoder could
+ * reject them.
+ */
 function unknownText(value: StructValue): string {
   const tags: unknown = value._unknownTaggedFields ?? []
   if (!Array.isArray(tags)) return describe(tags)

@@ -4,7 +4,7 @@ import { findJsonSyntaxError } from './json-syntax-error.ts'
 /** More digits than any field can hold. JSON.parse handles longer exponents and returns infinity. */
 const MAX_DIGITS = 400
 
-/** Texts, also one without an end, and numbers. */
+/** Strings, even an unterminated one, and numbers. */
 const TOKENS = /"[^"\\]*(?:\\[^][^"\\]*)*"?|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g
 
 // Private-use characters mark text that replaces a long number for JSON.parse, and text that already looks marked.

@@ -54,7 +54,7 @@ export const EXAMPLE_CLUSTER = {
     },
     { config: 'cleanup.policy', value: 'delete', type: 7, about: 'What happens to old records.' },
   ],
-  // What a broker of 2026 answers.
+  // The versions that a broker of 2026 supports.
   api: [
     { api: 0, from: 0, to: 13 },
     { api: 1, from: 4, to: 18 },
@@ -97,7 +97,7 @@ export function listExampleRows(table: ExampleTable, { rows, where }: ExampleSco
   return EXAMPLE_CLUSTER.topic.filter(({ topic }) => partitions.some((partition) => partition.topic === topic))
 }
 
-/** A value that a rule takes from the world: `topic.id` is the id of the topic in the scope, or of the first one. */
+/** Looks up a rule's reference: `topic.id` is the id of the topic in the scope, or of the first one. */
 export function valueIn(scope: ExampleScope, reference: string): ExampleValue {
   const [table, column] = reference.split('.') as [ExampleTable, string]
   const row = scope.rows[table] ?? listExampleRows(table, scope)[0]

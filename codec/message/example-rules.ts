@@ -1,17 +1,17 @@
 /**
- * What the fields of Kafka's messages hold in an example: rules by name, the most special ones first. The things that fields
- * name are in `world.ts`.
+ * The values of fields in example messages, as rules that match field names. The first rule that matches wins, so the
+ * most specific come first. Topics, brokers and members are in `example-cluster.ts`.
  */
 import type { ExampleValue, ExampleRow } from './example-cluster.ts'
 
 /** `at` is matched against `Message Struct.Field:kind version`. */
 export interface ValueRule {
   readonly at: RegExp
-  /** Elements of an array take them in turn. */
+  /** The elements of an array cycle through them. */
   readonly values: readonly ExampleValue[]
   /**
-   * A column of the world instead: `topic.id`. An array has an element for each row of a table whose rows its elements name:
-   * for each topic, if they have a `topic.topic`.
+   * Instead of `values`, a column of the example cluster: `topic.id`. If the elements of an array identify rows of a
+   * table (`topic.topic`), the array gets one element for each row.
    */
   readonly from?: string
   /** Only for rows with these values. */
@@ -26,7 +26,7 @@ const from = (at: RegExp, column: string, where: ExampleRow = {}): ValueRule => 
   where,
 })
 
-/** The partitions that a message is about. Many requests go to a leader, which answers only for its own. */
+/** The partitions that a message is about. Many requests go to a leader, which responds only for its own. */
 export const PARTITION_FILTERS: readonly { readonly at: RegExp; readonly where: ExampleRow }[] = [
   { at: /^(Vote|BeginQuorumEpoch|EndQuorumEpoch|DescribeQuorum|FetchSnapshot)Re/, where: { log: 'quorum' } },
   {
@@ -56,7 +56,7 @@ export const ABSENT_FIELDS = new RegExp(
     '|HeartbeatRequest\\.(ClientTags|Task)|HeartbeatResponse\\.(Standby|Warmup)|DescribedGroup\\.TopologyDescription',
 )
 
-/** Lists that are empty in an ordinary message. */
+/** Arrays that are empty in an ordinary message. */
 export const EMPTY_ARRAYS =
   /GroupHeartbeatRequest\.(TopicPartitions|ActiveTasks):|OwnedPartitions:|RemainingPartitions:|(Standby|Warmup)Tasks:|ClientTags:|FetchPartition\.Ack|Deletions:|SourceTopicRegex:|ProducerIdFilters:|Repartition\w+:|CopartitionGroups:|GlobalStores:|Node\.(Stores|Successors):/
 
@@ -94,8 +94,8 @@ export const BYTES_RULES: readonly ValueRule[] = [
 ]
 
 export const STRING_RULES: readonly ValueRule[] = [
-  // The first join of a member: the coordinator answers with its id. In version 4 it would refuse a member that has neither a
-  // member id nor an instance id.
+  // The first join of a member: the coordinator responds with its id. In version 4 it would reject a member that has
+  // neither a member id nor an instance id.
   is(/JoinGroupRequest\.MemberId:string (?!4$)/, ''),
   is(/^Share\w+ .*\.(GroupId|Groups|GroupIds):/, 'shop-packing'),
   is(/^Streams\w+ .*\.(GroupId|Groups|GroupIds):/, 'shop-totals'),
@@ -198,7 +198,7 @@ export const NUMBER_RULES: readonly ValueRule[] = [
   is(/\.RequestApiKey:/, 18),
   is(/\.RequestApiVersion:/, 0),
   is(/\.CorrelationId:/, 7),
-  // What is finalized is one level, the newest.
+  // A finalized feature has a single level, the newest.
   from(/FinalizedFeatureKey\.MinVersionLevel:/, 'feature.to'),
   from(/Feature\w*\.(Min\w*Version\w*):/, 'feature.from'),
   from(/Feature\w*\.(Max\w*Version\w*|FeatureLevel):/, 'feature.to'),
@@ -262,9 +262,9 @@ export const NUMBER_RULES: readonly ValueRule[] = [
   is(/\.(RenewPeriodMs):/, 86400000),
   is(/\.SessionLifetimeMs:/, 0),
   is(/\.DurationFilter:/, 10000),
-  // The newest offset, and no time of its own; the broker does not write times into the log.
+  // -1 requests the latest offset, which has no timestamp; and the topic does not use log-append time.
   is(/ListOffsetsPartition\w*\.Timestamp:|\.LogAppendTimeMs:/, -1),
-  // The token is valid for as long as it was asked for: a day when it is renewed, otherwise a week.
+  // The token is valid for as long as requested: a day when it is renewed, otherwise a week.
   is(/RenewDelegationToken.*ExpiryTimestamp/, 1772530200000),
   is(/DelegationToken.*(Expiry|Max)Timestamp/, 1773048600000),
   // 2026-03-02 09:30:00 UTC, and a minute later.
@@ -284,12 +284,12 @@ export const NUMBER_RULES: readonly ValueRule[] = [
   is(/\.\w*ProducerId(Start|Filters)?:/, 4000),
   // Offsets in the log of the cluster's metadata.
   is(/\.(BrokerEpoch|PreviousBrokerEpoch|ReplicaEpoch|Epoch|FinalizedFeaturesEpoch):int64/, 5016),
-  // The share group has read nothing to its end.
+  // The share group has not acknowledged any record.
   from(/ShareGroupOffsets.*\.Lag:/, 'partition.end'),
   is(/\.(OffsetLag|Lag|AcceptableRecoveryLag):/, 0),
-  // One record fewer than before.
+  // The first record is deleted.
   is(/DeleteRecords.*\.(Offset|LowWatermark):/, 1),
-  // No transaction has written records that wait for its end.
+  // No transaction is open.
   is(/\.CurrentTxnStartOffset:/, -1),
   is(/\.(FetchOffset|LogStartOffset|FirstOffset|StartOffset|BaseOffset|UnstableOffset):/, 0),
   is(/^Vote.*\.LastOffset:/, 5120),
@@ -308,7 +308,7 @@ export const NUMBER_RULES: readonly ValueRule[] = [
   is(/\.(ConfigSource|Source):/, 1),
   from(/\.ConfigType:/, 'config.type'),
   is(/\.IsolationLevel:/, 0),
-  // Given back by its consumer, so that another can have it.
+  // Released by its consumer, so that another can acquire it.
   is(/\.(DeliveryState|DeliveryCompleteCount):/, 0),
   is(/\.(AcknowledgeTypes|AcceptedCompressionTypes):/, 1),
   is(/\.UpgradeType:/, 1),

@@ -1,4 +1,4 @@
-/** Values of any message with realistic content. */
+/** Fills any message with example values, by the rules of `example-rules.ts`. */
 import { hexDecode } from '../bytes/hex.ts'
 import { utf8Encode } from '../bytes/utf8.ts'
 import { getMessage } from '../catalog/message-schemas.ts'
@@ -37,8 +37,8 @@ import {
 } from './example-cluster.ts'
 
 /**
- * The value, the same each time. A records field gets `records`. What is at the path `wanted`, such as `body.Topics[0].Name`,
- * exists also where an ordinary message would not have it.
+ * The result is deterministic. A records field gets `records`. The field at the path `wanted`, such as
+ * `body.Topics[0].Name`, is filled even if an ordinary message would not have it.
  */
 export const filledSample = (
   message: ResolvedMessage,
@@ -65,7 +65,7 @@ class Filler {
     readonly wanted: string,
   ) {}
 
-  /** `index` is the position in the array around it, `parent` its path, which is that of the first element for all. */
+  /** `index` is the struct's position in its array. `parent` is its path, which has the index 0 for every element. */
   struct(struct: ResolvedStruct, scope: ExampleScope, index: number, parent: string): StructValue {
     const value: Record<string, Value> = {}
     for (const field of [...struct.fields, ...struct.tagged]) {
@@ -80,7 +80,7 @@ class Filler {
     return value
   }
 
-  /** Whether what is wanted would not exist if this field were left out, null or empty. */
+  /** Whether this field must be filled for the wanted path to exist. */
   #isNeeded({ tag }: ResolvedField, path: string): boolean {
     if (this.wanted === path) return tag >= 0
     return this.wanted.startsWith(path) && /[.[]/.test(this.wanted.charAt(path.length))

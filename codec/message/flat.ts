@@ -4,8 +4,8 @@ import { DEPTH_UNIT, PARENT, SHAPE_BIT, CELLS_PER_ROW } from '../layout/tape.ts'
 import type { FieldPlan } from './plan.ts'
 
 /**
- * Integers for each field: its shape, size of the number or of an element, shapes of count and element, size of the
- * count.
+ * A field's integers: its shape, the size of the number or of an element, the shapes of count and element, the size of
+ * the count.
  */
 const INTS_PER_FIELD = 5
 

@@ -1,14 +1,20 @@
-/** Says where a text stops being JSON, and what belongs there. Engines say it each in their own words, some without the place. */
+/**
+ * Finds where text stops being JSON, and what is expected there. JavaScript engines word their errors differently, and
+ * some omit the position.
+ */
 import { EncodeError } from '../bytes/encode-error.ts'
 
-/** A bracket, a text, a number or a word. */
+/** Punctuation, a string, a number or a literal. */
 const TOKEN =
   /[[\]{},:]|"[ !#-[\]-\uffff]*(?:\\(?:["\\/bfnrt]|u[\da-fA-F]{4})[ !#-[\]-\uffff]*)*"|(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.+-])/y
 const SPACE = /[ \t\n\r]*/y
 
 type Next = 'value' | 'element' | 'name' | 'field' | 'colon' | ']' | '}' | 'end'
 
-/** With what the next token can begin, where 0 is any number or word, and how that is said. */
+/**
+ * For each state: the characters that the next token can begin with (0 stands for any number or literal), and their
+ * description.
+ */
 const NEXT: Readonly<Record<Next, readonly [kinds: string, words: string]>> = {
   value: ['"0[{', 'a value'],
   element: ['"0[{]', 'a value or ]'],
@@ -20,9 +26,9 @@ const NEXT: Readonly<Record<Next, readonly [kinds: string, words: string]>> = {
   end: ['', 'nothing more'],
 }
 
-/** The first mistake of a text that JSON.parse refuses. `path` is that of the value that it should be. */
+/** The first syntax error in text that JSON.parse rejects. `path` is that of the value that the text stands for. */
 export function findJsonSyntaxError(text: string, path: string): EncodeError {
-  /** What closes the lists and objects around the token. */
+  /** The closing brackets of the arrays and objects around the token. */
   const around: (']' | '}')[] = []
   let next: Next = 'value'
   let at = 0

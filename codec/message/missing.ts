@@ -1,7 +1,7 @@
 /** Parts of a message that are not known, such as records that a log does not print. */
 import type { Value } from '../schema/types.ts'
 
-/** Is in a value in place of the part: the encoder then writes a hole. */
+/** A placeholder in a value. The encoder writes a hole for it. */
 export class Missing {
   /** How many bytes are missing after the part's length; undefined where even the length is not known. */
   readonly length: number | undefined
@@ -14,11 +14,11 @@ export class Missing {
   }
 }
 
-/** As a part of a value. */
+/** A placeholder, typed as a Value. */
 export const missing = (length?: number): Value => new Missing(length) as unknown as Value
 
-/** For the place at which a message was cut. */
+/** The placeholder at the point where a message is truncated. */
 export const MISSING_REST = new Missing(undefined, true) as unknown as Value
 
-/** Ends the encoding of a message that was cut. */
+/** Thrown to stop encoding at `MISSING_REST`. */
 export const STOP_ENCODING = new Error('the rest is missing')

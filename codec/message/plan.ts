@@ -254,7 +254,7 @@ function typeLabel(type: ResolvedType, compact: boolean, nullable: boolean): str
 const typeName = (type: ResolvedType): string =>
   type.kind === 'array' ? `[]${typeName(type.element)}` : type.kind === 'struct' ? type.struct.name : type.kind
 
-/** The size of each type that always has the same. */
+/** The size in bytes of each fixed-size type. */
 export const FIXED_SIZES: Readonly<Partial<Record<ResolvedType['kind'], number>>> = {
   bool: 1,
   int8: 1,
@@ -267,7 +267,7 @@ export const FIXED_SIZES: Readonly<Partial<Record<ResolvedType['kind'], number>>
   uuid: 16,
 }
 
-/** Bytes below which no encoding of a value of this type exists; for a struct those before its fields. */
+/** The minimum size in bytes of a value of this type; for a struct, only of the marker before its fields. */
 export function minSizeOf(type: ResolvedType, field: ResolvedField, nullable: boolean): number {
   if (type.kind === 'struct') return nullable ? 1 : 0
   return FIXED_SIZES[type.kind] ?? (field.compact ? 1 : type.kind === 'string' ? 2 : 4)

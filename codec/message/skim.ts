@@ -3,14 +3,20 @@ import { int32At, uint16At } from '../bytes/numbers.ts'
 import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType } from '../schema/types.ts'
 import { FIXED_SIZES } from './plan.ts'
 
-/** Says what a field is wanted as; undefined for one that is passed over. `parent` is the array or struct around it. */
+/**
+ * Gives a label to each field to extract, and undefined to the others. `parent` is the array or struct around the
+ * field.
+ */
 export type FieldSelector<Label> = (
   field: ResolvedField,
   message: ResolvedMessage,
   parent: ResolvedField | undefined,
 ) => Label | undefined
 
-/** Gets the bytes of a wanted field, without the length in front of them. Null is not told. Records can be truncated. */
+/**
+ * Called with the range of a selected field, without its length prefix. It is not called for null. Records can be
+ * truncated.
+ */
 export type FieldVisitor<Label> = (label: Label, start: number, end: number) => void
 
 type StepKind = 'fixed' | 'string' | 'bytes' | 'records' | 'array' | 'struct'
@@ -18,12 +24,12 @@ type StepKind = 'fixed' | 'string' | 'bytes' | 'records' | 'array' | 'struct'
 interface SkimStep<Label> {
   readonly kind: StepKind
   readonly label: Label | undefined
-  /** Bytes of a fixed one. */
+  /** In bytes, for a `fixed` step. */
   readonly size: number
   readonly compact: boolean
   readonly nullable: boolean
   readonly tagged: boolean
-  /** Of an array. */
+  /** Only for an array. */
   readonly element: SkimStep<Label> | undefined
   readonly struct: StructSteps<Label> | undefined
 }
@@ -31,7 +37,7 @@ interface SkimStep<Label> {
 interface StructSteps<Label> {
   readonly steps: readonly SkimStep<Label>[]
   readonly flexible: boolean
-  /** Tagged fields that have something wanted. */
+  /** The tagged fields that are selected, or contain a selected field. */
   readonly tagged: ReadonlyMap<number, SkimStep<Label>>
 }
 
@@ -109,7 +115,7 @@ export class Skimmer<Label> {
   #struct({ steps, flexible, tagged }: StructSteps<Label>, start: number): number {
     let at = start
     for (const step of steps) {
-      // Most fields are fixed, and a call for each takes a twentieth of the time of a list.
+      // Most fields have a fixed size. A call of `#step` for each would add 5 % to the time of listing frames.
       at = step.kind === 'fixed' ? this.#advance(step.label, at, step.size) : this.#step(step, at)
       if (at < 0) return at
     }

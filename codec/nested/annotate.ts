@@ -1,4 +1,18 @@
-/** Opens nested formats: adds their rows below the bytes field, key or value that holds them. */
+/**
+ * Opens nested formats: structures that Kafka stores inside a bytes field, a record key or a record value. The message
+ * decoder leaves such bytes as one leaf. `annotate` finds the leaves whose format is known, and grafts that format's
+ * rows below them:
+ *
+ *     ProtocolType "consumer"           ProtocolType "consumer"
+ *     Protocols[0]                      Protocols[0]
+ *       Metadata (bytes)         ->       Metadata (ConsumerProtocolSubscription v1)
+ *                                           length, version, Topics, UserData (bytes)
+ *
+ * A pass walks the tape once and produces a new tape. On its way it remembers the fields that select a format
+ * (`CONTEXT_FIELDS`), such as the protocol type or the topic. A leaf's format is the user's choice, or else comes from
+ * its path in the schema or from the topic of its records (`field-formats.ts`). New rows can hold formats themselves,
+ * like UserData above, so passes repeat until one opens nothing. Secrets are marked last, on the final tape.
+ */
 import { Graft, shapeIndex } from '../layout/graft.ts'
 import { Layout } from '../layout/layout.ts'
 import { BYTES_CODES, messageOfShape, type NodeShape } from '../layout/shape.ts'
@@ -27,7 +41,6 @@ export interface Readers {
  */
 export type ChosenFormats = ReadonlyMap<string, string>
 
-/** The most levels of nested formats inside nested formats. */
 const MAX_NESTING_DEPTH = 8
 const NONE: ChosenFormats = new Map()
 
@@ -62,7 +75,7 @@ export function annotate(plain: Layout, readers: Readers, chosen: ChosenFormats 
   )
 }
 
-/** The topics that records show, by the offset of their record set; undefined for those that show none. */
+/** The topic inferred for each record set, by its offset; undefined if its records fit none. */
 type InferredTopics = Map<number, InferredTopic | undefined>
 
 type RowKind = 'plain' | 'remembered' | 'carrier' | 'batch' | 'later' | 'key' | 'value'
@@ -183,7 +196,7 @@ class Pass {
       : topicOf(this.#around())
   }
 
-  /** The topic that the records below a row show. */
+  /** The topic inferred from the records below a row, if it is certain. */
   #inferTopic(set: number): string | undefined {
     const { tape, inferred } = this
     const start = tape.start(set)

@@ -20,8 +20,8 @@ export function isControl(tape: Tape, batch: number): boolean {
 }
 
 /**
- * The topic of a batch's records, if it was chosen by hand or a field before them has it. Records without a frame have
- * no such field; `infer` then says which topic they show.
+ * The topic of a batch's records, if the user chose it or a field before them names it. Records without a frame have no
+ * such field, so `infer` is called.
  */
 export const findBatchTopic = (layout: Layout, batch: number, infer: () => string | undefined): string | undefined =>
   chosenTopic(layout, batch) ?? (layout.subject.kind === 'records' ? infer() : topicOf(surroundings(layout, batch)))

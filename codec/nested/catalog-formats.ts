@@ -1,6 +1,6 @@
 /**
- * Nested formats for structures of the catalog. Numbers before the body give the type and version; records.json says
- * which numbers.
+ * Nested formats for the structures in the catalog, such as offset commits and KRaft records. Leading numbers ("leads")
+ * before the body give its type and version; records.json says which numbers a structure has.
  */
 import { getMessage } from '../catalog/message-schemas.ts'
 import { listRecordTypes, type RecordType } from '../catalog/record-types.ts'
@@ -15,11 +15,9 @@ import { encodeScalar } from '../bytes/scalars.ts'
 import { uvarintAt, varintEnd } from '../bytes/varint.ts'
 import type { FormatResult, NestedFormat } from './nested-format.ts'
 
-// Reads the numbers before the body of a structure that give its type and version ("leads").
-
 type Code = 'int16' | 'uvarint'
 
-/** One of these numbers. */
+/** A number before the body of a structure. */
 interface Lead {
   readonly name: string
   readonly code: Code
@@ -65,7 +63,7 @@ function leadShapes(leads: readonly Lead[], region: Region): readonly NodeShape[
   return table
 }
 
-/** Where a lead ends; negative if it is cut off or too long. */
+/** Where a lead ends; negative if it is truncated or too long. */
 function leadEnd(bytes: Uint8Array, code: Code, at: number, end: number): number {
   if (code === 'int16') return at + 2 <= end ? at + 2 : -1
   return varintEnd(bytes, at, end, 5)
@@ -74,7 +72,7 @@ function leadEnd(bytes: Uint8Array, code: Code, at: number, end: number): number
 const leadValue = (bytes: Uint8Array, code: Code, at: number): number =>
   code === 'int16' ? ((bytes[at]! << 24) >> 16) | bytes[at + 1]! : uvarintAt(bytes, at)
 
-/** The values of the leads at `start` and where each ends; fewer if the bytes are cut off. */
+/** The values of the leads at `start` and where each ends; fewer if the bytes are truncated. */
 function readLeads(
   bytes: Uint8Array,
   leads: readonly Lead[],
@@ -103,7 +101,7 @@ interface Structure {
   readonly leads: readonly Lead[]
   /** Chooses the schema by the values of the leads. `body` is for structures that have their version in the body. */
   readonly choose: (leads: readonly number[], body: Uint8Array) => Chosen
-  /** The smallest size in bytes, for the problem of empty bytes. */
+  /** In bytes. It is reported as the expected size if there are no bytes at all. */
   readonly minSize: () => number
 }
 

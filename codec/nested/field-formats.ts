@@ -1,4 +1,4 @@
-/** Says which nested formats are in which fields and records. It depends on the fields around them. */
+/** Maps fields and topics to the nested formats that they hold. A field's format can depend on the fields before it. */
 import { listRecordTypes } from '../catalog/record-types.ts'
 import { CONNECT_ASSIGNMENT, CONNECT_METADATA, MIRROR_TOPICS } from './framework-formats.ts'
 import type { NestedFormat, Surroundings } from './nested-format.ts'
@@ -83,7 +83,9 @@ export interface RecordFormats {
   readonly key?: NestedFormat
   /** By the first int16 of the key; -1 if there is none. */
   readonly value: (keyType: number, key?: Uint8Array | null) => NestedFormat | undefined
-  /** Whether applications can have a topic of this name too. Then only what fits is opened. */
+  /**
+   * Whether applications can have a topic of this name too. Then only keys and values that fit the format are opened.
+   */
   readonly isGuess?: boolean
 }
 

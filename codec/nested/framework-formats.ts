@@ -60,7 +60,7 @@ export const CONNECT_ASSIGNMENT = define('ConnectAssignment', 'groups', 'version
   field('Delay', 'int32', 'Time in ms until the next rebalance, while a lost worker may return.', { versions: '1+' }),
 ])
 
-/** Heartbeat. */
+/** Kafka class Heartbeat. */
 const HEARTBEAT_KEY = define('MirrorHeartbeatKey', 'topics', 'none', '0', [
   field('SourceClusterAlias', 'string', 'Alias of the cluster that is mirrored.'),
   field('TargetClusterAlias', 'string', 'Alias of the cluster that it is mirrored to.'),
@@ -74,7 +74,7 @@ const OFFSETS = [
   field('DownstreamOffset', 'int64', 'The corresponding offset in the target cluster.'),
 ]
 
-/** Checkpoint. */
+/** Kafka class Checkpoint. */
 const CHECKPOINT_KEY = define('MirrorCheckpointKey', 'topics', 'none', '0', [
   field('Group', 'string', 'ID of the consumer group.'),
   TOPIC,
@@ -85,7 +85,7 @@ const CHECKPOINT_VALUE = define('MirrorCheckpointValue', 'topics', 'version', '0
   field('Metadata', 'string', 'The string that was committed with the offset.'),
 ])
 
-/** OffsetSync. */
+/** Kafka class OffsetSync. */
 const OFFSET_SYNC_KEY = define('MirrorOffsetSyncKey', 'topics', 'none', '0', [TOPIC, PARTITION])
 const OFFSET_SYNC_VALUE = define('MirrorOffsetSyncValue', 'topics', 'none', '0', OFFSETS)
 

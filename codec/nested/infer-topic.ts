@@ -1,4 +1,4 @@
-/** Recognises records of Kafka's own topics by their keys and values, for records without a frame around them. */
+/** Infers the internal topic of records from their keys and values, for record sets that have no frame to name it. */
 import { Tape } from '../layout/tape.ts'
 import type { RecordFormats } from './field-formats.ts'
 import { KNOWN_TOPICS, recordFormats } from './field-formats.ts'
@@ -15,20 +15,20 @@ const allFormats = () =>
     return found ? [[topic, found] as const] : []
   }))
 
-/** A topic that records can be of. */
+/** A topic that the records may belong to. */
 export interface InferredTopic {
   readonly name: string
-  /** Whether the records show it so clearly that they are opened. */
+  /** Whether the evidence is strong enough to open the records. */
   readonly sure: boolean
 }
 
-/** What speaks for a topic. */
+/** The evidence for one topic so far. */
 interface Evidence {
   readonly topic: string
   readonly format: RecordFormats
   /** How many values can be read to their end. */
   values: number
-  /** Whether a key or value alone is clear enough. */
+  /** Whether a single key or value has settled it. */
   conclusive: boolean
 }
 
@@ -74,13 +74,13 @@ function fitsRecord(tape: Tape, evidence: Evidence, key: number, value: number):
   return true
 }
 
-/** In fewer bytes any number can look like a record. Zeros show nothing. */
+/** In fewer bytes any number can look like a record. Zero bytes are no evidence. */
 const MIN_NONZERO_BYTES = 10
 
 const isConclusive = (tape: Tape, row: number): boolean =>
   contentIn(tape, row).reduce((count, byte) => count + Number(byte !== 0), 0) >= MIN_NONZERO_BYTES
 
-/** Whether a key is more than a number and one text, with which keys of other topics can begin too. */
+/** Whether a key has more than a type and one string, which keys of other topics can begin with too. */
 function hasSeveralFields(tape: Tape, format: NestedFormat, row: number): boolean {
   const bytes = contentIn(tape, row)
   const scratch = new Tape(bytes)

@@ -8,7 +8,7 @@ import type { Value } from '../schema/types.ts'
 import { byRegion, isPlainText, note, undecodedShape } from './row-helpers.ts'
 import type { NestedFormat } from './nested-format.ts'
 
-/** The longest text that is parsed as JSON in order to list the formats that fit. */
+/** Longer text is not parsed only to list the formats that fit. */
 const MAX_JSON_BYTES = 1 << 20
 
 const encodeText = (value: Value): Uint8Array => {

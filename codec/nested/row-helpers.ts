@@ -1,4 +1,6 @@
-/** Helpers for nested formats that make the shapes of their rows while they read. */
+/**
+ * Helpers that nested formats share: shapes that are created while reading, problems, and the content of a bytes row.
+ */
 import { EncodeError } from '../bytes/encode-error.ts'
 import { describe } from '../bytes/scalars.ts'
 import { isUtf8, utf8Encode } from '../bytes/utf8.ts'
@@ -8,8 +10,6 @@ import { Tape } from '../layout/tape.ts'
 import type { Value } from '../schema/types.ts'
 import type { NestedFormat } from './nested-format.ts'
 import { contentStart } from '../layout/read-value.ts'
-
-// Rows that can hold nested formats: where their content begins, and the shape of the length before it.
 
 /** Whether a bytes row holds any bytes. */
 export const hasContent = (tape: Tape, row: number): boolean => contentOffset(tape, row) < tape.end(row)
@@ -77,7 +77,7 @@ export const undecodedShape = (region: Region, secret = false): NodeShape => ({
   ...(secret ? { secret } : {}),
 })
 
-/** An encoder for text that ends before one of the characters in `terminators`. The text cannot contain them. */
+/** An encoder for text that one of the `terminators` ends. It rejects text that contains one. */
 export const encodeTextWithout =
   (name: string, terminators: readonly string[] = []) =>
   (value: Value): Uint8Array => {

@@ -5,7 +5,7 @@ import type { RecordBatch, RecordHeader, RecordValue } from './value.ts'
 import { LOG_OVERHEAD } from './value.ts'
 
 /**
- * The batches and messages below `row`. Those that are compressed, unknown or cut off stay bytes. For the content of a
+ * The batches and messages below `row`. Those that are compressed, unknown or truncated stay bytes. For the content of a
  * decompressed batch: its records. Only for rows that were read without an error.
  */
 export function batchesOf(layout: Layout, row: number): (RecordBatch | RecordValue | Uint8Array)[] {
@@ -35,7 +35,7 @@ function saysCompressed(layout: Layout, row: number): boolean {
 
 const UNREAD = new Set<string>(['opaque', 'undecoded'])
 
-/** Whether a batch or message is complete. Its length decides, because a cut can also be between two fields. */
+/** Whether a batch or message is complete. Its length decides, because it can also be truncated between two fields. */
 export function isBatchComplete(layout: Layout, row: number): boolean {
   const measure = childRows(layout.tape, row).find((child) => layout.shape(child).role === 'measure')
   if (measure === undefined) return false

@@ -54,7 +54,7 @@ function readCompressed(tape: Tape, base: number, start: number, end: number, at
   })
 }
 
-/** Adds the existing part of a batch that is cut off, with its records. Compressed ones can be opened up to the cut. */
+/** Adds the existing part of a truncated batch, with its records. Compressed ones can be opened as far as they go. */
 export function readTruncatedBatch(tape: Tape, base: number, start: number, end: number): void {
   const batch = readHeader(tape, base, start, end)
   const from = tape.length === batch + 1 ? start : tape.end(tape.length - 1)
@@ -66,7 +66,7 @@ export function readTruncatedBatch(tape: Tape, base: number, start: number, end:
 }
 
 const FIELD_SIZES = S.BATCH_FIELDS.map((field) => field.end - field.start)
-/** How many fields of the header are complete in so many bytes. */
+/** The number of header fields that fit completely in `length` bytes. */
 const fieldsWithin = (length: number): number => S.BATCH_FIELDS.filter(({ end }) => end <= length).length
 
 /** Opens the batch and adds the complete fields of its header. */

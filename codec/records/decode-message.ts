@@ -11,12 +11,12 @@ interface Entry {
   /** The first shape of messages on this tape. */
   readonly base: number
   readonly end: number
-  /** Whether the entry is complete. If it is cut off, its end is not noted as a problem again. */
+  /** Whether the entry is complete. If it is truncated, its end is not noted as a problem again. */
   readonly whole: boolean
 }
 
 /**
- * Adds the rows of the message of magic 0 or 1 at `[start, end)`. If it is not `whole`, it is cut off. `inside` another
+ * Adds the rows of the message of magic 0 or 1 at `[start, end)`. If it is not `whole`, it is truncated. `inside` another
  * message it must not be compressed.
  */
 export function readLegacyMessage(
@@ -30,7 +30,7 @@ export function readLegacyMessage(
   const entry = { tape, base: tape.use(M.MESSAGE_SHAPES), end, whole }
   const message = tape.open(entry.base + M.MESSAGE[magic]!, start)
   const read = readFields(entry, start, magic, inside)
-  // An entry that is cut off has at least its first fields, because its magic is known.
+  // An entry that is truncated has at least its first fields, because its magic is known.
   const reached = tape.end(tape.length - 1)
   if (reached < end) {
     if (read && whole)
@@ -69,7 +69,7 @@ function readFields(entry: Entry, start: number, magic: number, inside: boolean)
 
 /**
  * Reads a length and its content. Returns where the content ends, -1 if it cannot be read. If `keepsPartial`, the content gets
- * a row even if it is cut off.
+ * a row even if it is truncated.
  */
 function readContent(
   entry: Entry,

@@ -27,10 +27,12 @@ const HEADER_VALUE_LENGTH = S.HEADER_VALUE_LENGTH << SHAPE_BIT
 const HEADER_VALUE = S.HEADER_VALUE << SHAPE_BIT
 const NULL_HEADER_VALUE = S.NULL_HEADER_VALUE << SHAPE_BIT
 
-/** Where the length ends that begins here. It has one or two bytes. */
+/** The end of the varint length at `at`, which has one or two bytes. */
 const lengthEnd = (bytes: Uint8Array, at: number): number => at + (bytes[at]! < 0x80 ? 1 : 2)
 
-/** The zigzag form of that length: odd for a negative one. For a longer one it is odd too, and more than 1. */
+/**
+ * The zigzag form of the length at `at`, which is odd if it is negative. -1, also odd, if it has more than two bytes.
+ */
 function lengthAt(bytes: Uint8Array, at: number): number {
   const first = bytes[at]!
   if (first < 0x80) return first
@@ -39,8 +41,8 @@ function lengthAt(bytes: Uint8Array, at: number): number {
 }
 
 /**
- * Adds the rows of usual records from `start` on: at most `maxRecords` records, and none when there are more than `maxRows` rows.
- * Returns how many there were; `tape.reach` is where the last one ends.
+ * Adds the rows of ordinary records from `start` on, until there are `maxRecords` of them or the tape has more than
+ * `maxRows` rows. Returns their number; `tape.reach` is where the last one ends.
  */
 export function readPlainRecords(
   tape: Tape,
@@ -144,7 +146,7 @@ function readHeaders(
   return at
 }
 
-/** Where the content ends that was read last. */
+/** The end of the content that `putContent` read last. */
 let after = 0
 
 /** Adds the length at `lead` and the content behind it, or null. Returns the next cell; -1 for a length that is not usual. */

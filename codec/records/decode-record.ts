@@ -3,10 +3,10 @@ import type { ProblemCode } from '../layout/problem.ts'
 import type { Tape } from '../layout/tape.ts'
 import * as S from './shapes.ts'
 
-/** Where the last varint ended; -1 if it was cut off or longer than its type allows. */
+/** Where the last varint ended; -1 if it was truncated or longer than its type allows. */
 let after = 0
 
-/** Whether the input ends inside the record. Then a value without its end is no problem of its own. */
+/** Whether the input ends inside the record. Then a truncated field is not reported separately. */
 let isTruncated = false
 
 /** A zigzag varint of at most five bytes before `end`; sets `after`. */
@@ -42,8 +42,9 @@ function varlongEnd(bytes: Uint8Array, at: number, end: number): number {
 }
 
 /**
- * Adds the rows of the record at `start` and returns where the next one begins; -1 if its length cannot be right: then
- * it adds only a problem. If the records are `mayBeTruncated`, the last one can end after `limit`. After an error inside the record, reading continues with the next record.
+ * Adds the rows of the record at `start` and returns where the next one begins. If its length is impossible, it adds
+ * only a problem and returns -1. With `mayBeTruncated`, the record can end after `limit`. After an error inside the
+ * record, reading continues with the next record.
  */
 export function readRecord(tape: Tape, base: number, start: number, limit: number, mayBeTruncated = false): number {
   const { bytes } = tape

@@ -16,7 +16,7 @@ interface SetContext {
   readonly tape: Tape
   readonly base: number
   readonly end: number
-  /** The severity of a last entry that is cut off. */
+  /** The severity of a last entry that is truncated. */
   readonly partial: Severity
   /** For entries inside a compressed message: the magic of that message. */
   readonly wrapperMagic?: number
@@ -25,7 +25,7 @@ interface SetContext {
 }
 
 /**
- * Adds rows over exactly `[start, end)` below the open row. `partial` is the severity of a last batch that is cut off.
+ * Adds rows over exactly `[start, end)` below the open row. `partial` is the severity of a last batch that is truncated.
  */
 export function readRecordSet(tape: Tape, start: number, end: number, partial: Severity = 'info'): void {
   readEntries({ tape, base: tape.use(S.RECORD_SHAPES), end, partial }, start)
@@ -99,7 +99,7 @@ function readEntry(context: SetContext, start: number): number {
   return next
 }
 
-/** Reads an entry that is cut off: its complete fields get rows, the rest stays bytes. */
+/** Reads an entry that is truncated: its complete fields get rows, the rest stays bytes. */
 function readTruncatedEntry(
   { tape, base, end, partial }: SetContext,
   start: number,

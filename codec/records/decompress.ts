@@ -93,8 +93,8 @@ export interface ContentOptions extends DecompressOptions {
 }
 
 /**
- * For lists and searches, which do not ask about the form of a stream. The host's decoder is tried first. Whatever it
- * rejects goes to ours, which names the problem and returns the content before it.
+ * For lists and searches, which need only the content and not the form of a stream. The host's decoder is tried first.
+ * Whatever it rejects goes to ours, which names the problem and returns the content before it.
  */
 export function decompressContent(
   codec: Codec,

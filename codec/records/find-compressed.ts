@@ -1,4 +1,4 @@
-/** Says whether a row holds something compressed that can be opened. */
+/** Finds the compressed records of a batch or wrapper message. */
 import type { Layout } from '../layout/layout.ts'
 import type { Codec } from './compression/codecs.ts'
 import { isCodec } from './compression/codecs.ts'

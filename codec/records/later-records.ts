@@ -1,6 +1,7 @@
 /**
- * The records of large batches. A decoder adds one row for them, so that the first rows of a large frame are there at once.
- * People open them as a layout of their own (open-compressed.ts); here they are checked, and laid out in their places.
+ * Postponed ("later") records. For a large batch the decoder adds one placeholder row instead of the rows of its
+ * records, so that a large frame is displayed at once. The user opens them as a separate layout (open-compressed.ts).
+ * This file checks them for problems, and replaces placeholders by their rows.
  */
 import { int32At } from '../bytes/numbers.ts'
 import { Graft } from '../layout/graft.ts'
@@ -25,7 +26,10 @@ export function laterIn({ tape }: Layout, row: number): number {
   return isLater(tape, last) ? last : -1
 }
 
-/** Adds the records of the row of `old` in its place. Returns what is wrong with them; the old tape has that as late problems. */
+/**
+ * Replaces a placeholder row of the graft's old tape by its records. Returns their problems, which the old tape has as
+ * deferred ones.
+ */
 export function layOut(graft: Graft, row: number): NotedProblem[] {
   const { old } = graft
   const found: NotedProblem[] = []
@@ -35,7 +39,7 @@ export function layOut(graft: Graft, row: number): NotedProblem[] {
     const start = old.start(row)
     addRecordRows(tape, tape.use(RECORD_SHAPES), start, old.end(row), countBefore(old, start), start - COUNT_BYTES)
     const noted = tape.problems.splice(known)
-    // The batch around them is not open any more, so nothing was found for problems of the batch itself.
+    // The batch's row is already closed, so problems of the batch itself were noted without a row.
     const batch = first - 1 - BATCH_FIELDS.length
     found.push(...noted.map((problem) => (problem.row < 0 ? { ...problem, row: batch } : problem)))
     found.push(...oddEncodings(tape, first, tape.length))
@@ -43,7 +47,7 @@ export function layOut(graft: Graft, row: number): NotedProblem[] {
   return found
 }
 
-/** The tape with the records of the batch around `offset` in their places. Between two batches these are both. */
+/** The tape with rows for the records of the batch around `offset`; for an offset between two batches, of both. */
 export function layOutRecords(old: Tape, offset: number): Tape {
   const graft = new Graft(old)
   let isWhole = true
@@ -66,7 +70,7 @@ const countBefore = (tape: Tape, start: number): number => int32At(tape.bytes, s
 export function laterProblems(old: Tape): NotedProblem[] {
   const all: NotedProblem[] = []
   let scratch = new Tape(old.bytes)
-  // Remarks have a limit of their own, so that they hide no errors.
+  // Problems of severity `info` have a limit of their own, so that they hide no errors.
   let remarks = 0
   for (let row = 0; row < old.length && all.length - remarks < MAX_PROBLEMS_PER_CODE; row++) {
     if (!isLater(old, row) || areRecordsValid(scratch, old.start(row), old.end(row), remarks < MAX_PROBLEMS_PER_CODE))
@@ -87,7 +91,10 @@ export function laterProblems(old: Tape): NotedProblem[] {
 /** Rows that are checked together, in the same memory. */
 const ROWS_PER_CHUNK = 2 ** 14
 
-/** Whether nothing is wrong with the records in a range, unusual encodings included `withRemarks`. Leaves no rows behind. */
+/**
+ * Whether the records in a range have no problem; with `withRemarks`, no unusual encoding either. Leaves `scratch`
+ * empty.
+ */
 function areRecordsValid(scratch: Tape, start: number, end: number, withRemarks: boolean): boolean {
   const base = scratch.use(RECORD_SHAPES)
   const count = countBefore(scratch, start)

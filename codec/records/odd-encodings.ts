@@ -1,6 +1,6 @@
 /**
- * Finds encodings in records that are legal but that Kafka never writes. Runs only when somebody asks for the problems,
- * not in the hot loop.
+ * Finds encodings in records that are legal but that Kafka never writes. It is a deferred check, to keep it out of the
+ * hot loop.
  */
 import { isUtf8 } from '../bytes/utf8.ts'
 import { isOddVarint, unzigzag64, uvarintAt, uvarintSize, uvarlongAt, varlongSize } from '../bytes/varint.ts'

@@ -1,4 +1,4 @@
-/** Batches and messages whose streams are cut off or damaged: what can be read is shown, with the problem. */
+/** Batches and messages whose streams are truncated or damaged: what can be read is shown, with the problem. */
 import { describe, expect, it } from 'vitest'
 import type { Layout, RecordBatch } from '../index.ts'
 import { decodeRecords, encodeRecords, formatProblem, utf8Encode } from '../index.ts'
@@ -65,7 +65,7 @@ const SMALL = await Promise.all(
 )
 
 describe.each(SMALL)('a batch of magic $magic with $codec', ({ codec, bytes, content }) => {
-  it('cut off at any byte shows the part before, and says that it is cut off', async () => {
+  it('truncated at any byte shows the part before, and says that it is truncated', async () => {
     let longest = 0
     for (let end = 0; end < bytes.length; end++) {
       const layout = decodeRecords(bytes.subarray(0, end))

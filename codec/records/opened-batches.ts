@@ -7,7 +7,7 @@ import { openCompressedRecords } from './open-compressed.ts'
 import type { RecordBatch, RecordValue } from './value.ts'
 
 /**
- * The batches and messages below `row`, without an entry that is cut off at the end and without padding. The
+ * The batches and messages below `row`, without an entry that is truncated at the end and without padding. The
  * compression bits of the attributes stay, so the encoder compresses the batches again. Rejects with RangeError if an
  * entry cannot be read completely.
  */

@@ -13,7 +13,7 @@ const RECORDS_PER_CALL = 256
 /**
  * Adds records over `[start, end)`. `count` is the record count in the batch header; undefined to read all records.
  * `countAt` is the offset of that count, undefined if it is not in the tape's bytes. After `maxRows` rows, the
- * remaining bytes are not read. If the records are `isTruncated`, the end of the last one is missing, which is no problem here.
+ * remaining bytes are not read. With `isTruncated`, an incomplete last record is not reported.
  */
 export function addRecordRows(
   tape: Tape,

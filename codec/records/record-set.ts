@@ -14,7 +14,7 @@ import type { RecordBatch } from './value.ts'
 const ROOT_TABLE = [RECORD_SHAPES[RECORDS_ROOT]!]
 
 /**
- * Rows over batches back to back; never throws. `partial` is the severity of a last batch that is cut off. With more rows than
+ * Rows over batches back to back; never throws. `partial` is the severity of a last batch that is truncated. With more rows than
  * `rowsAtOnce`, records are laid out later.
  */
 export function decodeRecordSet(bytes: Uint8Array, partial: Severity = 'info', rowsAtOnce?: number): Layout {

@@ -5,7 +5,6 @@ import { shapeTable } from './shape-table.ts'
 
 const { shapes, add, number, content, leftOver } = shapeTable('varint')
 
-/** Fields of the batch header after the base offset and length, in wire order, with their sizes in bytes. */
 export const BATCH = add({
   name: 'batch',
   label: 'RecordBatch',
@@ -88,7 +87,7 @@ const COMPRESSED = new Map(
 /** The shape of records that are compressed with the codec in the attributes. */
 export const compressedBy = (attributes: number): number => COMPRESSED.get(codecOf(attributes))!
 
-/** Uncompressed records that are laid out when somebody looks at them. */
+/** The placeholder for uncompressed records that get their rows on demand. */
 export const LATER = leftOver('records', 'uncompressed', 'opaque', 'opaque.later', 'records')
 export const UNKNOWN_MAGIC = leftOver('message', 'unknown format', 'opaqueMessage', 'opaque.unknown', 'unknown format')
 /** The rest of a batch that began before these bytes. */

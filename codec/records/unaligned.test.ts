@@ -23,7 +23,7 @@ describe('a chunk of a snapshot', () => {
     expect(layout.row(`${PATH}.batch[0].records[0].value`)).toBeGreaterThan(0)
   })
 
-  it('shows the rest of a batch, for any cut, and the batches after it', async () => {
+  it('shows the rest of a batch, for any chunk boundary, and the batches after it', async () => {
     const [first, second] = [await batch('first', 0n), await batch('second', 7n)]
     for (let cut = 1; cut < first.length; cut++) {
       const layout = chunk(Uint8Array.of(...first.subarray(cut), ...second))

@@ -1,6 +1,6 @@
 /**
- * Reads a chunk of a snapshot (FetchSnapshot, KIP-630). Chunks are cut at a number of bytes, so one can begin in the
- * middle of a batch.
+ * Reads a chunk of a snapshot (FetchSnapshot, KIP-630). Chunks end at a byte limit, so one can begin in the middle of a
+ * batch.
  */
 import { int32At } from '../bytes/numbers.ts'
 import { crc32c } from '../bytes/crc32c.ts'
@@ -9,7 +9,7 @@ import { readRecordSet } from './decode.ts'
 import * as S from './shapes.ts'
 import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from './value.ts'
 
-/** The most possible batch headers whose CRC is checked. It limits the work for bytes that only look like a batch. */
+/** Limits the work for bytes that only look like batch headers. */
 const MAX_CRC_CHECKS = 32
 
 /**

@@ -1,6 +1,7 @@
-/** The types of record batches as plain values. */
-
-// Computes the header fields of a batch that depend on all its records.
+/**
+ * Record batches as plain values, the constants of their format, and the header fields that are computed from the
+ * records.
+ */
 
 /** Offset of the last record minus the base offset; 0 without records. */
 export function lastDelta(records: readonly RecordValue[]): number {

@@ -21,7 +21,7 @@ export const addToLong = (base: Long, delta: number): Long =>
 
 /** A batch, or a message of magic 0 or 1. */
 export interface Batch {
-  /** As much as there is of it. */
+  /** Shorter than its declared size if it is truncated. */
   readonly bytes: Uint8Array
   readonly isTruncated: boolean
   readonly magic: number

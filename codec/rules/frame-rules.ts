@@ -10,7 +10,7 @@ import type { BrokerRule, RuleText } from './rule.ts'
 const NEWEST_RELEASE = '4.4'
 export const KNOWN_RELEASES = `${NEWEST_RELEASE} and earlier`
 
-/** About the version, not about the request's content. */
+/** The codes of rules about the request's version, not its content. */
 export const VERSION_CODES: readonly string[] = ['removed-version', 'unstable-version', 'future-version']
 
 export function findVersionRule({ subject: { apiKey = -1, version = 0 } }: Layout): RuleText | undefined {
@@ -43,7 +43,7 @@ export function findVersionRule({ subject: { apiKey = -1, version = 0 } }: Layou
 const MAX_ELEMENTS = 1_000_000
 const MAX_TAGS = 10_000
 const MAX_STRING = 0x7fff
-/** The fewest bytes that can exceed a limit. */
+/** The minimum size in bytes of a row that can exceed a limit. */
 const MIN_EXCESS = 2 * MAX_TAGS
 
 const OPAQUE: ReadonlySet<string> = new Set(['records', 'compactRecords', 'bytes', 'compactBytes'])

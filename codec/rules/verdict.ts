@@ -20,7 +20,7 @@ export interface LayoutVerdict {
 export function judgeLayout(layout: Layout, decompressed: readonly Layout[] = []): LayoutVerdict {
   const problems = [layout, ...decompressed].flatMap((one) => one.problems.filter((own) => !isValueProblem(own)))
   const broken = problems.filter(({ severity }) => isBroken(severity))
-  // What a text leaves out may be anything.
+  // Fields that a log omits could have any value, so no rule is checked.
   if (!isReadAsByBroker(layout) || problems.some(({ code }) => code === 'left-out'))
     return { status: broken.length > 0 ? 'malformed' : 'valid', violations: [] }
 

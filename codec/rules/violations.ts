@@ -148,7 +148,7 @@ export function formatViolationFix({ fix }: Violation): string | undefined {
   return `Set it to ${typeof value === 'string' ? quotedText(value) : String(value)}.`
 }
 
-/** The place, the rule, the broker's reaction and the fix. */
+/** The offset and path, the rule, the broker's reaction and the fix. */
 export function formatViolation(violation: Violation): string {
   const { start, path, rule, reaction } = violation
   const location = `At 0x${hexDigits(start)}${path === '' ? '' : `, ${path}`}:`

@@ -1,6 +1,4 @@
-/**
- * The error of schemas. It has its own file because the code that resolves versions throws it too, without the parser.
- */
+/** `SchemaError`. It has its own file so that `resolve.ts` can throw it without importing the parser. */
 import { visibleText } from '../bytes/visible-text.ts'
 
 /** A schema that does not follow the language; `path` names the entry that is wrong. */

@@ -1,5 +1,5 @@
 /**
- * Writes a message schema as one line of dense text, which `message-facts.ts` reads back. A field is its type's letter
+ * Writes a message schema as one line of dense text, which `read-schema-line.ts` reads back. A field is its type's letter
  * (`[` before it for an array, `{` for a struct, whose type name follows `<`), its name, and marks:
  *
  *     @3-9 versions, if they differ from those around it     ?3+ nullable      #0@3+ tag and tagged versions

@@ -135,7 +135,7 @@ describe('importing a newer Kafka', () => {
     expect(run().stdout).toContain('0 files to change')
   })
 
-  it('merges every message that was cut in two without loss', () => {
+  it('merges every message that was split in two without loss', () => {
     const paths = files(catalog).filter((name) => name.includes('/'))
     const whole = paths.map((path) => ours(path))
     whole.forEach((schema, i) => {
@@ -217,7 +217,7 @@ describe('importing a newer Kafka', () => {
     expect(contents(catalog)).toEqual(before)
   })
 
-  it('writes nothing when only asked what it would do', () => {
+  it('writes nothing in a dry run', () => {
     const newer = { ...ours('messages/OffsetDeleteRequest.json'), validVersions: '0-1' }
     give(newer)
     const before = contents(catalog)

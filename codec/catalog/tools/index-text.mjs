@@ -1,4 +1,4 @@
-/** Writes the catalog's index files in the style of the formatter: a value is on one line if it fits. */
+/** Writes the catalog's index files as Prettier would: a value is on one line if it fits. */
 
 const WIDTH = 120
 

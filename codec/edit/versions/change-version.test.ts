@@ -67,7 +67,7 @@ test.each([
   expect(body(change(encode(to, after), from))).toMatchObject(before)
 })
 
-test('Metadata v0 says that it cannot ask for no topics', () => {
+test('Metadata v0 says that it cannot request zero topics', () => {
   const { encode, change } = messageOf('Metadata')
   expect(change(encode(1, { topics: [] }), 0).dropped).toEqual([expect.stringContaining('no topics')])
 })

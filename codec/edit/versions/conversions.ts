@@ -1,4 +1,4 @@
-/** Versions that say the same thing in other fields or with other values. */
+/** Converts between versions of a message that express the same thing in other fields or with other values. */
 import type { StructValue, Value } from '../../schema/types.ts'
 import { isArrayValue, isSameValue, isStruct, type MemberValue } from './carry-over.ts'
 
@@ -60,7 +60,10 @@ function inEach(array: string, conversion: Conversion): Conversion {
   return { up: apply(conversion.up), down: apply(conversion.down) }
 }
 
-/** Metadata v0 cannot ask for no topics. This key remembers the wish, and names it among the dropped fields. */
+/**
+ * Metadata v0 cannot request zero topics. This extra key records that intent, and its text appears among the dropped
+ * fields.
+ */
 const NO_TOPICS = '"no topics" (an empty Topics array means all)'
 const ZERO_UUID = 'A'.repeat(22)
 const UPGRADE = 1

@@ -1,4 +1,4 @@
-/** Puts a row on each field, length, union index and block count of an Avro value. */
+/** Adds a row for each field, length, union index and block count of an Avro value. */
 import { hexEncode } from '../../bytes/hex.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import { varintEnd } from '../../bytes/varint.ts'

@@ -7,7 +7,7 @@ import { MAX_VALUE_DEPTH, type SkipField, type AvroStep } from '../values/types.
 import { FREE_ITEMS, ITEMS_PER_BYTE } from './cursor.ts'
 import type { AvroType } from './types.ts'
 
-/** Records are spelled out up to this many steps. Repeated names could make a schema huge. */
+/** Nested records are expanded up to this many steps. Repeated names could make a schema huge. */
 const MAX_STEPS = 1000
 
 /** The varint that `readLong` has just read. */

@@ -13,7 +13,7 @@ export interface ProtobufField {
   readonly names?: Readonly<Record<number, string>>
   readonly isMap?: boolean
   readonly oneof?: string | undefined
-  /** Of an extension: its full name in brackets. */
+  /** For an extension: its full name in brackets. */
   readonly jsonName?: string | undefined
   readonly about?: string | undefined
 }

@@ -8,7 +8,7 @@ import { countUnknown } from './outline.ts'
 import { type Declaration, fullNameOf, isMessageType, isType, listMeanings, restoreName } from './proto-file.ts'
 import { protobufToJson } from './to-json.ts'
 
-/** What decides how a type decodes. Comments and most options do not. */
+/** A signature of all that affects how a type decodes. Comments and most options do not. */
 export function describeDeclaration(type: Declaration): string {
   if (!isMessageType(type)) return JSON.stringify([type.fullName, type instanceof protobuf.Enum && type.values])
   const fields = type.fieldsArray

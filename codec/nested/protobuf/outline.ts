@@ -1,10 +1,13 @@
-/** What decides whether a Protobuf value fits a message, without its content. Many values have the same outline. */
+/**
+ * The outline of a Protobuf value: its field numbers and wire types, without content. It decides whether the value fits
+ * a message, and many values share one outline.
+ */
 import { isUtf8 } from '../../bytes/utf8.ts'
 import type { ProtobufField, ProtobufMessage } from './field-names.ts'
 import { hasWireType, isPacked, partsAt, wireTypeOf } from './wire-format.ts'
 import type { FieldOutline, ProtobufOutline } from '../values/types.ts'
 
-/** What lies beyond these is taken to fit, and is checked when the value is decoded. */
+/** Fields beyond these limits are assumed to fit, and are checked when the value is decoded. */
 const MAX_FIELDS = 64
 const MAX_DEPTH = 4
 
@@ -45,7 +48,7 @@ export function countUnknown(message: ProtobufMessage, { fields }: ProtobufOutli
   return count
 }
 
-/** Of a single field or a oneof, only the last occurrence is decoded. */
+/** For a non-repeated field or a oneof, only the last occurrence is decoded. */
 const canReplace = (other: ProtobufField | undefined, field: ProtobufField): boolean =>
   other === field ? !field.repeated : field.oneof !== undefined && other?.oneof === field.oneof
 

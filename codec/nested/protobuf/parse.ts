@@ -144,7 +144,7 @@ export class ProtoParser {
     const referenced = version === undefined ? undefined : this.#byVersion.get(version)
     if (referenced) return findNearestFiles(referenced, importer)
     let wanted: ReadonlySet<string> | undefined
-    // Any money.proto is not that of google/type: it must have a type that is used.
+    // Not every money.proto is the one in google/type, so the file must declare a type that the importer uses.
     const isPlausible = (other: SchemaDocument): boolean => {
       const file = this.#tryFile(other)
       const mayHaveAny = file instanceof InvalidSchema || file.publicImports.length > 0

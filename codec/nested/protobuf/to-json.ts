@@ -7,15 +7,14 @@ import { hasWireType, isPacked, type FieldParts, partsAt, wireTypeOf } from './w
 import { floatToJson, decodePlainText, stringToJson } from '../values/json.ts'
 import { type DecodeResult, MAX_VALUE_DEPTH, ValueError } from '../values/types.ts'
 
-// The special JSON forms of the types in google/protobuf.
-
 /** The years 1 to 9999. */
 const MIN_SECONDS = -62_135_596_800
 const MAX_SECONDS = 253_402_300_799
 
 /**
- * `read` gives the JSON of a field, or of its default; `present` has the numbers of those that were sent.
- * Undefined for other types and for values out of range, which are written as ordinary messages.
+ * The special JSON forms of the types in google/protobuf. `read` gives the JSON of a field, or of its default;
+ * `present` has the numbers of those that were sent. Undefined for other types and for values out of range, which are
+ * written as ordinary messages.
  */
 function formatWellKnown(
   name: string,

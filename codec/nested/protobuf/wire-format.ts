@@ -13,7 +13,7 @@ import type { NestedFormat } from '../nested-format.ts'
 
 type Kind = ProtobufField['kind']
 
-/** The most levels of messages inside messages; deeper ones stay bytes. */
+/** Without a schema, messages that are nested deeper stay bytes. */
 const MAX_GUESSED_DEPTH = 24
 /** After this many rows, the remaining bytes are not read. Normal messages have far fewer. */
 const MAX_ROWS = 2 ** 20

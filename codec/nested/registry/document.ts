@@ -4,7 +4,7 @@ import type { SchemaFile, SchemaKind, SchemaProblem } from '../values/types.ts'
 
 export interface SchemaDocument extends SchemaFile {
   readonly kind: SchemaKind
-  /** Of an Avro schema. */
+  /** The parsed JSON, for an Avro schema. */
   readonly tree?: Node
   /** What the file's name or the registry binds it to. */
   readonly targets: readonly string[]
@@ -18,7 +18,7 @@ export interface SchemaDocument extends SchemaFile {
   readonly doubt?: string | undefined
   /** Whether it is JSON in a folder that is skipped unless it compiles. */
   readonly mayBeData?: boolean
-  /** Of a file that could not be read. It stays a candidate, so that another file is not taken for it. */
+  /** Set if the file could not be read. It stays a candidate, so that another file is not mistaken for it. */
   readonly error?: InvalidSchema
 }
 

@@ -19,7 +19,7 @@ interface StepNode {
   readonly children: StepNode[]
   /** The positions of the schemas that end here. */
   readonly ending: number[]
-  /** The fewest and the most bytes from the start of this step to the end of a schema. */
+  /** The minimum and maximum number of bytes from the start of this step to the end of a schema. */
   min: number
   max: number
 }
@@ -87,7 +87,7 @@ class GuessIndex {
     }
   }
 
-  /** In their order, those that may use all bytes. */
+  /** The schemas that may consume all bytes, in their original order. */
   listFitting(bytes: Uint8Array, start: number, framing?: Framing): ValueSchema[] {
     const found: number[] = []
     walk(this.#root, bytes, start, true, (ending, end) => {
@@ -98,7 +98,7 @@ class GuessIndex {
     return this.#select(found)
   }
 
-  /** In their order, those that may get furthest without an error. */
+  /** The schemas that may get furthest without an error, in their original order. */
   listNearest(bytes: Uint8Array, start: number, framing?: Framing): ValueSchema[] {
     const firstByEnd = new Map<number, number>()
     walk(this.#root, bytes, start, false, ([first], end) => {

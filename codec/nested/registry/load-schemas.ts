@@ -1,4 +1,4 @@
-/** The entry to users' schemas. Parsers and readers are loaded when the first schema is. */
+/** The entry point for loading users' schemas. Parsers and readers are imported with the first schema. */
 import { visibleText } from '../../bytes/visible-text.ts'
 import { NO_SCHEMAS, type SchemaFile, type SchemaProblem, type Schemas, type SchemaSources } from '../values/types.ts'
 

@@ -23,7 +23,7 @@ function countShared(a: readonly string[], b: readonly string[]): number {
 export const isWithinFolder = (inner: readonly string[], outer: readonly string[]): boolean =>
   countShared(inner, outer) === outer.length
 
-/** Those that share the most folders with `from`. Among them, a folder comes before its subfolders. */
+/** The candidates that share the most folders with `from`. Among them, a folder comes before its subfolders. */
 export function findNearestFiles<T extends Named>(candidates: readonly T[], from: Named, locate = foldersOf): T[] {
   if (candidates.length < 2) return [...candidates]
   const home = foldersOf(from)
@@ -115,7 +115,9 @@ export class Links {
 
   constructor(readonly preferred?: SchemaDocument) {}
 
-  /** `what` is the name or path by which `from` asks for one of the candidates. Throws InvalidSchema for a bad file. */
+  /**
+   * `what` is the name or path by which `from` refers to one of the candidates. Throws InvalidSchema for a bad file.
+   */
   pick(from: SchemaDocument, what: string, candidates: readonly SchemaDocument[]): SchemaDocument {
     this.users.add(from)
     if (candidates.length > 1) this.ties.set(`${from.name} ${what}`, { what, candidates })

@@ -14,7 +14,9 @@ import type { NestedFormat } from '../nested-format.ts'
 
 /** Size of magic and schema id. */
 const PREFIX_BYTES = 5
-/** The most message indexes, one for each level of nested messages. A higher count means that these are not indexes. */
+/**
+ * There is one message index for each level of nested messages. A higher count means that these bytes are not indexes.
+ */
 const MAX_INDEXES = 64
 
 const MAGIC = 0

@@ -87,7 +87,7 @@ function targetsOfSubject(subject: string): string[] {
   return topic === undefined ? [] : [`${part!}:${topic}`]
 }
 
-/** Of Confluent's API, or of AWS Glue's GetSchemaVersion. */
+/** The schema in a response of Confluent's API, or of AWS Glue's GetSchemaVersion. */
 function schemaTextOf(node: Node): string | undefined {
   if (member(node, 'type')) return undefined
   const schema = member(node, 'schema')

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { fromText, leavesOf, readPayload } from '../../testdata/read-payload.ts'
 import { SASL_FRAME } from './frame.ts'
 
-it('reads a login with PLAIN and the empty answer behind it', () => {
+it('reads a login with PLAIN and the empty response after it', () => {
   const bytes = fromText('\0\0\0\x0a\0bob\0pa55w\0\0\0\0')
   expect(SASL_FRAME.fits(bytes)).toBe(true)
   const { layout, label } = readPayload(SASL_FRAME, bytes)
@@ -12,7 +12,7 @@ it('reads a login with PLAIN and the empty answer behind it', () => {
   expect(layout.problems).toEqual([])
 })
 
-it('does not take other bytes behind a login for an answer', () => {
+it('does not take other bytes behind a login for a response', () => {
   expect(SASL_FRAME.fits(fromText('\0\0\0\x0a\0bob\0pa55w\0\0\0\x01'))).toBe(false)
 })
 

@@ -13,14 +13,16 @@ const size = byRegion((region): readonly NodeShape[] => [
   { name: 'size', type: 'uvarint', region, role: 'field', code: 'uvarint', words: 'frame.size' },
 ])
 
-/** No message is longer. */
 const MAX_MESSAGE_BYTES = 65536
 
 /** How the messages of SCRAM and OAUTHBEARER begin. The second kind has a byte 1 after the second comma. */
 const BEGINNINGS =
   /^(?:(?:n|y|p=[^,]+),(?:a=[^,]*)?,(?:n=|.(?:host|port|auth)=)|c=[A-Za-z0-9+/]+=*,r=|r=[^,]+,s=[\w+/])/
 
-/** Whether the end of a message can be missing: a part of it may already be a password or a token. */
+/**
+ * Whether the bytes begin like a SASL message. A truncated one counts, because it may already hold a password or a
+ * token.
+ */
 function startsLikeSasl(message: Uint8Array): boolean {
   const [user, password] = [message.indexOf(0) + 1, message.lastIndexOf(0) + 1]
   if (isGssapi(message)) return true
@@ -29,13 +31,13 @@ function startsLikeSasl(message: Uint8Array): boolean {
   return password > user + 1 && password < message.length && parts.every((part) => isPlainText(part))
 }
 
-/** Whether the server's answer to PLAIN follows the message: an empty one, of which only the size is there. */
+/** Whether the server's empty response to PLAIN, which is only a size of 0, follows the message. */
 const hasEmptyResponse = (bytes: Uint8Array): boolean =>
   bytes.length >= 12 && sizeOf(bytes) === bytes.length - 8 && sizeOf(bytes.subarray(-4)) === 0
 
 /**
- * The width of a size that was written in another form before a message, so that a password is masked there too; undefined
- * if there is none. Only behind an int16 can the end of the message be missing: one byte may be anything.
+ * The width of a size that is not an int32, so that the password after it is masked too; undefined if there is none.
+ * Only after an int16 may the message be truncated, because a single byte could be anything.
  */
 function oddWidth(bytes: Uint8Array): number | undefined {
   for (const form of FORMS) {

@@ -11,10 +11,7 @@ const LABEL = 'OAUTHBEARER'
 
 const isPair = (text: string): boolean => /^[A-Za-z]+=/.test(text)
 
-/**
- * The login message of the client, the error of the server, and the single byte with which the client answers the
- * error.
- */
+/** The client's login message, the server's error, and the single byte with which the client acknowledges the error. */
 export const SASL_OAUTHBEARER: NestedFormat = {
   name: 'sasl-oauthbearer',
   label: 'SASL OAUTHBEARER',

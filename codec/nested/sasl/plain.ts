@@ -5,7 +5,7 @@ import { SaslRows } from './rows.ts'
 
 const MAX_MESSAGE_BYTES = 65536
 
-/** The login message with an unencrypted password. The answer to it is empty. */
+/** The login message with an unencrypted password. The response to it is empty. */
 export const SASL_PLAIN: NestedFormat = {
   name: 'sasl-plain',
   label: 'SASL PLAIN',

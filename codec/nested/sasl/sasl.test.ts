@@ -135,13 +135,13 @@ describe('SASL OAUTHBEARER', () => {
     expect(valueAt(layout, 'separator[4]')).toBe(1)
   })
 
-  it('reads an error and the byte that answers it', () => {
+  it('reads an error and the byte that acknowledges it', () => {
     const { layout, label } = readPayload(SASL_OAUTHBEARER, fromText(REFUSAL))
     expect([label, valueAt(layout, 'error')]).toEqual(['OAUTHBEARER server error', REFUSAL])
     expect(leavesOf(readPayload(SASL_OAUTHBEARER, fromText('\x01')).layout)).toEqual(['separator[0] = 1'])
   })
 
-  it('says where a message is cut off', () => {
+  it('says where a message is truncated', () => {
     for (const [text, start] of [
       ['n,,auth=Bearer x', 3],
       ['n,,\x01auth=Bearer x', 4],

@@ -17,7 +17,7 @@ const token = byRegion((region: Region): readonly NodeShape[] => [
 const GSSAPI = ['06092a864886f712010202', '06062b0601050502']
 /** The header of a token that wraps data (RFC 4121, 4.2.6.2), up to its fixed byte. */
 const WRAP = /^0504[0-7]{2}ff/
-/** The bytes that show a token of GSSAPI: its tag, at most 4 bytes of length, and the mechanism. */
+/** The bytes that identify a GSSAPI token: its tag, at most 4 bytes of length, and the mechanism. */
 const GSSAPI_PREFIX_BYTES = 16
 
 /** Whether the bytes begin like a token of GSSAPI. Its end can be missing. */

@@ -24,7 +24,7 @@ const NO_SECRET = /^(?:null|\[hidden\]|\*+)$/
 /** One character for each byte, so that indexes are offsets. */
 const toLatin1 = (bytes: Uint8Array): string => Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')
 
-/** The parts of a text that its own words call secret. */
+/** The ranges of a message that its own wording marks as secret, such as the value after `password=`. */
 export function findNamedSecrets(bytes: Uint8Array): Range[] {
   const text = toLatin1(bytes)
   const values = [...text.matchAll(INVALID_VALUE)].filter((match) => SECRET_CONFIG.test(match[2]!))
@@ -35,7 +35,7 @@ export function findNamedSecrets(bytes: Uint8Array): Range[] {
 }
 
 export interface Echo {
-  /** Of the error message. */
+  /** The path of the error message. */
   readonly path: string
   /** All of its text, and the secrets in it, as offsets in the layout. */
   readonly text: Range

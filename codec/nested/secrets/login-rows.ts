@@ -1,11 +1,14 @@
-/** Which rows may hold a password or a token because a login is broken, or is read as something else. */
+/**
+ * Finds the rows that may hold a password or a token because a SASL login is malformed, or is decoded as something
+ * else.
+ */
 import type { NodeShape } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
 
 /** SaslAuthenticate has a token in its body. After SaslHandshake v0, tokens come without a header (KIP-43). */
 const AUTHENTICATE = 36
 const HANDSHAKE = 17
-/** No version of these two is near it. */
+/** Well above the newest version of either API. */
 const MAX_VERSION = 9
 
 /** Codes of rows that hold text or any bytes. */
@@ -24,8 +27,8 @@ const CONTENT_CODES = new Set<NodeShape['code']>([
 type MayBeSecret = (shape: NodeShape, start: number) => boolean
 
 /**
- * In a broken login request, all that may be a part of its token; after a handshake, all that was not read. Undefined where
- * there is no login. `isRead`: the bytes are read as SaslAuthenticate.
+ * A test for the rows to mask: in a malformed login request, all that may be part of its token; after a handshake, all
+ * undecoded bytes. Undefined if there is no login. `isRead`: the bytes are decoded as SaslAuthenticate.
  */
 export function loginRows({ problems, bytes }: Tape, isRead: boolean): MayBeSecret | undefined {
   const broken = problems.some(({ severity }) => severity !== 'info')
@@ -42,9 +45,9 @@ const CLIENT_ID_OFFSET = 8
 
 const isUnread: MayBeSecret = ({ role }) => role === 'undecoded' || role === 'tagData'
 
-/** Whether a request header of this API can begin at `at`, with the highest byte of each number first or last. */
+/** Whether a request header of this API can begin at `at`, big-endian or little-endian. */
 function startsRequest(bytes: Uint8Array, at: number, apiKey: number): boolean {
-  // Asked for every fourth of many zeros, so nothing is allocated.
+  // In a long run of zeros this is called for every fourth byte, so it allocates nothing.
   const [a, b, c, d] = [bytes[at] ?? 1, bytes[at + 1] ?? 1, bytes[at + 2] ?? 1, bytes[at + 3] ?? 1]
   return (a === 0 && b === apiKey && c === 0 && d <= MAX_VERSION) || (a === apiKey && b === 0 && c + d <= MAX_VERSION)
 }

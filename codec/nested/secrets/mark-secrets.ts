@@ -11,7 +11,7 @@ import { secretConfigs } from './secret-configs.ts'
 import { CONFIG_MESSAGES, SECRET_FIELDS, SECRET_WORD } from './secret-fields.ts'
 import { findSecretRecords, RECORD_MESSAGES } from './secret-records.ts'
 
-/** What the bytes themselves do not show. */
+/** Context that the tape alone does not give. */
 interface RecordContext {
   readonly isRecords: boolean
   readonly inSecretTopic: boolean
@@ -94,7 +94,6 @@ const hasControls: Test = (content) => !isPlainText(content)
 /** A token of PLAIN up to the end, or one of OAUTHBEARER: for requests whose API key is broken. */
 const TOKEN = /\0\P{Cc}+\0\P{Cc}+\0?$|\p{Cc}auth=/u
 
-/** No token is longer. */
 const MAX_TOKEN_BYTES = 65536
 
 const endsWithToken: Test = (content) => TOKEN.test(utf8Decode(content.subarray(-MAX_TOKEN_BYTES)))

@@ -1,4 +1,4 @@
-/** Finds the secret values of configurations: their name says it, or the broker does. */
+/** Finds the values of secret configs, by their name or by the broker's IsSensitive flag. */
 import { shapeIndex } from '../../layout/graft.ts'
 import { readValue } from '../../layout/read-value.ts'
 import type { Tape } from '../../layout/tape.ts'
@@ -12,7 +12,7 @@ export function secretConfigs(tape: Tape): Set<number> {
   const names = tape.shapes.map(({ field, name }) => (field && FIELDS.has(name) ? name : undefined))
   let isNamed = false
   let latest = -1
-  /** Values below this depth are those of synonyms of a sensitive configuration. */
+  /** The depth of the current sensitive config. Deeper values belong to its synonyms. */
   let sensitive = Infinity
   for (let row = 0; row < tape.length; row++) {
     const name = names[shapeIndex(tape, row)]

@@ -30,8 +30,8 @@ export const SECRET_CONFIG =
 const IN_TEXT =
   /(?:password|secret|jaas\.config|user\.info|keystore\.key|token)["']?\s*[=:]\s*["']?(?!null|none|\[hidden\]|\*)[^\s"',;]/i
 
-/** Whether a text says what a password or a token is. */
+/** Whether text reveals a password or a token. */
 export const textHasSecrets = (text: string): boolean => IN_TEXT.test(text)
 
-/** Words of such names, for bytes in which the names cannot be read. */
+/** Parts of such names, to search for in bytes that cannot be decoded. */
 export const SECRET_WORD = /passw|passphrase|secret|jaas|user\.info|key|token|credential|certificate/i

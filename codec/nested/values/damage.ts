@@ -1,4 +1,7 @@
-/** The usual accidents of a key or value whose schema is right: lost bytes, and bytes that were added after it. */
+/**
+ * Detects common damage to a key or value whose schema is right: bytes lost in a string conversion, and bytes appended
+ * after it.
+ */
 import { int32At, int64At, isRecentTime } from '../../bytes/numbers.ts'
 import { isUtf8 } from '../../bytes/utf8.ts'
 import { Tape } from '../../layout/tape.ts'

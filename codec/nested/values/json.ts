@@ -1,4 +1,4 @@
-/** JSON keys and values: recognises them, and puts a row on each member. */
+/** JSON keys and values: recognises them, and adds a row for each member. */
 import { EncodeError } from '../../bytes/encode-error.ts'
 import { describe } from '../../bytes/scalars.ts'
 import { isUtf8, utf8Decode, utf8Encode } from '../../bytes/utf8.ts'

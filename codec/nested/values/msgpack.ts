@@ -88,7 +88,7 @@ function formatTimestamp(data: Uint8Array): string | undefined {
 
 const CONSTANTS: Readonly<Record<string, number>> = { null: 0xc0, nil: 0xc0, false: 0xc2, true: 0xc3 }
 
-/** Takes typed text too. A float stays one. */
+/** Also accepts text that the user typed. A float stays a float. */
 function encodeScalar(kind: MsgpackKind, value: Value): Uint8Array {
   const text = typeof value === 'object' && value !== null ? '' : String(value).trim()
   if (Object.hasOwn(CONSTANTS, text)) return Uint8Array.of(CONSTANTS[text]!)

@@ -43,7 +43,7 @@ export interface ValueContext {
   readonly headers?: readonly RecordHeader[]
   /** Whether other records of the topic name a schema. */
   readonly expectsPrefix?: boolean
-  /** Whether it was given without a record, as by somebody whose deserializer rejects it. */
+  /** Whether it was pasted without a record, typically because a deserializer rejects it. */
   readonly isAlone?: boolean
 }
 
@@ -55,7 +55,7 @@ export interface ResolvedValue {
   /** The text itself, or JSON. */
   readonly text?: string
   readonly framing?: Framing
-  /** Also if the bytes do not fit it. */
+  /** Set even if the bytes do not fit it. */
   readonly type?: ValueType
   readonly prefix?: MessagePrefix
   /** A wrong schema often decodes without an error, so only an id is certain. */
@@ -113,7 +113,7 @@ function resolveAsIs(bytes: Uint8Array, context: ValueContext): ResolvedValue {
 const isKnownId = (framing: Framing, { schemas, part, topic }: ValueContext): boolean =>
   findById(schemas, framing, part, topic) !== undefined
 
-/** The same for what follows a schema id at `start`. */
+/** Like `resolveValue`, for the data that follows a schema id at `start`. */
 export function resolvePayload(
   bytes: Uint8Array,
   start: number,
@@ -284,7 +284,7 @@ function explainIndexes({ fault, end }: MessagePrefix, { name }: ValueType, fram
 
 function explainSuffix(bytes: Uint8Array, { kind, start }: Suffix, after: string): ValueProblem {
   const code = kind === 'newline' ? 'trailing-newline' : kind === 'padding' ? 'trailing-zeros' : 'window-suffix'
-  // A windowed key is as it should be.
+  // A windowed key is not a mistake.
   return (code === 'window-suffix' ? remark : warn)(code, after, bytes.length - start, start)
 }
 

@@ -21,7 +21,7 @@ function attempt<T>(read: () => T): T | ValueError {
   }
 }
 
-/** What decodes to the end of the bytes, or to a usual suffix, is a guess. */
+/** Guesses this type if the bytes decode to their end, or up to a known suffix. */
 function resolveAs(type: ValueType, bytes: Uint8Array): ResolvedValue | undefined {
   const result = attempt(() => type.decode(bytes, 0))
   if (result instanceof ValueError) return undefined
@@ -123,7 +123,7 @@ function toFormat(name: string, label: string, type: ValueType, fits: NestedForm
   return { name, label, group: 'plain', fits, read }
 }
 
-/** For "Read as". */
+/** The same types as formats that the user can choose. */
 export const SELF_DESCRIBING: readonly NestedFormat[] = [
   toFormat('msgpack', 'MessagePack', MSGPACK_TYPE, (bytes) => resolveMsgpack(bytes) !== undefined),
   toFormat('avro-container', 'Avro container file', CONTAINER_TYPE, (bytes) => isAvroContainer(bytes, 0)),

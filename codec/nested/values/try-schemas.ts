@@ -19,8 +19,8 @@ export interface DecodeAttempt {
 }
 
 /**
- * The first exact reading with a schema, else one that only has a suffix, else the most likely one. Undefined if the prefix
- * names no message of it.
+ * The first attempt with this schema that is exact, else one that only has a suffix, else the most likely one.
+ * Undefined if the prefix names none of its messages.
  */
 export function tryDecode(
   bytes: Uint8Array,
@@ -98,7 +98,7 @@ function decodeOrFail(type: ValueType, bytes: Uint8Array, start: number): Decode
   }
 }
 
-/** The first exact reading. One with a sound prefix comes before one with a faulty prefix. */
+/** The first exact attempt among the schemas. One with a valid prefix comes before one with a faulty prefix. */
 export function findFit(
   bytes: Uint8Array,
   start: number,
@@ -119,7 +119,7 @@ export function findFit(
 /** Other versions of a guessed type that are compared with it. The value is called a guess in any case. */
 const MAX_VERSIONS = 4
 
-/** An exact reading with a type of the same name that gives another value. */
+/** An exact attempt with a type of the same name that gives another value. */
 export function findOtherVersion(
   bytes: Uint8Array,
   start: number,
@@ -137,14 +137,14 @@ export function findOtherVersion(
     .find((other) => other?.isExact === true && jsonOf(other.result) !== jsonOf(result))
 }
 
-/** As an older version of the right schema does. */
+/** Whether it decodes more than half of the bytes, as an older version of the right schema does. */
 export const readsMajority = ({ result, prefix }: DecodeAttempt, bytes: Uint8Array): boolean =>
   !(result instanceof ValueError) &&
   result.end - prefix.end > bytes.length - result.end &&
   result.json.length > bytes.length / 2 &&
   result.json !== '{}'
 
-/** The reading that gets furthest. Only with `withErrors` is it looked for among those that fail, which is slow. */
+/** The attempt that gets furthest. `withErrors` also compares those that fail, which is slow. */
 export function findClosestFit(
   bytes: Uint8Array,
   start: number,

@@ -1,9 +1,11 @@
-/** Users' schemas for keys and values. They bring their readers with them, so that both are loaded on demand. */
+/**
+ * The types of users' schemas for keys and values. A schema carries its own decoder, so that both are loaded on demand.
+ */
 import type { Region } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
 
 export type SchemaKind = 'avro' | 'protobuf' | 'json'
-/** The others need no schema. */
+/** MessagePack and the keys of Kafka Streams need no schema. */
 export type ValueKind = SchemaKind | 'msgpack' | 'streams'
 export type RecordPart = 'key' | 'value'
 
@@ -47,7 +49,7 @@ export type SkipField = (bytes: Uint8Array, at: number, depth: number) => number
 export interface AvroStep {
   readonly key: string
   readonly skip: SkipField
-  /** The fewest and the most bytes that it can have. */
+  /** In bytes. */
   readonly sizes: readonly [min: number, max: number]
 }
 
@@ -74,7 +76,10 @@ export interface ValueType {
   readonly files: readonly string[]
   /** Throws ValueError. */
   readonly decode: (bytes: Uint8Array, start: number) => DecodeResult
-  /** Of a Protobuf message: the fields that it lacks, counted up to `maxCount`; Infinity if `decode` would throw. */
+  /**
+   * For a Protobuf message: the number of the outline's fields that it lacks, up to `maxCount`; Infinity if `decode`
+   * would throw.
+   */
   readonly countUnknown?: (outline: ProtobufOutline, maxCount: number) => number
   /** Adds rows over exactly `[start, end)` below the open row. Never throws on bytes. */
   readonly addRows: (tape: Tape, start: number, end: number, region: Region) => void
@@ -101,7 +106,7 @@ export interface ValueSchema {
   readonly doubt?: string | undefined
   /** Other schemas with the same id or topic. */
   readonly rivals?: readonly ValueSchema[]
-  /** Of an Avro schema that can be guessed. */
+  /** Only for an Avro schema that can be guessed. */
   readonly steps?: () => readonly AvroStep[]
   /** The types that a value can have, the most likely first. */
   readonly select: (selector: MessageSelector) => readonly ValueType[]
@@ -123,7 +128,7 @@ export interface SchemaBinding {
   readonly file: string
   /** The full name of a Protobuf message, for values whose prefix names none. */
   readonly message?: string
-  /** In a link, which carries only the candidate that its sender saw. */
+  /** Set in a shared link if the sender's schema was one of several candidates. The link carries only that one. */
   readonly isGuess?: boolean
 }
 

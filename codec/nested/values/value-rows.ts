@@ -216,7 +216,7 @@ export const createValueFormat = (schemas: Schemas, printed?: PrintedContext): N
       addLeaf(tape, SECRET_VALUE, start, end)
       return { label: 'JSON' }
     }
-    // A tool's output also has keys and texts that nobody has trouble with.
+    // A tool's output also has keys and plain text, which need no diagnosis.
     const isAlone = !printed || (part === 'value' && !isPlainText(bytes))
     const context: ValueContext = {
       schemas,

@@ -1,5 +1,5 @@
 /**
- * The table of compression codecs. To add a codec, add a row here, its file in this folder, and its words in the
+ * The table of compression codecs. To add a codec, add a row here, its file in this folder, and its description in the
  * catalog.
  */
 import type { HeaderChecksum } from './lz4.ts'
@@ -16,7 +16,7 @@ export interface StreamForm {
   headerChecksum?: HeaderChecksum
 }
 
-/** The code of a codec. `magic` is that of the batch or message that holds the bytes. */
+/** The implementation of a codec. `magic` is that of the batch or message that holds the bytes. */
 export interface StreamCodec {
   /**
    * Reads the stream into `output` and notes its form. Throws StreamError; `output` has the part read before the error.
@@ -24,7 +24,7 @@ export interface StreamCodec {
   readonly decompress: (bytes: Uint8Array, output: Output, magic: number, form: StreamForm) => void
   /** The same for a file of any size, in constant memory. */
   readonly decompressChunks?: (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>
-  /** Asked before a host's decoder is trusted: Node's zstd returns part of the content without an error. */
+  /** Checked before a host's decoder is trusted: Node's zstd returns part of the content without an error. */
   readonly isTruncated?: (bytes: Uint8Array) => boolean
   readonly compress: (bytes: Uint8Array, magic: number, form: StreamForm) => Uint8Array
 }

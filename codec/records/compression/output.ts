@@ -72,7 +72,7 @@ export class Output {
     throw new StreamError('over-limit', offset, this.limit, 'more')
   }
 
-  /** Appends bytes, or only those that fit before the limit. `offset` is their place in the input, for the error. */
+  /** Appends bytes, or only those that fit before the limit. `offset` is their position in the input, for the error. */
   append(bytes: Uint8Array, offset: number): void {
     this.copy(bytes, 0, bytes.length, offset)
   }

@@ -12,7 +12,7 @@ export class ForwardBits {
     readonly end: number,
   ) {}
 
-  /** The next `count` (at most 16) bits without taking them; zeros after the end. */
+  /** The next `count` (at most 16) bits without consuming them; zeros after the end. */
   peek(count: number): number {
     const at = this.start + (this.#bit >> 3)
     const byte = (i: number): number => (at + i < this.end ? this.bytes[at + i]! : 0)
@@ -28,13 +28,15 @@ export class ForwardBits {
     this.skip(count)
     return bits
   }
-  /** The offset of the first byte from which no bit was taken. */
+  /** The offset of the first byte from which no bit was read. */
   byteOffset(): number {
     return this.start + ((this.#bit + 7) >> 3)
   }
 }
 
-/** Bytes of 0 on both sides of the stream, so that a word can be read at any place that can come up. */
+/**
+ * Zero bytes on both sides of the stream, so that a 32-bit word can be read at every position without a bounds check.
+ */
 const PADDING = 16
 
 /**

@@ -120,7 +120,7 @@ export class BlockReader {
     let lengthState = stream.read(lengths.log)
     let offsetState = stream.read(offsets.log)
     let matchState = stream.read(matches.log)
-    // The place in the stream is a local variable, because this loop takes most of the time.
+    // The position in the stream is a local variable, because this loop takes most of the time.
     let { left } = stream
     let used = 0
     for (let i = 0; i < count; i++) {
