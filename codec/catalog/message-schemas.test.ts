@@ -40,7 +40,7 @@ describe('the schemas of messages', () => {
   })
 
   it('takes at most 18 kB of gzip for all schemas', () => {
-    const facts = readFileSync(here('generated/facts.ts'))
-    expect(gzipSync(facts).length).toBeLessThan(18_000)
+    const schemas = readFileSync(here('generated/facts.ts'))
+    expect(gzipSync(schemas).length).toBeLessThan(18_000)
   })
 })

@@ -135,11 +135,11 @@ describe.each(FORMATS)('in a batch of $title', ({ magic, codec }) => {
     const path = magic === 2 ? `${batch}.producerEpoch` : `${batch}.offset`
     const before = decodeRecords(bytes)
     const { outer } = await edited(bytes, { op: 'set', path, value: magic === 2 ? 7 : 12n }, batch)
-    const packed = (layout: Layout): string => {
+    const compressed = (layout: Layout): string => {
       const row = layout.children(layout.row(batch)).find((child) => layout.shape(child).role === 'opaque')!
       return hexEncode(layout.bytes.subarray(layout.start(row), layout.end(row)))
     }
-    expect(packed(outer)).toBe(packed(before))
+    expect(compressed(outer)).toBe(compressed(before))
   })
 })
 

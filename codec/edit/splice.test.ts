@@ -163,7 +163,7 @@ describe('an edit that does not fit', () => {
     ],
     ['a field that is not there', layout, { op: 'set', path: 'body.Nothing', value: 1 }, 'body.Nothing'],
     ['an element that is not there', layout, { op: 'remove', path: 'body.Topics[4]' }, 'body.Topics[4]'],
-    ['a place that is not there', layout, { op: 'move', path: 'body.Topics[0]', to: 1 }, 'body.Topics[0]'],
+    ['an index that does not exist', layout, { op: 'move', path: 'body.Topics[0]', to: 1 }, 'body.Topics[0]'],
     ['a field to remove', layout, { op: 'remove', path: 'body.GroupId' }, 'body.GroupId'],
     [
       'a tag in a version that has none',

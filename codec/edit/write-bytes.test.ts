@@ -36,9 +36,9 @@ describe('bytes written by hand', () => {
         // Behind the length of null, a text begins.
         const text = value ?? ''
         const from = value === null ? layout.end(row) : contentStart(layout.shape(row), layout.bytes, layout.start(row))
-        for (const place of new Set([0, text.length >> 1, text.length])) {
-          const value = `${text.slice(0, place)}é${text.slice(place)}`
-          const at = from + place
+        for (const index of new Set([0, text.length >> 1, text.length])) {
+          const value = `${text.slice(0, index)}é${text.slice(index)}`
+          const at = from + index
           const written = writeBytes(layout, { start: at, end: at, bytes: utf8Encode('é') })
           expect(written.bytes, nameOf(layout, row)).toEqual(
             spliceEdit(layout, { op: 'set', path: layout.path(row), value }),
@@ -201,7 +201,7 @@ describe('bytes written by hand', () => {
     const client = produce.start(produce.row('header.clientId'))
     // The low byte of the length, and the first letter.
     const change = { start: client + 1, end: client + 3, bytes: utf8Encode('Sh') }
-    const mended = produce.subject.read(writeBytes(produce, change, 'mend').bytes)
-    expect(mended.value(mended.row('header.clientId'))).toBe('hhop-1')
+    const repaired = produce.subject.read(writeBytes(produce, change, 'mend').bytes)
+    expect(repaired.value(repaired.row('header.clientId'))).toBe('hhop-1')
   })
 })

@@ -21,17 +21,17 @@ const valuesBefore = (layout: Layout, end: number): string[] =>
     .filter((row) => layout.end(row) > layout.start(row) && layout.end(row) <= end)
     .map((row) => `${layout.path(row)} ${layout.start(row)} ${layout.end(row)} ${inspect(layout.value(row))}`)
 
-const anyCut = anyFrameSubject.chain((subject) =>
+const anyTruncation = anyFrameSubject.chain((subject) =>
   fc.record({ subject: fc.constant(subject), body: anyValue(subject), at: fc.double({ min: 0, max: 1, noNaN: true }) }),
 )
 
 describe.each<[Format, number]>([
   ['size+header+body', 0],
   ['header+body', 4],
-])('any frame read as %s and cut anywhere', (format, from) => {
+])('any frame read as %s and truncated anywhere', (format, from) => {
   it('has each whole value before the truncation, no other, and is called incomplete', () => {
     fc.assert(
-      fc.property(anyCut, ({ subject: { side, apiKey, version }, body, at }) => {
+      fc.property(anyTruncation, ({ subject: { side, apiKey, version }, body, at }) => {
         const bytes = encodeFrame({ side, apiKey, version, body }).subarray(from)
         const end = Math.floor(at * (bytes.length - 1))
         // Nested formats are opened only in fields that are whole.
@@ -149,7 +149,7 @@ describe('a count', () => {
 
   it.each([
     ['a whole frame', '0000000f', '00000004'],
-    ['a cut frame', '0000001e', '00000040'],
+    ['a truncated frame', '0000001e', '00000040'],
   ])('is an error if %s cannot hold so many', (_, size, count) => {
     const { problems } = groups(size, count)
     expect(problems.at(-1)).toMatchObject({ code: 'count-exceeds', severity: 'error', path: 'body.Groups.length' })

@@ -9,11 +9,11 @@ import { runs } from '../testdata/runs.ts'
 it('adds the same rows as the plain way', () => {
   const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 3 })
   fc.assert(
-    fc.property(anyFrameSubject, fc.gen(), changes, fc.nat(3), (subject, draw, damage, cut) => {
+    fc.property(anyFrameSubject, fc.gen(), changes, fc.nat(3), (subject, draw, damage, truncation) => {
       const { side, apiKey, version } = subject
       const body = draw(anyValue, subject)
       const whole = encodeFrame({ side, apiKey, version, body })
-      const bytes = whole.slice(0, cut === 0 ? (damage[0]?.[0] ?? 0) % whole.length : whole.length)
+      const bytes = whole.slice(0, truncation === 0 ? (damage[0]?.[0] ?? 0) % whole.length : whole.length)
       // Size, API and version stay, so that the body is read.
       for (const [at, byte] of damage) if (bytes.length > 8) bytes[8 + (at % (bytes.length - 8))] = byte
       const fast = decodePlainFrame(bytes, { side, apiKey, version })

@@ -49,7 +49,7 @@ export function annotate(plain: Layout, readers: Readers, chosen: ChosenFormats 
   let tape = plain.tape
   const inferred: InferredTopics = new Map()
   for (let depth = 0; depth < MAX_NESTING_DEPTH; depth++) {
-    const next = new Pass(tape, plain, readers, chosen, inferred).run()
+    const next = new AnnotationPass(tape, plain, readers, chosen, inferred).run()
     if (!next) break
     tape = next
   }
@@ -96,7 +96,7 @@ function kindOf(shape: NodeShape, lastNames: ReadonlySet<string>): RowKind {
 const lastNamesOf = new WeakMap<FieldFormats, Set<string>>()
 
 /** One pass over the rows. It opens every nested format that it finds; the next pass opens the formats inside those. */
-class Pass {
+class AnnotationPass {
   #graft: Graft | undefined
   readonly #kinds: RowKind[]
   readonly #latest = new Map<string, number>()

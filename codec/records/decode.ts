@@ -57,7 +57,7 @@ function readEntries(context: SetContext, start: number): void {
     messages ||= tape.shape(row).role === 'message'
   }
   const last = tape.length
-  if (messages) tape.deferred.push(() => wrongMessages(tape, first, last))
+  if (messages) tape.deferred.push(() => findMessageCrcProblems(tape, first, last))
 }
 
 /** Reads one batch or message and returns where the next begins. */
@@ -142,7 +142,7 @@ function padding({ tape, base, end }: SetContext, start: number): number {
 }
 
 /** Wrong checksums of the messages among the entries from row `first` up to row `last`. */
-function wrongMessages(tape: Tape, first: number, last: number): NotedProblem[] {
+function findMessageCrcProblems(tape: Tape, first: number, last: number): NotedProblem[] {
   const found: NotedProblem[] = []
   for (let row = first; row < last && found.length < MAX_PROBLEMS_PER_CODE; row = tape.subtreeEnd(row)) {
     if (tape.shape(row).role !== 'message') continue

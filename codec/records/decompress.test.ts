@@ -59,7 +59,7 @@ describe('decompress', () => {
     expect((await decompress('gzip', summed)).problem).toMatchObject({ code: 'checksum', offset: head.length })
   })
 
-  it('keeps what came before the place where a stream breaks', async () => {
+  it('keeps what came before the offset where a stream breaks', async () => {
     for (const codec of ['gzip', 'snappy', 'lz4', 'zstd'] as const) {
       const noise = Uint8Array.from(
         { length: 300_000 },

@@ -83,7 +83,7 @@ describe('records that are laid out later', () => {
 
   it('can be edited by path and by byte', async () => {
     await fc.assert(
-      fc.asyncProperty(anyBatches, fc.gen(), fc.nat(), async (batches, draw, place) => {
+      fc.asyncProperty(anyBatches, fc.gen(), fc.nat(), async (batches, draw, position) => {
         const bytes = await encodeRecords(batches)
         const { edit, after } = randomRecordEdit('records', batches, draw)
         expect(hexEncode(await applyEdit(later(bytes), edit))).toBe(hexEncode(await encodeRecords(after)))
@@ -91,7 +91,7 @@ describe('records that are laid out later', () => {
         const starts = atOnce(bytes)
           .children(0)
           .map((row) => atOnce(bytes).start(row))
-        const at = place % 2 === 0 ? starts[place % starts.length]! : place % bytes.length
+        const at = position % 2 === 0 ? starts[position % starts.length]! : position % bytes.length
         const change = { start: at, end: at, bytes: Uint8Array.of(7) }
         expect(writeBytes(later(bytes), change)).toEqual(writeBytes(atOnce(bytes), change))
       }),

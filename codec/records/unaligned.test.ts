@@ -25,10 +25,10 @@ describe('a chunk of a snapshot', () => {
 
   it('shows the rest of a batch, for any chunk boundary, and the batches after it', async () => {
     const [first, second] = [await batch('first', 0n), await batch('second', 7n)]
-    for (let cut = 1; cut < first.length; cut++) {
-      const layout = chunk(Uint8Array.of(...first.subarray(cut), ...second))
+    for (let boundary = 1; boundary < first.length; boundary++) {
+      const layout = chunk(Uint8Array.of(...first.subarray(boundary), ...second))
       const tail = layout.row(`${PATH}.fragment`)
-      expect(layout.end(tail) - layout.start(tail), `cut at ${cut}`).toBe(first.length - cut)
+      expect(layout.end(tail) - layout.start(tail), `cut at ${boundary}`).toBe(first.length - boundary)
       expect(layout.value(layout.row(`${PATH}.batch[0].baseOffset`))).toBe(7n)
       expect(layout.problems.filter(({ severity }) => severity === 'error')).toEqual([])
     }

@@ -20,7 +20,7 @@ function lengthsIn(name: string, version: number): { readonly compact: string[];
   }
 }
 
-const wordsOf = (kinds: readonly string[]): string[] => kinds.map((kind) => WORDS[kind] ?? '').sort()
+const describeKinds = (kinds: readonly string[]): string[] => kinds.map((kind) => WORDS[kind] ?? '').sort()
 const split = (text: string | undefined): string[] => (text ? text.split(/, | and /).sort() : [])
 
 it('mentions the kinds of lengths that the decoder reads, for every message and version', () => {
@@ -28,15 +28,15 @@ it('mentions the kinds of lengths that the decoder reads, for every message and 
     for (let version = validVersions.lo; version <= validVersions.hi; version++) {
       const text = rulesParagraph(getMessage(name), version)
       const { compact, fixed } = lengthsIn(name, version)
-      const place = `${name} v${String(version)}: ${text}`
-      expect(split(/the lengths of (.*?) are unsigned varints/.exec(text)?.[1]), place).toEqual(wordsOf(compact))
+      const label = `${name} v${String(version)}: ${text}`
+      expect(split(/the lengths of (.*?) are unsigned varints/.exec(text)?.[1]), label).toEqual(describeKinds(compact))
       if (text.includes('is flexible')) {
-        expect(text.includes('keeps its fixed width'), place).toBe(fixed.length > 0)
+        expect(text.includes('keeps its fixed width'), label).toBe(fixed.length > 0)
         continue
       }
-      expect(text.includes('an int16 before strings'), place).toBe(fixed.includes('string'))
-      expect(split(/an int32 before (.*?), and/.exec(text)?.[1]), place).toEqual(
-        wordsOf(fixed.filter((kind) => kind !== 'string')),
+      expect(text.includes('an int16 before strings'), label).toBe(fixed.includes('string'))
+      expect(split(/an int32 before (.*?), and/.exec(text)?.[1]), label).toEqual(
+        describeKinds(fixed.filter((kind) => kind !== 'string')),
       )
     }
 })

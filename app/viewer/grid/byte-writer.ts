@@ -3,21 +3,21 @@ import { createStore } from 'zustand/vanilla'
 import {
   sameBytes,
   writeBytes,
-  type AroundWritten,
+  type LengthPolicy,
   type Layout,
   type Splice,
-  type Written,
+  type WriteResult,
 } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 
 /** What was written since the caret was last put somewhere else. */
-export interface Writing extends Written {
+export interface Writing extends WriteResult {
   /** The rows over the bytes before. */
   readonly base: Layout
   /** What replaces which of the bytes before. */
   readonly change: Splice
   /** Whether lengths and checksums follow. */
-  readonly around: AroundWritten
+  readonly around: LengthPolicy
   /** Names the step of undo. */
   readonly run: string
 }
@@ -63,7 +63,7 @@ export class ByteWriter {
     const { layout } = this.document.store.getState()
     const change = writing && joined(writing, { start, end, bytes })
     if (!change) this.#sound = mended && mended.length === layout.bytes.length ? layout.subject.read(mended) : layout
-    const next: Omit<Writing, keyof Written> =
+    const next: Omit<Writing, keyof WriteResult> =
       writing && change
         ? { ...writing, change }
         : { base: layout, change: { start, end, bytes }, around: 'follow', run: `written ${String(++runs)}` }
@@ -75,7 +75,7 @@ export class ByteWriter {
     return behind
   }
 
-  #write(next: Omit<Writing, keyof Written>): Written {
+  #write(next: Omit<Writing, keyof WriteResult>): WriteResult {
     const { base, change, around, run } = next
     const written = writeBytes(base, change, around)
     const mended = writeBytes(this.#sound ?? base, change, 'mend').bytes
@@ -91,7 +91,7 @@ export class ByteWriter {
   }
 
   /** Lets lengths and checksums around the present writing follow, or leaves them as they were. */
-  choose(around: AroundWritten): void {
+  choose(around: LengthPolicy): void {
     const { writing } = this.store.getState()
     if (writing) this.#write({ ...writing, around })
   }

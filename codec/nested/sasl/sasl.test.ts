@@ -49,9 +49,9 @@ describe('SASL PLAIN', () => {
   })
 
   it('says where a zero byte is missing, or where there is one too many', () => {
-    const cut = readPayload(SASL_PLAIN, fromText('\0alice')).layout
-    expect(cut.problems).toMatchObject([{ code: 'wrong-form', start: 1, expected: 'two zero bytes' }])
-    expect(cut.shape(cut.rowCount - 1)).toMatchObject({ name: 'undecoded', secret: true })
+    const truncated = readPayload(SASL_PLAIN, fromText('\0alice')).layout
+    expect(truncated.problems).toMatchObject([{ code: 'wrong-form', start: 1, expected: 'two zero bytes' }])
+    expect(truncated.shape(truncated.rowCount - 1)).toMatchObject({ name: 'undecoded', secret: true })
     const more = readPayload(SASL_PLAIN, fromText('\0a\0b\0c')).layout
     expect(more.problems).toMatchObject([{ code: 'wrong-form', start: 4 }])
   })
