@@ -37,7 +37,7 @@ export class Patches {
     return this.#list.reduce((sum, patch) => sum + (patch.start >= offset ? growth(patch) : 0), 0)
   }
 
-  /** The place in the new bytes of an old offset whose byte did not change. */
+  /** Maps the old offset of an unchanged byte to its offset in the new bytes. */
   moved(offset: number): number {
     return this.#list.reduce((at, patch) => at + (patch.start < offset ? growth(patch) : 0), offset)
   }

@@ -14,7 +14,7 @@ import { runs } from '../testdata/runs.ts'
 /** Rows of bytes that were not read, or not to their end, and lengths in records: they have a row only if their content has. */
 const REST = new Set<string>(['undecoded', 'opaque', 'padding', 'prefix'])
 
-/** The values that end at `end` or before it, with their places. */
+/** The values that end at `end` or before it, with their locations. */
 const valuesBefore = (layout: Layout, end: number): string[] =>
   Array.from({ length: layout.rowCount }, (_, row) => row)
     .filter((row) => layout.isLeaf(row) && !REST.has(layout.shape(row).role))

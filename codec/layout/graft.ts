@@ -32,7 +32,7 @@ export class Graft {
     tape.soften(known)
   }
 
-  /** Puts the rows that `write` adds in the place of the leaf `row`. Call it like `leaf`. */
+  /** Replaces the leaf `row` by the rows that `write` adds. Call it in row order, like `leaf`. */
   replace(row: number, write: (tape: Tape) => void): void {
     const { tape, old } = this
     this.#copyTo(row)

@@ -16,7 +16,7 @@ describe('paths', () => {
       ['FetchRequest', 1, 12],
     ] as const) {
       const { rowCount } = decoded(name, apiKey, version)
-      // Each from a layout that has answered nothing before.
+      // Each from a fresh layout, whose caches are empty.
       const paths = Array.from({ length: rowCount }, (_, row) => decoded(name, apiKey, version).path(row))
       expect(new Set(paths).size).toBeGreaterThan(rowCount / 2)
       fc.assert(

@@ -1,4 +1,7 @@
-/** The fast loops for numbers and for structs of numbers add the rows of the plain way, also for damaged and cut bytes. */
+/**
+ * The fast paths for numbers and for structs of numbers add the same rows as the general decoder, also for damaged and
+ * truncated bytes.
+ */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { decodePlainFrame } from '../frame/decode-frame.ts'
@@ -17,7 +20,7 @@ it('adds the same rows as the plain way', () => {
       // Size, API and version stay, so that the body is read.
       for (const [at, byte] of damage) if (bytes.length > 8) bytes[8 + (at % (bytes.length - 8))] = byte
       const fast = decodePlainFrame(bytes, { side, apiKey, version })
-      // The fast loops leave frames to the plain way that lack bytes anywhere. Here that place is never reached.
+      // A hole anywhere in the frame turns the fast paths off. This one is never reached.
       const plain = decodePlainFrame(bytes, { side, apiKey, version, holes: [{ at: -1, length: 0 }] })
       const rowsOf = ({ tape }: typeof fast) => [...tape.cells.subarray(0, tape.length * 2)]
       expect(rowsOf(fast)).toEqual(rowsOf(plain))

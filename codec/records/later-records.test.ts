@@ -1,4 +1,4 @@
-/** Records that are laid out when somebody looks at them: everything else is as if they had been laid out at once. */
+/** Records that get their rows on demand behave as if they had been decoded at once. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Layout, RecordBatch } from '../index.ts'
@@ -87,7 +87,7 @@ describe('records that are laid out later', () => {
         const bytes = await encodeRecords(batches)
         const { edit, after } = randomRecordEdit('records', batches, draw)
         expect(hexEncode(await applyEdit(later(bytes), edit))).toBe(hexEncode(await encodeRecords(after)))
-        // Half of the places are between batches: there a byte can belong to both.
+        // Half of the offsets are between batches: there a byte can belong to both.
         const starts = atOnce(bytes)
           .children(0)
           .map((row) => atOnce(bytes).start(row))

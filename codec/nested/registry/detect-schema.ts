@@ -1,4 +1,4 @@
-/** Tells schemas from other files and pastes, without loading their parsers. */
+/** Distinguishes schemas from other files and pasted text, without loading their parsers. */
 
 /** Whether a file in a folder of schemas is read. */
 export const isSchemaFileName = (name: string): boolean => /\.(?:avsc|avdl|proto|json)(?:\.gz|\.zst)?$/i.test(name)
