@@ -22,21 +22,21 @@ import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
 import { int16Bytes, int32Bytes } from './change-bytes.ts'
-import { decodesCleanly, graveOf } from './grave.ts'
+import { decodesCleanly, severeProblems } from './grave.ts'
 import { mayFit } from './may-fit.ts'
 import type { Meter } from './meter.ts'
-import { CUT, evidence, plausibility } from './plausibility.ts'
+import { TRUNCATION_CODES, evidence, plausibility } from './plausibility.ts'
 import type { Chosen } from './possible-specs.ts'
 import {
   allowed,
-  BARE,
+  BARE_FORMATS,
   hasSwappedSize,
   mayBeNewer,
   openSpecs,
   recordSpecs,
   requestAt,
   requestSpecs,
-  SIZED,
+  SIZED_FORMATS,
   startsPartialBatch,
 } from './possible-specs.ts'
 import { findRepairable, scoreRepaired } from './repaired-specs.ts'
@@ -60,12 +60,12 @@ export interface Candidate {
 }
 
 /** On large input, every spec decodes only this prefix, and only the best ones go on to decode all bytes. */
-const START = 2048
-const WHOLE = 32
-const MOST_CANDIDATES = 400
+const PREFIX_BYTES = 2048
+const MAX_FULL_DECODES = 32
+const MAX_CANDIDATES = 400
 
 /** The most common APIs, with points as in `plausibility`. */
-const OFTEN: Readonly<Record<number, number>> = {
+const API_PRIORS: Readonly<Record<number, number>> = {
   18: 6,
   3: 5,
   1: 5,
@@ -80,54 +80,54 @@ const OFTEN: Readonly<Record<number, number>> = {
 }
 
 /** How the first four bytes, read as a size, compare with the number of bytes after them. */
-export type Extent =
+export type SizeMatch =
   | 'whole' // as many bytes follow
   | 'cut' // fewer bytes follow, but enough to recognise the frame
   | 'near' // nearly as many follow: it counts itself, or a few bytes were lost or added on the way
   | 'none' // hardly a size
 
 /** Largest difference between a size and the bytes after it that still counts as a wrong size. */
-export const OFF = 8
+export const MAX_SIZE_ERROR = 8
 /** The fraction of a frame that must be present to recognise it by its size, unless a header identifies it. */
-const LEAST_PART = 1 / 16
+const MIN_FRAME_FRACTION = 1 / 16
 
-export function extentOf(bytes: Uint8Array): Extent {
+export function matchSize(bytes: Uint8Array): SizeMatch {
   const rest = bytes.length - 4
   const size = rest < 0 ? -1 : int32At(bytes, 0)
   if (size === rest) return 'whole'
   if (hasSwappedSize(bytes)) return 'near'
   if (size < 4 || rest < 4) return 'none'
-  if (Math.abs(size - rest) <= OFF) return 'near'
+  if (Math.abs(size - rest) <= MAX_SIZE_ERROR) return 'near'
   const named = requestAt(bytes, 4)
-  const least = named?.signed === true && named.apiKey > 0 ? 0 : size * LEAST_PART
-  return size > rest && size <= MAX_FRAME_BYTES && rest >= least ? 'cut' : 'none'
+  const minRest = named?.hasClientId === true && named.apiKey > 0 ? 0 : size * MIN_FRAME_FRACTION
+  return size > rest && size <= MAX_FRAME_BYTES && rest >= minRest ? 'cut' : 'none'
 }
 
 interface Context {
   readonly bytes: Uint8Array
   readonly meter: Meter
-  readonly extent: Extent
+  readonly sizeMatch: SizeMatch
 }
 
 /** How likely each format is to be pasted. */
-function formatPrior({ format }: FrameSpec, { extent }: Context): number {
-  const sized = extent === 'whole'
-  if (format === 'size+header+body') return sized ? 24 : extent === 'none' ? -10 : 12
-  const beside = sized ? -20 : 0
-  if (format === 'header+body') return beside
-  if (format === 'body') return beside - 8
+function formatPrior({ format }: FrameSpec, { sizeMatch }: Context): number {
+  const sized = sizeMatch === 'whole'
+  if (format === 'size+header+body') return sized ? 24 : sizeMatch === 'none' ? -10 : 12
+  const sizePenalty = sized ? -20 : 0
+  if (format === 'header+body') return sizePenalty
+  if (format === 'body') return sizePenalty - 8
   // An index fits only if all its entries ascend, which rarely happens by chance.
-  if (format.endsWith('-index')) return beside + 30
-  if (OFTEN_PASTED.test(format)) return beside + 10
+  if (format.endsWith('-index')) return sizePenalty + 30
+  if (OFTEN_PASTED.test(format)) return sizePenalty + 10
   const group = formatNamed(format.slice(format.indexOf(':') + 1))?.group
-  return beside - (group === undefined || OF_KAFKA.has(group) ? 2 : 16)
+  return sizePenalty - (group === undefined || KAFKA_FORMAT_GROUPS.has(group) ? 2 : 16)
 }
 
 /** Clients log these when a rebalance fails. */
 const OFTEN_PASTED = /:ConsumerProtocol(?:Subscription|Assignment)$/
 
 /** Groups of nested formats that belong to Kafka; some of the others accept nearly any bytes. */
-const OF_KAFKA = new Set(['topics', 'groups', 'control'])
+const KAFKA_FORMAT_GROUPS = new Set(['topics', 'groups', 'control'])
 
 /** The candidates that fit, best first. If none fits, the closest ones. `seen`: specs of earlier frames, to try first. */
 export function candidatesFor(
@@ -137,7 +137,7 @@ export function candidatesFor(
   seen: readonly FrameSpec[] = [],
   repairs = true,
 ): Candidate[] {
-  const context = { bytes, meter, extent: extentOf(bytes) }
+  const context = { bytes, meter, sizeMatch: matchSize(bytes) }
   if (chosen.format !== undefined && !isFrame({ format: chosen.format }))
     return [candidate(context, { ...chosen, format: chosen.format })]
   const known = chosen.apiKey !== undefined && chosen.version !== undefined
@@ -146,133 +146,140 @@ export function candidatesFor(
     ...[...recordSpecs(bytes)]
       .filter((spec) => allowed(spec, chosen))
       .map((spec) => candidate(context, spec))
-      .filter(({ score }) => context.extent !== 'whole' || score > BESIDE_SIZE),
+      .filter(({ score }) => context.sizeMatch !== 'whole' || score > MIN_SCORE_WITH_VALID_SIZE),
   ]
   const before = seen.filter((spec) => allowed(spec, chosen))
   // Only a response that reads to its last byte can be more likely than a request with a client id.
-  const named = context.extent !== 'whole' && candidates.some((one) => one.named)
-  if (known || (context.extent !== 'none' && !named)) {
-    candidates.push(...fitting(context, new Set([...before, ...openSpecs(chosen, SIZED)]), known))
+  const named = context.sizeMatch !== 'whole' && candidates.some((one) => one.named)
+  if (known || (context.sizeMatch !== 'none' && !named)) {
+    candidates.push(...findFitting(context, new Set([...before, ...openSpecs(chosen, SIZED_FORMATS)]), known))
     if (!known && chosen.side !== 'request') candidates.push(...withHeaderTags(context))
   }
-  if (known || !candidates.some(({ clean, spec, score }) => hasSize(spec) && (clean || score > FRAMED)))
-    candidates.push(...fitting(context, openSpecs(chosen, BARE), known))
-  candidates.sort(byWorth)
-  const ranked = repairs ? withRepaired(context, candidates, chosen).sort(byWorth) : candidates
+  if (known || !candidates.some(({ clean, spec, score }) => hasSize(spec) && (clean || score > FRAMED_SCORE)))
+    candidates.push(...findFitting(context, openSpecs(chosen, BARE_FORMATS), known))
+  candidates.sort(byRank)
+  const ranked = repairs ? withRepaired(context, candidates, chosen).sort(byRank) : candidates
   // Next to a request with a client id, a lower-ranked response is a coincidence.
-  return ranked[0]?.named ? ranked.filter((one) => one.named) : ranked.slice(0, MOST_CANDIDATES)
+  return ranked[0]?.named ? ranked.filter((one) => one.named) : ranked.slice(0, MAX_CANDIDATES)
 }
 
 /** An exact fit with this score needs no comparison with repaired responses. */
-const CONVINCING = 30
+const CONVINCING_SCORE = 30
 /** For longer responses, repairs are not tried with every API. */
 const MAX_GUESSED_BYTES = 4096
 const MAX_REPAIRED = 6
 
 /** Lets broken candidates compete by what they are after their best fix. The candidates are sorted. */
 function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen): Candidate[] {
-  const { bytes, meter, extent } = context
+  const { bytes, meter, sizeMatch } = context
   const [best] = candidates
-  if (best?.named || (best?.clean && hasSize(best.spec) && best.score >= CONVINCING)) return candidates
+  if (best?.named || (best?.clean && hasSize(best.spec) && best.score >= CONVINCING_SCORE)) return candidates
   const isKnown = chosen.apiKey !== undefined && chosen.version !== undefined
   // With the API known and the size right, only an exact fit of another part of a frame could compete.
   const sized = candidates.filter(({ spec }) => hasSize(spec))
-  const isFramed = isKnown && (extent === 'whole' || hasSwappedSize(bytes)) && !candidates.some(({ clean }) => clean)
+  const isFramed = isKnown && (sizeMatch === 'whole' || hasSwappedSize(bytes)) && !candidates.some(({ clean }) => clean)
   if (isFramed && sized.length === 1 && candidates.length > 1) return sized
   // Bytes that fit as they are outweigh a fix that needs another size too.
   const isSizeDoubtful =
     isKnown &&
-    extent !== 'whole' &&
+    sizeMatch !== 'whole' &&
     !hasSwappedSize(bytes) &&
     candidates.some(({ clean, score }) => clean && score >= 0)
   const prior = (spec: FrameSpec): number => priorOf(context, spec)
   const repaired = (spec: FrameSpec): number =>
-    scoreRepaired(bytes, spec, meter) + prior(spec) + (hasSize(spec) && isSizeDoubtful ? 0 : CLEAN) - BROKEN
+    scoreRepaired(bytes, spec, meter) +
+    prior(spec) +
+    (hasSize(spec) && isSizeDoubtful ? 0 : CLEAN_BONUS) -
+    MISTAKE_PENALTY
   const broken = candidates.filter(({ clean, nearly }) => !clean && (isKnown || !nearly)).slice(0, MAX_REPAIRED)
   const scored = candidates.map((one) =>
     broken.includes(one) ? { ...one, score: Math.max(one.score, repaired(one.spec)) } : one,
   )
-  const isSettled = isKnown || (best?.clean === true && best.score >= CONVINCING)
-  if (isSettled || bytes.length > MAX_GUESSED_BYTES || !(extent === 'whole' || extent === 'near')) return scored
-  const others = [...openSpecs(chosen, SIZED)].filter((spec) => !candidates.some((one) => sameSpec(one.spec, spec)))
+  const isSettled = isKnown || (best?.clean === true && best.score >= CONVINCING_SCORE)
+  if (isSettled || bytes.length > MAX_GUESSED_BYTES || !(sizeMatch === 'whole' || sizeMatch === 'near')) return scored
+  const others = [...openSpecs(chosen, SIZED_FORMATS)].filter(
+    (spec) => !candidates.some((one) => sameSpec(one.spec, spec)),
+  )
   const guesses = findRepairable(bytes, others, prior, meter).map((spec) => ({
     spec,
     clean: false,
-    score: repaired(spec) - GUESSED,
+    score: repaired(spec) - GUESS_PENALTY,
   }))
   // Beside an exact fit, a guess needs evidence of its own, and not only fewer oddities.
   const hasFit = best?.clean === true && hasSize(best.spec) && best.score > 0
-  return [...scored, ...guesses.filter(({ spec, score }) => score > (hasFit ? prior(spec) + CLEAN : 0))]
+  return [...scored, ...guesses.filter(({ spec, score }) => score > (hasFit ? prior(spec) + CLEAN_BONUS : 0))]
 }
 
 /** Penalties for needing any fix, and for being one of hundreds of responses, some of which always fit after a fix. */
-const BROKEN = 2
-const GUESSED = 6
+const MISTAKE_PENALTY = 2
+const GUESS_PENALTY = 6
 
 /** If a frame with a size scores higher, formats without a size are not tried. */
-const FRAMED = 24
+const FRAMED_SCORE = 24
 
 /** Points for reading to the last byte. They are limited, because some formats accept nearly any bytes. */
-const CLEAN = 14
-export const worth = ({ clean, score }: Candidate): number => score + (clean ? CLEAN : 0)
-export const byWorth = (a: Candidate, b: Candidate): number => worth(b) - worth(a)
+const CLEAN_BONUS = 14
+export const rankOf = ({ clean, score }: Candidate): number => score + (clean ? CLEAN_BONUS : 0)
+export const byRank = (a: Candidate, b: Candidate): number => rankOf(b) - rankOf(a)
 
 /** Score that a record or value needs where the first bytes are also a correct frame size. */
-const BESIDE_SIZE = -10
+const MIN_SCORE_WITH_VALID_SIZE = -10
 
 /** How much higher than the next score the best one must be to be sure. */
-const AHEAD = 12
+const SURE_MARGIN = 12
 
 /** Whether the first candidate is certain, not only the best of several guesses. */
 export const isSure = ([best, next]: readonly Candidate[]): boolean =>
   best !== undefined &&
   (best.clean || best.named === true) &&
   best.score > 0 &&
-  (next === undefined || worth(best) - worth(next) > AHEAD)
+  (next === undefined || rankOf(best) - rankOf(next) > SURE_MARGIN)
 
 /** A response does not name its API. With less evidence, it can as well be another response with one mistake. */
 const MIN_SURE_RESPONSE = 56
 
 export const mayBeOtherResponse = ({ spec, score }: Candidate): boolean =>
-  spec.side === 'response' && hasHeader(spec) && score - (hasSize(spec) ? FRAMED : 0) < MIN_SURE_RESPONSE
+  spec.side === 'response' && hasHeader(spec) && score - (hasSize(spec) ? FRAMED_SCORE : 0) < MIN_SURE_RESPONSE
 
 /** Whether bytes that decode cleanly without a size could equally be a truncated frame, or one with a wrong size. */
-export const mayBeCut = ([best, ...others]: readonly Candidate[]): boolean =>
-  best?.clean === true && others.some((other) => other.nearly === true && worth(best) - worth(other) <= AHEAD)
+export const mayBeTruncatedFrame = ([best, ...others]: readonly Candidate[]): boolean =>
+  best?.clean === true && others.some((other) => other.nearly === true && rankOf(best) - rankOf(other) <= SURE_MARGIN)
 
 /** Without a size, longer lengths are taken as misread rather than as truncated. */
-const MAX_UNSIZED = 65_536
+const MAX_UNSIZED_LENGTH = 65_536
 
 /** Candidates for the specs that decode the bytes to their end, or for all specs if `keepAll` is set. */
-function fitting(context: Context, specs: Iterable<FrameSpec>, any: boolean): Candidate[] {
-  const { bytes, meter, extent } = context
+function findFitting(context: Context, specs: Iterable<FrameSpec>, keepAll: boolean): Candidate[] {
+  const { bytes, meter, sizeMatch } = context
   const found: Candidate[] = []
-  const worthy = bytes.length > START ? bestOfStart(context, specs) : specs
+  const shortlist = bytes.length > PREFIX_BYTES ? shortlistByPrefix(context, specs) : specs
   const size =
-    extent === 'near' || (any && extent === 'none') ? [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 4) }] : []
+    sizeMatch === 'near' || (keepAll && sizeMatch === 'none')
+      ? [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 4) }]
+      : []
   const mayBeTruncated = !hasSwappedSize(bytes)
-  const mended = spliced(bytes, size)
-  for (const spec of worthy) {
+  const resized = spliced(bytes, size)
+  for (const spec of shortlist) {
     if (!meter.mayTry) break
-    const isSized = hasSize(spec) && extent !== 'whole'
-    const shown = isSized ? mended : bytes
-    if (!any && !mayFit(shown, spec, isSized && mayBeTruncated ? int32At(bytes, 0) : undefined)) {
+    const isSized = hasSize(spec) && sizeMatch !== 'whole'
+    const shown = isSized ? resized : bytes
+    if (!keepAll && !mayFit(shown, spec, isSized && mayBeTruncated ? int32At(bytes, 0) : undefined)) {
       meter.spend(0)
       continue
     }
     const layout = meter.count(decodePlain(shown, spec))
     const fits = decodesCleanly(layout)
-    const cut =
+    const truncated =
       !fits &&
       (isSized
-        ? mayBeTruncated && isCut(layout, int32At(bytes, 0))
-        : any && !hasSize(spec) && isCut(layout, MAX_UNSIZED))
-    if (!fits && !cut && !any) continue
-    const judgement = judged(context, spec, layout, cut)
+        ? mayBeTruncated && isOnlyTruncated(layout, int32At(bytes, 0))
+        : keepAll && !hasSize(spec) && isOnlyTruncated(layout, MAX_UNSIZED_LENGTH))
+    if (!fits && !truncated && !keepAll) continue
+    const judgement = scoreLayout(context, spec, layout, truncated)
     // For a known API, a body that reads to its last byte outweighs a wrong size, and a truncated one fits too easily.
-    const bonus = !any ? 0 : isSized && fits ? CLEAN : cut ? -BROKEN : 0
+    const bonus = !keepAll ? 0 : isSized && fits ? CLEAN_BONUS : truncated ? -MISTAKE_PENALTY : 0
     const one = { ...judgement, score: judgement.score + bonus }
-    found.push(isSized ? { ...one, clean: false, ...((fits || cut) && { nearly: true }) } : one)
+    found.push(isSized ? { ...one, clean: false, ...((fits || truncated) && { nearly: true }) } : one)
   }
   return found
 }
@@ -285,68 +292,70 @@ function withHeaderTags(context: Context): Candidate[] {
   const specs = Array.from({ length: hi - lo + 1 }, (_, i): FrameSpec => {
     return { format: 'size+header+body', side: 'response', apiKey: API.ApiVersions, version: hi - i, headerVersion: 1 }
   })
-  return fitting(context, specs, false).map(({ spec: { headerVersion: _, ...spec }, score }) => {
-    return { spec, clean: false, score: score + CLEAN - TAGS }
+  return findFitting(context, specs, false).map(({ spec: { headerVersion: _, ...spec }, score }) => {
+    return { spec, clean: false, score: score + CLEAN_BONUS - HEADER_TAGS_PENALTY }
   })
 }
 
-const TAGS = 4
+const HEADER_TAGS_PENALTY = 4
 
 /** Whether only the end of the frame is missing: all lengths are possible in a frame of this size. */
-const isCut = (layout: Layout, size: number): boolean =>
-  graveOf(layout).every(({ code, actual }) => CUT.has(code) && Number(actual) <= size)
+const isOnlyTruncated = (layout: Layout, size: number): boolean =>
+  severeProblems(layout).every(({ code, actual }) => TRUNCATION_CODES.has(code) && Number(actual) <= size)
 
 /** Points for the header of a truncated batch, in place of those for its checksum. */
-const BATCH_START = 80
+const PARTIAL_BATCH_BONUS = 80
 
 function candidate(context: Context, spec: FrameSpec): Candidate {
-  const one = judged(context, spec, context.meter.count(decodePlain(context.bytes, spec)))
+  const one = scoreLayout(context, spec, context.meter.count(decodePlain(context.bytes, spec)))
   const isPartial = spec.format === 'recordset' && startsPartialBatch(context.bytes)
-  return isPartial ? { ...one, score: one.score + BATCH_START } : one
+  return isPartial ? { ...one, score: one.score + PARTIAL_BATCH_BONUS } : one
 }
 
-function judged(context: Context, spec: FrameSpec, layout: Layout, cut = false): Candidate {
+function scoreLayout(context: Context, spec: FrameSpec, layout: Layout, truncated = false): Candidate {
   return {
     spec,
-    clean: graveOf(layout).length === 0 || (decodesCleanly(layout) && !isFrame(spec)),
-    score: plausibility(layout, cut) + priorOf(context, spec),
+    clean: severeProblems(layout).length === 0 || (decodesCleanly(layout) && !isFrame(spec)),
+    score: plausibility(layout, truncated) + priorOf(context, spec),
   }
 }
 
 function priorOf(context: Context, spec: FrameSpec): number {
-  const often = spec.apiKey === undefined ? 0 : (OFTEN[spec.apiKey] ?? 0)
-  const says = spec.side === 'request' && hasHeader(spec) ? saysOf(spec) : 0
-  return formatPrior(spec, context) + often + says
+  const apiPrior = spec.apiKey === undefined ? 0 : (API_PRIORS[spec.apiKey] ?? 0)
+  const fromApiKey = spec.side === 'request' && hasHeader(spec) ? headerPrior(spec) : 0
+  return formatPrior(spec, context) + apiPrior + fromApiKey
 }
 
 /** A valid API key and version at the right offset is strong evidence, unless they are zeros. */
-const saysOf = ({ apiKey, version }: FrameSpec): number => (apiKey === 0 ? (version === 0 ? 0 : 6) : 20)
+const headerPrior = ({ apiKey, version }: FrameSpec): number => (apiKey === 0 ? (version === 0 ? 0 : 6) : 20)
 
 /** The penalty for a broken body after a valid request header, and the minimum score that the header keeps. */
-const MISTAKE = 12
-const HEADER = 10
+const BROKEN_BODY_PENALTY = 12
+const MIN_HEADER_SCORE = 10
 /** A body with more evidence than this is unlikely to fit by chance. */
-const MUCH = 40
+const STRONG_EVIDENCE = 40
 
 /**
  * The request that a header names. A broken or missing body says nothing against a header with a client id, but a version
  * that is not known needs a body that fits a known one.
  */
 function fromHeader(context: Context, spec: FrameSpec): Candidate[] {
-  const { bytes, meter, extent } = context
+  const { bytes, meter, sizeMatch } = context
   const layout = meter.count(decodePlain(bytes, spec))
-  const signed = requestAt(bytes, headerStart(spec))?.signed === true
-  if (decodesCleanly(layout)) return [{ ...judged(context, spec, layout), ...(signed && { named: true }) }]
-  const cut = hasSize(spec) && extent !== 'whole' && isCut(layout, int32At(bytes, 0))
+  const signed = requestAt(bytes, headerStart(spec))?.hasClientId === true
+  if (decodesCleanly(layout)) return [{ ...scoreLayout(context, spec, layout), ...(signed && { named: true }) }]
+  const truncated = hasSize(spec) && sizeMatch !== 'whole' && isOnlyTruncated(layout, int32At(bytes, 0))
   if (!signed) {
-    const { score } = judged(context, spec, layout, cut)
+    const { score } = scoreLayout(context, spec, layout, truncated)
     // In a frame of the right size, a valid header outweighs one invalid field, also without a client id.
-    const isValid = hasSize(spec) && extent === 'whole' && (requestAt(bytes, 4)?.apiKey ?? 0) > 0
+    const isValid = hasSize(spec) && sizeMatch === 'whole' && (requestAt(bytes, 4)?.apiKey ?? 0) > 0
     return [
       {
         spec,
         clean: false,
-        score: isValid ? Math.max(score, Math.max(0, evidence(layout)) + priorOf(context, spec) - BROKEN) : score,
+        score: isValid
+          ? Math.max(score, Math.max(0, evidence(layout)) + priorOf(context, spec) - MISTAKE_PENALTY)
+          : score,
       },
     ]
   }
@@ -354,11 +363,11 @@ function fromHeader(context: Context, spec: FrameSpec): Candidate[] {
   const isKnown = known !== undefined && spec.version! <= known.hi
   const nearest = isKnown ? layout : ofKnownVersion(context, spec)
   if (!nearest && !mayBeNewer(spec)) return []
-  const shown = evidence(nearest ?? layout) - MISTAKE
+  const shown = evidence(nearest ?? layout) - BROKEN_BODY_PENALTY
   // Small correlation ids of responses look like API 0, so there the body must be that of the request.
-  const says = spec.apiKey !== 0 || (cut && shown > MUCH)
-  const score = (says ? Math.max(HEADER, shown) : shown) + priorOf(context, spec)
-  const named = says && hasSize(spec) && extent !== 'none'
+  const fromApiKey = spec.apiKey !== 0 || (truncated && shown > STRONG_EVIDENCE)
+  const score = (fromApiKey ? Math.max(MIN_HEADER_SCORE, shown) : shown) + priorOf(context, spec)
+  const named = fromApiKey && hasSize(spec) && sizeMatch !== 'none'
   return [{ spec, clean: false, score, ...(named && { named }) }]
 }
 
@@ -375,21 +384,21 @@ function ofKnownVersion({ bytes, meter }: Context, spec: FrameSpec): Layout | un
 }
 
 /** The specs that fit the start of the bytes best. */
-function bestOfStart(context: Context, specs: Iterable<FrameSpec>): FrameSpec[] {
+function shortlistByPrefix(context: Context, specs: Iterable<FrameSpec>): FrameSpec[] {
   const { bytes, meter } = context
-  const start = bytes.subarray(0, START)
-  const length = Math.max(bytes.length, context.extent === 'none' ? 0 : int32At(bytes, 0))
+  const start = bytes.subarray(0, PREFIX_BYTES)
+  const length = Math.max(bytes.length, context.sizeMatch === 'none' ? 0 : int32At(bytes, 0))
   return [...specs]
     .flatMap((spec) => {
       if (!meter.mayTry || !mayFit(start, spec, length)) return []
       const layout = decodePlain(start, spec)
       meter.skim(layout)
       const fits = layout.problems.every(
-        ({ code, severity, actual }) => !isBroken(severity) || (CUT.has(code) && Number(actual) <= length),
+        ({ code, severity, actual }) => !isBroken(severity) || (TRUNCATION_CODES.has(code) && Number(actual) <= length),
       )
-      return fits ? [{ spec, score: judged(context, spec, layout, true).score }] : []
+      return fits ? [{ spec, score: scoreLayout(context, spec, layout, true).score }] : []
     })
     .sort((a, b) => b.score - a.score)
-    .slice(0, WHOLE)
+    .slice(0, MAX_FULL_DECODES)
     .map(({ spec }) => spec)
 }

@@ -6,7 +6,7 @@ import type { FrameSpec } from '../frame/frame-spec.ts'
 import { hasSize } from '../frame/frame-spec.ts'
 
 /** A longer change is reported as the range that differs. */
-const MOST_TOLD = 16
+const MAX_VERBATIM_CHANGE_BYTES = 16
 
 /** The bytes of an int32. */
 export const int32Bytes = (value: number): Uint8Array =>
@@ -16,7 +16,7 @@ export const int32Bytes = (value: number): Uint8Array =>
 export const int16Bytes = (value: number): Uint8Array => Uint8Array.of((value >>> 8) & 0xff, value & 0xff)
 
 /** Adds a change of the size prefix, if the format has one and it would be wrong after the other changes. */
-export function withSize(bytes: Uint8Array, changes: readonly Splice[], spec: FrameSpec): readonly Splice[] {
+export function withSizeChange(bytes: Uint8Array, changes: readonly Splice[], spec: FrameSpec): readonly Splice[] {
   if (!hasSize(spec) || changes.some(({ start }) => start < 4) || bytes.length < 4) return changes
   const grown = changes.reduce((sum, { start, end, bytes: put }) => sum + put.length - (end - start), 0)
   const size = int32Bytes(bytes.length + grown - 4)
@@ -27,7 +27,7 @@ export function withSize(bytes: Uint8Array, changes: readonly Splice[], spec: Fr
 /** The difference between `bytes` and `fixed` as one range; a single change is given as it was made. */
 export function fixOf(bytes: Uint8Array, fixed: Uint8Array, changes: readonly Splice[]): Fix {
   const [only] = changes
-  if (only && changes.length === 1 && only.bytes.length <= MOST_TOLD) return { ...only, changes }
+  if (only && changes.length === 1 && only.bytes.length <= MAX_VERBATIM_CHANGE_BYTES) return { ...only, changes }
   const shorter = Math.min(bytes.length, fixed.length)
   let start = 0
   while (start < shorter && bytes[start] === fixed[start]) start++

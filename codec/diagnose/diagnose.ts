@@ -17,12 +17,12 @@ import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
 import { worstOf } from '../layout/problem.ts'
 import { hasSecrets, secretsIn } from '../layout/secrets.ts'
-import { type Candidate, candidatesFor, OFF } from './candidates.ts'
+import { type Candidate, candidatesFor, MAX_SIZE_ERROR } from './candidates.ts'
 import { type Chosen, requestAt } from './possible-specs.ts'
 import type { Diagnosis, Explanation, Foreign } from './diagnosis.ts'
 import { plausibility } from './plausibility.ts'
 import { type Hypothesis, Probe } from './probe.ts'
-import { decodesCleanly, graveOf, isStructural } from './grave.ts'
+import { decodesCleanly, severeProblems, isStructural } from './grave.ts'
 import { wrongFrameVersion } from './hypotheses/frame-version.ts'
 import { otherHeaderVersion, wrongCorrelationId } from './hypotheses/header.ts'
 import { nullFields } from './hypotheses/nulls.ts'
@@ -31,7 +31,7 @@ import { batchCountsItself, littleEndianBatches, wrongChecksum } from './hypothe
 import { noSize, oddSize, oddSizeOf, surplusBytes, wrongSize } from './hypotheses/size.ts'
 import { valueVersion } from './hypotheses/value-version.ts'
 import { onlyErrorCode, otherSide, otherVersion } from './hypotheses/versions.ts'
-import { identify, partsOf } from './identify.ts'
+import { identify, splitChunks } from './identify.ts'
 import { Meter } from './meter.ts'
 import {
   bareSpec,
@@ -45,11 +45,11 @@ import {
 } from '../frame/frame-spec.ts'
 import { decodeAs, decodePlain } from '../frame/decode.ts'
 import { type Remark, remarksOn } from './remarks.ts'
-import { isComplete, recognise, type Recognised } from './recognise.ts'
+import { isCompleteSpec, recognise, type Recognised } from './recognise.ts'
 import { consequencesOf, rootCauseOf } from './root-cause.ts'
 import { spliced } from '../bytes/byte-arrays.ts'
 import { strictBreaks } from './strict-break.ts'
-import { IN_BATCHES, ranked, tryHypotheses } from './try-attempts.ts'
+import { BATCH_HYPOTHESES, ranked, tryHypotheses } from './try-attempts.ts'
 
 /** Marks the new bytes of a fix that are a password or a token. Some fixes rewrite a whole body. */
 function withSecrets(bytes: Uint8Array, explanation: Explanation): Explanation {
@@ -72,20 +72,20 @@ function withSecrets(bytes: Uint8Array, explanation: Explanation): Explanation {
 }
 
 /** Two explanations are about as likely if their scores differ by less. */
-const AHEAD = 7
+const RIVAL_MARGIN = 7
 /** Points against truncation where no size shows it. */
-const TRUNCATION = 9
+const TRUNCATION_PENALTY = 9
 
 /**
  * Marks the explanations that are uncertain, so that their text and the root cause say so. They are sorted best first.
  */
 function withDoubts(
-  { isCutOff, mayBeTruncated, layout }: Probe,
+  { isTruncated: isCutOff, mayBeTruncated, layout }: Probe,
   explanations: readonly Explanation[],
 ): readonly Explanation[] {
   const [best, ...others] = explanations
   // A frame that only lacks its end needs no other cause than its size. Without a size, a fix must explain more.
-  const gainsNothing = mayBeTruncated && best?.fix && best.score < plausibility(layout, true) - TRUNCATION
+  const gainsNothing = mayBeTruncated && best?.fix && best.score < plausibility(layout, true) - TRUNCATION_PENALTY
   if (isCutOff || gainsNothing)
     return explanations.map((one) => (one.code.startsWith('size-') ? one : { ...one, doubt: 'cut' as const }))
   return best && others.some((other) => isRival(other, best)) ? [{ ...best, doubt: 'others' }, ...others] : explanations
@@ -98,26 +98,26 @@ function isRival({ code, score, at, fix }: Explanation, best: Explanation): bool
   // A compact null is a zero, like a tag count, so one lost tag count can look like several nulls.
   const explainsNulls = best.code === 'null-fields' && (code === 'tags-missing' || code === 'tag-count-missing')
   return (
-    (explainsNulls || best.score - score < AHEAD) &&
+    (explainsNulls || best.score - score < RIVAL_MARGIN) &&
     at.offset !== best.at.offset &&
     !best.fix?.changes.every(({ start }) => fix?.changes.some((change) => change.start === start))
   )
 }
 
 /** How many times one frame may be decoded to explain a mistake. */
-export const MOST_TRIED = 1200
+export const MAX_READS_PER_FRAME = 1200
 
 const SIZE_MISSING: Remark = { code: 'size-missing', severity: 'warning', offset: 0, end: 0, path: '' }
 
 /** Cheap and likely ones first, because not all can be tried on large inputs. */
-const WRONG_BYTES: readonly Hypothesis[] = [
+const ALL_HYPOTHESES: readonly Hypothesis[] = [
   oddSize,
   wrongSize,
   otherHeaderVersion,
   onlyErrorCode,
   wrongFrameVersion,
   valueVersion,
-  ...IN_BATCHES,
+  ...BATCH_HYPOTHESES,
   nullFields,
   wrongEncoding,
   otherVersion,
@@ -136,8 +136,8 @@ export function diagnose(
   known?: Recognised & { readonly layout: Layout; readonly reads?: number },
 ): Diagnosis {
   const bytes = plainBytes(given)
-  const meter = new Meter().part(known?.reads ?? MOST_TRIED)
-  const found = known && sameSpec(known.spec, chosen) ? known : recognised(bytes, chosen, meter)
+  const meter = new Meter().part(known?.reads ?? MAX_READS_PER_FRAME)
+  const found = known && sameSpec(known.spec, chosen) ? known : recogniseFirstFrame(bytes, chosen, meter)
   const { sure, candidates, foreign } = found
   const first = meter.count(known && sameSpec(found.spec, known.spec) ? known.layout : decodePlain(bytes, found.spec))
   const { spec, layout: plain } = behindOddSize(found.spec, first, meter)
@@ -171,10 +171,10 @@ export function diagnose(
 function behindOddSize(spec: FrameSpec, layout: Layout, meter: Meter): { spec: FrameSpec; layout: Layout } {
   const asIs = { spec, layout }
   const odd = hasSize(spec) && spec.sizeWidth === undefined ? oddSizeOf(layout.bytes) : undefined
-  if (!odd || (decodesCleanly(layout) && requestAt(layout.bytes, odd.width)?.signed !== true)) return asIs
+  if (!odd || (decodesCleanly(layout) && requestAt(layout.bytes, odd.width)?.hasClientId !== true)) return asIs
   const behind = { ...spec, sizeWidth: odd.width }
   const other = meter.count(decodePlain(layout.bytes, behind))
-  return graveOf(other).length === 1 ? { spec: behind, layout: other } : asIs
+  return severeProblems(other).length === 1 ? { spec: behind, layout: other } : asIs
 }
 
 /** The API and version that the frame itself states. */
@@ -185,10 +185,10 @@ function namedBy(layout: Layout, spec: FrameSpec): Partial<FrameSpec> {
 }
 
 /** How to read the bytes: as `identifyFrames` reads the first frame in them. The cost is added, but has its own limit. */
-function recognised(bytes: Uint8Array, chosen: Chosen, meter: Meter): Recognised {
-  if (isComplete(chosen) || bytes.length === 0)
+function recogniseFirstFrame(bytes: Uint8Array, chosen: Chosen, meter: Meter): Recognised {
+  if (isCompleteSpec(chosen) || bytes.length === 0)
     return recognise(bytes, chosen, new Meter(), { framed: false, seen: [] })
-  for (const { steps, tried, found } of identify(partsOf([{ bytes }], chosen), chosen)) {
+  for (const { steps, tried, found } of identify(splitChunks([{ bytes }], chosen), chosen)) {
     meter.add({ steps, tried })
     if (found) return { ...found.frame, spec: bareSpec(found.frame) }
   }
@@ -196,7 +196,7 @@ function recognised(bytes: Uint8Array, chosen: Chosen, meter: Meter): Recognised
 }
 
 /** The only hypotheses for a frame that lacks many bytes. */
-const WRONG_START: readonly Hypothesis[] = [oddSize, wrongSize, otherHeaderVersion]
+const TRUNCATED_FRAME_HYPOTHESES: readonly Hypothesis[] = [oddSize, wrongSize, otherHeaderVersion]
 
 function explanationsOf(
   probe: Probe,
@@ -204,8 +204,8 @@ function explanationsOf(
   chosen: Chosen,
   expectedId?: number,
 ): Explanation[] {
-  const grave = graveOf(probe.layout)
-  if (grave.length === 0)
+  const severe = severeProblems(probe.layout)
+  if (severe.length === 0)
     return tryHypotheses(probe, [
       noSize,
       valueVersion,
@@ -213,10 +213,10 @@ function explanationsOf(
       littleEndianBatches,
       wrongCorrelationId(expectedId),
     ])
-  if (!grave.some(isStructural)) return tryHypotheses(probe, [wrongChecksum])
+  if (!severe.some(isStructural)) return tryHypotheses(probe, [wrongChecksum])
   if (probe.spec.sizeWidth !== undefined) return tryHypotheses(probe, [oddSize])
-  if (probe.missing > OFF) return tryHypotheses(probe, WRONG_START)
-  const found = tryHypotheses(probe, WRONG_BYTES)
+  if (probe.missing > MAX_SIZE_ERROR) return tryHypotheses(probe, TRUNCATED_FRAME_HYPOTHESES)
+  const found = tryHypotheses(probe, ALL_HYPOTHESES)
   return ranked([...preferStatedVersion(found), ...otherExplanations(probe, others, chosen)])
 }
 
@@ -234,17 +234,18 @@ function otherExplanations(probe: Probe, known: readonly Candidate[], chosen: Ch
   const all = new Meter()
   const { side, headerVersion: _, ...rest } = chosen
   // A frame with a reduced budget, as one of very many, is compared only with its known candidates.
-  const open = (rest.apiKey !== undefined || rest.format !== undefined) && probe.meter.most.reads === MOST_TRIED
+  const open =
+    (rest.apiKey !== undefined || rest.format !== undefined) && probe.meter.budget.reads === MAX_READS_PER_FRAME
   const candidates = open ? candidatesFor(probe.bytes, side === undefined ? {} : { side }, all, [], false) : known
   probe.meter.add(all)
   return candidates
-    .filter(({ clean, score }) => clean && score > LEAST_SCORE)
+    .filter(({ clean, score }) => clean && score > MIN_ALTERNATIVE_SCORE)
     .slice(0, 3)
     .map(({ spec, score }) => otherExplanation(probe, spec, score))
 }
 
 /** A lower score may be chance. */
-const LEAST_SCORE = 20
+const MIN_ALTERNATIVE_SCORE = 20
 
 function otherExplanation({ spec, bytes }: Probe, other: FrameSpec, score: number): Explanation {
   const same = other.format === spec.format

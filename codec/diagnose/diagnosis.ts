@@ -69,9 +69,9 @@ export interface Fix extends Splice {
 }
 
 /** The numbers and names that are filled into an explanation's text. */
-export type Facts = Readonly<Record<string, string | number>>
+export type ExplanationDetails = Readonly<Record<string, string | number>>
 
-export interface Place {
+export interface FieldLocation {
   readonly offset: number
   readonly end: number
   readonly path: string
@@ -80,8 +80,8 @@ export interface Place {
 /** One mistake, and where it first shows. */
 export interface Cause {
   readonly code: ExplanationCode
-  readonly at: Place
-  readonly facts: Facts
+  readonly at: FieldLocation
+  readonly facts: ExplanationDetails
 }
 
 /** One explanation of the bytes. */
@@ -94,7 +94,7 @@ export interface Explanation extends FrameSpec {
   /** Whether the bytes fit it without changes; otherwise `fix` makes them fit. */
   readonly asIs: boolean
   /** Where the bytes differ from the requested spec. */
-  readonly at: Place
+  readonly at: FieldLocation
   /** Further, independent mistakes that the fix corrects too. */
   readonly also?: readonly Cause[]
   /** What is still wrong with this explanation, after the fix if there is one. */
@@ -107,7 +107,7 @@ export interface Explanation extends FrameSpec {
    * Why it is uncertain: the frame is more likely just truncated (`cut`), or other explanations are about as likely.
    */
   readonly doubt?: 'cut' | 'others'
-  readonly facts: Facts
+  readonly facts: ExplanationDetails
   /** For sorting: how much in the bytes supports it, minus how unlikely the mistake is. */
   readonly score: number
 }
@@ -121,11 +121,11 @@ export interface Break {
 }
 
 /** Where the mistake really is. */
-export interface RootCause extends Place {
+export interface RootCause extends FieldLocation {
   readonly code: ExplanationCode | ProblemCode | 'foreign' | 'zero-padding'
   readonly expected: string | number
   readonly actual: string | number
-  readonly facts: Facts
+  readonly facts: ExplanationDetails
   /** The problem it was derived from, where no explanation was found. */
   readonly problem?: Problem
 }
@@ -136,7 +136,7 @@ export type ForeignProtocol =
 /** Bytes of another protocol. */
 export interface Foreign {
   readonly protocol: ForeignProtocol
-  readonly facts: Facts
+  readonly facts: ExplanationDetails
 }
 
 export interface Diagnosis {

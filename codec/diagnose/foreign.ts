@@ -1,6 +1,6 @@
 /** Recognises the bytes of other protocols that reach a Kafka port, or a Kafka client, by mistake. */
 import { hexEncode } from '../bytes/hex.ts'
-import type { Facts, Foreign, ForeignProtocol } from './diagnosis.ts'
+import type { ExplanationDetails, Foreign, ForeignProtocol } from './diagnosis.ts'
 
 /** The methods of HTTP/1.1, each with the space after it. */
 const METHODS = ['GET ', 'POST ', 'PUT ', 'HEAD ', 'DELETE ', 'OPTIONS ', 'PATCH ', 'CONNECT ', 'TRACE ']
@@ -29,15 +29,15 @@ const POSTGRES_CODES: Readonly<Record<number, string>> = {
   80877104: 'GSSENCRequest',
 }
 /** This many characters are reported as text even if no protocol is known that begins with them. */
-const LEAST_TEXT = 8
+const MIN_TEXT_LENGTH = 8
 
 /** Undefined for what may be Kafka. The facts have the int32 that Kafka would read as the size, and its bytes as text. */
 export function foreignProtocol(bytes: Uint8Array): Foreign | undefined {
   const text = leadingText(bytes)
-  const found = tls(bytes) ?? postgres(bytes) ?? named(bytes, text)
+  const found = detectTls(bytes) ?? detectPostgres(bytes) ?? detectByPrefix(bytes, text)
   if (!found) return undefined
   const size = bytes.length < 4 ? undefined : new DataView(bytes.buffer, bytes.byteOffset).getInt32(0)
-  const sized: Facts =
+  const sized: ExplanationDetails =
     size === undefined ? {} : { size, hex: hexEncode(bytes.subarray(0, 4)), spells: spelled(text.slice(0, 4)) }
   return {
     protocol: found.protocol,
@@ -47,14 +47,15 @@ export function foreignProtocol(bytes: Uint8Array): Foreign | undefined {
 
 interface Found {
   readonly protocol: ForeignProtocol
-  readonly facts: Facts
+  readonly facts: ExplanationDetails
 }
 
 /** How version 2 of the PROXY protocol begins; version 1 is text. */
-const PROXY = '0d0a0d0a000d0a515549540a'
+const PROXY_V2_SIGNATURE = '0d0a0d0a000d0a515549540a'
 
-function named(bytes: Uint8Array, text: string): Found | undefined {
-  if (hexEncode(bytes.subarray(0, 12)) === PROXY || text.startsWith('PROXY ')) return { protocol: 'proxy', facts: {} }
+function detectByPrefix(bytes: Uint8Array, text: string): Found | undefined {
+  if (hexEncode(bytes.subarray(0, 12)) === PROXY_V2_SIGNATURE || text.startsWith('PROXY '))
+    return { protocol: 'proxy', facts: {} }
   const line = text.split(/\r?\n/, 1)[0] ?? ''
   if (METHODS.some((method) => text.startsWith(method))) return { protocol: 'http-request', facts: { line } }
   if (text.startsWith('HTTP/') || text === 'HTTP') return { protocol: 'http-response', facts: { line } }
@@ -64,11 +65,11 @@ function named(bytes: Uint8Array, text: string): Found | undefined {
     return { protocol: 'amqp', facts: { version: [...bytes.subarray(5, 8)].join('.') || 'unknown' } }
   if (/^[\r\n]+$/.test(text) && text.length === bytes.length)
     return { protocol: 'line-breaks', facts: { count: bytes.length } }
-  const whole = text.length === Math.min(bytes.length, MOST_LOOKED)
-  return whole && text.length >= LEAST_TEXT ? { protocol: 'text', facts: { line } } : undefined
+  const whole = text.length === Math.min(bytes.length, MAX_SCANNED_BYTES)
+  return whole && text.length >= MIN_TEXT_LENGTH ? { protocol: 'text', facts: { line } } : undefined
 }
 
-function tls(bytes: Uint8Array): Found | undefined {
+function detectTls(bytes: Uint8Array): Found | undefined {
   const record = TLS_RECORDS[bytes[0] ?? -1]
   if (record === undefined || bytes[1] !== 3 || bytes.length < 4 || bytes[2]! > 4) return undefined
   const length = (bytes[3]! << 8) | (bytes[4] ?? 0)
@@ -81,7 +82,7 @@ function tls(bytes: Uint8Array): Found | undefined {
   return { protocol: 'tls', facts: { record, version, length, message: inside ?? alert ?? '' } }
 }
 
-function postgres(bytes: Uint8Array): Found | undefined {
+function detectPostgres(bytes: Uint8Array): Found | undefined {
   if (bytes.length < 8) return undefined
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   const message = POSTGRES_CODES[view.getInt32(4)]
@@ -93,12 +94,12 @@ function postgres(bytes: Uint8Array): Found | undefined {
 }
 
 /** The start of a long text is enough. */
-const MOST_LOOKED = 512
+const MAX_SCANNED_BYTES = 512
 
 /** The text that the bytes begin with: printable ASCII, tabs and line breaks. */
 function leadingText(bytes: Uint8Array): string {
   let text = ''
-  for (const byte of bytes.subarray(0, MOST_LOOKED)) {
+  for (const byte of bytes.subarray(0, MAX_SCANNED_BYTES)) {
     if ((byte < 0x20 && byte !== 9 && byte !== 10 && byte !== 13) || byte > 0x7e) break
     text += String.fromCharCode(byte)
   }

@@ -4,7 +4,14 @@ import { plural } from '../bytes/quantities.ts'
 import { uvarintBytes } from '../bytes/varint.ts'
 import { visibleText } from '../bytes/visible-text.ts'
 import { formatProblem } from '../layout/format-problem.ts'
-import type { Facts, Foreign, ForeignProtocol, Explanation, ExplanationCode, RootCause } from './diagnosis.ts'
+import type {
+  ExplanationDetails,
+  Foreign,
+  ForeignProtocol,
+  Explanation,
+  ExplanationCode,
+  RootCause,
+} from './diagnosis.ts'
 
 /** A few words for a list or a button. */
 const TITLES: Record<ExplanationCode, string> = {
@@ -57,8 +64,8 @@ const TITLES: Record<ExplanationCode, string> = {
   'value-version': 'Version does not match the content',
 }
 
-interface Told {
-  readonly facts: Facts
+interface SentenceContext {
+  readonly facts: ExplanationDetails
   /** `body.ApiKeys, at 0x000a`. */
   readonly where: string
   readonly at: string
@@ -69,9 +76,9 @@ interface Told {
 
 /** The bytes of an unsigned varint as hex. */
 const varintHex = (value: string | number | undefined): string => hexEncode(uvarintBytes(Number(value)), ' ')
-const elements = (facts: Facts): string => (facts.of === 'array' ? 'elements' : 'bytes')
+const elements = (facts: ExplanationDetails): string => (facts.of === 'array' ? 'elements' : 'bytes')
 
-const SENTENCES: Record<ExplanationCode, (told: Told) => string> = {
+const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => string> = {
   'header-tags-surplus': ({ facts, at, api, side, apiKey }) =>
     apiKey === 18 && side === 'response'
       ? `An ApiVersions response always has header v0, with only the correlation id, even in flexible versions (KIP-511). These bytes have header v${facts.other}, with a tag buffer. Remove the byte 00 at ${at}`
@@ -170,10 +177,10 @@ const SENTENCES: Record<ExplanationCode, (told: Told) => string> = {
     `The frame version at ${at} is the unsigned varint ${facts.found}${Number(facts.signed) < 0 ? ` (${facts.signed} as a signed int32)` : ''}, but only 1 is valid.${facts.low === 1 ? ' Its lowest 16 bits are 1, so a parser that casts it to int16 reads version 1.' : ''} Write 01`,
 }
 
-const elsewhere = ({ places = 1 }: Facts): string =>
+const elsewhere = ({ places = 1 }: ExplanationDetails): string =>
   places === 1 ? '' : `, and likewise in ${plural(Number(places) - 1, 'more place')}`
 
-const NAMES: Record<ForeignProtocol, (facts: Facts) => string> = {
+const PROTOCOL_NAMES: Record<ForeignProtocol, (facts: ExplanationDetails) => string> = {
   'http-request': (f) => `an HTTP request (${f.line})`,
   'http-response': (f) => `an HTTP response (${f.line})`,
   http2: () => 'the start of an HTTP/2 connection',
@@ -201,7 +208,7 @@ const ADVICE: Record<ForeignProtocol, string> = {
 }
 
 /** The size that Kafka would read, as a sentence; empty where there is none. */
-function sizeWords({ size, hex, spells, follow }: Facts, protocol: ForeignProtocol): string {
+function describeSize({ size, hex, spells, follow }: ExplanationDetails, protocol: ForeignProtocol): string {
   if (size === undefined) return ''
   const text = spells === '' || protocol === 'tls' || protocol === 'postgres' ? '' : `, which spells "${spells}"`
   return ` Kafka would read its first 4 bytes as the size ${size} (0x${hex})${text}, and ${plural(Number(follow), 'byte')} ${follow === 1 ? 'follows' : 'follow'}.`
@@ -209,7 +216,9 @@ function sizeWords({ size, hex, spells, follow }: Facts, protocol: ForeignProtoc
 
 /** Sentences about bytes of another protocol. */
 export const formatForeign = ({ protocol, facts }: Foreign): string =>
-  visibleText(`This is not Kafka: it is ${NAMES[protocol](facts)}.${sizeWords(facts, protocol)} ${ADVICE[protocol]}.`)
+  visibleText(
+    `This is not Kafka: it is ${PROTOCOL_NAMES[protocol](facts)}.${describeSize(facts, protocol)} ${ADVICE[protocol]}.`,
+  )
 
 /** The note on a line break after a frame. */
 export const formatNewline = (count: number): string =>
@@ -227,7 +236,7 @@ export const explanationTitle = ({
   ].join('; ')
 
 /** Explanations whose sentences name a version besides the API. */
-const ITS_OWN_VERSION = new Set<ExplanationCode>(['other-version', 'error-35-cut', 'error-35-v0'])
+const CODES_NAMING_A_VERSION = new Set<ExplanationCode>(['other-version', 'error-35-cut', 'error-35-v0'])
 
 const DOUBTS: Record<NonNullable<Explanation['doubt']>, string> = {
   cut: 'Possible cause, unless the input is truncated: ',
@@ -238,9 +247,9 @@ const DOUBTS: Record<NonNullable<Explanation['doubt']>, string> = {
 export function formatExplanation(explanation: Explanation): string {
   const { code, also = [], apiKey, apiName, version, side = 'frame', doubt } = explanation
   const api = apiName === undefined ? 'this API' : `${apiName} v${version}`
-  const named = ITS_OWN_VERSION.has(code) ? (apiName ?? api) : api
+  const named = CODES_NAMING_A_VERSION.has(code) ? (apiName ?? api) : api
   const sentences = [explanation, ...also].map((cause) =>
-    SENTENCES[cause.code](toldOf(cause.at, cause.facts, named, side, apiKey)),
+    SENTENCES[cause.code](sentenceContext(cause.at, cause.facts, named, side, apiKey)),
   )
   return `${doubt ? DOUBTS[doubt] : ''}${sentences.join('. Another mistake: ')}.${sizeAfter(explanation)}`
 }
@@ -253,13 +262,13 @@ function sizeAfter({ code, fix }: Explanation): string {
   return ` The size becomes ${new DataView(put.buffer, put.byteOffset).getInt32(0)}.`
 }
 
-function toldOf(
+function sentenceContext(
   { offset, path }: { offset: number; path: string },
-  facts: Facts,
+  facts: ExplanationDetails,
   api: string,
   side: string,
   apiKey?: number,
-): Told {
+): SentenceContext {
   const at = `0x${hexDigits(offset)}`
   return { facts, at, where: path === '' ? at : `${path} at ${at}`, api, side, apiKey }
 }
@@ -270,8 +279,8 @@ export function formatRootCause(cause: RootCause, best?: Explanation): string {
   if (code === 'foreign') return formatForeign({ protocol: facts.protocol as ForeignProtocol, facts })
   if (problem) return `${pointer(cause)}${formatProblem(problem)}`
   if (best?.code === code) return formatExplanation(best)
-  const told = toldOf({ offset, path }, facts, 'this API', 'frame')
-  return `${SENTENCES[code as ExplanationCode](told)}.`
+  const context = sentenceContext({ offset, path }, facts, 'this API', 'frame')
+  return `${SENTENCES[code as ExplanationCode](context)}.`
 }
 
 /** Says where the mistake is when that is not where the problem was noticed. */

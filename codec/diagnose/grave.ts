@@ -4,15 +4,15 @@ import type { Problem } from '../layout/problem.ts'
 import { isBroken } from '../layout/problem.ts'
 
 /** Errors and truncation. */
-export const graveOf = (layout: Layout): readonly Problem[] =>
+export const severeProblems = (layout: Layout): readonly Problem[] =>
   layout.problems.filter(({ severity }) => isBroken(severity))
 
 /** A wrong checksum does not change the structure. */
 export const isStructural = ({ code }: Problem): boolean => code !== 'crc-mismatch'
 
 /** Whether a strict read uses up all bytes; checksums do not count. */
-export const decodesCleanly = (layout: Layout): boolean => !graveOf(layout).some(isStructural)
+export const decodesCleanly = (layout: Layout): boolean => !severeProblems(layout).some(isStructural)
 
 /** Whether truncation is the only severe problem. */
 export const lacksOnlyItsEnd = (layout: Layout): boolean =>
-  graveOf(layout).every(({ severity }) => severity === 'incomplete')
+  severeProblems(layout).every(({ severity }) => severity === 'incomplete')

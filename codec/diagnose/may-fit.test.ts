@@ -5,7 +5,7 @@ import { decodePlain } from '../frame/decode.ts'
 import { listApis } from '../index.ts'
 import { bytesOf, messageVectors } from '../testdata/fixtures.ts'
 import { runs } from '../testdata/runs.ts'
-import { decodesCleanly, graveOf } from './grave.ts'
+import { decodesCleanly, severeProblems } from './grave.ts'
 import { mayFit } from './may-fit.ts'
 import { openSpecs } from './possible-specs.ts'
 
@@ -41,7 +41,7 @@ it('refuses no layout that the decoder reads to the last byte, or up to a missin
         if (mayFit(bytes, spec, isSized ? size : undefined)) continue
         refused++
         const layout = decodePlain(bytes, spec)
-        const isCut = graveOf(layout).every(({ severity }) => severity === 'incomplete')
+        const isCut = severeProblems(layout).every(({ severity }) => severity === 'incomplete')
         expect({ clean: decodesCleanly(layout), isCut: isSized && isCut }).toEqual({ clean: false, isCut: false })
       }
     }),

@@ -1,18 +1,18 @@
 /** Limits the cost of a diagnosis: how often bytes are read, and how many bytes in all. */
 import type { Layout } from '../layout/layout.ts'
 
-export interface Limit {
+export interface Budget {
   readonly reads: number
   /** Bytes in all reads. */
   readonly bytes: number
 }
 
 /** For one frame: every API at every version, in each format. */
-const MOST: Limit = { reads: 3000, bytes: 4_000_000 }
+const FRAME_BUDGET: Budget = { reads: 3000, bytes: 4_000_000 }
 /** This many reads are allowed even when the budget is used up. */
-const LEAST = 8
+const MIN_READS = 8
 /** The fixed cost of a read, in bytes. */
-const BESIDES = 64
+const READ_OVERHEAD_BYTES = 64
 
 /** A search for repairs counts as one read for this many of its steps. */
 const STEPS_PER_READ = 1000
@@ -25,24 +25,24 @@ export class Meter {
   #used = 0
   #bytes = 0
 
-  constructor(readonly most: Limit = MOST) {}
+  constructor(readonly budget: Budget = FRAME_BUDGET) {}
 
   /** A meter for a part of the work, which has its own limit: `reads`, but not more than is left here. */
-  part(reads = MOST.reads): Meter {
-    const { most } = this
+  part(reads = FRAME_BUDGET.reads): Meter {
+    const { budget } = this
     return new Meter({
-      reads: Math.min(reads, most.reads - this.#used),
-      bytes: Math.min(MOST.bytes, most.bytes - this.#bytes),
+      reads: Math.min(reads, budget.reads - this.#used),
+      bytes: Math.min(FRAME_BUDGET.bytes, budget.bytes - this.#bytes),
     })
   }
 
   get mayTry(): boolean {
-    return this.#used < LEAST || (this.#used < this.most.reads && this.#bytes < this.most.bytes)
+    return this.#used < MIN_READS || (this.#used < this.budget.reads && this.#bytes < this.budget.bytes)
   }
 
   /** The steps that a search for repairs may take in a frame of this length. */
   searchSteps(length: number): number {
-    const share = ((this.most.reads - this.#used) * STEPS_PER_READ) / 8
+    const share = ((this.budget.reads - this.#used) * STEPS_PER_READ) / 8
     return Math.max(STEPS_PER_READ, Math.min(MAX_SEARCH_STEPS, share)) + 8 * Math.min(length, MAX_SEARCH_BYTES)
   }
 
@@ -81,6 +81,6 @@ export class Meter {
   /** Counts a read of only the first bytes, which is not one of `tried`. */
   skim({ steps, bytes }: Layout): void {
     this.steps += steps
-    this.#bytes += bytes.length + BESIDES
+    this.#bytes += bytes.length + READ_OVERHEAD_BYTES
   }
 }

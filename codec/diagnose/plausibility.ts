@@ -5,10 +5,10 @@ import type { Layout } from '../layout/layout.ts'
 import type { ProblemCode } from '../layout/problem.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { contentStart } from '../layout/read-value.ts'
-import { isText, scoreBool, scoreInteger, scoreText, scoreUuid, UNKNOWN_TAG } from './value-scores.ts'
+import { isText, scoreBool, scoreInteger, scoreText, scoreUuid, UNKNOWN_TAG_SCORE } from './value-scores.ts'
 
 /** Points against a layout for problems that do not stop the read. */
-const ODD: Partial<Record<ProblemCode, number>> = {
+const PROBLEM_PENALTIES: Partial<Record<ProblemCode, number>> = {
   'bad-utf8': 20,
   'long-varint': 12,
   'explicit-default': 4,
@@ -22,10 +22,10 @@ const ODD: Partial<Record<ProblemCode, number>> = {
 }
 
 /** More rows would hardly change the score. */
-const MOST_ROWS = 4000
+const MAX_SCORED_ROWS = 4000
 
 /** Problems of bytes that end too early. */
-export const CUT = new Set<ProblemCode>([
+export const TRUNCATION_CODES = new Set<ProblemCode>([
   'truncated',
   'length-exceeds',
   'count-exceeds',
@@ -36,12 +36,14 @@ export const CUT = new Set<ProblemCode>([
 /**
  * Roughly in bits; positive if the bytes fit better than chance. With `allowTruncation`, an early end costs nothing.
  */
-export function plausibility(layout: Layout, cut = false): number {
+export function plausibility(layout: Layout, allowTruncation = false): number {
   let score = evidence(layout)
   for (const { code, severity } of layout.problems)
-    if (!cut || !CUT.has(code)) score -= ODD[code] ?? (severity === 'error' ? 30 : severity === 'incomplete' ? 20 : 0)
+    if (!allowTruncation || !TRUNCATION_CODES.has(code))
+      score -= PROBLEM_PENALTIES[code] ?? (severity === 'error' ? 30 : severity === 'incomplete' ? 20 : 0)
   // A truncated last batch gets no points, because nothing in it is verified.
-  if (!cut) score -= layout.problems.filter(({ code }) => code === 'partial-batch').length * batchScores(layout)[0]
+  if (!allowTruncation)
+    score -= layout.problems.filter(({ code }) => code === 'partial-batch').length * batchScores(layout)[0]
   return score
 }
 
@@ -55,7 +57,7 @@ export function evidence(layout: Layout): number {
   const { bytes, tape } = layout
   const [batch, message] = batchScores(layout)
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  const rows = Math.min(layout.rowCount, MOST_ROWS)
+  const rows = Math.min(layout.rowCount, MAX_SCORED_ROWS)
   for (let row = 0; row < rows; row++) {
     const shape = tape.shape(row)
     if (shape.role === 'batch') score += batch
@@ -73,7 +75,7 @@ export function evidence(layout: Layout): number {
 const unexplained = (length: number): number => Math.min(30, Math.floor(length / 16))
 
 function leafScore(shape: NodeShape, bytes: Uint8Array, view: DataView, start: number, end: number): number {
-  if (shape.role === 'tagData') return UNKNOWN_TAG
+  if (shape.role === 'tagData') return UNKNOWN_TAG_SCORE
   if (shape.role === 'undecoded') return -Math.min(20, end - start)
   if (end <= start || shape.region === 'record' || shape.region === 'batch') return 0
   switch (shape.code) {

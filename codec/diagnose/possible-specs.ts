@@ -32,7 +32,7 @@ export function* requestSpecs(bytes: Uint8Array): Iterable<FrameSpec> {
   }
 }
 
-type ApiVersion = Pick<Named, 'apiKey' | 'version'>
+type ApiVersion = Pick<RequestStart, 'apiKey' | 'version'>
 
 /** A known API key and version. */
 function apiAt(bytes: Uint8Array, at: number, keyForm: Form = 'int16', versionForm = keyForm): ApiVersion | undefined {
@@ -52,38 +52,39 @@ export const hasSwappedSize = (bytes: Uint8Array): boolean =>
   [0, 4].includes(bytes.length - writtenAt(bytes, 0, 'int32le')!.value)
 
 /** What a request header says. */
-export interface Named {
+export interface RequestStart {
   readonly apiKey: number
   readonly version: number
   /** Whether its client id is readable text, of which the end can be missing. */
-  readonly signed: boolean
+  readonly hasClientId: boolean
 }
 
 /** A header is still accepted if its version is this far ahead of the catalog. */
-const NEWER = 3
-const LONGEST_ID = 255
-const LEAST_ID = 3
+const MAX_VERSIONS_AHEAD = 3
+const MAX_CLIENT_ID_LENGTH = 255
+const MIN_CLIENT_ID_LENGTH = 3
 
 /**
  * The request header at `at`, if there can be one: a known API and version, and a client id that fits. Other versions
  * need a client id of readable text.
  */
-export function requestAt(bytes: Uint8Array, at: number): Named | undefined {
+export function requestAt(bytes: Uint8Array, at: number): RequestStart | undefined {
   if (bytes.length < at + 8) return undefined
   const [apiKey, version] = [int32At(bytes, at) >> 16, (int32At(bytes, at) << 16) >> 16]
   const api = getApi(apiKey)
   if (!api || version < 0) return undefined
   const isKnown = version >= api.versions.lo && version <= api.versions.hi
-  if (isKnown && api.requestHeaderVersion(version) === 0) return { apiKey, version, signed: false }
+  if (isKnown && api.requestHeaderVersion(version) === 0) return { apiKey, version, hasClientId: false }
   const start = at + 10
   // The header may be truncated before its client id.
-  if (bytes.length <= start) return isKnown && apiKey > 0 ? { apiKey, version, signed: false } : undefined
+  if (bytes.length <= start) return isKnown && apiKey > 0 ? { apiKey, version, hasClientId: false } : undefined
   const length = ((bytes[at + 8]! << 24) >> 16) | bytes[at + 9]!
-  const signed = isId(bytes, start, length) || (isKnown && apiKey > 0 && hasIdInOtherForm(bytes, at + 8))
-  if (signed) return { apiKey, version, signed }
+  const hasClientId = isClientId(bytes, start, length) || (isKnown && apiKey > 0 && hasIdInOtherForm(bytes, at + 8))
+  if (hasClientId) return { apiKey, version, hasClientId }
   // Text after a length that cannot be right is a client id all the same.
-  const hasId = (length >= -1 && length <= bytes.length - start) || (apiKey > 0 && isId(bytes, start, LEAST_ID))
-  return isKnown && hasId ? { apiKey, version, signed } : undefined
+  const hasId =
+    (length >= -1 && length <= bytes.length - start) || (apiKey > 0 && isClientId(bytes, start, MIN_CLIENT_ID_LENGTH))
+  return isKnown && hasId ? { apiKey, version, hasClientId } : undefined
 }
 
 /**
@@ -107,8 +108,8 @@ export function isOfUnknownApi(bytes: Uint8Array): boolean {
   if (int32At(bytes, 4) >> 16 <= listApis().at(-1)!.apiKey || !mayBeKeyAndVersion(bytes, 4)) return false
   const length = (int32At(bytes, 10) << 16) >> 16
   // A small little-endian correlation id looks like a key whose second byte is 0.
-  if (bytes[5] === 0 && length < LEAST_ID) return false
-  return length === -1 || (14 + length <= bytes.length && isId(bytes, 14, length))
+  if (bytes[5] === 0 && length < MIN_CLIENT_ID_LENGTH) return false
+  return length === -1 || (14 + length <= bytes.length && isClientId(bytes, 14, length))
 }
 
 /** Whether the four bytes at `at` could be some API's key and version. */
@@ -116,8 +117,8 @@ export const mayBeKeyAndVersion = (bytes: Uint8Array, at: number): boolean =>
   int32At(bytes, at) >= 0 && (int32At(bytes, at) & 0xffff) <= MAX_VERSION
 
 /** Whether a client id of this length is readable text, as far as it is there. */
-function isId(bytes: Uint8Array, start: number, length: number): boolean {
-  if (length <= 0 || length > LONGEST_ID || start >= bytes.length) return false
+function isClientId(bytes: Uint8Array, start: number, length: number): boolean {
+  if (length <= 0 || length > MAX_CLIENT_ID_LENGTH || start >= bytes.length) return false
   return bytes.subarray(start, start + length).every((byte) => byte >= 0x20 && byte < 0x7f)
 }
 
@@ -127,7 +128,12 @@ function hasIdInOtherForm(bytes: Uint8Array, at: number): boolean {
     const written = writtenAt(bytes, at, form)
     return [0, 1].some((plus) => {
       const length = (written?.value ?? 0) - plus
-      return written && length >= LEAST_ID && written.end + length <= bytes.length && isId(bytes, written.end, length)
+      return (
+        written &&
+        length >= MIN_CLIENT_ID_LENGTH &&
+        written.end + length <= bytes.length &&
+        isClientId(bytes, written.end, length)
+      )
     })
   })
 }
@@ -135,17 +141,17 @@ function hasIdInOtherForm(bytes: Uint8Array, at: number): boolean {
 /** Whether a version can be one that is newer than the catalog. */
 export const mayBeNewer = ({ apiKey = -1, version = -1 }: Partial<FrameSpec>): boolean => {
   const hi = getApi(apiKey)?.versions.hi ?? Infinity
-  return version > hi && version <= hi + NEWER
+  return version > hi && version <= hi + MAX_VERSIONS_AHEAD
 }
 
 /** The keys and values in Kafka's own topics are much shorter. */
-const LONGEST_VALUE = 65_536
+const MAX_VALUE_BYTES = 65_536
 
 /** Record sets, metadata records and other contents of records, by how they begin. */
 export function* recordSpecs(bytes: Uint8Array): Iterable<FrameSpec> {
   if (startsRecords(bytes) || startsPartialBatch(bytes)) yield { format: 'recordset' }
   if (startsMetadata(bytes)) yield { format: 'metadata-record-value' }
-  if (bytes.length > LONGEST_VALUE) return
+  if (bytes.length > MAX_VALUE_BYTES) return
   // Keys and values with a registry's prefix are ranked in value-reading.ts.
   for (const { name, fits } of allFormats())
     if (name !== 'request' && name !== 'metadata-record' && !HAS_PREFIX.test(name) && fits(bytes))
@@ -183,17 +189,17 @@ function startsMetadata(bytes: Uint8Array): boolean {
 }
 
 /** A part of a frame, and who sends it. */
-export type Part = readonly [Format, Side]
+export type FormatAndSide = readonly [Format, Side]
 /** The parts that have a size, and those that do not. */
-export const SIZED: readonly Part[] = [['size+header+body', 'response']]
-export const BARE: readonly Part[] = [
+export const SIZED_FORMATS: readonly FormatAndSide[] = [['size+header+body', 'response']]
+export const BARE_FORMATS: readonly FormatAndSide[] = [
   ['header+body', 'response'],
   ['body', 'response'],
   ['body', 'request'],
 ]
 
 /** The specs of responses and bare bodies, which do not name their API: every API and version that `chosen` allows. */
-export function* openSpecs(chosen: Chosen, parts: readonly Part[]): Iterable<FrameSpec> {
+export function* openSpecs(chosen: Chosen, parts: readonly FormatAndSide[]): Iterable<FrameSpec> {
   const api = chosen.apiKey === undefined ? undefined : getApi(chosen.apiKey)
   for (const [format, side] of parts)
     for (const one of api ? [api] : listApis())

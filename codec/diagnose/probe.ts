@@ -1,7 +1,7 @@
 /** What a hypothesis works with: the bytes, their layout, and a metered way to decode them again. */
 import type { Splice } from '../bytes/byte-arrays.ts'
 import type { Layout } from '../layout/layout.ts'
-import type { Cause, Facts, Place, ExplanationCode } from './diagnosis.ts'
+import type { Cause, ExplanationDetails, FieldLocation, ExplanationCode } from './diagnosis.ts'
 import { lacksOnlyItsEnd } from './grave.ts'
 import { hasSwappedSize } from './possible-specs.ts'
 import type { Meter } from './meter.ts'
@@ -11,7 +11,7 @@ import { opened } from '../frame/nested-formats.ts'
 import { hasHeader, hasSize, headerStart } from '../frame/frame-spec.ts'
 
 /** One explanation to try. */
-export interface Attempt {
+export interface FixAttempt {
   readonly code: ExplanationCode
   readonly spec: FrameSpec
   /** Whether the bytes must fit `spec` without changes. */
@@ -22,14 +22,14 @@ export interface Attempt {
   readonly fixedSpec?: FrameSpec
   /** A path takes time to find, so it is computed only for attempts that succeed. */
   readonly at: { readonly offset: number; readonly end: number; readonly path: string | (() => string) }
-  readonly facts?: Facts
+  readonly facts?: ExplanationDetails
   readonly also?: readonly Cause[]
   /** How unlikely its mistakes are, if `code` alone does not say it. */
   readonly cost?: number
 }
 
 /** Yields what could explain the bytes; may also read them in other ways. */
-export type Hypothesis = (probe: Probe) => Iterable<Attempt>
+export type Hypothesis = (probe: Probe) => Iterable<FixAttempt>
 
 export class Probe {
   #opened: Layout | undefined
@@ -70,7 +70,7 @@ export class Probe {
   }
 
   /** Whether the bytes present decode without errors, and the size says that more follow. */
-  get isCutOff(): boolean {
+  get isTruncated(): boolean {
     return this.missing > 0 && lacksOnlyItsEnd(this.layout)
   }
 
@@ -91,7 +91,7 @@ export class Probe {
   }
 }
 
-export const placeOf = ({ at }: Attempt): Place => ({
+export const locationOf = ({ at }: FixAttempt): FieldLocation => ({
   ...at,
   path: typeof at.path === 'string' ? at.path : at.path(),
 })

@@ -11,7 +11,7 @@ import { runs, someOf } from '../testdata/runs.ts'
 import { int16Bytes, int32Bytes } from './change-bytes.ts'
 import { diagnose } from './diagnose.ts'
 import { formatExplanation } from './format-diagnosis.ts'
-import { identify, identifyFrames, partsOf } from './identify.ts'
+import { identify, identifyFrames, splitChunks } from './identify.ts'
 
 const anyClientId = fc.stringMatching(/^[a-z][a-z0-9-]{2,20}$/)
 
@@ -203,7 +203,7 @@ describe('SASL messages after SaslHandshake v0', () => {
 
 describe('the work for one side of a connection', () => {
   const triedFor = (frames: readonly Uint8Array[]): number => {
-    const parts = partsOf([{ bytes: concat(frames) }], {})
+    const parts = splitChunks([{ bytes: concat(frames) }], {})
     return [...identify(parts)].reduce((sum, { tried }) => sum + tried, 0)
   }
 

@@ -6,7 +6,7 @@ import { CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from '../records/value.ts'
 import { SASL_FRAME } from '../nested/sasl/frame.ts'
 import type { Candidate } from './candidates.ts'
 import type { Chosen } from './possible-specs.ts'
-import { byWorth, candidatesFor, extentOf, isSure, mayBeCut, mayBeOtherResponse } from './candidates.ts'
+import { byRank, candidatesFor, matchSize, isSure, mayBeTruncatedFrame, mayBeOtherResponse } from './candidates.ts'
 import type { Foreign } from './diagnosis.ts'
 import { foreignProtocol } from './foreign.ts'
 import { isOfUnknownApi, mayBeBrokenRequest, mayBeKeyAndVersion, requestAt } from './possible-specs.ts'
@@ -17,13 +17,13 @@ import { hasSize, isFrame, UNRECOGNISED_FORMAT } from '../frame/frame-spec.ts'
 import { isValueSpec, PROVEN_VALUE } from './value-reading.ts'
 
 /** Below this score a candidate is not used. Records and values are recognised by how they begin, so they may contain an error. */
-const leastScore = ({ format }: FrameSpec, sized: boolean): number =>
+const minScore = ({ format }: FrameSpec, sized: boolean): number =>
   format === 'size+header+body' || (sized && isFrame({ format })) ? 0 : format.startsWith('reading:') ? -24 : -60
 
 /**
  * Many short keys and values fit some body by chance. If the bytes may be one, a frame without a size needs this score.
  */
-const MIN_BESIDE_VALUE = -10
+const MIN_SCORE_AGAINST_VALUE = -10
 
 export interface Recognised {
   readonly spec: FrameSpec
@@ -35,7 +35,7 @@ export interface Recognised {
 }
 
 /** What the surrounding bytes imply. */
-export interface Around {
+export interface Surroundings {
   /** Whether they are one of several frames, so that their size is certain. */
   readonly framed: boolean
   /** Specs of earlier frames, which are tried first. */
@@ -45,13 +45,13 @@ export interface Around {
 }
 
 /** What the bytes are, without the request that they may belong to. */
-export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, around: Around): Recognised {
+export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, around: Surroundings): Recognised {
   const { framed, seen, value } = around
   const foreign = mayBeForeign(chosen, bytes) ? foreignProtocol(bytes) : undefined
   if (foreign?.protocol === 'text' && value && value.score > 0)
     return { spec: value.spec, sure: value.score >= PROVEN_VALUE, candidates: [value] }
-  if (foreign) return { spec: nearest(bytes, chosen), sure: true, candidates: [], foreign }
-  if (isComplete(chosen)) return { spec: chosen, sure: true, candidates: [] }
+  if (foreign) return { spec: fallbackSpec(bytes, chosen), sure: true, candidates: [], foreign }
+  if (isCompleteSpec(chosen)) return { spec: chosen, sure: true, candidates: [] }
   const own = ownFormat(bytes, chosen)
   if (own) return { spec: { format: own }, sure: true, candidates: [] }
   if (chosen.side !== 'response' && chosen.apiKey === undefined && chosen.format === undefined && isOfUnknownApi(bytes))
@@ -61,7 +61,7 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, aroun
   const [best] = candidates
   const odd = chosen.apiKey === undefined ? oddSizeOf(bytes) : undefined
   // A frame that reads to its end is right, but then its correlation id may also be a second size. A client id shows that it is.
-  if (odd && (requestAt(bytes, odd.width)?.signed === true || !(best?.clean && hasSize(best.spec)))) {
+  if (odd && (requestAt(bytes, odd.width)?.hasClientId === true || !(best?.clean && hasSize(best.spec)))) {
     const inner = candidatesFor(withRightSize(bytes, odd), { ...chosen, format: 'size+header+body' }, meter, seen)
     const [inside] = inner
     if (inside && (inside.clean || inside.named)) {
@@ -73,24 +73,24 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, aroun
   // A candidate that may fit by chance is offered, but not used.
   const isLikely = ({ spec, score }: Candidate): boolean =>
     known ||
-    score > (value && isFrame(spec) && !hasSize(spec) ? MIN_BESIDE_VALUE : leastScore(spec, sizeIsRight(bytes)))
-  const believed = candidates.find(
+    score > (value && isFrame(spec) && !hasSize(spec) ? MIN_SCORE_AGAINST_VALUE : minScore(spec, sizeIsRight(bytes)))
+  const accepted = candidates.find(
     (one) => ((one === best || isValueSpec(one.spec)) && isLikely(one)) || one.named,
   )?.spec
-  if (believed && isValueSpec(believed)) {
-    const sure = believed === best?.spec && best.score >= PROVEN_VALUE && isSure(candidates)
-    return { spec: believed, sure, candidates }
+  if (accepted && isValueSpec(accepted)) {
+    const sure = accepted === best?.spec && best.score >= PROVEN_VALUE && isSure(candidates)
+    return { spec: accepted, sure, candidates }
   }
-  if (value && !believed && !startsLikeFrame(bytes))
+  if (value && !accepted && !startsLikeFrame(bytes))
     return { spec: { format: UNRECOGNISED_FORMAT }, sure: false, candidates }
-  const spec = { ...chosen, ...(believed ?? nearest(bytes, chosen)) }
+  const spec = { ...chosen, ...(accepted ?? fallbackSpec(bytes, chosen)) }
   const doubtful =
     odd !== undefined ||
     (chosen.apiKey === undefined && best !== undefined && mayBeOtherResponse(best)) ||
-    (believed && chosen.side === undefined && mayBeBrokenRequest(bytes, believed))
+    (accepted && chosen.side === undefined && mayBeBrokenRequest(bytes, accepted))
   const sure =
-    (known && chosen.side !== undefined && !mayBeCut(candidates)) ||
-    (believed !== undefined && !doubtful && isSure(candidates))
+    (known && chosen.side !== undefined && !mayBeTruncatedFrame(candidates)) ||
+    (accepted !== undefined && !doubtful && isSure(candidates))
   // Bytes that fit only as a truncated body may as well be a truncated frame with its size.
   const mayHaveSize =
     known && best?.clean === false && !hasSize(spec) && candidates.some(({ nearly }) => nearly === true)
@@ -98,14 +98,14 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, aroun
 }
 
 /** Points against a value whose first bytes are also the right size of a frame. */
-const BESIDE_SIZE = 30
+const VALID_SIZE_PENALTY = 30
 
 function withValue(bytes: Uint8Array, others: readonly Candidate[], value: Candidate): readonly Candidate[] {
   if ((others[0]?.named && value.score <= PROVEN_VALUE) || (sizeIsRight(bytes) && value.score < 0)) return others
-  const ranked = sizeIsRight(bytes) ? { ...value, score: value.score - BESIDE_SIZE } : value
+  const ranked = sizeIsRight(bytes) ? { ...value, score: value.score - VALID_SIZE_PENALTY } : value
   // Plain JSON, text and Protobuf say less about the same bytes.
   const isLesser = ({ spec }: Candidate): boolean => value.score > 0 && PLAIN_FORMATS.test(spec.format)
-  return [ranked, ...others.filter((other) => !isLesser(other))].sort(byWorth)
+  return [ranked, ...others.filter((other) => !isLesser(other))].sort(byRank)
 }
 
 const PLAIN_FORMATS = /^reading:(?:text|json|json-members|protobuf)$/
@@ -114,7 +114,7 @@ const PLAIN_FORMATS = /^reading:(?:text|json|json-members|protobuf)$/
 function startsLikeFrame(bytes: Uint8Array): boolean {
   if (bytes.length < 8) return [0, 1, 4].every((at) => (bytes[at] ?? 0) === 0)
   if (sizeIsRight(bytes) || requestAt(bytes, 0) || requestAt(bytes, 4)) return true
-  return extentOf(bytes) === 'near' || (bytes[0] === 0 && bytes[4] === 0 && mayBeKeyAndVersion(bytes, 4))
+  return matchSize(bytes) === 'near' || (bytes[0] === 0 && bytes[4] === 0 && mayBeKeyAndVersion(bytes, 4))
 }
 
 /** Bytes that the user chose to read as something other than a frame are not checked for other protocols. */
@@ -122,23 +122,23 @@ const mayBeForeign = ({ format }: Chosen, bytes: Uint8Array): boolean =>
   bytes.length > 0 && (format === undefined || format === 'size+header+body')
 
 /** Whether nothing needs to be recognised. A request names its API and version itself. */
-export function isComplete(chosen: Chosen): chosen is FrameSpec {
+export function isCompleteSpec(chosen: Chosen): chosen is FrameSpec {
   const { format, side, apiKey, version } = chosen
   if (format === undefined) return false
   if (!isFrame({ format })) return true
-  const says = side === 'request' && format !== 'body'
-  return side !== undefined && (says || (apiKey !== undefined && version !== undefined))
+  const isInHeader = side === 'request' && format !== 'body'
+  return side !== undefined && (isInHeader || (apiKey !== undefined && version !== undefined))
 }
 
 /** A format that bytes cannot have by chance, whoever sent them. */
 function ownFormat(bytes: Uint8Array, { format, apiKey }: Chosen): FrameSpec['format'] | undefined {
   if (format !== undefined || apiKey !== undefined) return undefined
-  if (startsSoundRecords(bytes)) return 'recordset'
+  if (startsValidRecords(bytes)) return 'recordset'
   return SASL_FRAME.fits(bytes) ? `reading:${SASL_FRAME.name}` : undefined
 }
 
 /** Whether the bytes begin with a whole batch or message with a correct checksum. */
-export function startsSoundRecords(bytes: Uint8Array): boolean {
+export function startsValidRecords(bytes: Uint8Array): boolean {
   const magic = bytes[MAGIC_OFFSET] ?? 3
   if (magic > 2 || bytes.length < CRC_START) return false
   const end = LOG_OVERHEAD + int32At(bytes, 8)
@@ -151,7 +151,7 @@ export function startsSoundRecords(bytes: Uint8Array): boolean {
 const sizeIsRight = (bytes: Uint8Array): boolean => bytes.length >= 8 && int32At(bytes, 0) === bytes.length - 4
 
 /** How to read bytes that fit nothing. */
-function nearest(bytes: Uint8Array, chosen: Chosen): FrameSpec {
+function fallbackSpec(bytes: Uint8Array, chosen: Chosen): FrameSpec {
   const [bare, sized] = [requestAt(bytes, 0) !== undefined, requestAt(bytes, 4) !== undefined]
   const known = chosen.apiKey !== undefined && chosen.version !== undefined
   const side = chosen.side ?? (known || (sizeIsRight(bytes) && !sized) ? 'response' : 'request')

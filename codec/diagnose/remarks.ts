@@ -4,8 +4,8 @@ import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
 import { findExcesses } from '../rules/frame-rules.ts'
 import { checkFields } from '../rules/violations.ts'
-import type { Place } from './diagnosis.ts'
-import { graveOf } from './grave.ts'
+import type { FieldLocation } from './diagnosis.ts'
+import { severeProblems } from './grave.ts'
 import { UNSUPPORTED } from './hypotheses/versions.ts'
 
 export type RemarkCode =
@@ -24,7 +24,7 @@ export type RemarkCode =
   | 'old-for-zstd' // a batch compressed with zstd in a version that has none
   | 'software-name' // a name or version of the client's software that brokers refuse
 
-export interface Remark extends Place {
+export interface Remark extends FieldLocation {
   readonly code: RemarkCode
   readonly severity: Severity
   /** The value that the field should have. */
@@ -34,7 +34,7 @@ export interface Remark extends Place {
 /** How many rows are all checked. */
 const MAX_ROWS = 20_000
 /** Beyond that, only rows of at least this size are entered. */
-const LARGE = 20_000
+const LARGE_ROW_BYTES = 20_000
 
 /** Rules that were released as remarks, and so stay in `Diagnosis.remarks` and in `frames`. The verdict has all rules. */
 const RULE_REMARKS: readonly string[] = ['offset-range', 'old-for-zstd', 'software-name', 'many-elements', 'many-tags']
@@ -60,7 +60,7 @@ export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
   }
   const { schema, version } = layout.subject
   const after = (row: number): number =>
-    row < MAX_ROWS || layout.end(row) - layout.start(row) >= LARGE ? row + 1 : layout.subtreeEnd(row)
+    row < MAX_ROWS || layout.end(row) - layout.start(row) >= LARGE_ROW_BYTES ? row + 1 : layout.subtreeEnd(row)
   const id = expectedId === undefined ? -1 : layout.row('header.correlationId')
   if (id >= 0 && layout.value(id) !== expectedId) add('correlation-id', 'warning', id, expectedId)
   const broken = APIS_WITH_RULE_REMARKS.test(schema?.name ?? '') ? [...checkFields(layout)] : []
@@ -85,7 +85,7 @@ export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
   }
   for (const { code, path, start, severity } of layout.problems) {
     if (code === 'tags-out-of-order') add('tag-order', 'warning', Math.max(0, layout.at(start)))
-    if (code === 'partial-batch' && severity === 'info' && graveOf(layout).length === 0 && /\[0\]$/.test(path))
+    if (code === 'partial-batch' && severity === 'info' && severeProblems(layout).length === 0 && /\[0\]$/.test(path))
       add('nothing-whole', 'warning', Math.max(0, layout.row(path)))
   }
   return [...found.values()].sort((a, b) => a.offset - b.offset)

@@ -7,7 +7,7 @@ import { valueVersion } from './hypotheses/value-version.ts'
 import { onlyErrorCode } from './hypotheses/versions.ts'
 import type { Meter } from './meter.ts'
 import { Probe } from './probe.ts'
-import { type SearchLimits, searchRepairs, worthOf } from './repair/search.ts'
+import { type SearchLimits, searchRepairs, netScore } from './repair/search.ts'
 import { tryHypotheses } from './try-attempts.ts'
 
 /** Only the candidate that wins gets a full search. */
@@ -24,9 +24,9 @@ export function scoreRepaired(bytes: Uint8Array, spec: FrameSpec, meter: Meter):
 }
 
 /** Hundreds of specs are searched, so each gets one common mistake and few implausible values. */
-const QUICK: SearchLimits = { maxSteps: 12_000, maxMistakes: 1, maxCost: 12, maxPenalty: 14 }
+const QUICK_SEARCH: SearchLimits = { maxSteps: 12_000, maxMistakes: 1, maxCost: 12, maxPenalty: 14 }
 const MAX_REPAIRABLE = 3
-const CONCLUSIVE = 250
+const CONCLUSIVE_SCORE = 250
 
 /** The specs that the bytes fit best with one mistake. */
 export function findRepairable(
@@ -38,10 +38,10 @@ export function findRepairable(
   const found: { spec: FrameSpec; worth: number }[] = []
   // Common APIs first: a conclusive fit ends the search after the other versions of its API.
   for (const spec of [...specs].sort((a, b) => priorOf(b) - priorOf(a))) {
-    if (!meter.mayTry || found.some((one) => one.worth > CONCLUSIVE && one.spec.apiKey !== spec.apiKey)) break
-    const { walks, steps } = searchRepairs(bytes, spec, QUICK)
+    if (!meter.mayTry || found.some((one) => one.worth > CONCLUSIVE_SCORE && one.spec.apiKey !== spec.apiKey)) break
+    const { walks, steps } = searchRepairs(bytes, spec, QUICK_SEARCH)
     meter.countSearch(steps)
-    if (walks[0]) found.push({ spec, worth: worthOf(walks[0]) + priorOf(spec) })
+    if (walks[0]) found.push({ spec, worth: netScore(walks[0]) + priorOf(spec) })
   }
   return found
     .sort((a, b) => b.worth - a.worth)

@@ -4,11 +4,11 @@ import { areFrames } from '../input/whole-frames.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken, MAX_FRAME_BYTES, type Problem } from '../layout/problem.ts'
 import type { Foreign, Explanation, RootCause } from './diagnosis.ts'
-import { graveOf } from './grave.ts'
+import { severeProblems } from './grave.ts'
 import { sizeCause } from './hypotheses/size.ts'
-import { CUT } from './plausibility.ts'
+import { TRUNCATION_CODES } from './plausibility.ts'
 import { splitFrames } from './split-frames.ts'
-import { batchLengthOf, brokenPath, entriesBefore, statesEntry } from './strict-break.ts'
+import { batchLengthOf, brokenPath, entriesBefore, isEntryLengthProblem } from './strict-break.ts'
 
 /** Undefined where nothing is wrong. */
 export function rootCauseOf(
@@ -22,26 +22,27 @@ export function rootCauseOf(
     const end = Math.min(4, layout.bytes.length)
     return { code: 'foreign', offset: 0, end, path: 'size', expected: follow, actual: size, facts: foreign.facts }
   }
-  const grave = graveOf(layout)
+  const severe = severeProblems(layout)
   const [best] = explanations
-  const isReadable = best && (READABLE.has(best.code) || (lacksSize && best.code === 'size-missing'))
-  if (best && (grave.length > 0 || isReadable) && convincing(best)) return fromExplanation(best, grave)
-  if (isSizeTooSmall(layout, grave)) {
+  const isReadable = best && (NON_FATAL_CODES.has(best.code) || (lacksSize && best.code === 'size-missing'))
+  if (best && (severe.length > 0 || isReadable) && isConvincing(best)) return fromExplanation(best, severe)
+  if (isSizeTooSmall(layout, severe)) {
     const { code, at, facts } = sizeCause(layout.bytes)
     return { code, ...at, expected: facts.rest!, actual: facts.size!, facts }
   }
   const problem =
-    noFrame(grave) ??
-    grave[0] ??
+    noFrame(severe) ??
+    severe[0] ??
     layout.problems.find(({ code }) => code === 'zero-padding' || code === 'partial-batch')
   return problem && fromProblem(layout, problem)
 }
 
 /** Whether the fields need more bytes than the size allows, while bytes that are no frame follow it. */
-function isSizeTooSmall({ bytes, subject }: Layout, grave: readonly Problem[]): boolean {
-  if (subject.kind !== 'frame' || subject.hasSize !== true || !grave.some(({ code }) => CUT.has(code))) return false
+function isSizeTooSmall({ bytes, subject }: Layout, severe: readonly Problem[]): boolean {
+  if (subject.kind !== 'frame' || subject.hasSize !== true || !severe.some(({ code }) => TRUNCATION_CODES.has(code)))
+    return false
   const end = 4 + int32At(bytes, 0)
-  return grave.some(({ code, start }) => code === 'trailing-bytes' && start === end) && !areFrames(bytes)
+  return severe.some(({ code, start }) => code === 'trailing-bytes' && start === end) && !areFrames(bytes)
 }
 
 /** The indexes of the problems that would go away with the cause. `best` is the first explanation. */
@@ -64,7 +65,7 @@ export function consequencesOf(
 }
 
 /** Mistakes that do not stop decoding, such as one in a nested value, or in a last batch that only seems truncated. */
-const READABLE = new Set<Explanation['code']>([
+const NON_FATAL_CODES = new Set<Explanation['code']>([
   'value-version',
   'batch-length',
   'little-endian-everywhere',
@@ -78,12 +79,12 @@ const noFrame = ([size, api]: readonly Problem[]): Problem | undefined =>
     : undefined
 
 /** An explanation with a low score is shown with the others, but is not used as the cause. */
-const convincing = ({ score, code }: Explanation): boolean =>
+const isConvincing = ({ score, code }: Explanation): boolean =>
   score > -20 && code !== 'other-api' && code !== 'other-format' && code !== 'other-side'
 
-function fromExplanation({ code, at, facts }: Explanation, grave: readonly Problem[]): RootCause {
-  const { expected = '', actual = '' } = grave[0] ?? {}
-  const [problem] = grave
+function fromExplanation({ code, at, facts }: Explanation, severe: readonly Problem[]): RootCause {
+  const { expected = '', actual = '' } = severe[0] ?? {}
+  const [problem] = severe
   return {
     code,
     ...at,
@@ -103,7 +104,7 @@ function fromProblem(layout: Layout, problem: Problem): RootCause {
       return { ...cause, offset, end: offset + 4, path: at }
     }
     case 'record-length':
-      return statesEntry(problem)
+      return isEntryLengthProblem(problem)
         ? { ...cause, path: `${path || 'records'}.batch[${entriesBefore(layout, path, start)}].batchLength` }
         : cause
     case 'trailing-bytes': {

@@ -23,7 +23,7 @@ export interface Site {
 }
 
 /** If there are more sites than this, only the first and the last ones are used. */
-const MOST_SITES = 240
+const MAX_SITES = 240
 
 /** The sites outside record sets, by offset, including the one where decoding failed. */
 export function sitesOf(layout: Layout): readonly Site[] {
@@ -68,8 +68,8 @@ export function sitesOf(layout: Layout): readonly Site[] {
       })
   }
   sites.sort((a, b) => a.offset - b.offset)
-  const half = MOST_SITES / 2
-  return sites.length <= MOST_SITES ? sites : [...sites.slice(0, half), ...sites.slice(-half)]
+  const half = MAX_SITES / 2
+  return sites.length <= MAX_SITES ? sites : [...sites.slice(0, half), ...sites.slice(-half)]
 }
 
 /** The path of an array rather than of its count. */

@@ -5,7 +5,7 @@ import { decodePlain } from '../frame/decode.ts'
 import { type FrameSpec, hasSize } from '../frame/frame-spec.ts'
 import { SASL_FRAME } from '../nested/sasl/frame.ts'
 import { countNewlineBytes } from '../nested/values/damage.ts'
-import { type Candidate, candidatesFor, OFF, worth } from './candidates.ts'
+import { type Candidate, candidatesFor, MAX_SIZE_ERROR, rankOf } from './candidates.ts'
 import { decodesCleanly } from './grave.ts'
 import { hasSizeTwice } from './hypotheses/size.ts'
 import { Meter } from './meter.ts'
@@ -13,7 +13,7 @@ import { PROVEN_VALUE } from './value-reading.ts'
 import { type Chosen, isOfUnknownApi, requestAt, startsPartialBatch } from './possible-specs.ts'
 
 /** A range of bytes that is one frame, or that no size divides. */
-export interface Piece {
+export interface FramePiece {
   readonly start: number
   readonly end: number
   /** Whether it begins with a correct size, or with one that would be correct if the frame were not truncated. */
@@ -23,15 +23,20 @@ export interface Piece {
 }
 
 /** The shortest header is that of a response. */
-const LEAST = 4
+const MIN_FRAME_SIZE = 4
 
 /**
- * Covers all bytes; one piece if there are no frames in them. `asked` is a request that came before these bytes, and `value`
+ * Covers all bytes; one piece if there are no frames in them. `previousRequest` is a request that came before these bytes, and `value`
  * their reading as a key or value.
  */
-export function splitFrames(bytes: Uint8Array, chosen: Chosen = {}, asked?: Uint8Array, value?: Candidate): Piece[] {
+export function splitFrames(
+  bytes: Uint8Array,
+  chosen: Chosen = {},
+  previousRequest?: Uint8Array,
+  value?: Candidate,
+): FramePiece[] {
   if (bytes.length === 0) return []
-  const whole = (sized: boolean): Piece[] => [{ start: 0, end: bytes.length, sized }]
+  const whole = (sized: boolean): FramePiece[] => [{ start: 0, end: bytes.length, sized }]
   if (hasSizeTwice(bytes)) return whole(true)
   if (chosen.apiKey === undefined && startsPartialBatch(bytes)) return whole(false)
   const pieces = followSizes(bytes)
@@ -42,9 +47,12 @@ export function splitFrames(bytes: Uint8Array, chosen: Chosen = {}, asked?: Uint
   if (!last) return whole(!requestAt(bytes, 0)?.apiKey && startsFrame(bytes, 0) && requestAt(bytes, 4) !== undefined)
   const at = last.end + (last.newline ?? 0)
   const isDivided = pieces[0]!.end < bytes.length
-  if (isDivided && (isValue(bytes, pieces, asked, value) || lacksSize(bytes, pieces, chosen, asked)))
+  if (
+    isDivided &&
+    (isValue(bytes, pieces, previousRequest, value) || lacksSize(bytes, pieces, chosen, previousRequest))
+  )
     return whole(false)
-  const before = pieces.length > 1 ? bytes.subarray(pieces.at(-2)!.start) : asked
+  const before = pieces.length > 1 ? bytes.subarray(pieces.at(-2)!.start) : previousRequest
   const { newline, ...frame } = last
   const withRest = [...pieces.slice(0, -1), { ...frame, end: bytes.length }]
   // The size may be too small for a frame whose last byte happens to be 0a.
@@ -52,10 +60,10 @@ export function splitFrames(bytes: Uint8Array, chosen: Chosen = {}, asked?: Uint
     return newline && endsAfterSize(bytes.subarray(last.start), chosen, before) ? withRest : pieces
   // Bytes behind a frame that needs more than its size belong to it, unless they begin a request or its response.
   const startsNext =
-    requestAt(bytes, at + 4)?.signed === true ||
-    (bytes.length - at > OFF &&
+    requestAt(bytes, at + 4)?.hasClientId === true ||
+    (bytes.length - at > MAX_SIZE_ERROR &&
       int32At(bytes, at + 4) === int32At(bytes, last.start + 8) &&
-      requestAt(bytes, last.start + 4)?.signed === true)
+      requestAt(bytes, last.start + 4)?.hasClientId === true)
   if (!startsNext && needsMore(bytes.subarray(last.start, last.end), chosen, before)) return withRest
   // The bytes after the last complete frame must be the start of another one; otherwise the sizes were not sizes.
   const sized = bytes.length - at < 4 || startsFrame(bytes, at)
@@ -65,15 +73,15 @@ export function splitFrames(bytes: Uint8Array, chosen: Chosen = {}, asked?: Uint
 }
 
 /** The complete frames, as far as each size leads to the next. */
-function followSizes(bytes: Uint8Array): Piece[] {
-  const pieces: Piece[] = []
+function followSizes(bytes: Uint8Array): FramePiece[] {
+  const pieces: FramePiece[] = []
   // The tokens after SaslHandshake v0 can have any length, also none.
   let mayBeShort: boolean | undefined
   let at = 0
   while (at + 4 <= bytes.length) {
     const size = sizeAt(bytes, at)
     if (size < 0 || size > bytes.length - at - 4) break
-    if (size < LEAST && !(mayBeShort ??= isLogin(bytes, pieces, at))) break
+    if (size < MIN_FRAME_SIZE && !(mayBeShort ??= isLogin(bytes, pieces, at))) break
     const end = at + 4 + size
     const newline = countNewlineAfter(bytes, end)
     pieces.push({ start: at, end, sized: true, ...(newline > 0 && { newline }) })
@@ -89,8 +97,8 @@ function countNewlineAfter(bytes: Uint8Array, end: number): number {
 }
 
 /** A request without a size that is complete but for a line break after it. */
-function findUnsizedBeforeNewline(bytes: Uint8Array): Piece | undefined {
-  if (bytes.at(-1) !== 0x0a || !requestAt(bytes, 0)?.signed) return undefined
+function findUnsizedBeforeNewline(bytes: Uint8Array): FramePiece | undefined {
+  if (bytes.at(-1) !== 0x0a || !requestAt(bytes, 0)?.hasClientId) return undefined
   const { problems } = decodePlain(bytes, { format: 'header+body', side: 'request' })
   const [{ code, start: end } = { code: '', start: 0 }] = problems.filter(({ severity }) => isBroken(severity))
   const newline = countNewlineBytes(bytes, end)
@@ -100,20 +108,25 @@ function findUnsizedBeforeNewline(bytes: Uint8Array): Piece | undefined {
 }
 
 /** Whether the fields of a known frame end exactly with the bytes, although its size is smaller. */
-function endsAfterSize(frame: Uint8Array, chosen: Chosen, asked?: Uint8Array): boolean {
-  const spec = knownSpec(frame, chosen, asked)
+function endsAfterSize(frame: Uint8Array, chosen: Chosen, previousRequest?: Uint8Array): boolean {
+  const spec = knownSpec(frame, chosen, previousRequest)
   return spec !== undefined && decodesCleanly(decodePlain(frame.subarray(4), { ...spec, format: 'header+body' }))
 }
 
 /** Whether what seems to be a size is the start of a schema id: the value reads better than the first frame would. */
-function isValue(bytes: Uint8Array, pieces: readonly Piece[], asked?: Uint8Array, value?: Candidate): boolean {
+function isValue(
+  bytes: Uint8Array,
+  pieces: readonly FramePiece[],
+  previousRequest?: Uint8Array,
+  value?: Candidate,
+): boolean {
   if (!value || value.score < 0) return false
   const first = bytes.subarray(0, pieces[0]!.end)
-  if (knownSpec(first, {}, asked) || isOfUnknownApi(first)) return false
+  if (knownSpec(first, {}, previousRequest) || isOfUnknownApi(first)) return false
   // Sizes hardly lead to each other by chance.
   if (pieces.length > 1 && pieces.at(-1)!.end === bytes.length && value.score < PROVEN_VALUE) return false
   const [best] = candidatesFor(first, { format: 'size+header+body' }, new Meter())
-  return !best || worth(value) > worth(best)
+  return !best || rankOf(value) > rankOf(best)
 }
 
 /** The size at an offset. A request with a wrong size ends where its response begins, if that is the last frame. */
@@ -124,25 +137,30 @@ function sizeAt(bytes: Uint8Array, at: number): number {
     int32At(bytes, start) === bytes.length - start - 4 &&
     int32At(bytes, start + 4) === int32At(bytes, at + 8)
   if (at + 4 + size === bytes.length || isResponseAt(at + 4 + size)) return size
-  for (let other = Math.max(LEAST, size - OFF); other <= size + OFF; other++)
-    if (isResponseAt(at + 4 + other) && requestAt(bytes, at + 4)?.signed) return other
+  for (let other = Math.max(MIN_FRAME_SIZE, size - MAX_SIZE_ERROR); other <= size + MAX_SIZE_ERROR; other++)
+    if (isResponseAt(at + 4 + other) && requestAt(bytes, at + 4)?.hasClientId) return other
   return size
 }
 
 /** In longer input, sizes do not lead to each other by chance. */
-const MAX_COMPARED = 16_384
+const MAX_COMPARED_BYTES = 16_384
 /** The score from which bytes are one message without a size. */
 const MIN_UNSIZED_SCORE = 0
 
 /** Whether the first number is a small correlation id or field rather than a size: all bytes read better as one message. */
-function lacksSize(bytes: Uint8Array, pieces: readonly Piece[], chosen: Chosen, asked?: Uint8Array): boolean {
-  if (chosen.format !== undefined || pieces.some(({ start }) => requestAt(bytes, start + 4)?.signed)) return false
+function lacksSize(
+  bytes: Uint8Array,
+  pieces: readonly FramePiece[],
+  chosen: Chosen,
+  previousRequest?: Uint8Array,
+): boolean {
+  if (chosen.format !== undefined || pieces.some(({ start }) => requestAt(bytes, start + 4)?.hasClientId)) return false
   const first = bytes.subarray(0, pieces[0]!.end)
-  const id = asked && requestAt(asked, 4) ? int32At(asked, 8) : undefined
+  const id = previousRequest && requestAt(previousRequest, 4) ? int32At(previousRequest, 8) : undefined
   if (id === int32At(bytes, 0) && id !== int32At(bytes, 4)) return true
-  const spec = knownSpec(first, chosen, asked)
+  const spec = knownSpec(first, chosen, previousRequest)
   const isChain = pieces.at(-1)!.end === bytes.length
-  if (spec ? decodesCleanly(decodePlain(first, spec)) : isChain || bytes.length > MAX_COMPARED) return false
+  if (spec ? decodesCleanly(decodePlain(first, spec)) : isChain || bytes.length > MAX_COMPARED_BYTES) return false
   const [best] = candidatesFor(bytes, chosen, new Meter())
   if (!best || hasSize(best.spec)) return false
   return spec ? best.clean || !isChain : best.clean && best.score > MIN_UNSIZED_SCORE
@@ -151,47 +169,50 @@ function lacksSize(bytes: Uint8Array, pieces: readonly Piece[], chosen: Chosen, 
 /**
  * Whether a SASL exchange is under way: after a handshake, or after a token if more than its empty response follows.
  */
-const isLogin = (bytes: Uint8Array, pieces: readonly Piece[], at: number): boolean =>
+const isLogin = (bytes: Uint8Array, pieces: readonly FramePiece[], at: number): boolean =>
   pieces.some((piece) => isHandshake(bytes, piece)) ||
   (at + 4 < bytes.length && pieces.some(({ start, end }) => SASL_FRAME.fits(bytes.subarray(start, end))))
 
 /** A longer handshake response would list hundreds of mechanisms. */
-const LONGEST_HANDSHAKE = 4096
+const MAX_HANDSHAKE_BYTES = 4096
 
-function isHandshake(bytes: Uint8Array, { start, end }: Piece): boolean {
+function isHandshake(bytes: Uint8Array, { start, end }: FramePiece): boolean {
   const named = requestAt(bytes.subarray(0, end), start + 4)
-  if (named?.apiKey === HANDSHAKE.apiKey) return named.version === HANDSHAKE.version
-  return end - start <= LONGEST_HANDSHAKE && answersHandshake(bytes.subarray(start, end))
+  if (named?.apiKey === SASL_HANDSHAKE_V0.apiKey) return named.version === SASL_HANDSHAKE_V0.version
+  return end - start <= MAX_HANDSHAKE_BYTES && isHandshakeResponse(bytes.subarray(start, end))
 }
 
 /** SaslHandshake v0. Messages without a header follow it (KIP-43). */
-export const HANDSHAKE = { format: 'size+header+body', apiKey: 17, version: 0 } as const
+export const SASL_HANDSHAKE_V0 = { format: 'size+header+body', apiKey: 17, version: 0 } as const
 
 /** Whether a frame is a SaslHandshake response that lists mechanisms. */
-export const answersHandshake = (frame: Uint8Array): boolean =>
-  frame.length > LEAST_ANSWER && decodesCleanly(decodePlain(frame, { ...HANDSHAKE, side: 'response' }))
+export const isHandshakeResponse = (frame: Uint8Array): boolean =>
+  frame.length > MIN_HANDSHAKE_RESPONSE_BYTES &&
+  decodesCleanly(decodePlain(frame, { ...SASL_HANDSHAKE_V0, side: 'response' }))
 /** Size, correlation id, error code, the number of mechanisms, and the length of the first one. */
-const LEAST_ANSWER = 16
+const MIN_HANDSHAKE_RESPONSE_BYTES = 16
 
 /** What a frame is by its own header, by the user's choice, or by the request before it. */
-function knownSpec(frame: Uint8Array, chosen: Chosen, asked?: Uint8Array): FrameSpec | undefined {
+function knownSpec(frame: Uint8Array, chosen: Chosen, previousRequest?: Uint8Array): FrameSpec | undefined {
   const format = 'size+header+body'
-  if (chosen.side !== 'response' && requestAt(frame, 4)?.signed) return { format, side: 'request' }
+  if (chosen.side !== 'response' && requestAt(frame, 4)?.hasClientId) return { format, side: 'request' }
   const { apiKey, version } =
-    (asked && int32At(asked, 8) === int32At(frame, 4) ? requestAt(asked, 4) : undefined) ?? chosen
+    (previousRequest && int32At(previousRequest, 8) === int32At(frame, 4)
+      ? requestAt(previousRequest, 4)
+      : undefined) ?? chosen
   return apiKey === undefined || version === undefined
     ? undefined
     : { format, side: chosen.side ?? 'response', apiKey, version }
 }
 
 /** Whether the fields of a known frame do not end within its size. */
-function needsMore(frame: Uint8Array, chosen: Chosen, asked?: Uint8Array): boolean {
-  const spec = knownSpec(frame, chosen, asked)
+function needsMore(frame: Uint8Array, chosen: Chosen, previousRequest?: Uint8Array): boolean {
+  const spec = knownSpec(frame, chosen, previousRequest)
   return spec !== undefined && !decodesCleanly(decodePlain(frame, spec))
 }
 
 function startsFrame(bytes: Uint8Array, at: number): boolean {
   if (bytes.length - at < 4) return false
   const size = int32At(bytes, at)
-  return size >= LEAST && size <= MAX_FRAME_BYTES
+  return size >= MIN_FRAME_SIZE && size <= MAX_FRAME_BYTES
 }

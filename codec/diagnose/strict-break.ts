@@ -3,7 +3,7 @@ import type { Layout } from '../layout/layout.ts'
 import type { Problem } from '../layout/problem.ts'
 import { BATCH_HEADER, LOG_OVERHEAD } from '../records/value.ts'
 import type { Break, Foreign } from './diagnosis.ts'
-import { graveOf, isStructural } from './grave.ts'
+import { severeProblems, isStructural } from './grave.ts'
 import { withoutLead } from './sites.ts'
 
 export interface Breaks {
@@ -16,8 +16,8 @@ export function strictBreaks(layout: Layout, foreign: Foreign | undefined): Brea
   const { bytes } = layout
   if (foreign)
     return { breaksAt: { offset: 0, path: 'size', expected: Math.max(0, bytes.length - 4), actual: sizeOf(bytes) } }
-  const grave = graveOf(layout).filter(isStructural)
-  const found = [...grave, ...layout.problems.filter(({ code }) => code === 'zero-padding')]
+  const severe = severeProblems(layout).filter(isStructural)
+  const found = [...severe, ...layout.problems.filter(({ code }) => code === 'zero-padding')]
     .map((problem) => breakOf(layout, problem))
     .filter((one) => one !== undefined)
     .sort((a, b) => a.offset - b.offset)
@@ -45,7 +45,7 @@ function breakOf(layout: Layout, problem: Problem): Break | undefined {
     case 'record-count':
       return recordMissing(layout, problem)
     case 'record-length': {
-      if (!statesEntry(problem)) return { offset: start, path, ...facts }
+      if (!isEntryLengthProblem(problem)) return { offset: start, path, ...facts }
       const offset = start - 8
       return { offset, path: `${path || 'records'}.batch[${entriesBefore(layout, path, offset)}]`, ...facts }
     }
@@ -73,14 +73,19 @@ function bodyBefore(layout: Layout, { path, start }: Problem): boolean {
 }
 
 /** Problems of a record whose length could not be read; such a record has no row. */
-const OF_LENGTH = new Set<Problem['code']>(['varint-too-long', 'truncated', 'negative-length', 'length-exceeds'])
+const RECORD_LENGTH_CODES = new Set<Problem['code']>([
+  'varint-too-long',
+  'truncated',
+  'negative-length',
+  'length-exceeds',
+])
 
 /** The field that could not be read: for a record its length, for an array and similar fields the whole field. */
 export const brokenPath = ({ code, path }: Problem): string =>
-  OF_LENGTH.has(code) && /(^|\.)records\[\d+\]$/.test(path) ? `${path}.length` : withoutLead(path)
+  RECORD_LENGTH_CODES.has(code) && /(^|\.)records\[\d+\]$/.test(path) ? `${path}.length` : withoutLead(path)
 
 /** Whether a record-length problem is about the length of a batch or message, which follows its offset of 8 bytes. */
-export const statesEntry = ({ code, start, end, path }: Problem): boolean =>
+export const isEntryLengthProblem = ({ code, start, end, path }: Problem): boolean =>
   code === 'record-length' && end - start === 4 && !/records\[\d+\]$/.test(path)
 
 /** How many batches and messages are in the set at `path` before `offset`. */

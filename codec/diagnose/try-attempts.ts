@@ -3,9 +3,9 @@ import { spliced } from '../bytes/byte-arrays.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
-import { composeChanges, fixOf, withSize } from './change-bytes.ts'
+import { composeChanges, fixOf, withSizeChange } from './change-bytes.ts'
 import type { Cause, Fix, Explanation, ExplanationCode } from './diagnosis.ts'
-import { decodesCleanly, graveOf, lacksOnlyItsEnd } from './grave.ts'
+import { decodesCleanly, severeProblems, lacksOnlyItsEnd } from './grave.ts'
 import { recordNumbers } from './hypotheses/record-numbers.ts'
 import {
   batchCountsItself,
@@ -16,8 +16,8 @@ import {
 } from './hypotheses/records.ts'
 import { sizeCause } from './hypotheses/size.ts'
 import { plausibility } from './plausibility.ts'
-import type { Attempt, Hypothesis } from './probe.ts'
-import { placeOf, Probe } from './probe.ts'
+import type { FixAttempt, Hypothesis } from './probe.ts'
+import { locationOf, Probe } from './probe.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { hasHeader, hasSize, usualHeaderVersion } from '../frame/frame-spec.ts'
 
@@ -42,7 +42,7 @@ const COSTS: Partial<Record<ExplanationCode, number>> = {
 const costOf = (code: ExplanationCode): number => COSTS[code] ?? 8
 
 /** Mistakes inside record batches. They are independent of those in the frame around them. */
-export const IN_BATCHES: readonly Hypothesis[] = [
+export const BATCH_HYPOTHESES: readonly Hypothesis[] = [
   wrongChecksum,
   batchCountsItself,
   littleEndianBatches,
@@ -52,10 +52,10 @@ export const IN_BATCHES: readonly Hypothesis[] = [
 ]
 
 /** The bonus if the stated size is right after the fix: then nothing else was wrong. */
-const SIZE_AGREES = 6
+const SIZE_AGREES_BONUS = 6
 /** The largest number of explanations with the same code. */
-const MOST_OF_A_CODE = 4
-const MOST_EXPLANATIONS = 16
+const MAX_PER_CODE = 4
+const MAX_EXPLANATIONS = 16
 /** Explanations that are further behind the best one are not worth reading. The first three get more room. */
 const MAX_BEHIND = 15
 const MAX_PAIR_BEHIND = 7
@@ -87,9 +87,9 @@ export function ranked(explanations: readonly Explanation[]): Explanation[] {
     .filter(({ code }) => {
       const count = (counts.get(code) ?? 0) + 1
       counts.set(code, count)
-      return count <= MOST_OF_A_CODE
+      return count <= MAX_PER_CODE
     })
-    .slice(0, MOST_EXPLANATIONS)
+    .slice(0, MAX_EXPLANATIONS)
 }
 
 /** The identity of an explanation: what it corrects, or how it reads the bytes. */
@@ -101,17 +101,17 @@ function keyOf({ fixed, side, apiKey, version, headerVersion, format }: Tried): 
 /** An explanation with the corrected bytes, which distinguish it from others. */
 type Tried = Explanation & { readonly fixed?: Uint8Array }
 
-function tryAttempt(probe: Probe, attempt: Attempt, isFollowUp: boolean): Tried | undefined {
+function tryAttempt(probe: Probe, attempt: FixAttempt, isFollowUp: boolean): Tried | undefined {
   const { bytes } = probe
   const { code, spec } = attempt
   const usual = usualHeaderVersion(spec)
-  const asIs = attempt.asIs === true ? (cleanly(probe, bytes, spec) ?? cutOff(probe, spec)) : undefined
+  const asIs = attempt.asIs === true ? (readCleanly(probe, bytes, spec) ?? readTruncated(probe, spec)) : undefined
   // Only a header of another version can be both: correct with that version, and corrected for the usual one.
   if (attempt.asIs === true && !asIs && !attempt.changes) return undefined
   const fixedSpec = attempt.fixedSpec ?? { ...spec, headerVersion: undefined }
-  const mended = attempt.changes && repair(probe, attempt, fixedSpec, isFollowUp)
-  if (!asIs && !mended) return undefined
-  const shown = mended?.layout ?? asIs!
+  const repaired = attempt.changes && repair(probe, attempt, fixedSpec, isFollowUp)
+  if (!asIs && !repaired) return undefined
+  const shown = repaired?.layout ?? asIs!
   const api = spec.apiKey === undefined ? undefined : getApi(spec.apiKey)
   const headerVersion = hasHeader(spec) ? (asIs ? (spec.headerVersion ?? usual) : usual) : undefined
   return {
@@ -122,25 +122,26 @@ function tryAttempt(probe: Probe, attempt: Attempt, isFollowUp: boolean): Tried 
     code,
     ...(api ? { apiName: api.name } : {}),
     asIs: asIs !== undefined,
-    at: placeOf(attempt),
-    ...(mended && mended.also.length > 0 && { also: mended.also }),
-    problems: graveOf(shown),
-    ...(mended ? { fix: mended.fix, fixedSpec, fixed: mended.fixed } : {}),
+    at: locationOf(attempt),
+    ...(repaired && repaired.also.length > 0 && { also: repaired.also }),
+    problems: severeProblems(shown),
+    ...(repaired ? { fix: repaired.fix, fixedSpec, fixed: repaired.fixed } : {}),
     facts: attempt.facts ?? {},
-    score: plausibility(shown, !decodesCleanly(shown)) - (attempt.cost ?? costOf(code)) - (mended?.cost ?? 0),
+    score: plausibility(shown, !decodesCleanly(shown)) - (attempt.cost ?? costOf(code)) - (repaired?.cost ?? 0),
   }
 }
 
 /** The layout, where reading uses up all bytes. */
-function cleanly(probe: Probe, bytes: Uint8Array, spec: FrameSpec): Layout | undefined {
+function readCleanly(probe: Probe, bytes: Uint8Array, spec: FrameSpec): Layout | undefined {
   if (!probe.meter.mayTry) return undefined
   const layout = probe.read(bytes, spec)
   return decodesCleanly(layout) ? layout : undefined
 }
 
 /** The layout of a frame without its end, where a header of another version explains all that is there. */
-function cutOff(probe: Probe, spec: FrameSpec): Layout | undefined {
-  if (probe.missing === 0 || probe.isCutOff || spec.headerVersion === undefined || !probe.meter.mayTry) return undefined
+function readTruncated(probe: Probe, spec: FrameSpec): Layout | undefined {
+  if (probe.missing === 0 || probe.isTruncated || spec.headerVersion === undefined || !probe.meter.mayTry)
+    return undefined
   const layout = probe.read(probe.bytes, spec)
   return lacksOnlyItsEnd(layout) ? layout : undefined
 }
@@ -155,10 +156,10 @@ interface Repaired {
 }
 
 /** Applies the changes of an attempt, then corrects the size and the batches. */
-function repair(probe: Probe, attempt: Attempt, spec: FrameSpec, isFollowUp: boolean): Repaired | undefined {
+function repair(probe: Probe, attempt: FixAttempt, spec: FrameSpec, isFollowUp: boolean): Repaired | undefined {
   const { bytes, meter } = probe
   const size = judgeSize(probe, attempt, spec)
-  let changes = withSize(bytes, attempt.changes!, spec)
+  let changes = withSizeChange(bytes, attempt.changes!, spec)
   if (!size || changes.length === 0 || !meter.mayTry) return undefined
   let fixed = spliced(bytes, changes)
   let layout = probe.read(fixed, spec)
@@ -166,10 +167,10 @@ function repair(probe: Probe, attempt: Attempt, spec: FrameSpec, isFollowUp: boo
   if (attempt.code === 'batch-length' && countLeftovers(layout) > countLeftovers(probe.layout)) return undefined
   const causes = [...(attempt.also ?? []), ...size.causes]
   let { cost } = size
-  const isFrameSound = layout.problems.length > 0 && graveOf(layout).every(({ path }) => /records/i.test(path))
+  const isFrameSound = layout.problems.length > 0 && severeProblems(layout).every(({ path }) => /records/i.test(path))
   const [next] =
     isFrameSound && !isFollowUp && !attempt.also?.length
-      ? tryHypotheses(new Probe(fixed, spec, layout, meter), IN_BATCHES, true)
+      ? tryHypotheses(new Probe(fixed, spec, layout, meter), BATCH_HYPOTHESES, true)
       : []
   if (next?.fix) {
     const shift = changes.reduce(
@@ -195,13 +196,13 @@ const countLeftovers = ({ problems }: Layout): number =>
 /** What the frame's size says about an attempt: it confirms it, is one more mistake, or rules it out. */
 function judgeSize(
   probe: Probe,
-  { code, changes = [], also = [] }: Attempt,
+  { code, changes = [], also = [] }: FixAttempt,
   spec: FrameSpec,
 ): { causes: Cause[]; cost: number } | undefined {
   const { bytes } = probe
   if (!hasSize(spec) || changes.some(({ start }) => start < 4) || probe.int32(0) === bytes.length - 4)
     return { causes: [], cost: 0 }
-  if (withSize(bytes, changes, spec).length === changes.length) return { causes: [], cost: -SIZE_AGREES }
+  if (withSizeChange(bytes, changes, spec).length === changes.length) return { causes: [], cost: -SIZE_AGREES_BONUS }
   const cause = sizeCause(bytes)
   const isLittleEndian = [{ code }, ...also].some((one) => one.code.includes('little-endian'))
   if (cause.code === 'size-little-endian' && isLittleEndian) return { causes: [], cost: 0 }

@@ -17,17 +17,17 @@ export const isValueSpec = ({ format }: FrameSpec): boolean => format === VALUE_
 /** Points, as in `plausibility`. From this score on, more than a prefix shows that the bytes are a value. */
 export const PROVEN_VALUE = 40
 /** A score that bytes cannot reach by chance. */
-const CONCLUSIVE = 400
+const CONCLUSIVE_SCORE = 400
 /** Any bytes can be a value, so the reading is always offered. With this score it is not chosen. */
 const NO_EVIDENCE = -100
 
 const MAX_BYTES = 8 << 20
 /** Bytes in which strings are looked for. */
-const MAX_SCANNED = 256
-const MIN_STRING = 4
+const MAX_SCANNED_BYTES = 256
+const MIN_STRING_LENGTH = 4
 
 /** Problems of a value whose fields were all read. */
-const INTACT: readonly string[] = [
+const HARMLESS_PROBLEMS: readonly string[] = [
   'schema-ambiguous',
   'prefix-missing',
   'trailing-newline',
@@ -78,12 +78,12 @@ export function splitValues(bytes: Uint8Array, schemas: Schemas): Range[] {
 }
 
 function scoreValue(bytes: Uint8Array, { format, framing, match, type, problem }: ResolvedValue): number {
-  if (format === 'json' || problem?.code === 'avro-container') return CONCLUSIVE
-  if (problem?.code === 'schema-ambiguous' && problem.actual !== '') return CONCLUSIVE
-  const fits = type !== undefined && (!problem || INTACT.includes(problem.code))
-  if (match === 'id') return fits ? CONCLUSIVE : PROVEN_VALUE
+  if (format === 'json' || problem?.code === 'avro-container') return CONCLUSIVE_SCORE
+  if (problem?.code === 'schema-ambiguous' && problem.actual !== '') return CONCLUSIVE_SCORE
+  const fits = type !== undefined && (!problem || HARMLESS_PROBLEMS.includes(problem.code))
+  if (match === 'id') return fits ? CONCLUSIVE_SCORE : PROVEN_VALUE
   // A few bytes fit some schema by chance, and zeros fit many.
-  const shown = 4 * bytes.subarray(0, MAX_SCANNED).filter((byte) => byte !== 0).length
+  const shown = 4 * bytes.subarray(0, MAX_SCANNED_BYTES).filter((byte) => byte !== 0).length
   if (fits) return shown + (framing ? 12 : -12)
   if (problem?.code === 'id-width') return Math.min(PROVEN_VALUE, shown - 24)
   if (problem?.code === 'replacement-characters') return bytes[0] === 0 ? PROVEN_VALUE - 1 : 0
@@ -107,12 +107,13 @@ function scoreId({ id, name }: Framing): number {
 function scorePayload(bytes: Uint8Array, framing: Framing): number {
   const { length: start } = framing
   const isMessage = listMessagePrefixes(bytes, start, framing).some(
-    ({ end }) => bytes.length - end >= MIN_STRING && isProtobuf(bytes.subarray(end)),
+    ({ end }) => bytes.length - end >= MIN_STRING_LENGTH && isProtobuf(bytes.subarray(end)),
   )
   if (isMessage) return 20
-  for (let at = start; at < Math.min(bytes.length, MAX_SCANNED); at++) {
+  for (let at = start; at < Math.min(bytes.length, MAX_SCANNED_BYTES); at++) {
     const length = bytes[at]! / 2
-    if (!Number.isInteger(length) || length < MIN_STRING || isText(bytes[at]!) || at + length >= bytes.length) continue
+    if (!Number.isInteger(length) || length < MIN_STRING_LENGTH || isText(bytes[at]!) || at + length >= bytes.length)
+      continue
     if (bytes.subarray(at + 1, at + 1 + length).every(isText) && !isText(bytes[at + 1 + length] ?? 0)) return 20
   }
   return 0

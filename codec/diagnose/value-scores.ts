@@ -4,12 +4,12 @@ import { getApi } from '../catalog/apis.ts'
 /** The largest error code in Kafka, with room for new ones. */
 const MAX_ERROR_CODE = 150
 /** Milliseconds from 2001 to 2100. */
-const TIMES = [978_307_200_000, 4_102_444_800_000] as const
+const PLAUSIBLE_TIMES_MS = [978_307_200_000, 4_102_444_800_000] as const
 const WEEK_MS = 604_800_000
 /** The bytes of a string that are checked. */
-const MAX_CHECKED = 256
+const MAX_CHECKED_BYTES = 256
 
-export const UNKNOWN_TAG = -10
+export const UNKNOWN_TAG_SCORE = -10
 
 export const scoreBool = (value: number): number => (value === 0 ? 0 : value === 1 ? 3 : -12)
 
@@ -48,7 +48,7 @@ function scoreInt32(name: string, value: number): number {
 function scoreInt64(name: string, value: number): number {
   if (value === 0) return 0
   if (value === -1 || value === -2) return 6
-  const isTime = value > TIMES[0] && value < TIMES[1]
+  const isTime = value > PLAUSIBLE_TIMES_MS[0] && value < PLAUSIBLE_TIMES_MS[1]
   if (/timestamp/i.test(name) || name.endsWith('TimeMs')) return isTime ? 12 : -8
   // Zeros in the low half and not in the high one: another field begins in the middle of this one.
   if (value % 2 ** 32 === 0) return -12
@@ -62,6 +62,6 @@ export const scoreUuid = (bytes: Uint8Array, start: number): number =>
 export const isText = (byte: number): boolean => byte >= 0x20 && byte !== 0x7f && byte !== 0xff
 
 export function scoreText(bytes: Uint8Array, start: number, end: number): number {
-  for (let at = start; at < Math.min(end, start + MAX_CHECKED); at++) if (!isText(bytes[at]!)) return -15
+  for (let at = start; at < Math.min(end, start + MAX_CHECKED_BYTES); at++) if (!isText(bytes[at]!)) return -15
   return Math.min(24, (end - start) * 2)
 }

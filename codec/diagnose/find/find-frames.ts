@@ -3,11 +3,11 @@ import { spliced } from '../../bytes/byte-arrays.ts'
 import { EncodeError } from '../../bytes/encode-error.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
-import { diagnose, MOST_TRIED } from '../diagnose.ts'
+import { diagnose, MAX_READS_PER_FRAME } from '../diagnose.ts'
 import type { Diagnosis, Foreign } from '../diagnosis.ts'
 import { foreignProtocol } from '../foreign.ts'
 import type { Identified } from '../identify.ts'
-import { identify, IdentifyState, partsOf } from '../identify.ts'
+import { identify, IdentifyState, splitChunks } from '../identify.ts'
 import { requestAt } from '../possible-specs.ts'
 import { isValueSpec, readAsValue } from '../value-reading.ts'
 import { PendingByConnection } from '../../frame/pairing.ts'
@@ -39,7 +39,7 @@ import type { FindOptions, FoundFrame, FoundInput, RefusedEntry } from './found-
 import type { LoggedFrame } from './log-entry.ts'
 import { encodeLogEntry } from './log-entry.ts'
 import { toPrintedFrame } from './printed-frames.ts'
-import { Turns } from './turns.ts'
+import { TimeSlicer } from './turns.ts'
 
 /**
  * Recognises text, or bytes that may be text, and gives the frames in it. Never rejects on input: a text without bytes has
@@ -49,13 +49,13 @@ export async function findFrames(input: string | Uint8Array, options: FindOption
   options.onProgress?.({ stage: 'text', done: 0, total: input.length })
   const finder = new FrameFinder(options)
   // The caller can show the progress before the text is read, because that cannot be interrupted.
-  await finder.turns.next()
+  await finder.slicer.next()
   return finder.find(recogniseInput(input, options.form, options.spans))
 }
 
 /** Finds the frames in consecutive sections of one input. Indexes and pairing continue from section to section. */
 export class FrameFinder {
-  readonly turns: Turns
+  readonly slicer: TimeSlicer
   readonly state = new IdentifyState()
   readonly loggedRequests = new PendingByConnection<{ readonly index: number } & ApiVersion>()
   readonly secrets = new KnownSecrets()
@@ -63,7 +63,7 @@ export class FrameFinder {
   #chunks = 0
 
   constructor(readonly options: FindOptions) {
-    this.turns = new Turns(options.signal)
+    this.slicer = new TimeSlicer(options.signal)
   }
 
   /** The connection that a log calls by this name. A broker's names are `BROKER:PORT-CLIENT:PORT-INDEX`. */
@@ -75,7 +75,7 @@ export class FrameFinder {
   }
 
   async find(input: ParsedInput | InputProblem): Promise<FoundInput> {
-    if (isInputProblem(input)) return { input, refused: [], leftOut: [], count: 0, frames: none() }
+    if (isInputProblem(input)) return { input, refused: [], leftOut: [], count: 0, frames: noFrames() }
     const firstChunk = this.#chunks
     this.#chunks += (input.documents ?? input.chunks).length
     if (input.chunks[0]?.printed) return framesOfRecords(input, firstChunk, this)
@@ -110,7 +110,7 @@ export function diagnoseFound(frame: FoundFrame, chosen: Partial<FrameSpec> = {}
   return { ...rest, explanations: [] }
 }
 
-async function* none(): AsyncGenerator<never> {}
+async function* noFrames(): AsyncGenerator<never> {}
 
 /** The bytes in a text, or binary data itself. */
 export function recogniseInput(
@@ -119,27 +119,27 @@ export function recogniseInput(
   spans = false,
 ): ParsedInput | InputProblem {
   const bytes = (): Uint8Array => (typeof input === 'string' ? utf8Encode(input) : input)
-  if (form === 'binary') return itself(bytes())
+  if (form === 'binary') return asBinaryInput(bytes())
   const text = typeof input === 'string' ? input : textInBytes(input, form !== undefined)
-  if (text === undefined) return itself(bytes())
+  if (text === undefined) return asBinaryInput(bytes())
   // Its arrays of numbers and its base64 are fields, not the bytes of a frame.
-  if (form === undefined && findKafkaJsonFits(text).length > 0) return itself(bytes())
+  if (form === undefined && findKafkaJsonFits(text).length > 0) return asBinaryInput(bytes())
   const found = parseInput(text, { form, spans })
   if (form !== undefined || !isInputProblem(found) || found.problem !== 'no-bytes') return found
   // The response of a web server is text without a dump, but it can still be recognised.
   const foreign = foreignProtocol(bytes())
-  return (foreign && foreign.protocol !== 'text') || isJsonValue(text) ? itself(bytes()) : found
+  return (foreign && foreign.protocol !== 'text') || isJsonValue(text) ? asBinaryInput(bytes()) : found
 }
 
-const MAX_JSON_VALUE = 8 << 20
+const MAX_JSON_VALUE_LENGTH = 8 << 20
 
 /** Whether text without any bytes in it is a JSON value, and not a line of a log. */
 const isJsonValue = (text: string): boolean =>
-  text.length <= MAX_JSON_VALUE &&
+  text.length <= MAX_JSON_VALUE_LENGTH &&
   isJsonDocument(utf8Encode(text)) &&
   !/"(?:logger|correlationId|apiKey|hex)"\s*:/.test(text)
 
-const itself = (bytes: Uint8Array): ParsedInput => ({
+const asBinaryInput = (bytes: Uint8Array): ParsedInput => ({
   form: 'binary',
   chunks: [{ bytes, holes: [] }],
   skipped: [],
@@ -147,12 +147,16 @@ const itself = (bytes: Uint8Array): ParsedInput => ({
 })
 
 /** The decode budget for explaining mistakes, shared by all frames of the input. */
-const MOST_READS = 60_000
+const MAX_READS_PER_INPUT = 60_000
 
-function framesIn(input: ParsedInput, firstChunk: number, { options, turns, state, secrets }: FrameFinder): FoundInput {
+function framesIn(
+  input: ParsedInput,
+  firstChunk: number,
+  { options, slicer, state, secrets }: FrameFinder,
+): FoundInput {
   const { spec = {}, schemas, onProgress } = options
   const chunks = input.chunks.map((chunk) => withReplacements(chunk, spec, schemas))
-  const parts = partsOf(chunks, spec, schemas)
+  const parts = splitChunks(chunks, spec, schemas)
   async function* frames(): AsyncGenerator<FoundFrame> {
     let done = 0
     for (const { steps, found } of identify(parts, spec, state)) {
@@ -161,10 +165,10 @@ function framesIn(input: ParsedInput, firstChunk: number, { options, turns, stat
         yield {
           ...frameOf(found, chunks[found.frame.chunk]!, spec, secrets),
           chunk: firstChunk + found.frame.chunk,
-          reads: Math.min(MOST_TRIED, Math.ceil(MOST_READS / parts.length)),
+          reads: Math.min(MAX_READS_PER_FRAME, Math.ceil(MAX_READS_PER_INPUT / parts.length)),
         }
       }
-      await turns.after(steps)
+      await slicer.after(steps)
     }
   }
   return { input, refused: [], leftOut: [], count: parts.length, frames: frames() }
@@ -173,7 +177,7 @@ function framesIn(input: ParsedInput, firstChunk: number, { options, turns, stat
 /** A key or value gets its replacement characters back, because they show where its bytes stop being right. */
 function withReplacements(chunk: InputChunk, { format }: Partial<FrameSpec>, schemas = NO_SCHEMAS): InputChunk {
   const replaced = chunk.holes.filter(({ isReplaced }) => isReplaced)
-  if (replaced.length === 0 || chunk.direction !== undefined || requestAt(chunk.bytes, 4)?.signed) return chunk
+  if (replaced.length === 0 || chunk.direction !== undefined || requestAt(chunk.bytes, 4)?.hasClientId) return chunk
   const bytes = spliced(
     chunk.bytes,
     replaced.map(({ at }) => ({ start: at, end: at, bytes: utf8Encode('\ufffd') })),
@@ -185,21 +189,21 @@ function withReplacements(chunk: InputChunk, { format }: Partial<FrameSpec>, sch
 /** Whether the size is right if each replacement character stands for one byte. */
 const startsLikeResponse = (bytes: Uint8Array, lost: number): boolean => int32At(bytes, 0) === bytes.length + lost - 4
 
-function framesOfRecords(input: ParsedInput, firstChunk: number, { options, turns, state }: FrameFinder): FoundInput {
+function framesOfRecords(input: ParsedInput, firstChunk: number, { options, slicer, state }: FrameFinder): FoundInput {
   const count = input.chunks.length
   state.count += count
   async function* frames(): AsyncGenerator<FoundFrame> {
     for (const [index, chunk] of input.chunks.entries()) {
       const frame = toPrintedFrame(chunk, firstChunk + index, options.spec)
       yield frame
-      await turns.after(frame.layout.steps + chunk.bytes.length)
+      await slicer.after(frame.layout.steps + chunk.bytes.length)
     }
   }
   return { input, refused: [], leftOut: [], count, frames: frames() }
 }
 
 /** Protocols that are not text; their bytes are shown as Kafka would read them. */
-const BINARY: readonly Foreign['protocol'][] = ['tls', 'proxy', 'postgres', 'amqp', 'http2']
+const BINARY_PROTOCOLS: readonly Foreign['protocol'][] = ['tls', 'proxy', 'postgres', 'amqp', 'http2']
 
 function frameOf(
   { frame, layout: known }: Identified,
@@ -210,7 +214,7 @@ function frameOf(
   const { bytes: all, direction, holes } = input
   const { chunk, start, end, sure, candidates, foreign, correlationId, expectedCorrelationId, partner } = frame
   const bytes = all.subarray(start, end)
-  const isText = foreign && !BINARY.includes(foreign.protocol)
+  const isText = foreign && !BINARY_PROTOCOLS.includes(foreign.protocol)
   // Only its request shows that a response should have a size.
   const lacksSize =
     frame.format === 'header+body' && stated.format === undefined && (frame.side === 'request' || partner !== undefined)
@@ -221,7 +225,7 @@ function frameOf(
   const layout = known ?? decodePlain(bytes, spec)
   return {
     ...{ bytes, start, chunk, spec, sure, candidates, layout },
-    ...lookInside(layout, secrets),
+    ...inspectNested(layout, secrets),
     ...(foreign && { worst: 'error' as const }),
     holes: holes.filter(({ at }) => at >= start && at <= end).map(({ at }) => at - start),
     leftOut: [],
@@ -245,7 +249,7 @@ const contextOf = ({ connection, time, closed }: InputContext, isLast = true): I
 })
 
 /** Finds the problems and secrets that show only in nested formats, or by comparison with earlier frames. */
-function lookInside(plain: Layout, known: KnownSecrets): Pick<FoundFrame, 'worst' | 'hasSecrets' | 'echoes'> {
+function inspectNested(plain: Layout, known: KnownSecrets): Pick<FoundFrame, 'worst' | 'hasSecrets' | 'echoes'> {
   const layout = opened(plain)
   const echoes = known.findEchoes(layout).map(({ path }) => path)
   known.learn(layout)
@@ -277,18 +281,18 @@ async function encodeEntries(
       if (!(error instanceof EncodeError)) throw error
       refused.push({ line: document.line, reason: error.message })
     }
-    await finder.turns.after(STEPS_AN_ENTRY)
+    await finder.slicer.after(STEPS_PER_ENTRY)
   }
   return { logged, refused }
 }
 
 /** The cost of encoding an entry, roughly, in reads. */
-const STEPS_AN_ENTRY = 10_000
+const STEPS_PER_ENTRY = 10_000
 
 async function* framesOfLog(
   logged: readonly LoggedEntryFrame[],
   firstChunk: number,
-  { turns, state, loggedRequests, secrets }: FrameFinder,
+  { slicer, state, loggedRequests, secrets }: FrameFinder,
 ): AsyncGenerator<FoundFrame> {
   const first = state.count
   state.count += logged.length
@@ -323,13 +327,13 @@ async function* framesOfLog(
       }
     }
     yield {
-      ...{ start: 0, sure: true, candidates: [], ...lookInside(layout, secrets), leftOut },
+      ...{ start: 0, sure: true, candidates: [], ...inspectNested(layout, secrets), leftOut },
       ...{ bytes, chunk: firstChunk + entry, spec, correlationId, layout, holes: holes.map(({ at }) => at) },
       ...(frame.size !== undefined && { incomplete: { size: frame.size, holes } }),
       ...(direction !== undefined && { direction }),
       ...(partner !== undefined && { partner }),
       ...contextOf(frame),
     }
-    await turns.after(layout.steps)
+    await slicer.after(layout.steps)
   }
 }

@@ -2,9 +2,9 @@
 import type { StopSignal } from './found-frame.ts'
 
 /** The work in one slice, counted as in `Layout.steps`: about ten milliseconds. */
-const STEPS_A_TURN = 500_000
+const STEPS_PER_SLICE = 500_000
 
-export class Turns {
+export class TimeSlicer {
   #steps = 0
 
   constructor(readonly signal: StopSignal | undefined) {}
@@ -12,7 +12,7 @@ export class Turns {
   /** Counts work, and yields when the slice is used up. Rejects if the signal is aborted. */
   async after(steps: number): Promise<void> {
     this.#steps += steps
-    if (this.#steps >= STEPS_A_TURN) await this.next()
+    if (this.#steps >= STEPS_PER_SLICE) await this.next()
     else this.signal?.throwIfAborted()
   }
 

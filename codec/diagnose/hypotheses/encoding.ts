@@ -6,11 +6,11 @@ import { writtenAt } from '../../bytes/written-length.ts'
 import { type FrameSpec, hasHeader, hasSize, isFrame, usualHeaderVersion } from '../../frame/frame-spec.ts'
 import type { Cause } from '../diagnosis.ts'
 import { swappedRequestAt } from '../possible-specs.ts'
-import type { Attempt, Probe } from '../probe.ts'
-import type { Encoding } from '../repair/grammar.ts'
+import type { FixAttempt, Probe } from '../probe.ts'
+import type { NumberEncoding } from '../repair/grammar.ts'
 import { correctionsOf, searchRepairs } from '../repair/search.ts'
 import type { Correction } from '../repair/walk.ts'
-import { identified } from './header.ts'
+import { resolvedSpec } from './header.ts'
 
 /** The best repairs, which the decoder then verifies and scores. */
 const MAX_VERIFIED = 12
@@ -19,7 +19,7 @@ const MIN_BYTES = 8
 /** Missing fields and other integer widths cost more. Without a right size, they cannot be told from truncation. */
 const MAX_UNSIZED_COST = 17
 
-export function* wrongEncoding(probe: Probe): Iterable<Attempt> {
+export function* wrongEncoding(probe: Probe): Iterable<FixAttempt> {
   const { bytes, meter } = probe
   if (!isFrame(probe.spec) || bytes.length < MIN_BYTES) return
   const isWhole = hasSize(probe.spec) && probe.int32(0) === bytes.length - 4
@@ -45,7 +45,7 @@ export function* wrongEncoding(probe: Probe): Iterable<Attempt> {
 
 /** A request header can name its API in either byte order. */
 function specOf(probe: Probe): FrameSpec {
-  const spec = { ...identified(probe), headerVersion: undefined }
+  const spec = { ...resolvedSpec(probe), headerVersion: undefined }
   const swapped = spec.side !== 'response' && hasHeader(spec) && swappedRequestAt(probe.bytes, probe.headerStart)
   return swapped ? { ...spec, ...swapped } : spec
 }
@@ -99,7 +99,7 @@ function pathOf({ slot, loop }: Correction): string {
   return slot.path.replaceAll('[]', () => `[${indexes.pop()}]`)
 }
 
-function nameOf({ width, plus, littleEndian }: Encoding): string {
+function nameOf({ width, plus, littleEndian }: NumberEncoding): string {
   const name =
     typeof width === 'number'
       ? `${littleEndian ? 'a little-endian' : 'an'} int${8 * width}`

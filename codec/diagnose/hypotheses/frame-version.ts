@@ -1,8 +1,8 @@
 /** Hypothesis: a metadata record has a frame version other than 1. */
 import { uvarintAt } from '../../bytes/varint.ts'
-import type { Attempt, Probe } from '../probe.ts'
+import type { FixAttempt, Probe } from '../probe.ts'
 
-export function* wrongFrameVersion({ spec, bytes }: Probe): Iterable<Attempt> {
+export function* wrongFrameVersion({ spec, bytes }: Probe): Iterable<FixAttempt> {
   if (spec.format !== 'metadata-record-value' || bytes.length === 0) return
   let end = 0
   while (end < 5 && end < bytes.length && bytes[end]! >= 0x80) end++

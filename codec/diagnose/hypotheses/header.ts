@@ -1,19 +1,19 @@
 /** Hypothesis: the header has another version than the API's version needs, with one tag buffer too many or too few. */
 import { int32Bytes } from '../change-bytes.ts'
-import type { Attempt, Hypothesis, Probe } from '../probe.ts'
+import type { FixAttempt, Hypothesis, Probe } from '../probe.ts'
 import { hasHeader, usualHeaderVersion } from '../../frame/frame-spec.ts'
 import type { Side } from '../../frame/header.ts'
 import { planHeader } from '../../frame/header.ts'
 
 /** The latest header version of each side. */
-const LAST: Readonly<Record<Side, number>> = { request: 2, response: 1 }
+const LATEST_HEADER_VERSIONS: Readonly<Record<Side, number>> = { request: 2, response: 1 }
 
-export function* otherHeaderVersion(probe: Probe): Iterable<Attempt> {
+export function* otherHeaderVersion(probe: Probe): Iterable<FixAttempt> {
   const { spec, bytes } = probe
   if (!hasHeader(spec)) return
   const { side = 'request' } = spec
-  const usual = usualHeaderVersion(identified(probe))
-  for (let other = LAST[side]; other >= 0; other--) {
+  const usual = usualHeaderVersion(resolvedSpec(probe))
+  for (let other = LATEST_HEADER_VERSIONS[side]; other >= 0; other--) {
     if (other === usual) continue
     const from = probe.headerStart
     const end = side === 'response' ? from + 4 : clientIdEnd(probe)
@@ -24,13 +24,13 @@ export function* otherHeaderVersion(probe: Probe): Iterable<Attempt> {
     const code = noClient ? 'client-id-missing' : surplus ? 'header-tags-surplus' : 'header-tags-missing'
     const tags = noClient ? Uint8Array.of(0xff, 0xff, ...(flexible(usual) ? [0] : [])) : Uint8Array.of(0)
     const at = noClient ? from + 8 : end
-    const mends = surplus ? bytes[at] === 0 : missing
+    const isFixable = surplus ? bytes[at] === 0 : missing
     if (end < 0 && !noClient) continue
     yield {
       code,
-      spec: { ...identified(probe), headerVersion: other },
+      spec: { ...resolvedSpec(probe), headerVersion: other },
       asIs: true,
-      ...(mends || noClient
+      ...(isFixable || noClient
         ? {
             changes: [
               surplus ? { start: at, end: at + 1, bytes: new Uint8Array(0) } : { start: at, end: at, bytes: tags },
@@ -55,7 +55,7 @@ export const wrongCorrelationId =
   }
 
 /** The spec, with the API and version that a request header states. */
-export function identified({ spec, layout }: Probe): Probe['spec'] {
+export function resolvedSpec({ spec, layout }: Probe): Probe['spec'] {
   const { apiKey = spec.apiKey, version = spec.version } = layout.subject
   return { ...spec, apiKey, version }
 }

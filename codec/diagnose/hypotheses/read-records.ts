@@ -27,7 +27,7 @@ export interface Dialect {
 }
 
 /** A number that was written in the dialect's form instead of a zigzag varint. */
-export interface Odd extends Written {
+export interface MisencodedNumber extends Written {
   readonly name: RecordNumber
   /** Its path in the batch. */
   readonly path: string
@@ -36,10 +36,10 @@ export interface Odd extends Written {
   readonly right: number
 }
 
-export interface ReadRecords {
+export interface DialectRecords {
   readonly records: readonly RecordValue[]
   /** At least one. */
-  readonly odd: readonly Odd[]
+  readonly odd: readonly MisencodedNumber[]
   /** How much in the records is unusual. Several dialects can fit the same bytes. */
   readonly doubts: number
 }
@@ -50,24 +50,24 @@ export interface RecordsPart {
   readonly end: number
   readonly count: number
   readonly lastOffset: number
-  readonly longest: number
+  readonly maxTimestampDelta: number
 }
 
 /** -1 as an unsigned varint of 32 bits. */
 const MINUS_ONE = 0xffffffff
 
 /** How much of a key or value is checked for control characters. */
-const LOOKED = 64
+const MAX_SCANNED_BYTES = 64
 
 /** Ends the read where the bytes do not fit. */
-const UNFIT = new Error('unfit')
+const DOES_NOT_FIT = new Error('unfit')
 
 /** The records before the first suspicious one. They are the same in every dialect, so they are read once. */
-export function soundRecords(bytes: Uint8Array, { start, end, count }: RecordsPart): readonly ReadRecord[] {
+export function readValidPrefix(bytes: Uint8Array, { start, end, count }: RecordsPart): readonly ReadRecord[] {
   const found: ReadRecord[] = []
   while (found.length < count) {
     const before = found.at(-1)
-    const reader = new Reader(bytes, before?.end ?? start, end, undefined, found.length)
+    const reader = new DialectReader(bytes, before?.end ?? start, end, undefined, found.length)
     const next = reader.record(before?.record.offsetDelta ?? -1)
     if (next?.doubts !== 0) break
     found.push(next)
@@ -76,21 +76,23 @@ export function soundRecords(bytes: Uint8Array, { start, end, count }: RecordsPa
 }
 
 /** All records of the batch. Undefined if they do not end at its last byte, or if no number needs the dialect. */
-export function readRecords(
+export function readRecordsInDialect(
   bytes: Uint8Array,
   part: RecordsPart,
   sound: readonly ReadRecord[],
   dialect: Dialect,
   meter: Meter,
-): ReadRecords | undefined {
-  const { start, end, count, lastOffset, longest } = part
+): DialectRecords | undefined {
+  const { start, end, count, lastOffset, maxTimestampDelta } = part
   if (count <= 0 || count > end - start) return undefined
   const found = [...sound]
   let pos = sound.at(-1)?.end ?? start
   let steps = 0
   while (found.length < count) {
     const after = found.at(-1)?.record.offsetDelta ?? -1
-    const both = [false, true].map((isOdd) => new Reader(bytes, pos, end, isOdd ? dialect : undefined, found.length))
+    const both = [false, true].map(
+      (isOdd) => new DialectReader(bytes, pos, end, isOdd ? dialect : undefined, found.length),
+    )
     const fitting = both.flatMap((reader) => reader.record(after) ?? [])
     steps += both.reduce((sum, reader) => sum + reader.pos - pos, 0)
     const [best] = fitting.sort((one, other) => one.doubts - other.doubts)
@@ -103,7 +105,10 @@ export function readRecords(
   if (found.length < count || pos !== end || odd.length === 0) return undefined
   const records = found.map(({ record }) => record)
   const deltas = records.map(({ timestampDelta }) => Number(timestampDelta))
-  const agrees = [records.at(-1)?.offsetDelta === lastOffset, deltas.reduce((a, b) => Math.max(a, b), 0) === longest]
+  const agrees = [
+    records.at(-1)?.offsetDelta === lastOffset,
+    deltas.reduce((a, b) => Math.max(a, b), 0) === maxTimestampDelta,
+  ]
   const doubts = found.reduce((sum, one) => sum + one.doubts, agrees.filter((one) => !one).length)
   return { records, odd, doubts }
 }
@@ -111,13 +116,13 @@ export function readRecords(
 export interface ReadRecord {
   readonly record: RecordValue
   readonly end: number
-  readonly odd: readonly Odd[]
+  readonly odd: readonly MisencodedNumber[]
   readonly doubts: number
 }
 
 /** Reads one record, with every number as the dialect has it. */
-class Reader {
-  readonly #odd: Odd[] = []
+class DialectReader {
+  readonly #odd: MisencodedNumber[] = []
   #doubts = 0
   #header = 0
 
@@ -134,7 +139,7 @@ class Reader {
       const record = this.#record(after)
       return { record, end: this.pos, odd: this.#odd, doubts: this.#doubts }
     } catch (error) {
-      if (error !== UNFIT) throw error
+      if (error !== DOES_NOT_FIT) throw error
       return undefined
     }
   }
@@ -144,7 +149,7 @@ class Reader {
     const { form, plus = 0 } = dialect ?? {}
     if (!form || form === 'any' || form === 'absent' || !dialect?.numbers.includes(name)) return this.#varint()
     const written = writtenAt(bytes, pos, form, this.end)
-    if (!written) throw UNFIT
+    if (!written) throw DOES_NOT_FIT
     const value = written.value === MINUS_ONE ? -1 : written.value - plus
     this.pos = written.end
     if (!sameBytes(bytes.subarray(pos, written.end), uvarintBytes(zigzag32(value))))
@@ -159,7 +164,7 @@ class Reader {
 
   #varint(): number {
     const next = varintEnd(this.bytes, this.pos, this.end, 10)
-    if (next < 0) throw UNFIT
+    if (next < 0) throw DOES_NOT_FIT
     const value = Number(unzigzag64(uvarlongAt(this.bytes, this.pos)))
     this.pos = next
     return value
@@ -168,10 +173,10 @@ class Reader {
   #content(name: RecordNumber): Uint8Array | null {
     const length = this.#number(name)
     if (length === -1) return null
-    if (length < 0 || length > this.end - this.pos) throw UNFIT
+    if (length < 0 || length > this.end - this.pos) throw DOES_NOT_FIT
     this.pos += length
     const content = this.bytes.subarray(this.pos - length, this.pos)
-    if (length === 0 || content.subarray(0, LOOKED).some((byte) => byte < 0x20)) this.#doubts++
+    if (length === 0 || content.subarray(0, MAX_SCANNED_BYTES).some((byte) => byte < 0x20)) this.#doubts++
     return content
   }
 
@@ -180,7 +185,7 @@ class Reader {
     const { pos } = this
     const isCounted = this.dialect?.form !== 'absent'
     const count = isCounted ? this.#number('headerCount') : Infinity
-    if (count < 0 || (isCounted && count > this.end - this.pos)) throw UNFIT
+    if (count < 0 || (isCounted && count > this.end - this.pos)) throw DOES_NOT_FIT
     const headers: RecordHeader[] = []
     while (headers.length < count && (isCounted || this.pos < end)) headers.push(this.#readHeader(headers.length))
     if (!isCounted) this.#note('headerCount', { value: 0, end: pos }, pos, headers.length)
@@ -190,7 +195,7 @@ class Reader {
   #readHeader(index: number): RecordHeader {
     this.#header = index
     const key = this.#content('headers.keyLength')
-    if (!key || !isUtf8(key, 0, key.length)) throw UNFIT
+    if (!key || !isUtf8(key, 0, key.length)) throw DOES_NOT_FIT
     return { key: utf8Decode(key), value: this.#content('headers.valueLength') }
   }
 
@@ -203,11 +208,11 @@ class Reader {
     const offsetDelta = this.#number('offsetDelta')
     const key = this.#content('keyLength')
     const value = this.#content('valueLength')
-    if (!Number.isSafeInteger(timestampDelta) || offsetDelta <= after || offsetDelta > 0x7fffffff) throw UNFIT
+    if (!Number.isSafeInteger(timestampDelta) || offsetDelta <= after || offsetDelta > 0x7fffffff) throw DOES_NOT_FIT
     const headers = this.#headers(start + length)
     const right = this.pos - start
     if (length !== right) {
-      if (this.dialect?.form !== 'any') throw UNFIT
+      if (this.dialect?.form !== 'any') throw DOES_NOT_FIT
       this.#note('length', { value: length, end: start }, offset, right)
     }
     if (offsetDelta !== after + 1) this.#doubts++

@@ -8,26 +8,26 @@ import { encodeRecord } from '../../records/encode.ts'
 import type { RecordValue } from '../../records/value.ts'
 import { BATCH_HEADER, CRC_START, LOG_OVERHEAD } from '../../records/value.ts'
 import { int32Bytes } from '../change-bytes.ts'
-import { graveOf } from '../grave.ts'
-import type { Attempt, Probe } from '../probe.ts'
+import { severeProblems } from '../grave.ts'
+import type { FixAttempt, Probe } from '../probe.ts'
 import type { Site } from '../sites.ts'
 import { sitesOf } from '../sites.ts'
 import { FORMS, formWords, writtenAt } from '../../bytes/written-length.ts'
-import { identified } from './header.ts'
-import type { Dialect, Odd, ReadRecords, RecordNumber, RecordsPart } from './read-records.ts'
-import { readRecords, soundRecords } from './read-records.ts'
-import { COUNT, LAST_DELTA, statedLength, withCrc, withLength } from './records.ts'
+import { resolvedSpec } from './header.ts'
+import type { Dialect, MisencodedNumber, DialectRecords, RecordNumber, RecordsPart } from './read-records.ts'
+import { readRecordsInDialect, readValidPrefix } from './read-records.ts'
+import { RECORD_COUNT_OFFSET, LAST_DELTA_OFFSET, statedLength, withCrc, withLength } from './records.ts'
 
 const DELTAS: readonly RecordNumber[] = ['offsetDelta', 'timestampDelta']
 const CONTENT: readonly RecordNumber[] = ['keyLength', 'valueLength']
 const IN_HEADERS: readonly RecordNumber[] = ['headers.keyLength', 'headers.valueLength']
 const LENGTHS: readonly RecordNumber[] = ['length', ...CONTENT, 'headerCount', ...IN_HEADERS]
 
-const EVERY: readonly RecordNumber[] = [...LENGTHS, ...DELTAS]
+const ALL_NUMBERS: readonly RecordNumber[] = [...LENGTHS, ...DELTAS]
 
 /** Sets of numbers that a producer may encode in the same wrong form, the likeliest first. */
-const TOGETHER: readonly (readonly RecordNumber[])[] = [
-  EVERY,
+const NUMBER_SETS: readonly (readonly RecordNumber[])[] = [
+  ALL_NUMBERS,
   ...LENGTHS.map((name) => [name]),
   CONTENT,
   IN_HEADERS,
@@ -40,7 +40,7 @@ const TOGETHER: readonly (readonly RecordNumber[])[] = [
 ]
 
 const DIALECTS: readonly Dialect[] = [
-  ...TOGETHER.flatMap((numbers) => {
+  ...NUMBER_SETS.flatMap((numbers) => {
     const hasDelta = numbers.some((name) => DELTAS.includes(name))
     return [
       ...(hasDelta ? ([...FORMS, 'int64'] as const) : FORMS).map((form) => ({ numbers, form, plus: 0 })),
@@ -58,7 +58,7 @@ interface Batch extends RecordsPart {
 }
 
 /** Assumes that all unreadable batches have the same mistake. */
-export function* recordNumbers(probe: Probe): Iterable<Attempt> {
+export function* recordNumbers(probe: Probe): Iterable<FixAttempt> {
   const batches = brokenBatches(probe)
   const [first] = batches
   const best = first && bestDialect(probe, batches)
@@ -69,9 +69,9 @@ export function* recordNumbers(probe: Probe): Iterable<Attempt> {
     bytes: rewritten(probe.bytes.subarray(from, end), best.found[i]!.records),
   }))
   yield {
-    spec: identified(probe),
+    spec: resolvedSpec(probe),
     changes: [...grownSets(probe, changes), ...changes],
-    ...told(first.path, best.dialect, best.found[0]!.odd),
+    ...describeMistake(first.path, best.dialect, best.found[0]!.odd),
   }
 }
 
@@ -79,14 +79,14 @@ export function* recordNumbers(probe: Probe): Iterable<Attempt> {
 function bestDialect(
   { bytes, meter }: Probe,
   batches: readonly Batch[],
-): { readonly dialect: Dialect; readonly found: readonly ReadRecords[] } | undefined {
-  const sound = batches.map((batch) => soundRecords(bytes, batch))
-  let best: { dialect: Dialect; found: ReadRecords[]; doubts: number } | undefined
+): { readonly dialect: Dialect; readonly found: readonly DialectRecords[] } | undefined {
+  const sound = batches.map((batch) => readValidPrefix(bytes, batch))
+  let best: { dialect: Dialect; found: DialectRecords[]; doubts: number } | undefined
   for (const dialect of DIALECTS) {
     if (best?.doubts === 0 || !meter.mayTry) break
-    const found: ReadRecords[] = []
+    const found: DialectRecords[] = []
     for (const [i, batch] of batches.entries()) {
-      const read = readRecords(bytes, batch, sound[i]!, dialect, meter)
+      const read = readRecordsInDialect(bytes, batch, sound[i]!, dialect, meter)
       if (!read) break
       found.push(read)
     }
@@ -98,14 +98,19 @@ function bestDialect(
 
 /** The uncompressed batches with problems in them. */
 function brokenBatches({ layout, bytes }: Probe): readonly Batch[] {
-  const paths = graveOf(layout).flatMap(({ path }) => /^.*batch\[\d+\]/.exec(path)?.[0] ?? [])
+  const paths = severeProblems(layout).flatMap(({ path }) => /^.*batch\[\d+\]/.exec(path)?.[0] ?? [])
   return [...new Set(paths)].flatMap((path) => {
     const row = layout.row(path)
     const [from, end] = [layout.start(row), layout.end(row)]
     if (row < 0 || end - from < BATCH_HEADER || (bytes[from + CRC_START + 1]! & 7) !== 0) return []
     const [baseTimestamp, maxTimestamp] = [27, 35].map((at) => writtenAt(bytes, from + at, 'int64')?.value ?? 0)
-    const header = { count: int32At(bytes, from + COUNT), lastOffset: int32At(bytes, from + LAST_DELTA) }
-    return [{ path, from, start: from + BATCH_HEADER, end, ...header, longest: maxTimestamp! - baseTimestamp! }]
+    const header = {
+      count: int32At(bytes, from + RECORD_COUNT_OFFSET),
+      lastOffset: int32At(bytes, from + LAST_DELTA_OFFSET),
+    }
+    return [
+      { path, from, start: from + BATCH_HEADER, end, ...header, maxTimestampDelta: maxTimestamp! - baseTimestamp! },
+    ]
   })
 }
 
@@ -130,18 +135,18 @@ function grownSets({ layout, bytes }: Probe, batches: readonly Splice[]): readon
 }
 
 /** Describes the mistake by the first number that has it. */
-function told(
+function describeMistake(
   batch: string,
   { form, numbers, plus }: Dialect,
-  odd: readonly Odd[],
-): Pick<Attempt, 'code' | 'at' | 'facts'> {
+  odd: readonly MisencodedNumber[],
+): Pick<FixAttempt, 'code' | 'at' | 'facts'> {
   const first = odd[0]!
   const { value, right } = first
   const at = { offset: first.offset, end: first.end, path: `${batch}.${first.path}` }
   const hex = hexEncode(uvarintBytes(zigzag32(right)), ' ')
   if (form === 'any') return { code: 'record-length-off', at, facts: { found: value, right, hex } }
   if (form === 'absent') return { code: 'header-count-missing', at, facts: { hex } }
-  if (form === 'uvarint' && numbers === EVERY)
+  if (form === 'uvarint' && numbers === ALL_NUMBERS)
     return { code: 'zigzag-forgotten', at, facts: { found: value, right: value * 2 } }
   const written = form === 'uvarint' ? 'an unsigned varint' : formWords(form, first)
   const all = [...new Set(odd.map(({ name }) => name))].join(', ')

@@ -10,15 +10,15 @@ import { writtenAt } from '../../bytes/written-length.ts'
 import { BATCH_FIELDS } from '../../records/shapes.ts'
 import { BATCH_HEADER, CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
 import { int32Bytes } from '../change-bytes.ts'
-import { graveOf, isStructural } from '../grave.ts'
-import type { Attempt, Probe } from '../probe.ts'
+import { severeProblems, isStructural } from '../grave.ts'
+import type { FixAttempt, Probe } from '../probe.ts'
 import type { Site } from '../sites.ts'
-import { statesEntry } from '../strict-break.ts'
-import { identified } from './header.ts'
+import { isEntryLengthProblem } from '../strict-break.ts'
+import { resolvedSpec } from './header.ts'
 
 /** The offsets of lastOffsetDelta and recordCount in a batch. */
-export const LAST_DELTA = 23
-export const COUNT = BATCH_HEADER - 4
+export const LAST_DELTA_OFFSET = 23
+export const RECORD_COUNT_OFFSET = BATCH_HEADER - 4
 
 /** The length before a record set. */
 export const statedLength = (bytes: Uint8Array, { kind, offset }: Site): number =>
@@ -32,7 +32,7 @@ export const withLength = ({ kind, offset, end }: Site, length: number): Splice 
 })
 
 /** The headers of the batches are little-endian. Records have only varints, which have no byte order. */
-export function* littleEndianBatches(probe: Probe): Iterable<Attempt> {
+export function* littleEndianBatches(probe: Probe): Iterable<FixAttempt> {
   const { bytes, layout } = probe
   const changes: Splice[] = []
   for (const first of new Set(layout.problems.map((problem) => batchOfProblem(probe, problem))))
@@ -48,7 +48,7 @@ export function* littleEndianBatches(probe: Probe): Iterable<Attempt> {
   const { start: offset, end } = changes[0]
   yield {
     code: 'little-endian-everywhere',
-    spec: identified(probe),
+    spec: resolvedSpec(probe),
     changes,
     cost: 6,
     at: { offset, end, path: () => pathAt(probe, offset) },
@@ -56,9 +56,9 @@ export function* littleEndianBatches(probe: Probe): Iterable<Attempt> {
 }
 
 /** A batch's length is wrong: the batch really ends with its record set, or its length includes the 12-byte prefix. */
-export function* wrongBatchLength(probe: Probe): Iterable<Attempt> {
+export function* wrongBatchLength(probe: Probe): Iterable<FixAttempt> {
   const { layout, bytes } = probe
-  for (const problem of graveOf(layout)) {
+  for (const problem of severeProblems(layout)) {
     const start = batchOfProblem(probe, problem)
     if (start < 0) continue
     const stated = int32At(bytes, start + 8)
@@ -75,7 +75,7 @@ export function* wrongBatchLength(probe: Probe): Iterable<Attempt> {
  * A last batch may be truncated, as in a Fetch response. It only seems so if its length includes the 12-byte prefix;
  * then the checksum of the bytes present is valid.
  */
-export function* batchCountsItself(probe: Probe): Iterable<Attempt> {
+export function* batchCountsItself(probe: Probe): Iterable<FixAttempt> {
   const { bytes, layout } = probe
   for (const { code, start } of layout.problems) {
     const stated = int32At(bytes, start + 8)
@@ -89,9 +89,9 @@ export function* batchCountsItself(probe: Probe): Iterable<Attempt> {
 }
 
 /** The attempt that corrects the length of the batch at `start`. */
-const lengthOf = (probe: Probe, start: number, stated: number, right: number): Attempt => ({
+const lengthOf = (probe: Probe, start: number, stated: number, right: number): FixAttempt => ({
   code: 'batch-length',
-  spec: identified(probe),
+  spec: resolvedSpec(probe),
   changes: [{ start: start + 8, end: start + LOG_OVERHEAD, bytes: int32Bytes(right) }],
   at: { offset: start + 8, end: start + LOG_OVERHEAD, path: () => pathAt(probe, start + 8) },
   facts: { stated, right },
@@ -102,7 +102,7 @@ const pathAt = ({ layout }: Probe, offset: number): string => layout.path(Math.m
 /** Where the batch with the wrong length of a problem begins; -1 for other problems. */
 function batchOfProblem({ layout, bytes }: Probe, problem: Problem): number {
   const { code, path, start } = problem
-  if (statesEntry(problem)) return start - 8
+  if (isEntryLengthProblem(problem)) return start - 8
   if (code === 'partial-batch') return start + MAGIC_OFFSET < bytes.length ? start : -1
   const batch = /^.*batch\[\d+\]/.exec(path)?.[0]
   if (batch === undefined) return -1
@@ -111,26 +111,28 @@ function batchOfProblem({ layout, bytes }: Probe, problem: Problem): number {
 }
 
 /** The batch holds another number of records than its count says. */
-export function* wrongRecordCount(probe: Probe): Iterable<Attempt> {
+export function* wrongRecordCount(probe: Probe): Iterable<FixAttempt> {
   const { layout, bytes } = probe
-  for (const { code, path, expected, actual } of graveOf(layout)) {
+  for (const { code, path, expected, actual } of severeProblems(layout)) {
     if (code !== 'record-count') continue
     const start = layout.start(layout.row(path))
     const end = layout.end(layout.row(path))
-    const stated = int32At(bytes, start + COUNT)
+    const stated = int32At(bytes, start + RECORD_COUNT_OFFSET)
     const present = typeof actual === 'number' ? actual : countOf(probe, path, start, end)
     if (present < 0) continue
-    const lastDelta = int32At(bytes, start + LAST_DELTA)
+    const lastDelta = int32At(bytes, start + LAST_DELTA_OFFSET)
     const follows = lastDelta === stated - 1
     const batch = spliced(bytes.subarray(start, end), [
-      { start: COUNT, end: COUNT + 4, bytes: int32Bytes(present) },
-      ...(follows && present > 0 ? [{ start: LAST_DELTA, end: LAST_DELTA + 4, bytes: int32Bytes(present - 1) }] : []),
+      { start: RECORD_COUNT_OFFSET, end: RECORD_COUNT_OFFSET + 4, bytes: int32Bytes(present) },
+      ...(follows && present > 0
+        ? [{ start: LAST_DELTA_OFFSET, end: LAST_DELTA_OFFSET + 4, bytes: int32Bytes(present - 1) }]
+        : []),
     ])
     yield {
       code: 'record-count',
-      spec: identified(probe),
+      spec: resolvedSpec(probe),
       changes: [...changedInHeader(bytes, start, withCrc(batch))],
-      at: { offset: start + COUNT, end: start + COUNT + 4, path: `${path}.recordCount` },
+      at: { offset: start + RECORD_COUNT_OFFSET, end: start + RECORD_COUNT_OFFSET + 4, path: `${path}.recordCount` },
       facts: { stated: Number(expected), present, lastDelta, lastOffsetDeltaToo: follows ? 'yes' : 'no' },
     }
   }
@@ -138,7 +140,11 @@ export function* wrongRecordCount(probe: Probe): Iterable<Attempt> {
 
 /** How many records there are, found by reading with a count that is too high. */
 function countOf(probe: Probe, path: string, start: number, end: number): number {
-  const more = { start: start + COUNT, end: start + COUNT + 4, bytes: int32Bytes(end - start) }
+  const more = {
+    start: start + RECORD_COUNT_OFFSET,
+    end: start + RECORD_COUNT_OFFSET + 4,
+    bytes: int32Bytes(end - start),
+  }
   const layout = probe.read(spliced(probe.bytes, [more]), probe.spec)
   const found = layout.problems.find((problem) => problem.code === 'record-count' && problem.path === path)
   return typeof found?.actual === 'number' ? found.actual : -1
@@ -152,7 +158,7 @@ export function withCrc(batch: Uint8Array): Uint8Array {
 
 /** The int32 fields of a batch header that differ, field by field. */
 function* changedInHeader(bytes: Uint8Array, start: number, batch: Uint8Array): Iterable<Splice> {
-  for (const at of [CRC_START - 4, LAST_DELTA, COUNT]) {
+  for (const at of [CRC_START - 4, LAST_DELTA_OFFSET, RECORD_COUNT_OFFSET]) {
     const put = batch.slice(at, at + 4)
     if (put.some((byte, i) => byte !== bytes[start + at + i]))
       yield { start: start + at, end: start + at + 4, bytes: put }
@@ -161,18 +167,18 @@ function* changedInHeader(bytes: Uint8Array, start: number, batch: Uint8Array): 
 
 /** The right checksums for all that are wrong. */
 export const checksumChanges = (layout: Layout): readonly Splice[] =>
-  graveOf(layout)
+  severeProblems(layout)
     .filter((problem) => !isStructural(problem))
     .map(({ start, end, expected }) => ({ start, end, bytes: int32Bytes(Number(expected)) }))
 
 /** Only the checksums are wrong. */
-export function* wrongChecksum(probe: Probe): Iterable<Attempt> {
-  const grave = graveOf(probe.layout)
-  const [first] = grave
-  if (!first || grave.some(isStructural)) return
+export function* wrongChecksum(probe: Probe): Iterable<FixAttempt> {
+  const severe = severeProblems(probe.layout)
+  const [first] = severe
+  if (!first || severe.some(isStructural)) return
   yield {
     code: 'crc',
-    spec: identified(probe),
+    spec: resolvedSpec(probe),
     changes: checksumChanges(probe.layout),
     at: { offset: first.start, end: first.end, path: first.path },
     facts: { computed: first.expected, stored: first.actual, cause: first.cause ?? 'changed-after' },

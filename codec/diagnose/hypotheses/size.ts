@@ -3,26 +3,26 @@ import { int32At } from '../../bytes/numbers.ts'
 import { concat } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { int32Bytes } from '../change-bytes.ts'
-import type { Attempt, Probe } from '../probe.ts'
+import type { FixAttempt, Probe } from '../probe.ts'
 import { hasSize, isFrame } from '../../frame/frame-spec.ts'
 import type { Cause } from '../diagnosis.ts'
-import { graveOf } from '../grave.ts'
+import { severeProblems } from '../grave.ts'
 import { hasSwappedSize, requestAt } from '../possible-specs.ts'
 import { FORMS, formWords, writtenAt } from '../../bytes/written-length.ts'
-import { identified } from './header.ts'
+import { resolvedSpec } from './header.ts'
 
 const SIZE = { offset: 0, end: 4, path: 'size' }
 
-export function* wrongSize(probe: Probe): Iterable<Attempt> {
+export function* wrongSize(probe: Probe): Iterable<FixAttempt> {
   const { bytes } = probe
   if (!hasSize(probe.spec)) return
-  const spec = identified(probe)
+  const spec = resolvedSpec(probe)
   // Only a response can begin with its length by chance: as its correlation id.
   if (bytes.length > 4 && probe.int32(0) === bytes.length - 4 && spec.side === 'request') return
   if (bytes.length >= 4 && probe.int32(0) !== bytes.length - 4)
     yield { ...sizeCause(bytes), spec, changes: [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 4) }] }
   // If the frame is plainly truncated, its size is a real one.
-  if (!probe.isCutOff) yield sizeMissing(probe)
+  if (!probe.isTruncated) yield sizeMissing(probe)
 }
 
 /** The mistake in a size that differs from the number of bytes after it. */
@@ -32,12 +32,12 @@ export function sizeCause(bytes: Uint8Array): Cause {
   return { code, at: SIZE, facts: { size, rest } }
 }
 
-const MAX_SURPLUS = 8
+const MAX_SURPLUS_BYTES = 8
 
 /** The frame is right except for a few bytes after its last field. */
-export function* surplusBytes(probe: Probe): Iterable<Attempt> {
-  const [first, second] = graveOf(probe.layout)
-  if (first?.code !== 'trailing-bytes' || second || !isFrame(probe.spec) || first.end - first.start > MAX_SURPLUS)
+export function* surplusBytes(probe: Probe): Iterable<FixAttempt> {
+  const [first, second] = severeProblems(probe.layout)
+  if (first?.code !== 'trailing-bytes' || second || !isFrame(probe.spec) || first.end - first.start > MAX_SURPLUS_BYTES)
     return
   const { start, end, path } = first
   // Bytes other than zeros are more likely fields that were shifted.
@@ -45,7 +45,7 @@ export function* surplusBytes(probe: Probe): Iterable<Attempt> {
   const changes = [{ start, end, bytes: NOTHING }]
   yield {
     code: 'surplus-bytes',
-    spec: identified(probe),
+    spec: resolvedSpec(probe),
     changes,
     cost,
     at: { offset: start, end, path },
@@ -53,7 +53,7 @@ export function* surplusBytes(probe: Probe): Iterable<Attempt> {
   }
 }
 
-const sizeMissing = ({ spec, bytes }: Probe): Attempt => ({
+const sizeMissing = ({ spec, bytes }: Probe): FixAttempt => ({
   code: 'size-missing',
   // A header, where there is one, confirms the API and version.
   spec: { ...spec, format: 'header+body' },
@@ -65,7 +65,7 @@ const sizeMissing = ({ spec, bytes }: Probe): Attempt => ({
 })
 
 /** A size that was written twice, or with another width. */
-export function* oddSize({ spec, bytes }: Probe): Iterable<Attempt> {
+export function* oddSize({ spec, bytes }: Probe): Iterable<FixAttempt> {
   const odd = hasSize(spec) ? oddSizeOf(bytes) : undefined
   if (!odd) return
   const { width, written } = odd
@@ -106,7 +106,7 @@ export function oddSizeOf(bytes: Uint8Array): OddSize | undefined {
   for (const form of FORMS) {
     const written = form.startsWith('int32') ? undefined : writtenAt(bytes, 0, form)
     const over = written ? written.value - (bytes.length - written.end) : -1
-    if (!written || (over !== 0 && over !== 1) || requestAt(bytes, written.end)?.signed !== true) continue
+    if (!written || (over !== 0 && over !== 1) || requestAt(bytes, written.end)?.hasClientId !== true) continue
     return { width: written.end, written: `${formWords(form, written)}${over === 1 ? ', plus one' : ''}` }
   }
   return undefined
@@ -123,6 +123,6 @@ export function hasSizeTwice(bytes: Uint8Array): boolean {
 }
 
 /** For a correct message without a size: the size that makes it a frame. */
-export function* noSize(probe: Probe): Iterable<Attempt> {
+export function* noSize(probe: Probe): Iterable<FixAttempt> {
   if (probe.spec.format === 'header+body') yield sizeMissing(probe)
 }

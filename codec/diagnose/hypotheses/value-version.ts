@@ -11,28 +11,28 @@ import { decodeNested } from '../../nested/decode-nested.ts'
 import type { FieldSchema, MessageSchema } from '../../schema/types.ts'
 import { inRange } from '../../schema/versions.ts'
 import { int16Bytes, int32Bytes } from '../change-bytes.ts'
-import type { Facts } from '../diagnosis.ts'
-import { decodesCleanly, graveOf } from '../grave.ts'
+import type { ExplanationDetails } from '../diagnosis.ts'
+import { decodesCleanly, severeProblems } from '../grave.ts'
 import { plausibility } from '../plausibility.ts'
-import type { Attempt, Probe } from '../probe.ts'
+import type { FixAttempt, Probe } from '../probe.ts'
 import { writtenAt } from '../../bytes/written-length.ts'
 import { checksumChanges } from './records.ts'
 
-export function valueVersion(probe: Probe): Iterable<Attempt> {
-  if (graveOf(probe.layout).length === 0) return insideOthers(probe)
-  return probe.layout.subject.kind === 'value' ? alone(probe) : []
+export function valueVersion(probe: Probe): Iterable<FixAttempt> {
+  if (severeProblems(probe.layout).length === 0) return inNestedValues(probe)
+  return probe.layout.subject.kind === 'value' ? inWholeValue(probe) : []
 }
 
-function* alone(probe: Probe): Iterable<Attempt> {
+function* inWholeValue(probe: Probe): Iterable<FixAttempt> {
   const { spec, layout, bytes } = probe
   const name = spec.format.slice(spec.format.indexOf(':') + 1)
   const value: Value = { layout, row: 0, start: 0, content: bytes, name, read: layout.subject.read }
   for (const { version, ...fitting } of fittingVersions(probe, value))
-    yield { code: 'value-version', spec: { ...spec, version }, fixedSpec: spec, ...told(layout, [fitting]) }
+    yield { code: 'value-version', spec: { ...spec, version }, fixedSpec: spec, ...describeFix(layout, [fitting]) }
 }
 
 /** Corrects nested values in one fix, because a producer gives all of them the same version. */
-function* insideOthers(probe: Probe): Iterable<Attempt> {
+function* inNestedValues(probe: Probe): Iterable<FixAttempt> {
   const { opened, spec, bytes } = probe
   const found: Fitting[] = []
   for (const row of brokenValues(opened)) {
@@ -40,7 +40,7 @@ function* insideOthers(probe: Probe): Iterable<Attempt> {
     if (best) found.push(best)
   }
   if (found.length === 0) return
-  const attempt = told(opened, found)
+  const attempt = describeFix(opened, found)
   const sums = checksumChanges(probe.read(spliced(bytes, attempt.changes), spec))
   yield { code: 'value-version', spec, fixedSpec: spec, ...attempt, changes: [...attempt.changes, ...sums] }
 }
@@ -98,7 +98,7 @@ const WRITERS = { int16: int16Bytes, int32: int32Bytes, uvarint: uvarintBytes } 
 const isWritable = (code: string | undefined): code is keyof typeof WRITERS => code !== undefined && code in WRITERS
 
 /** Where a value has its version, and how it is written. Some structures have it in their first field. */
-function placeOfVersion({ layout, row, start, name }: Value): { readonly at: number; readonly code?: string } {
+function locateVersion({ layout, row, start, name }: Value): { readonly at: number; readonly code?: string } {
   const lead = layout.children(row).find((child) => layout.shape(child).words === 'value.version')
   if (lead !== undefined) return { at: layout.start(lead), code: layout.shape(lead).code }
   const first = hasMessage(name) ? getMessage(name).fields[0] : undefined
@@ -108,7 +108,7 @@ function placeOfVersion({ layout, row, start, name }: Value): { readonly at: num
 /** The versions that fit a value, the newest first. */
 function* fittingVersions({ meter }: Probe, value: Value, versions = allVersions()): Iterable<Fitting> {
   const { content, start: from, read } = value
-  const { at, code } = placeOfVersion(value)
+  const { at, code } = locateVersion(value)
   const written = isWritable(code) ? writtenAt(content, at - from, code) : undefined
   if (!isWritable(code) || !written) return
   for (const version of versions) {
@@ -129,10 +129,10 @@ function allVersions(): readonly number[] {
   return (known = Array.from({ length: newest + 1 }, (_, i) => newest - i))
 }
 
-function told(
+function describeFix(
   layout: Layout,
   all: readonly Omit<Fitting, 'version'>[],
-): Pick<Attempt, 'at' | 'facts'> & { changes: Splice[] } {
+): Pick<FixAttempt, 'at' | 'facts'> & { changes: Splice[] } {
   const { change, found, layout: value } = all[0]!
   const { start: offset, end } = change
   return {
@@ -142,7 +142,7 @@ function told(
   }
 }
 
-function factsOf({ subject: { schema, version: right = 0 } }: Layout, found: number): Facts {
+function factsOf({ subject: { schema, version: right = 0 } }: Layout, found: number): ExplanationDetails {
   const isKnown = inRange(schema?.validVersions ?? null, found)
   const added = [...fieldsOf(schema ?? {})].filter(
     ({ versions }) => isKnown && inRange(versions, found) && !inRange(versions, right),

@@ -5,26 +5,26 @@ import { encodeBody } from '../../message/encode.ts'
 import { plainSample } from '../../message/sample.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import { int16Bytes } from '../change-bytes.ts'
-import type { Attempt, Probe } from '../probe.ts'
+import type { FixAttempt, Probe } from '../probe.ts'
 import { hasHeader, isFrame } from '../../frame/frame-spec.ts'
-import { identified } from './header.ts'
+import { resolvedSpec } from './header.ts'
 
 /** UNSUPPORTED_VERSION. */
 export const UNSUPPORTED = 35
 
-export function* otherVersion(probe: Probe): Iterable<Attempt> {
+export function* otherVersion(probe: Probe): Iterable<FixAttempt> {
   if (!isFrame(probe.spec)) return
-  const spec = identified(probe)
+  const spec = resolvedSpec(probe)
   const api = spec.apiKey === undefined ? undefined : getApi(spec.apiKey)
   if (!api) return
   const { side = 'request' } = spec
-  const says = side === 'request' && hasHeader(spec)
+  const isInHeader = side === 'request' && hasHeader(spec)
   const at = probe.headerStart + 2
   for (let version = api.versions.hi; version >= api.versions.lo; version--) {
     if (version === spec.version) continue
     const facts = { asked: spec.version ?? 'none', version }
     const body = probe.bodyStart
-    if (says) {
+    if (isInHeader) {
       if (probe.bytes.length < at + 2) return
       yield {
         code: 'other-version',
@@ -50,9 +50,9 @@ const startsWithUnsupported = (probe: Probe, body: number): boolean =>
   body >= 0 && body + 2 <= probe.bytes.length && probe.int16(body) === UNSUPPORTED
 
 /** The body of a refused request stops after its error code. */
-export function* onlyErrorCode(probe: Probe): Iterable<Attempt> {
+export function* onlyErrorCode(probe: Probe): Iterable<FixAttempt> {
   const { bytes } = probe
-  const spec = identified(probe)
+  const spec = resolvedSpec(probe)
   const body = probe.bodyStart
   const api = spec.apiKey === undefined ? undefined : getApi(spec.apiKey)
   if (!api || spec.side !== 'response' || !startsWithUnsupported(probe, body) || body + 2 !== bytes.length) return
@@ -70,7 +70,7 @@ export function* onlyErrorCode(probe: Probe): Iterable<Attempt> {
   }
 }
 
-export function* otherSide(probe: Probe): Iterable<Attempt> {
+export function* otherSide(probe: Probe): Iterable<FixAttempt> {
   const { spec } = probe
   if (!isFrame(spec)) return
   const side = spec.side === 'response' ? 'request' : 'response'

@@ -6,7 +6,7 @@ import { resolveMessage } from '../../schema/resolve.ts'
 import type { ResolvedField, ResolvedStruct, ResolvedType } from '../../schema/types.ts'
 
 /** How a number is written. */
-export interface Encoding {
+export interface NumberEncoding {
   /** In bytes; 0 if the number is not written at all. */
   readonly width: number | 'uvarint' | 'varint'
   /** What is added to the number: 1 in compact lengths. */
@@ -30,32 +30,32 @@ export type SlotKind =
   | 'next-tag'
   | 'tag-end'
 
-export interface Slot {
+export interface GrammarSlot {
   readonly kind: SlotKind
   /** With `[]` for each index. */
   readonly path: string
   readonly name: string
   readonly inHeader: boolean
-  readonly encoding: Encoding
+  readonly encoding: NumberEncoding
   readonly field: ResolvedField | undefined
   readonly nullable: boolean
   /** Undefined at the end of the frame. */
-  readonly next: Slot | undefined
+  readonly next: GrammarSlot | undefined
   /** The first slot of an element or of a nullable struct, at index 0, or of each tagged field, by tag. */
-  readonly inner: (Slot | undefined)[]
+  readonly inner: (GrammarSlot | undefined)[]
 }
 
 const WIDTHS = { bool: 1, int8: 1, int16: 2, uint16: 2, int32: 4, uint32: 4, int64: 8, float64: 8, uuid: 16 }
 
 export const classicWidth = (kind: SlotKind): number => (kind === 'string' ? 2 : 4)
 
-export const isLength = ({ kind }: Pick<Slot, 'kind'>): boolean =>
+export const isLength = ({ kind }: Pick<GrammarSlot, 'kind'>): boolean =>
   kind === 'string' || kind === 'array' || kind === 'bytes' || kind === 'records'
 
-const grammars = new Map<string, Slot | undefined>()
+const grammars = new Map<string, GrammarSlot | undefined>()
 
 /** The first slot after the size. Undefined for an unknown API or version. */
-export function grammarOf(spec: FrameSpec): Slot | undefined {
+export function grammarOf(spec: FrameSpec): GrammarSlot | undefined {
   const { side = 'request', apiKey = -1, version = -1 } = spec
   const api = getApi(apiKey)
   if (!api || version < api.versions.lo || version > api.versions.hi) return undefined
@@ -72,10 +72,10 @@ export function grammarOf(spec: FrameSpec): Slot | undefined {
 function createSlot(
   kind: SlotKind,
   path: string,
-  width: Encoding['width'],
-  next: Slot | undefined,
+  width: NumberEncoding['width'],
+  next: GrammarSlot | undefined,
   field?: ResolvedField,
-): Slot {
+): GrammarSlot {
   return {
     kind,
     path,
@@ -89,7 +89,7 @@ function createSlot(
   }
 }
 
-function compileStruct(struct: ResolvedStruct, path: string, next: Slot | undefined): Slot {
+function compileStruct(struct: ResolvedStruct, path: string, next: GrammarSlot | undefined): GrammarSlot {
   const nameOf = ({ name, key }: ResolvedField): string => (path === 'header' ? key.replace('requestApi', 'api') : name)
   return struct.fields.reduceRight(
     (after, field) => compileValue(field.type, field, `${path}.${nameOf(field)}`, after),
@@ -97,14 +97,14 @@ function compileStruct(struct: ResolvedStruct, path: string, next: Slot | undefi
   )
 }
 
-function compileTags({ tagged }: ResolvedStruct, path: string, next: Slot | undefined): Slot {
+function compileTags({ tagged }: ResolvedStruct, path: string, next: GrammarSlot | undefined): GrammarSlot {
   const loop = createSlot('next-tag', path, 0, next)
   const end = createSlot('tag-end', path, 0, loop)
   for (const field of tagged) loop.inner[field.tag] = compileValue(field.type, field, `${path}[].${field.name}`, end)
   return createSlot('gap', path, 0, createSlot('tags', path, 'uvarint', loop))
 }
 
-function compileValue(type: ResolvedType, field: ResolvedField, path: string, next: Slot): Slot {
+function compileValue(type: ResolvedType, field: ResolvedField, path: string, next: GrammarSlot): GrammarSlot {
   switch (type.kind) {
     case 'struct': {
       const first = compileStruct(type.struct, path, next)

@@ -2,22 +2,27 @@
 import { int32At } from '../../bytes/numbers.ts'
 import { LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
 import type { ExplanationCode } from '../diagnosis.ts'
-import { classicWidth, type Encoding, isLength, type Slot } from './grammar.ts'
+import { classicWidth, type NumberEncoding, isLength, type GrammarSlot } from './grammar.ts'
 
-export interface Mistake {
+export interface EncoderMistake {
   readonly code: ExplanationCode
   /** How unlikely it is, in the points of `plausibility`. */
   readonly cost: number
   /** False for a slot in which it cannot occur. */
-  readonly encode: (slot: Slot) => Partial<Encoding> | false
+  readonly encode: (slot: GrammarSlot) => Partial<NumberEncoding> | false
   /** The number that was meant, if it is not the one written, which ends at `end`. NaN rules the mistake out. */
-  readonly intended?: (written: number, slot: Slot, bytes: Uint8Array, end: number) => number
+  readonly intended?: (written: number, slot: GrammarSlot, bytes: Uint8Array, end: number) => number
 }
 
-type Rule = Mistake['encode']
-type Scope = (slot: Slot) => boolean
+type Rule = EncoderMistake['encode']
+type Scope = (slot: GrammarSlot) => boolean
 
-const mistake = (code: ExplanationCode, cost: number, encode: Rule, intended?: Mistake['intended']): Mistake => ({
+const mistake = (
+  code: ExplanationCode,
+  cost: number,
+  encode: Rule,
+  intended?: EncoderMistake['intended'],
+): EncoderMistake => ({
   code,
   cost,
   encode,
@@ -54,7 +59,7 @@ const zigzag =
     isCompact(slot) && { width: 'varint', plus }
 
 /** Mistakes that an encoder makes in every slot of a kind. */
-export const SYSTEMATIC: readonly Mistake[] = [
+export const SYSTEMATIC: readonly EncoderMistake[] = [
   mistake('tags-missing-everywhere', 8, noTags),
   mistake('tags-missing-everywhere', 9, only(inBody, noTags)),
   mistake('tags-missing-everywhere', 10, only(inElements, noTags)),
@@ -84,7 +89,7 @@ export const SYSTEMATIC: readonly Mistake[] = [
   ),
 ]
 
-const OTHER_LENGTHS: readonly (readonly [cost: number, Partial<Encoding>])[] = [
+const OTHER_LENGTHS: readonly (readonly [cost: number, Partial<NumberEncoding>])[] = [
   [12, { width: 'uvarint', plus: 0 }],
   [12, { width: 2, plus: 0 }],
   [12, { width: 4, plus: 0 }],
@@ -96,7 +101,7 @@ const OTHER_LENGTHS: readonly (readonly [cost: number, Partial<Encoding>])[] = [
 ]
 
 /** Mistakes in one slot. Of those that encode a slot alike, the first names it. */
-const LOCAL: readonly Mistake[] = [
+const LOCAL: readonly EncoderMistake[] = [
   mistake('header-tags-missing', 5, only(inHeader, noTags)),
   mistake('header-tags-surplus', 5, only(inHeader, addedTags)),
   mistake(
@@ -160,10 +165,10 @@ const LOCAL: readonly Mistake[] = [
   ),
 ]
 
-const bySlot = new WeakMap<Slot, readonly Mistake[]>()
+const bySlot = new WeakMap<GrammarSlot, readonly EncoderMistake[]>()
 
 /** The local mistakes that can occur in a slot. */
-export function mistakesIn(slot: Slot): readonly Mistake[] {
+export function mistakesIn(slot: GrammarSlot): readonly EncoderMistake[] {
   const cached = bySlot.get(slot)
   if (cached) return cached
   const seen = new Set([Object.values(slot.encoding).join()])

@@ -1,9 +1,9 @@
 /** Searches for one mistake, or two, with which bytes fit their schema. */
 import { type FrameSpec, headerStart } from '../../frame/frame-spec.ts'
 import { hasSwappedSize } from '../possible-specs.ts'
-import { grammarOf, type Slot } from './grammar.ts'
-import { type Mistake, mistakesIn, SYSTEMATIC } from './mistakes.ts'
-import { type Correction, type Subject, Walk } from './walk.ts'
+import { grammarOf, type GrammarSlot } from './grammar.ts'
+import { type EncoderMistake, mistakesIn, SYSTEMATIC } from './mistakes.ts'
+import { type Correction, type WalkContext, Walk } from './walk.ts'
 
 export interface SearchLimits {
   readonly maxSteps: number
@@ -18,13 +18,13 @@ const MAX_PAIRED_COST = 13
 /** No pair is looked for if one mistake of this cost leaves only plausible values. */
 const MAX_COMMON_COST = 10
 /** A second mistake is looked for in this many slots before the one that does not fit. */
-const LOOK_BACK = 40
+const LOOK_BACK_SLOTS = 40
 /** Points against a pair, besides the cost of each mistake. */
 const PAIR_COST = 3
 /** Once a walk is complete, others end when their values are this much less plausible. */
 const PENALTY_MARGIN = 40
 
-export const worthOf = ({ score, cost }: Walk): number => score - cost
+export const netScore = ({ score, cost }: Walk): number => score - cost
 
 /** The corrections of a walk, in the order of the bytes. */
 export function correctionsOf({ corrections }: Walk): Correction[] {
@@ -46,7 +46,7 @@ export function searchRepairs(
   const isExplained = search.complete.some(({ penalty, cost }) => penalty === 0 && cost <= MAX_COMMON_COST)
   if (limits.maxMistakes > 1 && !isExplained) search.tryPairs()
   return {
-    walks: search.complete.sort((a, b) => worthOf(b) - worthOf(a) || b.corrections!.start - a.corrections!.start),
+    walks: search.complete.sort((a, b) => netScore(b) - netScore(a) || b.corrections!.start - a.corrections!.start),
     steps: search.subject.steps,
   }
 }
@@ -65,8 +65,8 @@ class Search {
   readonly #leads: Lead[] = []
 
   constructor(
-    readonly subject: Subject,
-    readonly first: Slot,
+    readonly subject: WalkContext,
+    readonly first: GrammarSlot,
     readonly limits: SearchLimits,
   ) {}
 
@@ -90,7 +90,7 @@ class Search {
       const [mistake] = start.systematic
       if (mistake && end.corrections)
         for (const other of SYSTEMATIC) if (other.code !== mistake.code) tryPair(this.#begin([mistake, other]))
-      this.#branch(start, LOOK_BACK, MAX_PAIRED_COST, tryPair)
+      this.#branch(start, LOOK_BACK_SLOTS, MAX_PAIRED_COST, tryPair)
     }
   }
 
@@ -98,7 +98,7 @@ class Search {
     return this.subject.steps < this.limits.maxSteps
   }
 
-  #begin(systematic: readonly Mistake[]): Walk {
+  #begin(systematic: readonly EncoderMistake[]): Walk {
     const cost = systematic.reduce((sum, mistake) => sum + mistake.cost, 0)
     return new Walk(this.subject, systematic, this.first, headerStart(this.subject.spec), cost)
   }
@@ -129,7 +129,7 @@ class Search {
  * Whether the walk really shows a systematic mistake; in a single slot it would be a local one. Integers decode in
  * either byte order, so they count only together with the size, a length or the API.
  */
-function isShownBy({ corrections, subject }: Walk, mistake: Mistake): boolean {
+function isShownBy({ corrections, context: subject }: Walk, mistake: EncoderMistake): boolean {
   let structural = Number(mistake.code.includes('little-endian') && hasSwappedSize(subject.bytes))
   let values = 0
   for (let one = corrections; one; one = one.previous) {
@@ -144,6 +144,10 @@ function isShownBy({ corrections, subject }: Walk, mistake: Mistake): boolean {
 /** A misaligned walk can go on for long, so the slots where its values stop being plausible come before its last ones. */
 function bySuspicion(trail: readonly Walk[], slots: number): Set<Walk> {
   const peak = trail.reduce((best, { score }, i) => (score >= trail[best]!.score ? i : best), 0)
-  const beforePeak = trail.slice(Math.max(0, peak - LOOK_BACK / 2), peak + 1)
-  return new Set([...trail.slice(-LOOK_BACK / 4).reverse(), ...beforePeak.reverse(), ...trail.slice(-slots).reverse()])
+  const beforePeak = trail.slice(Math.max(0, peak - LOOK_BACK_SLOTS / 2), peak + 1)
+  return new Set([
+    ...trail.slice(-LOOK_BACK_SLOTS / 4).reverse(),
+    ...beforePeak.reverse(),
+    ...trail.slice(-slots).reverse(),
+  ])
 }

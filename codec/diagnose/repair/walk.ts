@@ -1,9 +1,9 @@
 /** Reads bytes by a grammar as if their encoder had made certain mistakes. A walk can be resumed from any slot it has passed. */
 import { unzigzag32, uvarintAt, uvarintSize, varintEnd } from '../../bytes/varint.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
-import { scoreBool, scoreInteger, scoreText, scoreUuid, UNKNOWN_TAG } from '../value-scores.ts'
-import type { Encoding, Slot } from './grammar.ts'
-import { lengthOfBatches, type Mistake } from './mistakes.ts'
+import { scoreBool, scoreInteger, scoreText, scoreUuid, UNKNOWN_TAG_SCORE } from '../value-scores.ts'
+import type { NumberEncoding, GrammarSlot } from './grammar.ts'
+import { lengthOfBatches, type EncoderMistake } from './mistakes.ts'
 
 /** An open array or tag buffer. */
 export interface Loop {
@@ -16,19 +16,19 @@ export interface Loop {
 
 /** A number that has to be rewritten. */
 export interface Correction {
-  readonly slot: Slot
+  readonly slot: GrammarSlot
   readonly loop: Loop | undefined
   readonly start: number
   readonly end: number
   readonly value: number
-  readonly written: Encoding
+  readonly written: NumberEncoding
   /** None for the size of a tagged field, which only follows from other corrections. */
-  readonly mistake: Mistake | undefined
+  readonly mistake: EncoderMistake | undefined
   readonly previous: Correction | undefined
 }
 
 /** What all walks over the same bytes share. */
-export interface Subject {
+export interface WalkContext {
   readonly bytes: Uint8Array
   readonly spec: FrameSpec
   /** A walk ends when implausible values have cost more than this. */
@@ -37,9 +37,9 @@ export interface Subject {
 }
 
 /** Points for records that are exactly some batches. */
-const BATCHES = 40
+const BATCHES_BONUS = 40
 /** A null array means "all" in several APIs, and an empty one "none". */
-const CHANGED_MEANING = 6
+const CHANGED_MEANING_COST = 6
 
 export class Walk {
   loop: Loop | undefined
@@ -51,16 +51,16 @@ export class Walk {
   penalty = 0
 
   constructor(
-    readonly subject: Subject,
-    readonly systematic: readonly Mistake[],
-    public slot: Slot | undefined,
+    readonly context: WalkContext,
+    readonly systematic: readonly EncoderMistake[],
+    public slot: GrammarSlot | undefined,
     public offset: number,
     /** The cost of the mistakes. */
     public cost: number,
   ) {}
 
   fork(): Walk {
-    const copy = new Walk(this.subject, this.systematic, this.slot, this.offset, this.cost)
+    const copy = new Walk(this.context, this.systematic, this.slot, this.offset, this.cost)
     copy.loop = this.loop
     copy.corrections = this.corrections
     copy.growth = this.growth
@@ -75,23 +75,23 @@ export class Walk {
       trail?.push(this.fork())
       if (!this.step()) return false
     }
-    return this.offset === this.subject.bytes.length
+    return this.offset === this.context.bytes.length
   }
 
   /** Reads one slot, with a local mistake if one is given. False if the bytes do not fit. */
-  step(local?: Mistake): boolean {
+  step(local?: EncoderMistake): boolean {
     const slot = this.slot!
-    this.subject.steps++
+    this.context.steps++
     this.slot = slot.next
     if (slot.kind === 'next-element' || slot.kind === 'next-tag') return this.#iterate(slot)
     if (slot.kind === 'tag-end') return this.#endTag(slot)
     const value = local || this.systematic.length > 0 ? this.#readMistaken(slot, local) : this.#read(slot.encoding)
-    return !Number.isNaN(value) && this.#accept(slot, value) && this.penalty <= this.subject.maxPenalty
+    return !Number.isNaN(value) && this.#accept(slot, value) && this.penalty <= this.context.maxPenalty
   }
 
   /** NaN if the number is truncated. */
-  #read({ width, plus, littleEndian }: Encoding): number {
-    const { bytes } = this.subject
+  #read({ width, plus, littleEndian }: NumberEncoding): number {
+    const { bytes } = this.context
     const start = this.offset
     if (typeof width !== 'number') {
       const raw = this.#readUvarint()
@@ -108,7 +108,7 @@ export class Walk {
   }
 
   #readUvarint(): number {
-    const { bytes } = this.subject
+    const { bytes } = this.context
     const start = this.offset
     const end = varintEnd(bytes, start, bytes.length, 5)
     if (end < 0) return NaN
@@ -116,10 +116,10 @@ export class Walk {
     return uvarintAt(bytes, start)
   }
 
-  #readMistaken(slot: Slot, local: Mistake | undefined): number {
-    const { offset: start, subject } = this
+  #readMistaken(slot: GrammarSlot, local: EncoderMistake | undefined): number {
+    const { offset: start, context } = this
     let written = slot.encoding
-    let mistake: Mistake | undefined
+    let mistake: EncoderMistake | undefined
     for (const one of local ? [...this.systematic, local] : this.systematic) {
       const change = one.encode(slot)
       if (!change) continue
@@ -132,13 +132,13 @@ export class Walk {
     const literalEnd = this.offset
     this.offset = start
     let value = this.#read(written)
-    if (local?.intended && !Number.isNaN(value)) value = local.intended(value, slot, subject.bytes, this.offset)
+    if (local?.intended && !Number.isNaN(value)) value = local.intended(value, slot, context.bytes, this.offset)
     const isSameWidth = this.offset === literalEnd
     const fillsNull = slot.nullable && slot.kind !== 'records' && literal === -1 && value === 0
     if (isSameWidth && (value === literal || fillsNull)) return local ? NaN : literal
     const { width, plus } = slot.encoding
     if (Number.isNaN(value) || (written.width !== width && !fitsWidth(value, width))) return NaN
-    if (local) this.cost += local.cost + (fillsNull && slot.kind === 'array' ? CHANGED_MEANING : 0)
+    if (local) this.cost += local.cost + (fillsNull && slot.kind === 'array' ? CHANGED_MEANING_COST : 0)
     this.growth += (typeof width === 'number' ? width : uvarintSize(value + plus)) - (this.offset - start)
     this.corrections = {
       slot,
@@ -153,8 +153,8 @@ export class Walk {
     return value
   }
 
-  #accept(slot: Slot, value: number): boolean {
-    const { bytes, spec } = this.subject
+  #accept(slot: GrammarSlot, value: number): boolean {
+    const { bytes, spec } = this.context
     switch (slot.kind) {
       case 'integer':
         if (slot.inHeader && slot.name !== 'correlationId')
@@ -175,10 +175,10 @@ export class Walk {
     }
   }
 
-  #acceptLength({ kind, nullable }: Slot, length: number): boolean {
+  #acceptLength({ kind, nullable }: GrammarSlot, length: number): boolean {
     const {
       offset,
-      subject: { bytes },
+      context: { bytes },
     } = this
     if (length < (nullable ? -1 : 0) || length > bytes.length - offset) return false
     if (kind === 'array' || kind === 'tags') {
@@ -187,12 +187,12 @@ export class Walk {
     }
     if (length <= 0) return true
     this.offset += length
-    if (kind === 'records') return this.#rate(lengthOfBatches(bytes, offset) === length ? BATCHES : -6)
+    if (kind === 'records') return this.#rate(lengthOfBatches(bytes, offset) === length ? BATCHES_BONUS : -6)
     const points = scoreText(bytes, offset, this.offset)
     return this.#rate(kind === 'string' ? points : Math.max(0, points))
   }
 
-  #iterate(slot: Slot): boolean {
+  #iterate(slot: GrammarSlot): boolean {
     const { index, count, outer } = this.loop!
     this.loop = outer
     if (index + 1 >= count) return true
@@ -209,14 +209,14 @@ export class Walk {
     if (known)
       this.loop = { index: index + 1, count, outer, tagged: { sizeAt, start: this.offset, growth: this.growth } }
     else this.offset += size
-    return this.offset <= this.subject.bytes.length && this.#rate(known ? 0 : UNKNOWN_TAG)
+    return this.offset <= this.context.bytes.length && this.#rate(known ? 0 : UNKNOWN_TAG_SCORE)
   }
 
   /** The size of a tagged field must be that of its value, as it was written or as it is corrected. */
-  #endTag(slot: Slot): boolean {
+  #endTag(slot: GrammarSlot): boolean {
     const { loop } = this
     const { sizeAt, start, growth } = loop!.tagged!
-    const size = uvarintAt(this.subject.bytes, sizeAt)
+    const size = uvarintAt(this.context.bytes, sizeAt)
     const value = this.offset - start + this.growth - growth
     if (size === value) return true
     this.growth += uvarintSize(value) - (start - sizeAt)
@@ -240,5 +240,5 @@ export class Walk {
   }
 }
 
-const fitsWidth = (value: number, width: Encoding['width']): boolean =>
+const fitsWidth = (value: number, width: NumberEncoding['width']): boolean =>
   typeof width === 'number' ? Math.abs(value + 0.5) <= 2 ** (8 * width - 1) && (width > 0 || value === 0) : value >= -1
