@@ -1,16 +1,16 @@
-/** A text that was changed before it is read; places in it are given as those of the pasted text. */
+/** Edits a text before it is parsed, and maps offsets in the result back to the pasted text. */
 import type { Range } from '../bytes/range.ts'
 import { lastNotAfter } from './last-not-after.ts'
 import type { InputProblem, InputSkip, ParsedInput, SkipReason } from './parsed-input.ts'
 import { Skips } from './recovery.ts'
 import { Source } from './source.ts'
 
-/** Other characters in place of a range. */
+/** Replaces the range from `start` to `end` with `by`. */
 export interface TextChange {
   readonly start: number
   readonly end: number
   readonly by: string
-  /** Why words were removed that the result has to name; otherwise they are prose. */
+  /** The reason to report for removed text. The default is `prose`. */
   readonly why?: SkipReason
 }
 
@@ -19,11 +19,11 @@ export interface ChangedText {
   readonly text: string
   /** The offset in the original text of an offset in this one. */
   readonly original: (offset: number) => number
-  /** Words that are not in the new text, and that the result has to name. */
+  /** Removed text that the result must report as skipped. */
   readonly removed?: readonly TextChange[]
 }
 
-/** The text with changes, which are in order. */
+/** Applies the changes, which must be in order. */
 export function changed(text: string, changes: readonly TextChange[]): ChangedText {
   const parts: string[] = []
   /** Where each part begins in the new text, and how much more text is before it in the original. */
@@ -47,7 +47,7 @@ export function changed(text: string, changes: readonly TextChange[]): ChangedTe
   return { text: parts.join(''), original: (offset) => offset + (taken[lastNotAfter(starts, offset)] ?? 0) }
 }
 
-/** The same skip with its place in the original text. */
+/** Maps a skipped range back to the original text. */
 export function skipIn(source: Source, { original }: ChangedText, skip: InputSkip): InputSkip {
   const start = original(skip.start)
   const end = original(Math.max(skip.start, skip.end - 1)) + 1
@@ -56,7 +56,7 @@ export function skipIn(source: Source, { original }: ChangedText, skip: InputSki
   return { ...skip, start, end, text, ...source.place(start) }
 }
 
-/** The same problem with its place in the original text. */
+/** Maps a problem's position back to the original text. */
 export function problemIn(source: Source, { original }: ChangedText, problem: InputProblem): InputProblem {
   const offset = original(problem.offset)
   return { ...problem, offset, ...source.place(offset) }
@@ -77,7 +77,7 @@ function spansIn({ original }: ChangedText, { chunks, documents }: Found): Omit<
   return { chunks: chunks.map(move), ...(documents && { documents: documents.map(move) }) }
 }
 
-/** Reads a text after its changes, if it has any, and gives all places as those before them. */
+/** Parses the edited text, if there is one, and maps all positions back to the original. */
 export function readChanged<T extends Answer | undefined>(
   source: Source,
   text: ChangedText | undefined,

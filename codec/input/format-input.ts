@@ -1,4 +1,7 @@
-/** The sentences about pasted text: what could not be read and what to do, what was skipped, what a text without bytes says. */
+/**
+ * The messages about pasted text: what could not be read and what to do, what was skipped, what a text without bytes
+ * says.
+ */
 import { quotedText, visibleText } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
 import type {
@@ -16,7 +19,7 @@ const quoted = (token: string): string => quotedText(token, 40)
 
 const GET_BYTES = 'To get the bytes, run the client through "wirescope tap", or capture its traffic with tcpdump'
 
-/** Sentences by code. The place is written before them. */
+/** The message for each code. Line and column are put before it. */
 const PROBLEMS: Record<InputProblemCode, (problem: InputProblem) => string> = {
   empty: () => 'The input is empty. Paste hex, a dump, base64 or a byte literal',
   'no-bytes': ({ actual, mentions }) =>

@@ -111,7 +111,7 @@ const refuseKeys: FormReader = (source) => {
   )
 }
 
-/** Readers of texts that are read as they are, because their quotation marks or line breaks have a meaning. */
+/** Readers that get the text unedited, because its quotes and line breaks are significant. */
 export const VALUE_READERS: readonly FormReader[] = [
   readStrace,
   readFieldRows,

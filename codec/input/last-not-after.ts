@@ -1,4 +1,4 @@
-/** Finds places in ascending numbers. */
+/** Binary search in ascending numbers. */
 
 /** The index of the last of `starts`, up to `last`, that is not larger than `value`; 0 where all are. */
 export function lastNotAfter(starts: ArrayLike<number>, value: number, last = starts.length - 1): number {

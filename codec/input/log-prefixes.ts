@@ -1,4 +1,4 @@
-/** Removes what a log writes before the bytes on each line: a time, a level, a name. Digits in it are no bytes. */
+/** Removes the log prefix (time, level, logger) from each line, so that its digits are not read as bytes. */
 import { changed, type ChangedText, type TextChange } from './changed-text.ts'
 import { skipSpace, type Source, trimEnd } from './source.ts'
 
@@ -13,11 +13,10 @@ const HEX = /^(?:0x)?(?:[\da-f]{2})+$/i
 const BASE64 = /^[\w+/-]{2,}={0,2}$/
 /** In a dump, the word before the bytes is an address. */
 const ADDRESS = /^(?:0x)?[\da-f]{4,16}:?$/i
-/** Lines of bytes are as long as a program makes them; shorter words may be any words. */
+/** Wrapped bytes fill their lines. A shorter word could be any word. */
 const SHORTEST_LINE = 16
 const FEWEST_DIGITS = 8
 const STARTS_WITH_DIGITS = /^(?:0x)?(?:[\da-f]{2})+(?!\w)/i
-/** Longer lines are no rows of a log. */
 const LONGEST_LINE = 4000
 
 interface Line {
@@ -26,7 +25,7 @@ interface Line {
   readonly timeEnd: number
   /** Where the bytes begin that are the rest of the line. */
   readonly bytesStart: number
-  /** The text before them, with the same sign for all digits. */
+  /** The prefix with every number replaced by 0, for comparing lines. */
   readonly shape: string
   readonly width: number
   readonly isHex: boolean
@@ -45,7 +44,7 @@ export function withoutLogPrefixes(source: Source): ChangedText | undefined {
   const chosen = isCertain ? hex : linesOfOneWidth(timed.length > 0 ? timed : lines)
   const [first] = chosen
   if (!first) return undefined
-  // Words that are not the same on all lines may say who sent the bytes.
+  // A prefix that varies between lines may say who sent the bytes, so then only the time is removed.
   const same = chosen.length > 1 && chosen.every(({ shape }) => shape === first.shape)
   const removed = chosen.map(({ start, timeEnd, bytesStart }): TextChange => {
     return { start, end: same ? bytesStart : timeEnd, by: '' }

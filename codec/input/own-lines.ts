@@ -14,7 +14,7 @@ const changedBy =
     return changes.length === 0 ? undefined : changed(source.text, changes)
   }
 
-/** The first and the last row of a dump on lines of their own. Undefined for a text where they are. */
+/** Puts the first and last row of a dump on lines of their own. Undefined if they already are. */
 export const withRowsOnOwnLines = changedBy(firstAndLastRows)
 
 /** Long words without the line breaks in them. Undefined for a text without such words. */
@@ -25,11 +25,11 @@ const ADDRESS = /(?:0x)?([\da-f]{4,16}):?(?![\w:-]|`[\da-f])/iy
 const LATER_ADDRESS =
   /(?<=(\w?\W))(?:0x)?([\da-f]{4,16})(:?)(?=(?: <[^<>\n]{1,80}>:)?(\s+)([\da-f\\]{2}|0x[\da-f]|-?\d))/gi
 
-/** The furthest distance between the addresses of two rows. */
+/** The largest difference between the addresses of consecutive rows. */
 const LONGEST_ROW = 512
 const LONGEST_HEAD = 2000
 
-/** Line breaks before the first row of a dump with other words before it, and after its size with other words behind it. */
+/** Inserts a line break before a dump's first row if text precedes it, and after its final address if text follows. */
 function* firstAndLastRows(source: Source): Generator<TextChange> {
   const { text } = source
   let before: Address | undefined
@@ -152,7 +152,7 @@ function* wordsInLines(source: Source): Generator<TextChange> {
   }
 }
 
-/** Whether a word is a number of many digits. Beside it, another one is a cell and not a part of a longer word. */
+/** Whether a word is a long number. A word next to it is then another cell, not part of a wrapped word. */
 function isCell(text: string, start: number, end: number): boolean {
   const digits = text[start] === '-' ? start + 1 : start
   return end - digits >= SHORTEST_CELL && endOfHex(text, digits, end) === end

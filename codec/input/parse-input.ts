@@ -1,4 +1,11 @@
-/** Turns pasted text into bytes: recognises its form, or uses the one that was chosen. The entry to this folder. */
+/**
+ * Turns pasted text into bytes. The entry to this folder.
+ *
+ * Text is first cleaned of what copying added: terminal colours, quote marks, comments, line numbers, log prefixes.
+ * Each step is a `ChangedText`, which maps positions back to the pasted text. Then the chosen form's reader runs, or
+ * all readers are tried in the order of forms.ts. To add a form, name it in parsed-input.ts and register its
+ * `FormReader` in forms.ts.
+ */
 import { changed, type ChangedText, readChanged, type TextChange } from './changed-text.ts'
 import { isWordPart, skipSpace, Source } from './source.ts'
 import { inexactRows } from './dumps/inexact-rows.ts'
@@ -24,8 +31,6 @@ import { readToolOutput } from './tools/tool-output.ts'
 import { readAround } from './unread.ts'
 import { findApiMentions } from './words/api-mentions.ts'
 
-// Strings that hold text with a string of bytes in it, as a log of JSON does: `{"msg": "got b'\\x00\\x15'"}`.
-
 /** An escape that gives a byte by its number, with its backslash escaped again. */
 const NESTED = /\\\\(?:x[\da-f]{2}|u00|u\{|[0-3][0-7]{2}|0)/i
 /** A quotation mark that is still open at the end. */
@@ -36,7 +41,10 @@ const PREFIX = /(?:^|\W)[bB]$/
 const FIRST_ROW = /(?:^|\W|\\[nt])(?:0x)?0{4,16}[:|│]?\s+(?:[\da-f]{2}|\\)/i
 const ESCAPES: Partial<Record<string, string>> = { n: '\n', t: '\t', r: '' }
 
-/** Undefined for a text without such strings. The escapes are resolved once, so that the inner string is left. */
+/**
+ * Unescapes strings that contain another string of bytes, as JSON logs do: `{"msg": "got b'\\x00\\x15'"}`. Removes one
+ * level. Undefined if there are none.
+ */
 function withoutNesting({ text }: Source): ChangedText | undefined {
   if (!NESTED.test(text)) return undefined
   const changes: TextChange[] = []
@@ -55,7 +63,7 @@ function withoutNesting({ text }: Source): ChangedText | undefined {
   return changes.length === 0 ? undefined : changed(text, changes)
 }
 
-/** The changes that make a string what it says. */
+/** The changes that unescape one string. */
 function resolved(text: string, at: number, extent: Extent, inner: string): TextChange[] {
   const { innerStart, innerEnd, end } = extent
   const before = inner.slice(0, NESTED.exec(inner)!.index)
@@ -81,14 +89,12 @@ function resolved(text: string, at: number, extent: Extent, inner: string): Text
   ]
 }
 
-// Removes the numbers before the lines of a text, and before the items of a list: `1) 0x00, 0x15`. They are no bytes.
-
-/** Bytes and addresses have zeros before a small number. */
+/** A line number. Unlike bytes and addresses, it has no leading zeros. */
 const NUMBER = /^(0|[1-9]\d{0,8})(?:([.)])(?=\s)|[:|](?=\s)|\t)/
 /** The numbers of a table with one row are values. */
 const HAS_NUMBERS = /^[ \t]{0,20}[01](?:[:.)|]|\t.*\n\s*\S)/m
 
-/** Undefined for a text without such numbers. */
+/** Removes line numbers and list numbering, such as in `1) 0x00, 0x15`. Undefined if there are none. */
 function withoutLineNumbers(source: Source): ChangedText | undefined {
   const { text } = source
   if (!HAS_NUMBERS.test(text)) return undefined
@@ -112,14 +118,12 @@ function withoutLineNumbers(source: Source): ChangedText | undefined {
   return isSure ? { ...changed(text, removed), removed } : undefined
 }
 
-// Removes what was added to a text while it was copied: terminal colours, marks of a quoted answer, Markdown fences.
-
 const ESCAPE = '\u001b'
 /** Codes with parameters such as colours, titles, and the single letters that choose characters. */
 const TERMINAL = `${ESCAPE}(?:\\[[0-?]{0,99}[ -/]{0,9}[@-~]|\\][^\\u0007${ESCAPE}\\n]{0,999}\\u0007|[()][0-9A-Z])`
 const FENCE =
   '^[ \\t]{0,9}(?:> ?)*(?:`{3,9}|~{3,9})[\\w+-]{0,14}[ \\t]{0,9}$|(?<![^\\s(:])`{3,9}|`{3,9}(?![^\\s).,;:!?])'
-/** Also with the initials of who wrote it, and an arrow. */
+/** The `>` of a quoted reply, perhaps after the author's initials or as an arrow. */
 const ANSWERED = '(?:[A-Za-z]{1,9}|[-=]{1,2})?> ?'
 const QUOTE = `^[ \\t]{0,9}(?:${ANSWERED})+`
 const WITHOUT_QUOTE = new RegExp(`^[ \\t]*(?!${ANSWERED})\\S`, 'm')
@@ -128,8 +132,8 @@ const COMMENT = '^[ \\t]{0,9}(?:#|//) ?'
 const BYTEA = '(?<![\\w\\\\]|\\b[bB][\'"])\\\\{1,2}x(?=00(?:[\\da-fA-F]{2}){7,}(?![\\w\\\\]))'
 
 /**
- * A quoted answer has the mark on every line, or on several below each other. Marks of both directions say who sent the
- * bytes.
+ * A quoted reply has `>` on every line, or on several consecutive ones. If there is also `<`, the marks say who sent
+ * the bytes.
  */
 const isQuoted = (text: string): boolean =>
   text.includes('>') && (!WITHOUT_QUOTE.test(text) || (/^>.*\n>/m.test(text) && !/^[ \t]*</m.test(text)))
@@ -147,7 +151,10 @@ function marksIn(text: string): RegExp | undefined {
   return marks.length === 0 ? undefined : new RegExp(marks.join('|'), 'gm')
 }
 
-/** Undefined for a text without marks. */
+/**
+ * Removes what copying added: terminal colours, the marks of a quoted reply, Markdown fences. Undefined if there are
+ * none.
+ */
 function withoutMarks({ text }: Source): ChangedText | undefined {
   const marks = marksIn(text)
   if (!marks) return undefined
@@ -246,7 +253,7 @@ function parseText(source: Source, form: InputForm | undefined): ParsedInput | I
   return unread ? readAround(source, unread, readRest) : readRest(source)
 }
 
-/** With the changes, one after another. */
+/** Applies the clean-up steps in order, then parses. */
 const parseFrom = (
   source: Source,
   form: InputForm | undefined,

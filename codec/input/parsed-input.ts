@@ -173,7 +173,7 @@ export type SkipReason =
   | 'beyond-limit'
   | 'damaged-record'
 
-/** A part of the text that holds no bytes. Lines and columns begin at 1, offsets at 0; `text` is cut where it is long. */
+/** A part of the text that holds no bytes. Lines and columns begin at 1, offsets at 0. A long `text` is truncated. */
 export interface InputSkip {
   readonly start: number
   readonly end: number
@@ -257,7 +257,7 @@ export type InputProblemCode =
   | 'private-key'
   | 'json-frame'
 
-/** Why a text could not be read, with the place of the token that caused it. `formatInputProblem` has the words. */
+/** Why a text could not be read, with the position of the offending token. `formatInputProblem` makes the message. */
 export interface InputProblem {
   readonly problem: InputProblemCode
   /** The form as which it was read. */

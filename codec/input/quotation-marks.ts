@@ -7,7 +7,10 @@ const OPENING = /(?<!\w)["'`“„‘‚«‹]/
 /** Word processors write these in place of straight marks; guillemets are a language's own marks. */
 const STRAIGHT = { '“„‘‚': /[“”„‟]|[‘’‚‛]/g, '«‹': /[«»]|[‹›]/g }
 
-/** Undefined where the first mark that opens something is straight: others are then part of what it opens. */
+/**
+ * Straightens typographic quotes. Undefined if the first opening quote is straight, because the others are then
+ * content.
+ */
 export function withStraightMarks({ text }: Source): ChangedText | undefined {
   const first = OPENING.exec(text)?.[0] ?? ''
   const marks = Object.entries(STRAIGHT).find(([opening]) => first !== '' && opening.includes(first))?.[1]
@@ -22,7 +25,7 @@ export function withStraightMarks({ text }: Source): ChangedText | undefined {
   )
 }
 
-/** A mark that opens something. One behind `b` and the like belongs to a literal. */
+/** An opening quote. After `b` or a similar prefix it belongs to a literal. */
 const QUOTATION = /(?<!\w)([bBuUL$]?)["'`]/g
 /**
  * A mark before a literal with its own marks: directly, in a call, or behind words. If both have the same marks, an escape
@@ -44,7 +47,7 @@ export function withoutOuterMarks({ text }: Source): ChangedText | undefined {
     const marks = found[1] === '' ? outerMarks(text, at, unclosed) : []
     for (const mark of marks) changes.push({ start: mark, end: mark + 1, by: '' })
     const { end, closed } = quotedExtent(text, at, unclosed)
-    // A mark that has lost its partner is before literals up to the end.
+    // An unclosed outer quote covers the rest of the text.
     if (marks.length === 1) break
     QUOTATION.lastIndex = marks.length > 0 ? marks[1]! + 1 : closed ? end : at + 1
   }
@@ -63,7 +66,7 @@ function withoutMarksAroundCells(text: string): ChangedText | undefined {
   )
 }
 
-/** The place of a mark and of its partner, if literals are between them. */
+/** The offsets of an outer quote and its closing quote, if literals are between them. */
 function outerMarks(text: string, at: number, unclosed: Map<string, number>): number[] {
   OUTER.lastIndex = at
   const outer = OUTER.exec(text)
@@ -83,7 +86,7 @@ function outerMarks(text: string, at: number, unclosed: Map<string, number>): nu
 
 const MARK = /["'`]/g
 
-/** Bytes by their numbers: then `\n` is one of the bytes. */
+/** A numeric escape. In a text that has one, `\n` is a byte and not a line break. */
 export const NUMBERED = /\\(?:x[\da-f]|u00|u\{|[0-3][0-7]{2}|0)/i
 const ESCAPES: Partial<Record<string, string>> = { '\\n': '\n', '\\t': '\t', '\\r': '', '\\"': '"', '\\\\': '\\' }
 
@@ -94,7 +97,7 @@ const ESCAPES: Partial<Record<string, string>> = { '\\n': '\n', '\\t': '\t', '\\
 const LINE_OF_BYTES =
   /(?<!\s\s(?=\\n\s))\\n(?:(?:\\t|[^\w\\"'`]){0,99}(?:0x)?[\da-f]{2}(?:[\da-f]{2}|\b)|\s{1,99}\d{1,3}\b)|[\w+/=]{16}(?:\\r)?\\n[\w+/=]/i
 
-/** The lines of a dump that is one string, as in a log of JSON. */
+/** Restores the line breaks of a dump that was logged as one JSON string. */
 export function withLineBreaks({ text }: Source): ChangedText | undefined {
   if (!LINE_OF_BYTES.test(text) || NUMBERED.test(text.replaceAll('\\\\', ''))) return undefined
   return changed(

@@ -1,4 +1,4 @@
-/** What readers collect while they read a text: bytes with holes, skipped parts, and problems with their place. */
+/** What readers collect from a text: bytes with holes, skipped parts, and problems with their position. */
 import type {
   InputChunk,
   InputDirection,
@@ -38,7 +38,7 @@ export class ByteSink {
     this.tracksSpans = source?.tracksSpans === true
   }
 
-  /** Says where the bytes are that were added since the last call. */
+  /** Records the text range of the bytes added since the last call. */
   locate(start: number, end: number): void {
     const count = Math.min(this.length, this.tracksSpans ? MAX_SPANS : MIN_SPANS)
     while (this.spans.length < 2 * count) this.spans.push(start, end)
@@ -117,7 +117,7 @@ export class Skips {
     else this.#ranges.push({ start, end, why })
   }
 
-  /** The text between two places, without the white space around it. */
+  /** Adds the text between two offsets, without the white space around it. */
   addWords(start: number, end: number, why: SkipReason): void {
     const from = skipSpace(this.#source.text, start, end)
     this.add(from, trimEnd(this.#source.text, from, end), why)

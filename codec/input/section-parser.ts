@@ -29,13 +29,16 @@ export class SectionParser {
   #strace: StraceReader | undefined
   #packets: PacketJoiner | undefined
   readonly #clock = new Clock()
-  /** Whether the section ends inside a dump, and the incomplete frame at which the one before did. */
+  /** Whether the section ends inside a dump. `#carried` is the incomplete frame from the previous section. */
   #endsInDump = false
   #carried: Uint8Array | undefined
 
   constructor(readonly recognise: (text: string, form: InputForm | undefined) => Parsed) {}
 
-  /** How much of some whole lines can be a section: it ends between two dumps, or well inside a long one. */
+  /**
+   * How many characters of these whole lines can form a section. It must end between two dumps, or well inside a long
+   * one.
+   */
   trim(text: string): number {
     this.#endsInDump = false
     // The value of Java's last record can continue on the next line.

@@ -21,7 +21,10 @@ function valueOf(shown: string): number {
   return parseInt(shown.replace(/0x|[^\da-f]/gi, ''), 16)
 }
 
-/** The same, or with the size first and not skipped: the number of bytes shows that it belongs to them. */
+/**
+ * Prepends a size found in the skipped text, if it equals the length of the first chunk. Otherwise returns `read`
+ * itself.
+ */
 export function withSize(source: Source, read: Read): Read {
   const [first, ...others] = read.chunks
   if (!first || areFrames(first.bytes)) return read

@@ -20,19 +20,19 @@ export const isWordPart = (code: number): boolean =>
 export const isSpace = (code: number): boolean =>
   code <= 0x20 || code === 0xa0 || code === 0xfeff || (code >= 0x2000 && code <= 0x200b) || code === 0x3000
 
-/** The first place from `at` on that is not white space, or `end`. */
+/** The first offset from `at` on that is not white space, or `end`. */
 export function skipSpace(text: string, at: number, end: number): number {
   while (at < end && isSpace(text.charCodeAt(at))) at++
   return at
 }
 
-/** The place after the last character before `end` that is not white space, or `start`. */
+/** The offset after the last character before `end` that is not white space, or `start`. */
 export function trimEnd(text: string, start: number, end: number): number {
   while (end > start && isSpace(text.charCodeAt(end - 1))) end--
   return end
 }
 
-/** The place after the run of hexadecimal digits that starts at `at`. */
+/** The offset after the run of hex digits that starts at `at`. */
 export function endOfHex(text: string, at: number, end: number): number {
   while (at < end && hexValue(text.charCodeAt(at)) >= 0) at++
   return at

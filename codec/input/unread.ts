@@ -1,4 +1,4 @@
-/** Parts of a text that are known to hold bytes that cannot be read: the rest is read without them. */
+/** Parses a text around the parts whose bytes are known to be unrecoverable. */
 import type { Range } from '../bytes/range.ts'
 import { changed, readChanged } from './changed-text.ts'
 import type { InputProblem, ParsedInput } from './parsed-input.ts'
@@ -6,7 +6,7 @@ import type { Source } from './source.ts'
 
 export interface Unread {
   readonly parts: readonly Range[]
-  /** The answer if there are no bytes in the rest. */
+  /** The result if the rest has no bytes. */
   readonly problem: InputProblem
 }
 

@@ -4,10 +4,10 @@ import { getApi } from '../catalog/apis.ts'
 const int32At = (bytes: Uint8Array, at: number): number =>
   (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!
 
-/** Whether bytes are only the size of a frame that has so many bytes without it. */
+/** Whether the bytes are just a size prefix with the value `count`. */
 export const isSizeOf = (bytes: Uint8Array, count: number): boolean => bytes.length === 4 && int32At(bytes, 0) === count
 
-/** Where the last whole frame ends that follows from the sizes, from a place where a frame begins. */
+/** Follows the size prefixes from the frame at `from`, and returns where the last whole frame ends. */
 export function endOfFrames(bytes: Uint8Array, from = 0): number {
   let at = from
   while (at + 4 <= bytes.length) {

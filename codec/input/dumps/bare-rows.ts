@@ -1,4 +1,7 @@
-/** Reads what `od -An` prints: rows without addresses, whose cells end in columns of one width, perhaps two rows for the same bytes. */
+/**
+ * Reads the output of `od -An`: rows without addresses, with cells in fixed-width columns. Two rows may show the same
+ * bytes.
+ */
 import { sameBytes } from '../../bytes/byte-arrays.ts'
 import type { InputForm } from '../parsed-input.ts'
 import { ByteSink, type FormReader, type Recovered, Skips } from '../recovery.ts'
@@ -57,7 +60,10 @@ const BIG_ENDIAN: readonly Format[] = [...FORMATS, ...LIKE_HEX]
 
 const ALL: readonly Format[] = [...FORMATS, ...LIKE_HEX, ...BIG_ENDIAN]
 
-/** Rows that are certain: because they give whole frames or the start of a request, or the same bytes twice. */
+/**
+ * Accepts only unambiguous rows: those that give whole frames, the start of a request, or the same bytes in two
+ * formats.
+ */
 export const readBareFrames: FormReader = (source) => {
   const read = (lines: readonly number[]): Recovered => readFrames(source, lines, ALL) ?? readPairs(source, lines)
   const lines = linesOf(source)

@@ -1,4 +1,4 @@
-/** The characters beside the cells of a dump: they show where the cells end and in which order the bytes are. */
+/** The ASCII column of a dump. It shows where the cells end and which byte order they have. */
 import { skipSpace, trimEnd } from '../source.ts'
 
 /** The marks before and after the characters in some dumps. */
@@ -8,7 +8,7 @@ const FRAMES: Partial<Record<string, string>> = { '|': '|', '>': '<', 'â”‚': 'â”
 export const showsBytes = (text: string, from: number, end: number, bytes: Uint8Array): boolean =>
   likeness(text, from, end, bytes) >= 0
 
-/** Marks around a dump that can be behind its last characters. */
+/** Punctuation that may follow the ASCII column when a dump is quoted in other text. */
 const CLOSING = '"\'`)]}>;,'
 const MOST_CLOSING = 3
 
@@ -30,7 +30,7 @@ export function likeness(text: string, from: number, end: number, bytes: Uint8Ar
   return -1
 }
 
-/** Where the characters of these bytes end, if other words follow them on their line; else `end`. */
+/** Where the ASCII column of these bytes ends. Other text may follow it on the line. */
 export function endOfCharacters(text: string, from: number, end: number, bytes: Uint8Array): number {
   const first = skipSpace(text, from, end)
   const framed = FRAMES[text[first]!] === undefined ? 0 : 2

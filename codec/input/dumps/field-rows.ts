@@ -10,8 +10,8 @@ import type { Source } from '../source.ts'
 /** A table that was copied from a page has tabs in place of its marks. */
 const GAP = '[ \\t|`]+'
 /**
- * Offset, bytes, path and type of a field; only offset and bytes where those of the field before go on. Asterisks are in
- * place of secret bytes.
+ * A row has a field's offset, bytes, path and type; a continuation row has only offset and bytes. Asterisks stand for
+ * masked bytes.
  */
 const ROW = new RegExp(
   `^[ \\t|\`]*([\\da-f]{4,16})${GAP}([\\da-f*][\\da-f* ]*[\\da-f*])(?:${GAP}[\\w.[\\]]+${GAP}([\\w\\\\]+)(?![^\\s|]).*|[ \\t]*)$`,
@@ -19,7 +19,7 @@ const ROW = new RegExp(
 )
 /** The first field has such a type. No other dump has these words behind its bytes. */
 const TYPE = /^(?:\w+\\?_)*(?:string|bytes|bool|uuid|u?int\d+|float64|u?varint|varlong)$/
-/** What the command writes before bytes that it decompressed: they are in the frame before, too. */
+/** The CLI's heading for decompressed bytes. The frame before them already contains them. */
 const DERIVED = /^Decompressed: /
 
 export const readFieldRows: FormReader = (source) => {
@@ -48,7 +48,7 @@ export const readFieldRows: FormReader = (source) => {
   return { form: 'fields', chunks: frames.map((frame) => frame.chunk()), skipped: skips.list() }
 }
 
-/** The last line of some words that is not the head of a table. */
+/** The last line of a text that is not a table header. */
 const headingOf = (words: string): string =>
   words
     .split('\n')

@@ -67,13 +67,13 @@ function readAs(source: Source, hint: StyleHint | undefined): Read {
   return { blocks: readBlocks(source, skips, hint), skips }
 }
 
-/** Facts that a dump may not show: what its cells are, the order of the bytes in a word, and the base of the addresses. */
+/** What a dump may leave ambiguous: the kind of its cells, their byte order, and the base of the addresses. */
 const ORDERS: readonly StyleHint[] = [{ little: false }, { little: true }]
 const CELLS: readonly StyleHint[] = [{}, ...ORDERS, { kind: 'decimal' }, { kind: 'octal' }]
 const DOUBTFUL = CELLS.flatMap((cells): StyleHint[] => [cells, { ...cells, radix: 10 }, { ...cells, radix: 8 }]).slice(
   1,
 )
-/** Of longer texts only the order is doubted. */
+/** Longer texts are re-read only with the other byte order. */
 const LONGEST_TO_REPEAT = 1 << 14
 
 /**

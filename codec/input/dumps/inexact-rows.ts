@@ -1,4 +1,6 @@
-/** Rows of `od -a` and `od -f`: they show names or numbers from which the bytes cannot be told, so none are searched in them. */
+/**
+ * Detects rows of `od -a` and `od -f`. The bytes cannot be recovered from them, so they are excluded from the search.
+ */
 import type { Range } from '../../bytes/range.ts'
 import { problemAt } from '../recovery.ts'
 import type { Source } from '../source.ts'
@@ -6,7 +8,7 @@ import type { Unread } from '../unread.ts'
 
 interface Format {
   readonly command: string
-  /** What some row has, and no other text. */
+  /** A pattern that only this format's rows match. */
   readonly sign: RegExp
   readonly cell: string
 }
@@ -24,7 +26,6 @@ const FORMATS: readonly Format[] = [
     cell: '(?: +-?\\d(?:\\.\\d+)?e[-+]\\d+| {3,}-?(?:\\d+(?:\\.\\d+)?|inf|nan))(?![\\w.])',
   },
 ]
-/** Longer lines are no rows. */
 const LONGEST_LINE = 2000
 
 /** Undefined for a text without such rows. */

@@ -4,7 +4,7 @@ import { likeness, showsBytes } from './characters.ts'
 import { type Row, rowAfter } from './row.ts'
 import { bytesIn, characterByte, readRow, type Style } from './style.ts'
 
-/** What the user's choice of a form fixes. */
+/** The parts of a style that follow from the form the user chose. */
 export interface StyleHint {
   readonly kind?: Style['kind']
   readonly little?: boolean
@@ -75,7 +75,10 @@ function kindsOf(row: Row, hint: StyleHint | undefined): Omit<Style, 'radix'>[] 
   return hint?.kind === undefined ? kinds : kinds.filter(({ kind }) => kind === hint.kind)
 }
 
-/** 3 where a style explains the row and the next address fully, less where words are left over, 0 where it is impossible. */
+/**
+ * Scores a style by the row and the next address: 4 if the ASCII column confirms it, 3 for a full match, less if text
+ * is left over, 0 if impossible.
+ */
 function scoreWith(text: string, row: Row, next: Row, squeezed: boolean, style: Style): number {
   const distance = addressOf(next, style.radix) - addressOf(row, style.radix)
   const there = bytesIn(text, row, style)
@@ -89,7 +92,7 @@ function scoreWith(text: string, row: Row, next: Row, squeezed: boolean, style: 
     return distance === there ? 3 : 2
   }
   if ((style.kind === 'octal' || style.kind === 'decimal') && !/^\s*(?:[>|].*)?$/.test(restOf(text, row))) return 0
-  // Nothing else shows the same bytes twice.
+  // An ASCII column that matches the cells is conclusive.
   if (!squeezed && style.unit === 1 && cellsShown(text, row, style) === distance) return 4
   if (squeezed) return distance % there === 0 ? 3 : distance > there ? 1 : 0
   // The last word is padded: the address shows how many of its bytes are real.
@@ -118,7 +121,7 @@ function chained(text: string, rows: readonly Row[], style: Style): number {
 const restOf = (text: string, row: Row): string =>
   text.slice(row.cells.at(-1), Math.min(row.end, row.cells.at(-1)! + 400))
 
-/** Whether more than a space follows the cell that holds the last of so many digits. */
+/** Whether a cell ends after exactly `digits` digits, and a gap separates it from any further digits. */
 function hasGapAfter(text: string, row: Row, digits: number): boolean {
   let left = digits
   for (let i = 0; i < row.cells.length; i += 2) {
@@ -190,7 +193,7 @@ function comesLastFirst(source: Source, first: Row, next: Row | undefined, style
   return lead === 0 ? style.little : lead > 0
 }
 
-/** `xxd -e` aligns the bytes of an unfinished group with the right end of the groups above. Behind `most` cells are characters. */
+/** `xxd -e` right-aligns an incomplete group with the groups above. The ASCII column begins after `maxCells` cells. */
 function hasShortCellToTheRight({ cells, colon, dataStart }: Row, width: number, most: number): boolean {
   // No other tool leaves a gap of that size before a first group that is short.
   if (colon && width < 8 && cells[0]! - dataStart === 9 - width) return true

@@ -23,7 +23,7 @@ export interface Block {
   bad?: Range
 }
 
-/** Zero bytes can be shortened to one `*`; more than this many become a hole. */
+/** A `*` line stands for repeated rows. Beyond this many repeated bytes in all, they become a hole. */
 const MOST_REPEATED = 1 << 26
 
 /** All blocks of a text, in order. */
@@ -85,7 +85,7 @@ function isNear(row: Row, next: Row): boolean {
 const mayStandAlone = (row: Row): boolean =>
   row.colon || (row.words === 0 && parseInt(row.digits, 16) === 0) || /^0+$/.test(row.digits)
 
-/** The next line with an address in the same place. */
+/** The next row with its address in the same position, and whether rows were left out before it. */
 function nextRow(source: Source, row: Row): { next?: Row; squeezed: boolean } {
   let squeezed = false
   for (let line = row.line + 1; line < Math.min(source.lineCount, row.line + 4); line++) {
@@ -240,7 +240,10 @@ class BlockReader {
     return last
   }
 
-  /** How many bytes the row holds where no next address shows it: by its characters, by where full rows end, by its cells. */
+  /**
+   * How many bytes the row holds if no next address says so: judged by its ASCII column, the width of full rows, or its
+   * cells.
+   */
   #size(): number {
     const { style } = this.block
     const there = bytesIn(this.#source.text, this.#row, style)

@@ -34,7 +34,10 @@ export class Row {
     return skipGap(this.#text, this.dataStart, this.end)
   }
 
-  /** Starts and ends of the cells in turn: words of digits up to the first other word. Many rows never need them. */
+  /**
+   * Start and end offset of each cell, as pairs, up to the first word that is not digits. Lazy, because many rows never
+   * need them.
+   */
   get cells(): readonly number[] {
     this.#cells ??= cellsFrom(this.#text, this.dataStart, this.end)
     return this.#cells
@@ -49,7 +52,7 @@ const BAR = 0x7c
 /** Bars of every kind: `|` and those that hexyl prints. */
 const isBar = (code: number): boolean => code === BAR || code === 0x2502 || code === 0x250a
 
-/** What can be directly behind the last cell of a dump: a mark that closes or ends the text around it. */
+/** Punctuation that may directly follow the last cell when a dump is quoted in other text. */
 const CLOSING = new Set(Array.from('"\'`“”‘’‟«»‹›)]{}<>.;!?*…', (mark) => mark.charCodeAt(0)))
 
 /** White space, or a bar between columns. */

@@ -6,11 +6,11 @@ import type { Row } from './row.ts'
 /** What all rows of one dump have in common. */
 export interface Style {
   readonly kind: 'hex' | 'octal' | 'decimal' | 'binary' | 'characters'
-  /** Digits of a cell; for decimal cells the most that it can have. */
+  /** Digits per cell; the maximum for decimal cells. */
   readonly width: number
   /** Bytes of a whole cell. */
   readonly unit: number
-  /** The last byte of a cell comes first. */
+  /** Whether cells are little-endian. */
   readonly little: boolean
   /** The base of the addresses. */
   readonly radix: 16 | 8 | 10

@@ -4,7 +4,7 @@ import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
 import { hexValue, isDecimal, isSpace, skipSpace, type Source } from '../source.ts'
 import { Tokens } from '../literals/tokens.ts'
 
-/** Without the word, a few digits between angle brackets can be the characters beside a dump. */
+/** Without the word "Buffer", a few digits in angle brackets could be a dump's ASCII column. */
 const INSPECTED = /<(?:(?:Slow|Fast)?Buffer\s(?=[\da-f]{2})|(?=[\da-f]{8}|[\da-f]{2}\s[\da-f]{2}))/gi
 const MORE = /\s{0,8}(?:\.{2,8}|…)\s{0,8}(?:(\d{1,12})\smore\sbytes?)?\s{0,8}/y
 const NAMED =

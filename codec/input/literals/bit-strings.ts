@@ -1,4 +1,7 @@
-/** Reads the bit strings of Erlang and Elixir: `<<0, 21:32, "text", 16#ff>>`, also cut with `...` as IO.inspect does. */
+/**
+ * Reads the bit strings of Erlang and Elixir: `<<0, 21:32, "text", 16#ff>>`, also truncated with `...` as by
+ * IO.inspect.
+ */
 import type { Range } from '../../bytes/range.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import type { InputChunk, InputProblem } from '../parsed-input.ts'
@@ -14,7 +17,7 @@ const COMMENT = /[%#][^\n]*/y
 /** Elixir's operator that joins two bit strings. */
 const JOINT = /\s{0,999}<>\s{0,999}(?=["<])/y
 
-/** Largest size of one segment in bits, so that a short text cannot ask for much memory. */
+/** Limits a segment, so that a short text cannot allocate much memory. */
 const MOST_BITS = 512
 
 export const readBitStrings: FormReader = (source, forced) => {

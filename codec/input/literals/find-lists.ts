@@ -21,7 +21,7 @@ export interface NumberList {
 export interface Traits {
   /** How many have a prefix for their base, such as 0x. */
   readonly based: number
-  /** Digits of the longest and of the shortest value with a prefix. */
+  /** The largest and smallest number of digits among the values with a hex prefix. */
   readonly longest: number
   readonly shortest: number
   /** Some value without a prefix has a letter from a to f. */

@@ -7,8 +7,6 @@ import { areFrames } from '../whole-frames.ts'
 import { findLists, type NumberList, type Traits } from './find-lists.ts'
 import { Tokens } from './tokens.ts'
 
-// The words before a list of numbers, which show the language of a literal.
-
 /** The first pattern that fits the text directly before the bracket gives the form. */
 const LANGUAGES: readonly { readonly form: InputForm; readonly before: RegExp; readonly bracket: string }[] = [
   { form: 'follow-c-arrays', before: /\bpeer\d+_\d+\s*\[\s*\d*\s*\]\s*=\s*$/, bracket: '{' },

@@ -1,11 +1,11 @@
-/** A message of a log line at the version of its frame. */
+/** Reduces a logged message to the fields of its frame's version. */
 import { MISSING_REST } from '../../message/missing.ts'
 import type { ResolvedStruct, ResolvedType, Value } from '../../schema/types.ts'
 
 /** A message as it was read, with the fields of all versions. */
 export type Fields = Record<string, Value>
 
-/** The fields that the version has. Where the text was cut, the rest is missing; other missing fields have their default. */
+/** The fields of this version. Those after a truncation are marked as missing; other absent ones get their default. */
 export function atVersion(struct: ResolvedStruct, fields: Fields, open?: ReadonlySet<Fields>): Value {
   const value: Fields = {}
   for (const { key, type, default: other } of [...struct.fields, ...struct.tagged]) {

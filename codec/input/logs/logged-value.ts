@@ -37,7 +37,9 @@ export const readLogged = (
 const NO_FIT = new Error('does not fit')
 const ENDED = new Error('the text ends')
 
-/** What is usually behind a message, after one more bracket of Kroxylicious: only marks, a sign of another text, or words. */
+/**
+ * What usually follows a message, after Kroxylicious' extra bracket: the end of the line, punctuation, or more words.
+ */
 const USUAL = /\)?(?:$|[^\w',)\]]|[^\w\s]{1,40}$|, \w+ )/my
 const ANYTHING = /(?:)/y
 
@@ -58,9 +60,9 @@ const ATTEMPTS: readonly Attempt[] = [
   { behind: USUAL, inLines: true },
 ]
 
-/** The end of a text that was cut, perhaps inside a name or a number. */
+/** The end of a truncated text, perhaps inside a name or a number. */
 const END = /[\w, =([-]{0,80}?(?:$|\n|\.{2,}|…|[[(<]?truncated)/iy
-/** Other readings of the quotes in a line that are tried. */
+/** How many ways of pairing the quotes in a line are tried. */
 const MOST_TRIES = 50
 const LONGEST_STRING = 70_000
 
@@ -133,7 +135,7 @@ class Reader {
     return behind.test(this.#text)
   }
 
-  /** Nothing that is allowed is here. */
+  /** Unexpected text: either the line is truncated here, or it does not fit the schema. */
   #fail(): never {
     END.lastIndex = this.#at
     throw this.#at >= this.#limit || END.test(this.#text) ? ENDED : NO_FIT
@@ -224,7 +226,7 @@ class Reader {
     }
   }
 
-  /** A number at the end of a text that was cut may have had more digits. */
+  /** A number at the end of a truncated text may have had more digits. */
   #number(pattern: RegExp): string {
     const [number] = this.#need(pattern)
     if (!/[,)\]]/.test(this.#text[this.#at] ?? '')) this.#fail()
@@ -268,7 +270,7 @@ class Reader {
     return text === 'REDACTED' ? missing() : text
   }
 
-  /** The first mark after which the text goes on as it must; a later one if the line did not fit with it. */
+  /** Finds the first `mark` that valid text follows, skipping those that earlier tries ruled out. */
   #endBefore(mark: string, follows: Follows): number {
     const start = this.#at
     let refused = this.#refused.get(start) ?? 0

@@ -14,8 +14,6 @@ import { isSpace, type Source } from '../source.ts'
 import { atVersion } from './at-version.ts'
 import { type LoggedValue, readLogged } from './logged-value.ts'
 
-// Log lines that a mail program or a terminal broke into several lines.
-
 /** What a line break replaces, by the character before it. */
 type Joint = (before: string) => string
 
@@ -24,10 +22,10 @@ const AT_SPACES: Joint = () => ' '
 /** Terminals break them anywhere. A space at the end of a line can be lost; the client prints one after these marks. */
 const ANYWHERE: Joint = (before) => (before === ',' || before === ':' ? ' ' : '')
 
-/** Mail programs make no longer lines. */
+/** Mail programs wrap at this width or below. */
 const LONGEST_IN_MAIL = 100
 
-/** The text as one line, in each way in which it can have been broken, the more likely one first. */
+/** Undoes the line wrapping of a mail program or a terminal. Yields both variants, the more likely one first. */
 function* withoutLines({ text }: Source): Generator<ChangedText> {
   if (!text.includes('\n')) return
   for (const joint of isFromTerminal(text) ? [ANYWHERE, AT_SPACES] : [AT_SPACES, ANYWHERE]) {
@@ -49,7 +47,7 @@ function isFromTerminal(text: string): boolean {
   return widest > LONGEST_IN_MAIL || widths.filter((width) => width === widest).length * 2 >= widths.length
 }
 
-// Reads the only message that Kafka's client prints as a summary, because of its records: `{acks=-1,timeout=30000,partitionSizes=[...]}`.
+// The Java client logs only a summary of a ProduceRequest: `{acks=-1,timeout=30000,partitionSizes=[...]}`.
 
 const SUMMARY = /\{acks=(-?\d+), ?timeout=(-?\d+), ?partitionSizes=\[([^\]]*)\]\}/y
 /** The topic's id since version 13, its name, the partition, and the size of its records. */
@@ -79,14 +77,12 @@ function readProduceSummary(text: string, at: number, before: string): LoggedVal
   return { value, end: SUMMARY.lastIndex }
 }
 
-// Log lines as the client printed them: before JSON, a web page or a chat wrote their quotation marks in another way.
-
 const ENTITIES: Partial<Record<string, string>> = { quot: '"', apos: "'", amp: '&', lt: '<', gt: '>', nbsp: ' ' }
 const ESCAPES: Partial<Record<string, string>> = { n: '\n', r: '', t: '\t', b: '\b', f: '\f' }
 
-/** One way to write characters. */
+/** One way in which JSON, a web page or a chat rewrites the characters of a log line. */
 interface Writing {
-  /** What a text has only if it is written in this way. */
+  /** Matches only text that was rewritten in this way. */
   readonly sign: RegExp
   readonly characters: RegExp
   readonly read: (character: string) => string
@@ -120,7 +116,7 @@ const WRITINGS: readonly Writing[] = [
 
 const fromCode = (code: number): string => (code <= 0x10ffff ? String.fromCodePoint(code) : '')
 
-/** Undefined for a text that is as it was printed. */
+/** Restores the characters that the client printed. Undefined if nothing was rewritten. */
 function asPrinted({ text }: Source): ChangedText | undefined {
   const writings = WRITINGS.filter(({ sign }) => sign.test(text))
   if (writings.length === 0) return undefined
@@ -167,7 +163,7 @@ interface Log {
   readonly hasOthers: boolean
 }
 
-/** Some word of a log line that is not broken. */
+/** Shows that the text has a log line, even if it was wrapped. */
 const HINT = /\b(?:apiKey|clientId|correlationId|headerVersion)=/
 
 function readWrapped(source: Source): Log {

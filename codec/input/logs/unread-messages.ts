@@ -1,4 +1,4 @@
-/** Printed messages that could not be read: no bytes are searched in their names and values. */
+/** Finds logged messages that could not be parsed, so that their names and values are not mistaken for bytes. */
 import type { Range } from '../../bytes/range.ts'
 import { problemAt } from '../recovery.ts'
 import type { Source } from '../source.ts'

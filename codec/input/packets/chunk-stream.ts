@@ -1,4 +1,4 @@
-/** The end of a dumped connection's byte stream: it collects what each side sent in chunks. */
+/** The last stage of a dumped connection's byte stream: collects what each side sent into chunks. */
 import { int32At } from '../../bytes/numbers.ts'
 import { type ByteStream, type Origin, otherPeer, type Peer, type PeerClose } from '../../net/byte-stream.ts'
 import { clientByPorts } from '../../net/segment.ts'
@@ -6,7 +6,7 @@ import type { TcpConnection } from '../../net/tcp.ts'
 import type { InputChunk } from '../parsed-input.ts'
 import { ByteSink } from '../recovery.ts'
 
-/** What one side sent before the other did. */
+/** One turn of the conversation: what one side sent before the other sent anything. */
 interface Turn {
   readonly peer: Peer
   readonly sink: ByteSink

@@ -1,4 +1,4 @@
-/** What a dump does not say of a packet in its bytes: the link type and the time. */
+/** Infers what the bytes of a dumped packet do not say: its link type and its time. */
 import { int32At, uint16At } from '../../bytes/numbers.ts'
 import { LINK, PacketParser } from '../../net/packet.ts'
 

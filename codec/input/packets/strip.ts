@@ -72,7 +72,7 @@ export function stripPackets(pieces: readonly Piece[], skips: Skips): Stripped {
     new PacketJoiner(skipsPreludes, (place) => dumped[place]?.piece.sink, views).join(capture, true)
   const read = join(true)
   if (!read.hasTcp) return { chunks: pieces.map(plainChunk), packets: false, ...(isCapture && { capture }) }
-  // A proxy's header without anything after it is what the user asks about.
+  // If a proxy's header is all there is, the user wants to see it.
   const { chunks, payloads, used } = read.chunks.length > 0 ? read : join(false)
   for (const [i, { piece }] of dumped.entries()) {
     const payload = payloads.get(i)

@@ -11,7 +11,7 @@ const PADDING = 0x3d
 const SHORTEST_WORD = 12
 /** A name before its value, such as `throttleTimeMs=`: the mark is no padding. Or a function, such as `decodeBase64(`. */
 const NAME = /^(?:[a-z]{1,30}(?:[A-Z][a-z]{1,30}){1,9}=(?!=)|(?!AA)\w+\()/
-/** Names of variables and paths are seldom longer. */
+/** A word of this length is hardly a variable name or a path. */
 const SURELY_NO_NAME = 80
 
 export const readBase64: FormReader = (source, forced) => {
@@ -63,7 +63,7 @@ export const readFramesInBase64: FormReader = (source) => {
   return found && !('problem' in found) && found.chunks.every(({ bytes }) => areFrames(bytes)) ? found : undefined
 }
 
-/** The only long word, which can also be a name: for a text that says how many bytes there are. */
+/** Reads the only long word, even if it looks like a name. For a text that states the number of bytes. */
 export const readOnlyWord: FormReader = (source) => {
   const found = readWords(source, true)
   return found && !('problem' in found) && found.chunks.length === 1 ? found : undefined

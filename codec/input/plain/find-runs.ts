@@ -15,7 +15,7 @@ export interface Run {
 /** The fewest digits that make a run strong. */
 const SHORTEST_STRONG = 8
 
-/** Ids of 128 bits in decimal digits have 39 of them. */
+/** Longer than any decimal id: 128 bits have 39 digits. */
 const LONGER_THAN_NUMBERS = 40
 
 const JOINTS = new Set([' ', ':', '-', ',', '_', '|', '\t'])
@@ -42,7 +42,7 @@ export function runsOf(source: Source, line: number, before?: Run): Run[] {
   return runs
 }
 
-/** The fewest groups of different lengths that are the fields of a frame and no numbers in a text. */
+/** With this many groups of different lengths, they are a frame's fields rather than numbers in prose. */
 const FEWEST_FIELDS = 4
 
 /** Where the last words of a line start and end, if all have whole bytes: each can be a field, so their lengths differ. */
@@ -140,7 +140,7 @@ function isStrong(text: string, pieces: readonly number[]): boolean {
 /** What can be between the last bytes of a line and the first of the next. */
 const LINE_BREAK = /^[ \t,:|-]{0,9}\r?\n[ \t]{0,40}$/
 
-/** Whether a run is the next line of the one before it: it has several pieces, or no word after a space behind it. */
+/** Whether a run continues the one on the previous line: it has several pieces, or no word follows it. */
 function goesOn(text: string, before: Run, { start, end, pieces }: Pick<Run, 'start' | 'end' | 'pieces'>): boolean {
   if (start - before.end > 60 || !LINE_BREAK.test(text.slice(before.end, start))) return false
   if (pieces[1]! - pieces[0]! > before.pieces[1]! - before.pieces[0]!) return false

@@ -11,7 +11,7 @@ import { isSlipInHex } from './typos.ts'
 const WRAPPER = /^(?:[xXhHb]|hex|HEX|base16|16)?\s*[:=('"#]+\s*/
 const LEAST_DIGITS_TO_BLAME = 8
 
-/** Facts about all runs of digits together. */
+/** Statistics over all runs of digits. */
 class Shape implements HexVisitor {
   runs = 0
   odd = 0

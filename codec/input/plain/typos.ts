@@ -2,7 +2,6 @@
 import { hexValue, isDecimal, isSpace } from '../source.ts'
 import { base64Value } from './base64-decoder.ts'
 
-/** Wrong characters that may be typing errors. */
 const MOST_SLIPS = 2
 const LEAST_DIGITS = 16
 
@@ -14,7 +13,7 @@ export function isSlipInHex(text: string, at: number): boolean {
   while (end < text.length && end - at < 64 && !isSpace(text.charCodeAt(end))) end++
   const word = text.slice(start, end)
   if (!/\d/.test(word) || !/^[\dA-Za-z?]+$/.test(word)) return false
-  // A question about whole bytes, not a digit that nobody could read.
+  // A question mark after whole bytes is punctuation, not an unreadable digit.
   if (text[at] === '?' && at === end - 1 && word.length % 2 === 1) return false
   let digits = 0
   let slips = 0

@@ -28,7 +28,7 @@ interface Descriptor {
 
 /** As `-yy` prints them. */
 const ENDPOINTS = /^<TCP(?:v6)?:\[([\w.:[\]]+:(\d+))->([\w.:[\]]+:(\d+))\]>$/
-/** A first frame that is larger shows nothing without a request header. */
+/** A larger first size is no evidence of Kafka traffic without a request header. */
 const MAX_FIRST_SIZE = 1 << 24
 
 /** Reads consecutive sections of one trace. */

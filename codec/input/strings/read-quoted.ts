@@ -13,8 +13,8 @@ export interface Extent {
 }
 
 /**
- * Finds the end of a literal whose opening quote is at `at`. Somebody who asks about many quotes of a text gives `unclosed`,
- * so that the text behind a quote without a partner is read only once.
+ * Finds the end of the literal whose opening quote is at `at`. To check many quotes of one text, pass the same
+ * `unclosed` cache, so that the text after an unclosed quote is scanned only once.
  */
 export function quotedExtent(text: string, at: number, unclosed?: Map<string, number>): Extent {
   const quote = text[at]!

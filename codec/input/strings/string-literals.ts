@@ -13,7 +13,7 @@ const NUMBERED = /\\(?:x[0-9a-fA-F]|x\{|[0-3][0-7]{2}|u00|u\{|0)/
 const JOINT = /(?:[\s+.&()\\]|(?:#|\/\/)[^\n"'`]{0,200}\n|\/\*[^*"'`]{0,200}\*\/){0,400}(?:[bB]|\$)?/y
 const LONGEST_JOINT = 400
 
-/** What follows a string that was cut when it was printed. */
+/** What follows a string that was truncated when it was printed. */
 const CUT = /^ ?(?:\.{3}|…)(?: ?[[(<]?\+?(\d{1,12})(?: more)? bytes[\])>]?)?/
 
 interface Literal extends Extent {
@@ -78,7 +78,7 @@ function modeOf(
   let hasLatin1 = false
   for (const { innerStart, innerEnd, bytes } of literals) {
     const inner = text.slice(innerStart, innerEnd).replaceAll('\\\\', '')
-    // Rust prints bytes so, Python with `\x00`.
+    // Rust prints a zero byte as `\0`, Python as `\x00`.
     if (bytes && text[innerStart - 1] === '"' && inner.includes('\\0') && !/\\[1-7]/.test(inner)) isOfRust = true
     if (/\\u00/.test(inner)) unicode = true
     if (/\\u\{/.test(inner)) isOfRust = true
@@ -95,7 +95,7 @@ function modeOf(
 const NUMBER = /\\(?:x[\da-f]{2}|[0-3][0-7]{2})/gi
 const PRINTABLE = /\\(?:x[2-7][\da-f]|0[4-7][0-7]|1[0-7]{2})/i
 
-/** Where the last escape ends in a text that also escapes the characters that can be printed: others are then no bytes. */
+/** If even printable characters are escaped, nothing unescaped is a byte: returns where the last escape ends. */
 function endOfEscapes(text: string): number | undefined {
   if (!PRINTABLE.test(text)) return undefined
   const last = Array.from(text.matchAll(NUMBER)).at(-1)
@@ -182,7 +182,9 @@ export const readBareEscapes: FormReader = (source, forced) => {
 /** After the size of a frame comes the zero that API keys and most correlation ids begin with. A schema id seldom ends in one. */
 const REGISTRY_PREFIX = /^\\x00\\x00(?:\\x00\\x00|\\x01\\x8|\\x0[01](?:\\x..|[^\\])(?!\\x00))/
 
-/** Bytes has upper-case escapes, and text as it is. A frame in a sentence is not meant. */
+/**
+ * Whether this is the output of Kafka's `Bytes.toString()`, with upper-case escapes, rather than a frame in a sentence.
+ */
 function isPrintedValue(before: string, printed: string): boolean {
   if (!isEscapedBytes(printed) || /\\x(?:[a-f].|.[a-f])/.test(printed)) return false
   const hasPrefix = REGISTRY_PREFIX.test(printed)

@@ -8,7 +8,7 @@ import { findMember, isNull, type Literal } from './literal.ts'
 import { type PrintedBytes, readByteArray, readBytes } from './printed-bytes.ts'
 import { type Encoding, type Shape, USUAL_MEMBERS } from './shapes.ts'
 
-/** A longer key is worth a look at its bytes. */
+/** A longer key gets a chunk of its own, so that its bytes can be inspected. */
 const MAX_PLAIN_KEY = 256
 
 const isPlainKey = (key: Uint8Array): boolean =>

@@ -38,7 +38,7 @@ export const readSizeInMessage: FormReader = (source, forced) => {
     if (!bare && !ABOUT_SIZES.test(text)) continue
     for (const [, value = ''] of text.matchAll(/(?:^|[^\w.-])(\d{8,10})(?![\w-]|\.\d)/g)) {
       const meaning = Number(value) <= 0x7fffffff ? sizeMeaning(Number(value)) : undefined
-      // A number without such words must have more than four letters as its bytes.
+      // For a bare number, four arbitrary letters are not enough: it must start a known protocol.
       if (meaning && !(bare && meaning.protocol === 'text'))
         facts.push({ name: 'size', value, meaning, line: line + 1 })
     }
