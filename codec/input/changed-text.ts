@@ -3,7 +3,7 @@ import type { Range } from '../bytes/range.ts'
 import { lastNotAfter } from './last-not-after.ts'
 import type { InputProblem, InputSkip, ParsedInput, SkipReason } from './parsed-input.ts'
 import { Skips } from './recovery.ts'
-import { Source } from './source.ts'
+import { SourceText } from './source.ts'
 
 /** Replaces the range from `start` to `end` with `by`. */
 export interface TextChange {
@@ -24,16 +24,16 @@ export interface ChangedText {
 }
 
 /** Applies the changes, which must be in order. */
-export function changed(text: string, changes: readonly TextChange[]): ChangedText {
+export function applyTextChanges(text: string, changes: readonly TextChange[]): ChangedText {
   const parts: string[] = []
   /** Where each part begins in the new text, and how much more text is before it in the original. */
   const starts: number[] = []
-  const taken: number[] = []
+  const shifts: number[] = []
   let from = 0
   let length = 0
   const add = (end: number): void => {
     starts.push(length)
-    taken.push(from - length)
+    shifts.push(from - length)
     parts.push(text.slice(from, end))
     length += end - from
   }
@@ -44,26 +44,26 @@ export function changed(text: string, changes: readonly TextChange[]): ChangedTe
     from = end
   }
   add(text.length)
-  return { text: parts.join(''), original: (offset) => offset + (taken[lastNotAfter(starts, offset)] ?? 0) }
+  return { text: parts.join(''), original: (offset) => offset + (shifts[lastNotAfter(starts, offset)] ?? 0) }
 }
 
 /** Maps a skipped range back to the original text. */
-export function skipIn(source: Source, { original }: ChangedText, skip: InputSkip): InputSkip {
+export function skipIn(source: SourceText, { original }: ChangedText, skip: InputSkip): InputSkip {
   const start = original(skip.start)
   const end = original(Math.max(skip.start, skip.end - 1)) + 1
   // Characters that were replaced by others are shown, those that were removed are not.
   const text = skip.text.length === end - start ? source.text.slice(start, end) : skip.text
-  return { ...skip, start, end, text, ...source.place(start) }
+  return { ...skip, start, end, text, ...source.positionOf(start) }
 }
 
 /** Maps a problem's position back to the original text. */
-export function problemIn(source: Source, { original }: ChangedText, problem: InputProblem): InputProblem {
+export function problemIn(source: SourceText, { original }: ChangedText, problem: InputProblem): InputProblem {
   const offset = original(problem.offset)
-  return { ...problem, offset, ...source.place(offset) }
+  return { ...problem, offset, ...source.positionOf(offset) }
 }
 
 type Found = Pick<ParsedInput, 'skipped' | 'chunks' | 'documents'>
-type Answer = Found | InputProblem
+type ReadResult = Found | InputProblem
 
 /** The spans and ranges of a result, in the original text. */
 function spansIn({ original }: ChangedText, { chunks, documents }: Found): Omit<Found, 'skipped'> {
@@ -78,19 +78,19 @@ function spansIn({ original }: ChangedText, { chunks, documents }: Found): Omit<
 }
 
 /** Parses the edited text, if there is one, and maps all positions back to the original. */
-export function readChanged<T extends Answer | undefined>(
-  source: Source,
+export function readChanged<T extends ReadResult | undefined>(
+  source: SourceText,
   text: ChangedText | undefined,
-  read: (source: Source) => T,
+  read: (source: SourceText) => T,
 ): T {
   if (!text) return read(source)
-  const answer = read(new Source(text.text, source.tracksSpans))
-  if (!answer) return answer
-  if ('problem' in answer) return problemIn(source, text, answer) as T
-  const skipped = answer.skipped.map((skip) => skipIn(source, text, skip))
-  const moved = { ...answer, ...(source.tracksSpans && spansIn(text, answer)) }
+  const result = read(new SourceText(text.text, source.tracksSpans))
+  if (!result) return result
+  if ('problem' in result) return problemIn(source, text, result) as T
+  const skipped = result.skipped.map((skip) => skipIn(source, text, skip))
+  const moved = { ...result, ...(source.tracksSpans && spansIn(text, result)) }
   if (!text.removed) return { ...moved, skipped }
   const removed = new Skips(source)
-  for (const { start, end, why } of text.removed) removed.addWords(start, end, why ?? 'prose')
+  for (const { start, end, why } of text.removed) removed.addTrimmed(start, end, why ?? 'prose')
   return { ...moved, skipped: [...removed.list(), ...skipped].sort((a, b) => a.start - b.start) }
 }

@@ -14,7 +14,7 @@ import { readBase64, readBase64InText, readBrokenBase64, readFramesInBase64, rea
 import { readHexInText } from './plain/hex-in-text.ts'
 import { readDamagedHexLines, readFramesInHex, readPlainHex } from './plain/plain-hex.ts'
 import { type FormReader, problemAt } from './recovery.ts'
-import { behindSize } from './size-apart.ts'
+import { onlyAfterSize } from './size-apart.ts'
 import { readFollowStream } from './streams/follow-stream.ts'
 import { readFollowYaml } from './streams/follow-yaml.ts'
 import { readStrace } from './streams/strace.ts'
@@ -112,7 +112,7 @@ const refuseKeys: FormReader = (source) => {
 }
 
 /** Readers that get the text unedited, because its quotes and line breaks are significant. */
-export const VALUE_READERS: readonly FormReader[] = [
+export const VERBATIM_READERS: readonly FormReader[] = [
   readStrace,
   readFieldRows,
   readRequestLog,
@@ -143,8 +143,8 @@ export const DETECTION_ORDER: readonly FormReader[] = [
   readStringLiterals,
   readBareEscapes,
   readBase64,
-  behindSize(readBase64InText),
-  behindSize(readOnlyWord),
+  onlyAfterSize(readBase64InText),
+  onlyAfterSize(readOnlyWord),
   readHexInText,
   readBrokenBase64,
   readBase64InText,
@@ -198,7 +198,7 @@ const LISTS: readonly InputForm[] = ['decimal-list', 'hex-list']
 const STRINGS: readonly InputForm[] = ['quoted-string', 'json-string']
 
 /** Forms that may have been meant when a text was read as another: tried in this order, and offered where they fit. */
-export const RELATED: Partial<Record<InputForm, readonly InputForm[]>> = {
+export const RELATED_FORMS: Partial<Record<InputForm, readonly InputForm[]>> = {
   hex: ['base64', 'decimal-list', 'xxd', 'hexdump', 'text'],
   'hex-in-text': ['hex', 'base64', 'quoted-string', 'decimal-list'],
   base64: ['hex', 'hex-in-text'],

@@ -1,11 +1,11 @@
 /** Removes the log prefix (time, level, logger) from each line, so that its digits are not read as bytes. */
-import { changed, type ChangedText, type TextChange } from './changed-text.ts'
-import { skipSpace, type Source, trimEnd } from './source.ts'
+import { applyTextChanges, type ChangedText, type TextChange } from './changed-text.ts'
+import { skipSpace, type SourceText, trimEnd } from './source.ts'
 
 /** A date, a time, or both. */
 const TIME =
   /^[["'(]?(?:\d{4}[-/.]\d\d[-/.]\d\d(?:[T ,_]{1,2}\d\d:\d\d(?::\d\d)?(?:[.,:]\d{1,9})?(?: ?(?:Z|UTC|[+-]\d\d:?\d\d))?)?|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:[.,]\d{1,9})?|[012]\d:[0-5]\d:[0-5]\d(?:[.,]\d{1,9})?)(?![\w:])[\])"',;:|]{0,3}(?=\s)/
-const LONGEST_TIME = 60
+const MAX_TIME_LENGTH = 60
 /** tcpdump's line about a packet. It ends in a length, not in bytes, and its time is needed. */
 const PACKET_SUMMARY = /\b(?:IP6?|IPv[46]|ARP|MPLS)\b.* (?:length|tcp):? \d+$/
 
@@ -14,10 +14,10 @@ const BASE64 = /^[\w+/-]{2,}={0,2}$/
 /** In a dump, the word before the bytes is an address. */
 const ADDRESS = /^(?:0x)?[\da-f]{4,16}:?$/i
 /** Wrapped bytes fill their lines. A shorter word could be any word. */
-const SHORTEST_LINE = 16
-const FEWEST_DIGITS = 8
+const MIN_WRAP_WIDTH = 16
+const MIN_HEX_DIGITS = 8
 const STARTS_WITH_DIGITS = /^(?:0x)?(?:[\da-f]{2})+(?!\w)/i
-const LONGEST_LINE = 4000
+const MAX_LINE_LENGTH = 4000
 
 interface Line {
   readonly start: number
@@ -32,7 +32,7 @@ interface Line {
 }
 
 /** Undefined for a text without such lines. */
-export function withoutLogPrefixes(source: Source): ChangedText | undefined {
+export function withoutLogPrefixes(source: SourceText): ChangedText | undefined {
   const lines: Line[] = []
   for (let line = 0; line < source.lineCount; line++) {
     const found = lineOf(source, line)
@@ -40,7 +40,7 @@ export function withoutLogPrefixes(source: Source): ChangedText | undefined {
   }
   const timed = lines.filter(({ start, timeEnd }) => timeEnd > start)
   const hex = timed.filter(({ isHex }) => isHex)
-  const isCertain = hex.reduce((sum, { width }) => sum + width, 0) >= FEWEST_DIGITS
+  const isCertain = hex.reduce((sum, { width }) => sum + width, 0) >= MIN_HEX_DIGITS
   const chosen = isCertain ? hex : linesOfOneWidth(timed.length > 0 ? timed : lines)
   const [first] = chosen
   if (!first) return undefined
@@ -49,12 +49,12 @@ export function withoutLogPrefixes(source: Source): ChangedText | undefined {
   const removed = chosen.map(({ start, timeEnd, bytesStart }): TextChange => {
     return { start, end: same ? bytesStart : timeEnd, by: '' }
   })
-  return { ...changed(source.text, removed), removed }
+  return { ...applyTextChanges(source.text, removed), removed }
 }
 
 /** Lines of the same length, and then one that is shorter. */
 function linesOfOneWidth(lines: readonly Line[]): readonly Line[] {
-  const from = lines.findIndex(({ width }) => width >= SHORTEST_LINE)
+  const from = lines.findIndex(({ width }) => width >= MIN_WRAP_WIDTH)
   const first = lines[from]
   if (!first) return []
   let to = from
@@ -64,12 +64,12 @@ function linesOfOneWidth(lines: readonly Line[]): readonly Line[] {
   return to - from > 1 ? lines.slice(from, to) : []
 }
 
-function lineOf(source: Source, line: number): Line | undefined {
+function lineOf(source: SourceText, line: number): Line | undefined {
   const { text } = source
   const end = trimEnd(text, source.lineStart(line), source.lineEnd(line))
   const start = skipSpace(text, source.lineStart(line), end)
-  if (end - start > LONGEST_LINE) return undefined
-  const head = text.slice(start, Math.min(end, start + LONGEST_TIME))
+  if (end - start > MAX_LINE_LENGTH) return undefined
+  const head = text.slice(start, Math.min(end, start + MAX_TIME_LENGTH))
   const time = TIME.exec(head)
   // Most texts are dumps or only bytes.
   if (!time && STARTS_WITH_DIGITS.test(head)) return undefined

@@ -2,16 +2,16 @@
  * Separates bytes in several lines from the words on their first and last line, such as a label and quotation marks.
  * Readers then find the first row of a dump like its other rows, and a long word in lines as one word.
  */
-import { changed, type ChangedText, type TextChange } from './changed-text.ts'
+import { applyTextChanges, type ChangedText, type TextChange } from './changed-text.ts'
 import { endsWithStar } from './dumps/left-out.ts'
 import { base64Value } from './plain/base64-decoder.ts'
-import { endOfHex, isWordPart, skipSpace, type Source, trimEnd } from './source.ts'
+import { endOfHex, isWordPart, skipSpace, type SourceText, trimEnd } from './source.ts'
 
 const changedBy =
-  (find: (source: Source) => Iterable<TextChange>) =>
-  (source: Source): ChangedText | undefined => {
+  (find: (source: SourceText) => Iterable<TextChange>) =>
+  (source: SourceText): ChangedText | undefined => {
     const changes = [...find(source)]
-    return changes.length === 0 ? undefined : changed(source.text, changes)
+    return changes.length === 0 ? undefined : applyTextChanges(source.text, changes)
   }
 
 /** Puts the first and last row of a dump on lines of their own. Undefined if they already are. */
@@ -26,11 +26,11 @@ const LATER_ADDRESS =
   /(?<=(\w?\W))(?:0x)?([\da-f]{4,16})(:?)(?=(?: <[^<>\n]{1,80}>:)?(\s+)([\da-f\\]{2}|0x[\da-f]|-?\d))/gi
 
 /** The largest difference between the addresses of consecutive rows. */
-const LONGEST_ROW = 512
-const LONGEST_HEAD = 2000
+const MAX_ROW_BYTES = 512
+const MAX_SCANNED_LENGTH = 2000
 
 /** Inserts a line break before a dump's first row if text precedes it, and after its final address if text follows. */
-function* firstAndLastRows(source: Source): Generator<TextChange> {
+function* firstAndLastRows(source: SourceText): Generator<TextChange> {
   const { text } = source
   let before: Address | undefined
   let isStarred = false
@@ -45,7 +45,7 @@ function* firstAndLastRows(source: Source): Generator<TextChange> {
     const isBetween = own && before && following && isNextRow(own, following)
     const at = own
       ? Math.max(endOfSize(text, behind, own, before, isStarred), isBetween ? -1 : nextDump(text, behind, end))
-      : start + addressInside(text.slice(start, Math.min(end, start + LONGEST_HEAD)), following)
+      : start + addressInside(text.slice(start, Math.min(end, start + MAX_SCANNED_LENGTH)), following)
     const isBroken = at > start && at < end
     if (isBroken) yield { start: at, end: at, by: '\n' }
     // A star is between the last row and the size if it repeats that row.
@@ -55,18 +55,18 @@ function* firstAndLastRows(source: Source): Generator<TextChange> {
 }
 
 /** What can follow the size: a mark, or a word that is no cell of any dump. */
-const WORDS_BEHIND = /["'`”’»“)\]{}>,.;?!<*]| (?:\(|<[-=]|\|\s*$|[a-z]{0,9}[g-z][a-z]?)/imy
+const TRAILING_TEXT = /["'`”’»“)\]{}>,.;?!<*]| (?:\(|<[-=]|\|\s*$|[a-z]{0,9}[g-z][a-z]?)/imy
 
 /** The last line of many dumps is the address after the last byte: where that address ends, or -1 for other rows. */
 function endOfSize(text: string, at: number, own: Address, before: Address | undefined, isStarred: boolean): number {
-  WORDS_BEHIND.lastIndex = at
+  TRAILING_TEXT.lastIndex = at
   const isNext = before && (isStarred ? own.value > before.value : isNextRow(before, own))
-  return isNext && WORDS_BEHIND.test(text) ? at : -1
+  return isNext && TRAILING_TEXT.test(text) ? at : -1
 }
 
 /** Where another dump begins behind a quotation mark on the last line of one, or -1. */
 function nextDump(text: string, from: number, end: number): number {
-  const line = text.slice(from, Math.min(end, from + LONGEST_HEAD))
+  const line = text.slice(from, Math.min(end, from + MAX_SCANNED_LENGTH))
   const found = /["'`](?=(?:0x)?0{4,16}:?\s+[\da-f\\]{2})/i.exec(line)
   return found ? from + found.index + 1 : -1
 }
@@ -83,10 +83,10 @@ function addressAt(text: string, at: number): Address | undefined {
 }
 
 const isNextRow = (row: Address, next: Address): boolean =>
-  next.value > row.value && next.value - row.value <= LONGEST_ROW
+  next.value > row.value && next.value - row.value <= MAX_ROW_BYTES
 
 /** The address at the start of a line. */
-const addressOf = (source: Source, line: number): Address | undefined =>
+const addressOf = (source: SourceText, line: number): Address | undefined =>
   line < source.lineCount
     ? addressAt(source.text, skipSpace(source.text, source.lineStart(line), source.lineEnd(line)))
     : undefined
@@ -108,14 +108,14 @@ function addressInside(line: string, following: Address | undefined): number {
 }
 
 /** Shorter words are seldom broken into lines. */
-const SHORTEST_LINE = 16
-const SHORTEST_CELL = 8
+const MIN_WRAP_WIDTH = 16
+const MIN_CELL_DIGITS = 8
 const PADDING = 0x3d
 /** Not a word of letters, unless a quotation mark or a bracket ends it. */
 const ENCODED = /^(?!--).*(?:\d|=|[a-z][A-Z]|[A-Z]{2}|["'`)])/
 
 /** The line breaks in words of hexadecimal or base64 digits that have other words before or after them on their lines. */
-function* wordsInLines(source: Source): Generator<TextChange> {
+function* wordsInLines(source: SourceText): Generator<TextChange> {
   const { text } = source
   for (let line = 0; line + 1 < source.lineCount; line++) {
     const first = line
@@ -123,7 +123,7 @@ function* wordsInLines(source: Source): Generator<TextChange> {
     const start = startOfWord(text, source.lineStart(line), end)
     const width = end - start
     const before = trimEnd(text, source.lineStart(line), start)
-    if (width < SHORTEST_LINE || hasRows(source, line)) continue
+    if (width < MIN_WRAP_WIDTH || hasRows(source, line)) continue
     if (isCell(text, startOfWord(text, source.lineStart(line), before), before)) continue
     const isHex = endOfHex(text, start, end) === end
     const breaks: TextChange[] = []
@@ -155,11 +155,11 @@ function* wordsInLines(source: Source): Generator<TextChange> {
 /** Whether a word is a long number. A word next to it is then another cell, not part of a wrapped word. */
 function isCell(text: string, start: number, end: number): boolean {
   const digits = text[start] === '-' ? start + 1 : start
-  return end - digits >= SHORTEST_CELL && endOfHex(text, digits, end) === end
+  return end - digits >= MIN_CELL_DIGITS && endOfHex(text, digits, end) === end
 }
 
 /** Whether a line and the next are rows of a dump. */
-function hasRows(source: Source, line: number): boolean {
+function hasRows(source: SourceText, line: number): boolean {
   const [row, next] = [addressOf(source, line), addressOf(source, line + 1)]
   return row !== undefined && next !== undefined && isNextRow(row, next)
 }

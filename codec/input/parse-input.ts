@@ -6,16 +6,22 @@
  * all readers are tried in the order of forms.ts. To add a form, name it in parsed-input.ts and register its
  * `FormReader` in forms.ts.
  */
-import { changed, type ChangedText, readChanged, type TextChange } from './changed-text.ts'
-import { isWordPart, skipSpace, Source } from './source.ts'
-import { inexactRows } from './dumps/inexact-rows.ts'
-import { DETECTION_ORDER, readerOf, RELATED, VALUE_READERS } from './forms.ts'
+import { applyTextChanges, type ChangedText, readChanged, type TextChange } from './changed-text.ts'
+import { isWordPart, skipSpace, SourceText } from './source.ts'
+import { findInexactRows } from './dumps/inexact-rows.ts'
+import { DETECTION_ORDER, readerOf, RELATED_FORMS, VERBATIM_READERS } from './forms.ts'
 import { withoutComments } from './literals/comments.ts'
 import { LIST_FORMS } from './literals/number-lists.ts'
 import { withoutLogPrefixes } from './log-prefixes.ts'
-import { unreadMessages } from './logs/unread-messages.ts'
-import { NUMBERED, withLineBreaks, withoutLineMarks, withoutOuterMarks, withStraightMarks } from './quotation-marks.ts'
-import { type Extent, quotedExtent } from './strings/read-quoted.ts'
+import { findUnreadMessages } from './logs/unread-messages.ts'
+import {
+  NUMERIC_ESCAPE,
+  withLineBreaks,
+  withoutLineMarks,
+  withoutOuterMarks,
+  withStraightMarks,
+} from './quotation-marks.ts'
+import { type QuotedExtent, quotedExtent } from './strings/read-quoted.ts'
 import { withRowsOnOwnLines, withWholeWords } from './own-lines.ts'
 import {
   type InputForm,
@@ -24,8 +30,8 @@ import {
   isInputProblem,
   type ParsedInput,
 } from './parsed-input.ts'
-import { problemAt, type Recovered } from './recovery.ts'
-import { withSize } from './size-apart.ts'
+import { problemAt, type ReaderResult } from './recovery.ts'
+import { prependSize } from './size-apart.ts'
 import { TOOL_FORMS } from './tools/shapes.ts'
 import { readToolOutput } from './tools/tool-output.ts'
 import { readAround } from './unread.ts'
@@ -45,7 +51,7 @@ const ESCAPES: Partial<Record<string, string>> = { n: '\n', t: '\t', r: '' }
  * Unescapes strings that contain another string of bytes, as JSON logs do: `{"msg": "got b'\\x00\\x15'"}`. Removes one
  * level. Undefined if there are none.
  */
-function withoutNesting({ text }: Source): ChangedText | undefined {
+function withoutNesting({ text }: SourceText): ChangedText | undefined {
   if (!NESTED.test(text)) return undefined
   const changes: TextChange[] = []
   const opening = /["'`]/g
@@ -55,16 +61,17 @@ function withoutNesting({ text }: Source): ChangedText | undefined {
     if (at > 0 && isWordPart(text.charCodeAt(at - 1)) && !isPrefixed) continue
     const extent = quotedExtent(text, at)
     const inner = text.slice(extent.innerStart, extent.innerEnd)
-    const isOfBytes = NUMBERED.test(inner.replaceAll('\\\\', ''))
+    const isOfBytes = NUMERIC_ESCAPE.test(inner.replaceAll('\\\\', ''))
     if (isPrefixed && !isOfBytes) continue
-    if (!isOfBytes && NESTED.test(inner) && !FIRST_ROW.test(inner)) changes.push(...resolved(text, at, extent, inner))
+    if (!isOfBytes && NESTED.test(inner) && !FIRST_ROW.test(inner))
+      changes.push(...unescapeString(text, at, extent, inner))
     opening.lastIndex = Math.max(extent.end, at + 1)
   }
-  return changes.length === 0 ? undefined : changed(text, changes)
+  return changes.length === 0 ? undefined : applyTextChanges(text, changes)
 }
 
 /** The changes that unescape one string. */
-function resolved(text: string, at: number, extent: Extent, inner: string): TextChange[] {
+function unescapeString(text: string, at: number, extent: QuotedExtent, inner: string): TextChange[] {
   const { innerStart, innerEnd, end } = extent
   const before = inner.slice(0, NESTED.exec(inner)!.index)
   const isQuoted = OPEN.test(before.replace(/\\[ntr]?/g, ' '))
@@ -95,7 +102,7 @@ const NUMBER = /^(0|[1-9]\d{0,8})(?:([.)])(?=\s)|[:|](?=\s)|\t)/
 const HAS_NUMBERS = /^[ \t]{0,20}[01](?:[:.)|]|\t.*\n\s*\S)/m
 
 /** Removes line numbers and list numbering, such as in `1) 0x00, 0x15`. Undefined if there are none. */
-function withoutLineNumbers(source: Source): ChangedText | undefined {
+function withoutLineNumbers(source: SourceText): ChangedText | undefined {
   const { text } = source
   if (!HAS_NUMBERS.test(text)) return undefined
   const removed: TextChange[] = []
@@ -115,7 +122,7 @@ function withoutLineNumbers(source: Source): ChangedText | undefined {
   }
   // An item can have several lines. Other numbers at the start of only some lines can be bytes.
   const isSure = areItems ? removed.length > 0 : removed.length === lines
-  return isSure ? { ...changed(text, removed), removed } : undefined
+  return isSure ? { ...applyTextChanges(text, removed), removed } : undefined
 }
 
 const ESCAPE = '\u001b'
@@ -124,9 +131,9 @@ const TERMINAL = `${ESCAPE}(?:\\[[0-?]{0,99}[ -/]{0,9}[@-~]|\\][^\\u0007${ESCAPE
 const FENCE =
   '^[ \\t]{0,9}(?:> ?)*(?:`{3,9}|~{3,9})[\\w+-]{0,14}[ \\t]{0,9}$|(?<![^\\s(:])`{3,9}|`{3,9}(?![^\\s).,;:!?])'
 /** The `>` of a quoted reply, perhaps after the author's initials or as an arrow. */
-const ANSWERED = '(?:[A-Za-z]{1,9}|[-=]{1,2})?> ?'
-const QUOTE = `^[ \\t]{0,9}(?:${ANSWERED})+`
-const WITHOUT_QUOTE = new RegExp(`^[ \\t]*(?!${ANSWERED})\\S`, 'm')
+const REPLY_MARK = '(?:[A-Za-z]{1,9}|[-=]{1,2})?> ?'
+const QUOTE = `^[ \\t]{0,9}(?:${REPLY_MARK})+`
+const WITHOUT_QUOTE = new RegExp(`^[ \\t]*(?!${REPLY_MARK})\\S`, 'm')
 const COMMENT = '^[ \\t]{0,9}(?:#|//) ?'
 /** PostgreSQL writes it once before all digits of a value. */
 const BYTEA = '(?<![\\w\\\\]|\\b[bB][\'"])\\\\{1,2}x(?=00(?:[\\da-fA-F]{2}){7,}(?![\\w\\\\]))'
@@ -155,12 +162,12 @@ function marksIn(text: string): RegExp | undefined {
  * Removes what copying added: terminal colours, the marks of a quoted reply, Markdown fences. Undefined if there are
  * none.
  */
-function withoutMarks({ text }: Source): ChangedText | undefined {
+function withoutMarks({ text }: SourceText): ChangedText | undefined {
   const marks = marksIn(text)
   if (!marks) return undefined
   const found = Array.from(text.matchAll(marks))
   const changes = found.map(({ 0: mark, index }) => ({ start: index, end: index + mark.length, by: '' }))
-  return { ...changed(text, changes), removed: changes.filter((_, i) => /^\s*[A-Za-z]+>/.test(found[i]![0])) }
+  return { ...applyTextChanges(text, changes), removed: changes.filter((_, i) => /^\s*[A-Za-z]+>/.test(found[i]![0])) }
 }
 
 export { describeCaveats, formatInputProblem, formatSkipReason, formatUnderstood } from './format-input.ts'
@@ -188,10 +195,10 @@ export { TOOL_FORMS } from './tools/shapes.ts'
 export { sizeMeaning } from './words/size-meaning.ts'
 
 /** Longer texts are not read again to find other forms that fit. */
-const LONGEST_TO_COMPARE = 1 << 18
+const MAX_COMPARED_LENGTH = 1 << 18
 
 /** What is changed in a text before bytes are searched in it, in this order. */
-const CHANGES: readonly ((source: Source) => ChangedText | undefined)[] = [
+const CLEANUP_STEPS: readonly ((source: SourceText) => ChangedText | undefined)[] = [
   withoutNesting,
   withoutNesting,
   withLineBreaks,
@@ -209,7 +216,7 @@ export function parseInput(
   text: string,
   { form, spans }: { form?: InputForm; spans?: boolean } = {},
 ): ParsedInput | InputProblem {
-  const pasted = new Source(text, spans)
+  const pasted = new SourceText(text, spans)
   // What looks like a mark, a comment or a quotation elsewhere is data in a record.
   const records = (form === undefined ? !FRAME_IN_JSON.test(text) : TOOL_FORMS.includes(form))
     ? readToolOutput(pasted, form)
@@ -218,9 +225,9 @@ export function parseInput(
     return { ...records, alternatives: alternativesTo(pasted, records) }
   return readChanged(pasted, withoutMarks(pasted), (source) => {
     // Only the rest shows whether `#` and `//` begin comments: in dumps, base64 and logs they are data.
-    const code = text.length <= MAX_COMMENTED ? withoutComments(source) : undefined
+    const code = text.length <= MAX_COMMENTED_LENGTH ? withoutComments(source) : undefined
     const literal = code && readChanged(source, code, (rest) => parseText(rest, form))
-    if (!literal?.form || !HAVE_COMMENTS.includes(literal.form)) return parseText(source, form)
+    if (!literal?.form || !FORMS_WITH_COMMENTS.includes(literal.form)) return parseText(source, form)
     if (!('problem' in literal)) return literal
     // A typing error in commented code is an error, and no reason to search the comments for bytes.
     const whole = parseText(source, form)
@@ -232,8 +239,8 @@ export function parseInput(
 const FRAME_IN_JSON = /"(?:apiKey|requestHeader)"\s?:/
 
 /** Longer texts are not parsed twice. The readers of lists and of hex still skip their comments. */
-const MAX_COMMENTED = 1 << 19
-const HAVE_COMMENTS: readonly InputForm[] = [
+const MAX_COMMENTED_LENGTH = 1 << 19
+const FORMS_WITH_COMMENTS: readonly InputForm[] = [
   ...LIST_FORMS,
   'hex',
   'bit-string',
@@ -242,37 +249,37 @@ const HAVE_COMMENTS: readonly InputForm[] = [
   'node-buffer-json',
 ]
 
-function parseText(source: Source, form: InputForm | undefined): ParsedInput | InputProblem {
-  if (form !== undefined) return parseFrom(source, form, VALUE_READERS.includes(readerOf(form)) ? [] : CHANGES)
-  for (const read of VALUE_READERS) {
+function parseText(source: SourceText, form: InputForm | undefined): ParsedInput | InputProblem {
+  if (form !== undefined) return parseFrom(source, form, VERBATIM_READERS.includes(readerOf(form)) ? [] : CLEANUP_STEPS)
+  for (const read of VERBATIM_READERS) {
     const found = read(source)
     if (found) return { ...found, alternatives: alternativesTo(source, found) }
   }
-  const unread = unreadMessages(source) ?? inexactRows(source)
-  const readRest = (rest: Source): ParsedInput | InputProblem => parseFrom(rest, form, CHANGES)
+  const unread = findUnreadMessages(source) ?? findInexactRows(source)
+  const readRest = (rest: SourceText): ParsedInput | InputProblem => parseFrom(rest, form, CLEANUP_STEPS)
   return unread ? readAround(source, unread, readRest) : readRest(source)
 }
 
 /** Applies the clean-up steps in order, then parses. */
 const parseFrom = (
-  source: Source,
+  source: SourceText,
   form: InputForm | undefined,
-  [change, ...others]: typeof CHANGES,
+  [change, ...others]: typeof CLEANUP_STEPS,
 ): ParsedInput | InputProblem =>
   change ? readChanged(source, change(source), (text) => parseFrom(text, form, others)) : parsePlain(source, form)
 
-function parsePlain(source: Source, form: InputForm | undefined): ParsedInput | InputProblem {
+function parsePlain(source: SourceText, form: InputForm | undefined): ParsedInput | InputProblem {
   const found =
     form === undefined
       ? detect(source)
       : (readerOf(form)(source, form) ??
         problemAt(source, 'not-this-form', { start: 0, end: 0 }, { expected: form, actual: '', form }))
   const alternatives = alternativesTo(source, found)
-  return 'problem' in found ? { ...found, alternatives } : { ...withSize(source, found), alternatives }
+  return 'problem' in found ? { ...found, alternatives } : { ...prependSize(source, found), alternatives }
 }
 
 /** Problems of texts that surely have the form they were read as; after other problems the next form is tried. */
-const CERTAIN: readonly InputProblemCode[] = [
+const CERTAIN_PROBLEMS: readonly InputProblemCode[] = [
   'odd-digits',
   'bad-character',
   'value-over-255',
@@ -281,7 +288,7 @@ const CERTAIN: readonly InputProblemCode[] = [
 ]
 
 /** The first reader that accepts the text. */
-function detect(source: Source): NonNullable<Recovered> {
+function detect(source: SourceText): NonNullable<ReaderResult> {
   const { text } = source
   const start = text.length - text.trimStart().length
   if (start === text.length) return problemAt(source, 'empty', { start: 0, end: 0 }, { expected: 'bytes', actual: 0 })
@@ -289,7 +296,7 @@ function detect(source: Source): NonNullable<Recovered> {
   for (const read of DETECTION_ORDER) {
     const found = read(source)
     if (!found) continue
-    if (!('problem' in found) || CERTAIN.includes(found.problem)) return found
+    if (!('problem' in found) || CERTAIN_PROBLEMS.includes(found.problem)) return found
     doubtful ??= found
   }
   if (doubtful) return doubtful
@@ -305,11 +312,11 @@ function detect(source: Source): NonNullable<Recovered> {
 }
 
 /** Other forms in which the text gives other bytes, and not only from a small part of it. */
-function alternativesTo(source: Source, found: NonNullable<Recovered>): InputForm[] {
+function alternativesTo(source: SourceText, found: NonNullable<ReaderResult>): InputForm[] {
   const { form } = found
-  if (source.text.length > LONGEST_TO_COMPARE || form === undefined) return []
+  if (source.text.length > MAX_COMPARED_LENGTH || form === undefined) return []
   const seen = [fingerprint(found)]
-  return (RELATED[form] ?? []).filter((other) => {
+  return (RELATED_FORMS[form] ?? []).filter((other) => {
     if (other === form || isFarFetched(source.text, other)) return false
     const read = readerOf(other)(source, other)
     if (!read || 'problem' in read || byteCount(read) * 2 < byteCount(found)) return false
@@ -327,11 +334,11 @@ function isFarFetched(text: string, form: InputForm): boolean {
   return form === 'decimal-list' && /\b0\d\b/.test(text)
 }
 
-const byteCount = (found: NonNullable<Recovered>): number =>
+const byteCount = (found: NonNullable<ReaderResult>): number =>
   'problem' in found ? 0 : found.chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)
 
 /** Equal for two forms that give the same bytes. */
-function fingerprint(found: NonNullable<Recovered>): string {
+function fingerprint(found: NonNullable<ReaderResult>): string {
   if ('problem' in found) return 'problem'
   if (found.chunks.length === 0) return found.form
   return found.chunks.map(({ bytes }) => bytes.join(',')).join(';')

@@ -277,4 +277,4 @@ export interface InputProblem {
   readonly alternatives: readonly InputForm[]
 }
 
-export const isInputProblem = (answer: object): answer is InputProblem => 'problem' in answer
+export const isInputProblem = (result: object): result is InputProblem => 'problem' in result

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { formSamples, inputSamples } from '../testdata/paste/samples.ts'
 import { runs } from '../testdata/runs.ts'
 import { isInputProblem, parseInput } from './parse-input.ts'
-import { Source } from './source.ts'
+import { SourceText } from './source.ts'
 
 const lineOf = (text: string, offset: number): number => text.slice(0, offset).split(/\r\n|\r|\n/).length
 
@@ -13,12 +13,15 @@ describe('the lines of a text', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom('a', 'bc', '\n', '\r', '\r\n', ' ')), (parts) => {
         const text = parts.join('')
-        const source = new Source(text)
+        const source = new SourceText(text)
         const lines = text.split(/\r\n|\r|\n/)
         expect(Array.from({ length: source.lineCount }, (_, i) => source.line(i))).toEqual(lines)
         for (let line = 0, start = 0; line < lines.length; line++) {
-          expect(source.place(start)).toEqual({ line: line + 1, column: 1 })
-          expect(source.place(start + lines[line]!.length)).toEqual({ line: line + 1, column: lines[line]!.length + 1 })
+          expect(source.positionOf(start)).toEqual({ line: line + 1, column: 1 })
+          expect(source.positionOf(start + lines[line]!.length)).toEqual({
+            line: line + 1,
+            column: lines[line]!.length + 1,
+          })
           start += lines[line]!.length
           start += text.startsWith('\r\n', start) ? 2 : 1
         }

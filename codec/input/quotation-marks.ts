@@ -1,6 +1,6 @@
 /** Quotation marks around bytes: typographic ones become straight, and a literal with marks of its own loses the outer ones. */
-import { changed, type ChangedText, type TextChange } from './changed-text.ts'
-import type { Source } from './source.ts'
+import { applyTextChanges, type ChangedText, type TextChange } from './changed-text.ts'
+import type { SourceText } from './source.ts'
 import { quotedExtent } from './strings/read-quoted.ts'
 
 const OPENING = /(?<!\w)["'`“„‘‚«‹]/
@@ -11,13 +11,13 @@ const STRAIGHT = { '“„‘‚': /[“”„‟]|[‘’‚‛]/g, '«‹': /[
  * Straightens typographic quotes. Undefined if the first opening quote is straight, because the others are then
  * content.
  */
-export function withStraightMarks({ text }: Source): ChangedText | undefined {
+export function withStraightMarks({ text }: SourceText): ChangedText | undefined {
   const first = OPENING.exec(text)?.[0] ?? ''
   const marks = Object.entries(STRAIGHT).find(([opening]) => first !== '' && opening.includes(first))?.[1]
   if (!marks) return undefined
   // Literals inside may have straight marks of their own.
   const double = text.includes('"') ? '`' : '"'
-  return changed(
+  return applyTextChanges(
     text,
     Array.from(text.matchAll(marks), ({ 0: mark, index }): TextChange => {
       return { start: index, end: index + 1, by: '“”„‟«»'.includes(mark) ? double : "'" }
@@ -37,7 +37,7 @@ const OUTER = /(["'`])(?:(?:\s*\w*\(\s*)?(?=[bB$]?["'`])|[^"'`\\\n]{0,80}\W(?=[b
 export const CHARACTER_CELLS = /(?:\s{2}\\[0abtnvfr]|\s{3}[!-~]|\s[0-3][0-7]{2}){4}/
 
 /** `"b'\x00'"` without the outer marks. */
-export function withoutOuterMarks({ text }: Source): ChangedText | undefined {
+export function withoutOuterMarks({ text }: SourceText): ChangedText | undefined {
   if (CHARACTER_CELLS.test(text)) return withoutMarksAroundCells(text)
   const changes: TextChange[] = []
   const unclosed = new Map<string, number>()
@@ -51,7 +51,7 @@ export function withoutOuterMarks({ text }: Source): ChangedText | undefined {
     if (marks.length === 1) break
     QUOTATION.lastIndex = marks.length > 0 ? marks[1]! + 1 : closed ? end : at + 1
   }
-  return changes.length === 0 ? undefined : changed(text, changes)
+  return changes.length === 0 ? undefined : applyTextChanges(text, changes)
 }
 
 /** Cells are four characters wide and begin with a space, so a mark in the first column is not a byte. */
@@ -60,7 +60,7 @@ function withoutMarksAroundCells(text: string): ChangedText | undefined {
   const end = text.trimEnd().length - 1
   const column = end - Math.max(1, text.lastIndexOf('\n', end) + 1)
   const marks = text[end] === text[0] && column % 4 === 0 ? [0, end] : [0]
-  return changed(
+  return applyTextChanges(
     text,
     marks.map((mark) => ({ start: mark, end: mark + 1, by: '' })),
   )
@@ -87,7 +87,7 @@ function outerMarks(text: string, at: number, unclosed: Map<string, number>): nu
 const MARK = /["'`]/g
 
 /** A numeric escape. In a text that has one, `\n` is a byte and not a line break. */
-export const NUMBERED = /\\(?:x[\da-f]|u00|u\{|[0-3][0-7]{2}|0)/i
+export const NUMERIC_ESCAPE = /\\(?:x[\da-f]|u00|u\{|[0-3][0-7]{2}|0)/i
 const ESCAPES: Partial<Record<string, string>> = { '\\n': '\n', '\\t': '\t', '\\r': '', '\\"': '"', '\\\\': '\\' }
 
 /**
@@ -98,9 +98,9 @@ const LINE_OF_BYTES =
   /(?<!\s\s(?=\\n\s))\\n(?:(?:\\t|[^\w\\"'`]){0,99}(?:0x)?[\da-f]{2}(?:[\da-f]{2}|\b)|\s{1,99}\d{1,3}\b)|[\w+/=]{16}(?:\\r)?\\n[\w+/=]/i
 
 /** Restores the line breaks of a dump that was logged as one JSON string. */
-export function withLineBreaks({ text }: Source): ChangedText | undefined {
-  if (!LINE_OF_BYTES.test(text) || NUMBERED.test(text.replaceAll('\\\\', ''))) return undefined
-  return changed(
+export function withLineBreaks({ text }: SourceText): ChangedText | undefined {
+  if (!LINE_OF_BYTES.test(text) || NUMERIC_ESCAPE.test(text.replaceAll('\\\\', ''))) return undefined
+  return applyTextChanges(
     text,
     Array.from(text.matchAll(/\\[ntr"\\]/g), ({ 0: escape, index }) => {
       return { start: index, end: index + 2, by: ESCAPES[escape] ?? '' }
@@ -112,10 +112,10 @@ export function withLineBreaks({ text }: Source): ChangedText | undefined {
 const TWO_MARKS = /(?<!["'`])(["'`])\1\\/
 
 /** Marks around every line, as in a list of lines; not the own marks of literals with numbered escapes. */
-export function withoutLineMarks({ text }: Source): ChangedText | undefined {
+export function withoutLineMarks({ text }: SourceText): ChangedText | undefined {
   const first = /^[\s[(]{0,9}(["'`])[^\n]*\n/.exec(text)?.[1]
   if (first === undefined) return undefined
-  if (NUMBERED.test(text) && !CHARACTER_CELLS.test(text) && !TWO_MARKS.test(text)) return undefined
+  if (NUMERIC_ESCAPE.test(text) && !CHARACTER_CELLS.test(text) && !TWO_MARKS.test(text)) return undefined
   const line = new RegExp(`^([\\s[(]{0,9}${first})[^\\n]+(${first}[\\s,;)\\]]{0,9})$`)
   const changes: TextChange[] = []
   let start = 0
@@ -127,5 +127,5 @@ export function withoutLineMarks({ text }: Source): ChangedText | undefined {
     } else if (one.trim() !== '') return undefined
     start += one.length + 1
   }
-  return changed(text, changes)
+  return applyTextChanges(text, changes)
 }

@@ -10,13 +10,13 @@ import type {
   ParsedInput,
   SkipReason,
 } from './parsed-input.ts'
-import { hexValue, type Source, skipSpace, trimEnd } from './source.ts'
+import { hexValue, type SourceText, skipSpace, trimEnd } from './source.ts'
 
 /** The result of a form's reader: the bytes without other forms, a problem, or undefined where the text does not have its form. */
-export type Recovered = Omit<ParsedInput, 'alternatives'> | InputProblem | undefined
+export type ReaderResult = Omit<ParsedInput, 'alternatives'> | InputProblem | undefined
 
 /** Reads one form. `forced` is the form that the user chose; then the reader must not return undefined. */
-export type FormReader = (source: Source, forced?: InputForm) => Recovered
+export type FormReader = (source: SourceText, forced?: InputForm) => ReaderResult
 
 const NOTHING = new Uint8Array(0)
 
@@ -34,7 +34,7 @@ export class ByteSink {
   readonly tracksSpans: boolean
   #bytes = NOTHING
 
-  constructor(source?: Pick<Source, 'tracksSpans'>) {
+  constructor(source?: Pick<SourceText, 'tracksSpans'>) {
     this.tracksSpans = source?.tracksSpans === true
   }
 
@@ -71,7 +71,7 @@ export class ByteSink {
   }
 
   /** Removes the bytes beyond a length. */
-  cutTo(length: number): void {
+  truncate(length: number): void {
     this.length = length
     this.spans.length = Math.min(this.spans.length, 2 * length)
   }
@@ -97,14 +97,14 @@ export class ByteSink {
   }
 }
 
-const LONGEST_TEXT = 400
+const MAX_SKIP_TEXT_LENGTH = 400
 
 /** The skipped parts of a text, in order; neighbours with the same reason are one part. */
 export class Skips {
-  readonly #source: Source
+  readonly #source: SourceText
   readonly #ranges: { start: number; end: number; why: SkipReason }[] = []
 
-  constructor(source: Source) {
+  constructor(source: SourceText) {
     this.#source = source
   }
 
@@ -118,33 +118,33 @@ export class Skips {
   }
 
   /** Adds the text between two offsets, without the white space around it. */
-  addWords(start: number, end: number, why: SkipReason): void {
+  addTrimmed(start: number, end: number, why: SkipReason): void {
     const from = skipSpace(this.#source.text, start, end)
     this.add(from, trimEnd(this.#source.text, from, end), why)
   }
 
   /** A line without the white space around it. */
   addLine(line: number, why: SkipReason): void {
-    this.addWords(this.#source.lineStart(line), this.#source.lineEnd(line), why)
+    this.addTrimmed(this.#source.lineStart(line), this.#source.lineEnd(line), why)
   }
 
   list(): InputSkip[] {
     return this.#ranges
       .sort((a, b) => a.start - b.start)
       .map(({ start, end, why }) => {
-        const text = this.#source.text.slice(start, Math.min(end, start + LONGEST_TEXT))
-        return { start, end, ...this.#source.place(start), text, why }
+        const text = this.#source.text.slice(start, Math.min(end, start + MAX_SKIP_TEXT_LENGTH))
+        return { start, end, ...this.#source.positionOf(start), text, why }
       })
   }
 }
 
 /** A problem at a token of the text. */
 export function problemAt(
-  source: Source,
+  source: SourceText,
   problem: InputProblemCode,
   range: { readonly start: number; readonly end: number },
-  facts: { readonly expected: string | number; readonly actual: string | number; readonly form?: InputForm },
+  details: { readonly expected: string | number; readonly actual: string | number; readonly form?: InputForm },
 ): InputProblem {
   const token = source.text.slice(range.start, Math.min(range.end, range.start + 60))
-  return { problem, ...source.place(range.start), offset: range.start, token, ...facts, alternatives: [] }
+  return { problem, ...source.positionOf(range.start), offset: range.start, token, ...details, alternatives: [] }
 }

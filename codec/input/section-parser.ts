@@ -7,7 +7,7 @@ import { Clock } from './packets/dumped-packet.ts'
 import { PacketJoiner } from './packets/strip.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from './parsed-input.ts'
 import { Skips } from './recovery.ts'
-import { Source } from './source.ts'
+import { SourceText } from './source.ts'
 import { StraceReader } from './streams/strace.ts'
 import { JAVA_START } from './tools/java-record.ts'
 import { TOOL_FORMS } from './tools/shapes.ts'
@@ -20,7 +20,7 @@ export const ENTRY_FORMS: readonly InputForm[] = ['request-log', 'frame-lines', 
 /** Forms that can have a frame on each line. */
 const LINE_FORMS = /^(?:hex|hex-in-text|base64|base64url|escapes|node-buffer.*|.*-(?:list|literal|string))$/
 /** The characters at the end of a section in which a dump is looked for first. */
-const TAIL = 1 << 14
+const TAIL_LENGTH = 1 << 14
 /** The rows of a long dump that are left to the next section, which infers the style from them. */
 const MIN_ROWS = 8
 
@@ -43,11 +43,11 @@ export class SectionParser {
     this.#endsInDump = false
     // The value of Java's last record can continue on the next line.
     const java = /\)\s*$/.test(text.slice(-80)) ? -1 : text.lastIndexOf(JAVA_START)
-    if (java >= 0 && text.length - java < TAIL) return text.lastIndexOf('\n', java) + 1
+    if (java >= 0 && text.length - java < TAIL_LENGTH) return text.lastIndexOf('\n', java) + 1
     if (this.#form && !DUMP_FORMS.includes(this.#form)) return text.length
-    for (let length = TAIL; ; length *= 8) {
+    for (let length = TAIL_LENGTH; ; length *= 8) {
       const from = length < text.length ? text.lastIndexOf('\n', text.length - length) + 1 : 0
-      const tail = new Source(text.slice(from))
+      const tail = new SourceText(text.slice(from))
       const blocks = readBlocks(tail, new Skips(tail))
       const [last, before] = [blocks.at(-1), blocks.at(-2)]
       if (!last) return text.length
@@ -63,7 +63,7 @@ export class SectionParser {
   }
 
   /** Undefined if a section other than the last cannot be read without what follows. */
-  parse(source: Source, isLast: boolean): Parsed | undefined {
+  parse(source: SourceText, isLast: boolean): Parsed | undefined {
     if (this.#strace) return { ...this.#strace.read(source, isLast), alternatives: [] }
     const form = this.#form
     const input = this.recognise(source.text, form && (ENTRY_FORMS.includes(form) || this.#carried) ? form : undefined)
@@ -123,7 +123,7 @@ export class SectionParser {
   }
 }
 
-const asProse = ({ text }: Source, form: InputForm): ParsedInput => ({
+const asProse = ({ text }: SourceText, form: InputForm): ParsedInput => ({
   form,
   chunks: [],
   skipped: [{ start: 0, end: text.length, line: 1, column: 1, text: text.slice(0, 400), why: 'prose' }],

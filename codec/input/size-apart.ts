@@ -1,7 +1,7 @@
 /** Joins a frame with its size where the text shows them apart: `The size is "00 00 00 2b", then 0x00, 0x27, ...`. */
 import type { ParsedInput } from './parsed-input.ts'
 import { type FormReader, Skips } from './recovery.ts'
-import type { Source } from './source.ts'
+import type { SourceText } from './source.ts'
 import { areFrames } from './whole-frames.ts'
 
 /** Four bytes and no more, or a number with a word that says that it is a size. */
@@ -9,10 +9,10 @@ const SIZE =
   /(?<!\w)(?<![\da-f]{2}[ ,:-]{1,2})(?:0x)?[\da-f]{2}(?:[ ,:-]{0,2}(?:0x)?[\da-f]{2}){3}(?!\w|[ ,:-]{1,2}(?:0x)?[\da-f]{2}(?!\w))|(?<=(?<!\w)(?:size|length|len)["'`]?[ \t]{0,4}(?:is |of |[:=])[ \t]{0,4}["'`]?)(?:0x[\da-f]{1,8}|\d{1,9})(?!\w)/gi
 
 /** Longer texts are not read once more only for a size before them. */
-const LONGEST_TEXT = 1 << 18
+const MAX_TEXT_LENGTH = 1 << 18
 
 /** Skipped parts in which a size is searched. */
-const MOST_SKIPS = 20
+const MAX_SEARCHED_SKIPS = 20
 
 type Read = Omit<ParsedInput, 'alternatives'>
 
@@ -25,10 +25,10 @@ function valueOf(shown: string): number {
  * Prepends a size found in the skipped text, if it equals the length of the first chunk. Otherwise returns `read`
  * itself.
  */
-export function withSize(source: Source, read: Read): Read {
+export function prependSize(source: SourceText, read: Read): Read {
   const [first, ...others] = read.chunks
   if (!first || areFrames(first.bytes)) return read
-  for (const skip of read.skipped.slice(0, MOST_SKIPS)) {
+  for (const skip of read.skipped.slice(0, MAX_SEARCHED_SKIPS)) {
     for (const { 0: shown, index } of skip.text.matchAll(SIZE)) {
       if (valueOf(shown) !== first.bytes.length) continue
       const bytes = new Uint8Array(4 + first.bytes.length)
@@ -38,8 +38,8 @@ export function withSize(source: Source, read: Read): Read {
       const skips = new Skips(source)
       for (const { start, end, why } of read.skipped) {
         const size = start === skip.start ? skip.start + index : end
-        skips.addWords(start, size, why)
-        skips.addWords(size + shown.length, end, why)
+        skips.addTrimmed(start, size, why)
+        skips.addTrimmed(size + shown.length, end, why)
       }
       const span = [skip.start + index, skip.start + index + shown.length]
       const spans = first.spans && [span, span, span, span, first.spans].flat()
@@ -54,10 +54,10 @@ export function withSize(source: Source, read: Read): Read {
 }
 
 /** Reads a form only where its bytes follow their size. Without this the size alone would be read, as another form. */
-export const behindSize =
+export const onlyAfterSize =
   (read: FormReader): FormReader =>
   (source) => {
-    if (source.text.length > LONGEST_TEXT) return undefined
+    if (source.text.length > MAX_TEXT_LENGTH) return undefined
     const found = read(source)
-    return found && !('problem' in found) && withSize(source, found) !== found ? found : undefined
+    return found && !('problem' in found) && prependSize(source, found) !== found ? found : undefined
   }

@@ -39,7 +39,7 @@ export function endOfHex(text: string, at: number, end: number): number {
 }
 
 /** Line and column of an offset, from 1. */
-export interface Place {
+export interface TextPosition {
   readonly line: number
   readonly column: number
 }
@@ -55,7 +55,7 @@ function endOfLine(text: string, from: number): number {
 }
 
 /** A text by lines. A line ends at LF, CR LF or a single CR, which are not part of it. */
-export class Source {
+export class SourceText {
   readonly text: string
   /** Where lines begin, then the length plus one. */
   #starts: Int32Array | undefined
@@ -78,8 +78,8 @@ export class Source {
 
   lineEnd(line: number): number {
     const end = this.#lines()[line + 1]! - 1
-    const twofold = this.text.charCodeAt(end) === LF && this.text.charCodeAt(end - 1) === CR
-    return twofold && end > this.lineStart(line) ? end - 1 : end
+    const isCrLf = this.text.charCodeAt(end) === LF && this.text.charCodeAt(end - 1) === CR
+    return isCrLf && end > this.lineStart(line) ? end - 1 : end
   }
 
   line(line: number): string {
@@ -92,7 +92,7 @@ export class Source {
     return lastNotAfter(starts, offset, starts.length - 2)
   }
 
-  place(offset: number): Place {
+  positionOf(offset: number): TextPosition {
     const line = this.lineAt(offset)
     return { line: line + 1, column: offset - this.lineStart(line) + 1 }
   }

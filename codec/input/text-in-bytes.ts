@@ -63,7 +63,7 @@ const decodeWindows1252 = (bytes: Uint8Array): string =>
     .replace(/[\x80-\x9f]/g, (char) => WINDOWS_1252[char.charCodeAt(0) - 0x80]!)
 
 /** A longer line is decoded in parts. */
-const MAX_BUFFERED = 1 << 20
+const MAX_BUFFERED_BYTES = 1 << 20
 
 /** Decodes a text chunk by chunk. Drops byte order marks, also those between concatenated files. */
 export class ChunkDecoder {
@@ -90,7 +90,7 @@ export class ChunkDecoder {
   #decodeLines(chunk: Uint8Array, isLast: boolean): string {
     const bytes = this.#rest.length === 0 ? chunk : concat([this.#rest, chunk])
     let end = isLast ? bytes.length : bytes.lastIndexOf(LF) + 1
-    if (bytes.length - end > MAX_BUFFERED) {
+    if (bytes.length - end > MAX_BUFFERED_BYTES) {
       end = bytes.length - 1
       while (end > bytes.length - 4 && bytes[end]! >> 6 === 2) end--
     }

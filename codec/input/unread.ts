@@ -1,8 +1,8 @@
 /** Parses a text around the parts whose bytes are known to be unrecoverable. */
 import type { Range } from '../bytes/range.ts'
-import { changed, readChanged } from './changed-text.ts'
+import { applyTextChanges, readChanged } from './changed-text.ts'
 import type { InputProblem, ParsedInput } from './parsed-input.ts'
-import type { Source } from './source.ts'
+import type { SourceText } from './source.ts'
 
 export interface Unread {
   readonly parts: readonly Range[]
@@ -12,11 +12,11 @@ export interface Unread {
 
 /** Reads the text around the parts. */
 export function readAround(
-  source: Source,
+  source: SourceText,
   { parts, problem }: Unread,
-  read: (source: Source) => ParsedInput | InputProblem,
+  read: (source: SourceText) => ParsedInput | InputProblem,
 ): ParsedInput | InputProblem {
   const removed = parts.map((part) => ({ ...part, by: '' }))
-  const others = readChanged(source, { ...changed(source.text, removed), removed }, read)
+  const others = readChanged(source, { ...applyTextChanges(source.text, removed), removed }, read)
   return 'problem' in others ? problem : others
 }

@@ -28,7 +28,7 @@ export const beginWithRequest = (bytes: Uint8Array): boolean => [0, 4].some((at)
 export const beginWithFrame = (bytes: Uint8Array): boolean => endOfFrames(bytes) > 0 || beginWithRequest(bytes)
 
 /** Longer client ids are rare. */
-const LONGEST_ID = 255
+const MAX_CLIENT_ID_LENGTH = 255
 
 /** A known API and version, and a client id of readable text, as far as it is there. Zeros can fill the last word of a dump. */
 function hasRequestHeader(bytes: Uint8Array, at: number): boolean {
@@ -36,7 +36,8 @@ function hasRequestHeader(bytes: Uint8Array, at: number): boolean {
   const versions = getApi(int32At(bytes, at) >> 16)?.versions
   const version = (int32At(bytes, at) << 16) >> 16
   const length = (bytes[at + 8]! << 8) | bytes[at + 9]!
-  if (!versions || version < versions.lo || version > versions.hi || length === 0 || length > LONGEST_ID) return false
+  if (!versions || version < versions.lo || version > versions.hi || length === 0 || length > MAX_CLIENT_ID_LENGTH)
+    return false
   let end = Math.min(at + 10 + length, bytes.length)
   if (end === bytes.length) while (bytes[end - 1] === 0) end--
   const id = bytes.subarray(at + 10, end)

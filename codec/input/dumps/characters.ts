@@ -2,28 +2,28 @@
 import { skipSpace, trimEnd } from '../source.ts'
 
 /** The marks before and after the characters in some dumps. */
-const FRAMES: Partial<Record<string, string>> = { '|': '|', '>': '<', '│': '│', '*': '*' }
+const DELIMITERS: Partial<Record<string, string>> = { '|': '|', '>': '<', '│': '│', '*': '*' }
 
 /** Whether the text from an offset on shows these bytes as characters; a dot or a similar sign can mean any of them. */
 export const showsBytes = (text: string, from: number, end: number, bytes: Uint8Array): boolean =>
-  likeness(text, from, end, bytes) >= 0
+  countMatchingCharacters(text, from, end, bytes) >= 0
 
 /** Punctuation that may follow the ASCII column when a dump is quoted in other text. */
 const CLOSING = '"\'`)]}>;,'
-const MOST_CLOSING = 3
+const MAX_CLOSING_MARKS = 3
 
 /** How many bytes the text shows as their own character, or -1 where it shows other bytes. */
-export function likeness(text: string, from: number, end: number, bytes: Uint8Array): number {
+export function countMatchingCharacters(text: string, from: number, end: number, bytes: Uint8Array): number {
   const first = skipSpace(text, from, end)
   const last = trimEnd(text, first, end)
   if (first === last || bytes.length === 0) return -1
   // Spaces at the front are bytes too. Only the bytes show which spaces belong to the gap.
   const start = Math.max(from, first - leadingSpaces(bytes))
-  const close = FRAMES[text[first]!]
-  for (let stop = last; stop > first && stop >= last - MOST_CLOSING; stop--) {
-    const bare = likenessFrom(text, start, stop, bytes)
+  const close = DELIMITERS[text[first]!]
+  for (let stop = last; stop > first && stop >= last - MAX_CLOSING_MARKS; stop--) {
+    const bare = countMatchesFrom(text, start, stop, bytes)
     const isFramed = close !== undefined && stop > first + 1
-    const framed = isFramed ? likenessFrom(text, first + 1, text[stop - 1] === close ? stop - 1 : stop, bytes) : -1
+    const framed = isFramed ? countMatchesFrom(text, first + 1, text[stop - 1] === close ? stop - 1 : stop, bytes) : -1
     const best = Math.max(bare, framed)
     if (best >= 0 || !CLOSING.includes(text[stop - 1]!)) return best
   }
@@ -33,7 +33,7 @@ export function likeness(text: string, from: number, end: number, bytes: Uint8Ar
 /** Where the ASCII column of these bytes ends. Other text may follow it on the line. */
 export function endOfCharacters(text: string, from: number, end: number, bytes: Uint8Array): number {
   const first = skipSpace(text, from, end)
-  const framed = FRAMES[text[first]!] === undefined ? 0 : 2
+  const framed = DELIMITERS[text[first]!] === undefined ? 0 : 2
   const start = Math.max(from, first - leadingSpaces(bytes))
   const stop = Math.min(end, (framed > 0 ? first : start) + bytes.length + framed)
   return showsBytes(text, from, stop, bytes) ? stop : first
@@ -46,10 +46,10 @@ function leadingSpaces(bytes: Uint8Array): number {
 }
 
 /** Some tools leave a space after the eighth character. */
-const likenessFrom = (text: string, start: number, stop: number, bytes: Uint8Array): number =>
-  Math.max(agreement(text, start, stop, bytes, -1), agreement(text, start, stop, bytes, 8))
+const countMatchesFrom = (text: string, start: number, stop: number, bytes: Uint8Array): number =>
+  Math.max(countMatches(text, start, stop, bytes, -1), countMatches(text, start, stop, bytes, 8))
 
-function agreement(text: string, start: number, stop: number, bytes: Uint8Array, gapAt: number): number {
+function countMatches(text: string, start: number, stop: number, bytes: Uint8Array, gapAt: number): number {
   let at = start
   let shownAsThemselves = 0
   for (let i = 0; i < bytes.length; i++) {

@@ -2,10 +2,10 @@
  * Reads bytes with their fields, as `fieldLines` and `markdownTable` write them. Their rows have any number of bytes, so
  * only the row itself shows where its bytes end.
  */
-import { sideByWords } from '../packets/sides.ts'
+import { directionFromText } from '../packets/sides.ts'
 import type { InputChunk } from '../parsed-input.ts'
 import { ByteSink, type FormReader, Skips } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 
 /** A table that was copied from a page has tabs in place of its marks. */
 const GAP = '[ \\t|`]+'
@@ -25,8 +25,8 @@ const DERIVED = /^Decompressed: /
 export const readFieldRows: FormReader = (source) => {
   const { text } = source
   const skips = new Skips(source)
-  const parts: Part[] = []
-  let part: Part | undefined
+  const parts: RowGroup[] = []
+  let part: RowGroup | undefined
   let end = 0
   for (const { 0: row, 1: offset = '', 2: bytes = '', 3: type = '', index } of text.matchAll(ROW)) {
     const at = parseInt(offset, 16)
@@ -34,16 +34,16 @@ export const readFieldRows: FormReader = (source) => {
     const isNew = !part || at < part.next
     if (digits.length % 2 === 1 || (isNew && !TYPE.test(type))) continue
     if (!part || isNew) {
-      part = new Part(source, at, headingOf(text.slice(end, index)))
+      part = new RowGroup(source, at, headingOf(text.slice(end, index)))
       parts.push(part)
     }
     part.add(at, bytes, index + row.indexOf(bytes, row.indexOf(offset) + offset.length))
-    skips.addWords(end, index, 'words-around-a-dump')
+    skips.addTrimmed(end, index, 'words-around-a-dump')
     end = index + row.length
-    if (DERIVED.test(part.heading)) skips.addWords(index, end, 'derived-section')
+    if (DERIVED.test(part.heading)) skips.addTrimmed(index, end, 'derived-section')
   }
   if (!part) return undefined
-  skips.addWords(end, text.length, 'words-around-a-dump')
+  skips.addTrimmed(end, text.length, 'words-around-a-dump')
   const frames = parts.filter(({ heading }) => !DERIVED.test(heading))
   return { form: 'fields', chunks: frames.map((frame) => frame.chunk()), skipped: skips.list() }
 }
@@ -56,14 +56,14 @@ const headingOf = (words: string): string =>
     .at(-1) ?? ''
 
 /** Rows whose offsets increase. What is secret, or missing between them, is a hole. */
-class Part {
+class RowGroup {
   readonly heading: string
   /** The offset after the last row. */
   next: number
   readonly #sink: ByteSink
   #missing = 0
 
-  constructor(source: Source, start: number, heading: string) {
+  constructor(source: SourceText, start: number, heading: string) {
     this.#sink = new ByteSink(source)
     this.next = start
     this.heading = heading
@@ -85,7 +85,7 @@ class Part {
 
   chunk(): InputChunk {
     this.#endHole()
-    return this.#sink.chunk(sideByWords(this.heading))
+    return this.#sink.chunk(directionFromText(this.heading))
   }
 
   #endHole(): void {

@@ -3,7 +3,7 @@ import type { Range } from '../../bytes/range.ts'
 import type { InputForm, InputProblem } from '../parsed-input.ts'
 import { stripPackets } from '../packets/strip.ts'
 import { type FormReader, problemAt, Skips } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 import { areFrames, beginWithFrame } from '../whole-frames.ts'
 import type { StyleHint } from './infer-style.ts'
 import { type Block, readBlocks } from './read-blocks.ts'
@@ -62,30 +62,32 @@ interface Read {
   readonly skips: Skips
 }
 
-function readAs(source: Source, hint: StyleHint | undefined): Read {
+function readAs(source: SourceText, hint: StyleHint | undefined): Read {
   const skips = new Skips(source)
   return { blocks: readBlocks(source, skips, hint), skips }
 }
 
 /** What a dump may leave ambiguous: the kind of its cells, their byte order, and the base of the addresses. */
-const ORDERS: readonly StyleHint[] = [{ little: false }, { little: true }]
-const CELLS: readonly StyleHint[] = [{}, ...ORDERS, { kind: 'decimal' }, { kind: 'octal' }]
-const DOUBTFUL = CELLS.flatMap((cells): StyleHint[] => [cells, { ...cells, radix: 10 }, { ...cells, radix: 8 }]).slice(
-  1,
-)
+const BYTE_ORDERS: readonly StyleHint[] = [{ little: false }, { little: true }]
+const CELLS: readonly StyleHint[] = [{}, ...BYTE_ORDERS, { kind: 'decimal' }, { kind: 'octal' }]
+const ALTERNATIVE_STYLES = CELLS.flatMap((cells): StyleHint[] => [
+  cells,
+  { ...cells, radix: 10 },
+  { ...cells, radix: 8 },
+]).slice(1)
 /** Longer texts are re-read only with the other byte order. */
-const LONGEST_TO_REPEAT = 1 << 14
+const MAX_REREAD_LENGTH = 1 << 14
 
 /**
  * Reads the dumps. If another base or byte order gives whole frames and this one does not, the other is used; also if only
  * the other begins with a frame.
  */
-function read(source: Source, hint: StyleHint | undefined): Read {
+function read(source: SourceText, hint: StyleHint | undefined): Read {
   const first = readAs(source, hint)
   const [block] = first.blocks
   if (!block || block.style.unit === 1 || isWhole(first)) return first
   let best = beginsWell(first) ? first : undefined
-  for (const other of source.text.length > LONGEST_TO_REPEAT ? ORDERS : DOUBTFUL) {
+  for (const other of source.text.length > MAX_REREAD_LENGTH ? BYTE_ORDERS : ALTERNATIVE_STYLES) {
     const again = readAs(source, { ...other, ...hint })
     if (startOf(again) > startOf(first) || endOf(again) < endOf(first)) continue
     if (isWhole(again)) return again
@@ -106,14 +108,14 @@ const isWhole = ({ blocks }: Read): boolean =>
 
 const DIGITS = { hex: 'hex digit', octal: 'base 8', decimal: 'base 10', binary: 'base 2', characters: '' }
 
-function badCellIn(source: Source, block: Block, { start, end }: Range): InputProblem {
+function badCellIn(source: SourceText, block: Block, { start, end }: Range): InputProblem {
   const { style } = block
-  const facts = {
+  const details = {
     expected: DIGITS[style.kind],
     actual: source.text.slice(start, end),
     form: formOf(block, source.text, false),
   }
-  return problemAt(source, 'bad-character', { start, end }, facts)
+  return problemAt(source, 'bad-character', { start, end }, details)
 }
 
 function formOf({ style, first, heading }: Block, text: string, packets: boolean): InputForm {

@@ -3,13 +3,13 @@
  */
 import type { Range } from '../../bytes/range.ts'
 import { problemAt } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 import type { Unread } from '../unread.ts'
 
 interface Format {
   readonly command: string
   /** A pattern that only this format's rows match. */
-  readonly sign: RegExp
+  readonly signature: RegExp
   readonly cell: string
 }
 
@@ -17,20 +17,20 @@ const FORMATS: readonly Format[] = [
   {
     // Names of seven bits: 80 is "nul" like 00.
     command: 'od -a',
-    sign: / nul nul(?!\w)/,
+    signature: / nul nul(?!\w)/,
     cell: '(?: (?:nul|soh|stx|etx|eot|enq|ack|bel|dle|dc[1-4]|nak|syn|etb|can|sub|esc|del)| {2}(?:bs|ht|nl|vt|ff|cr|so|si|em|fs|gs|rs|us|sp)| {3}[!-~])',
   },
   {
     command: 'od -f',
-    sign: /(?:^|[\da-f]{6}) {2,}-?\d(?:\.\d+)?e[-+]\d+(?![\w.])/m,
+    signature: /(?:^|[\da-f]{6}) {2,}-?\d(?:\.\d+)?e[-+]\d+(?![\w.])/m,
     cell: '(?: +-?\\d(?:\\.\\d+)?e[-+]\\d+| {3,}-?(?:\\d+(?:\\.\\d+)?|inf|nan))(?![\\w.])',
   },
 ]
-const LONGEST_LINE = 2000
+const MAX_LINE_LENGTH = 2000
 
 /** Undefined for a text without such rows. */
-export function inexactRows(source: Source): Unread | undefined {
-  const format = FORMATS.find(({ sign }) => sign.test(source.text))
+export function findInexactRows(source: SourceText): Unread | undefined {
+  const format = FORMATS.find(({ signature }) => signature.test(source.text))
   if (!format) return undefined
   const { command, cell } = format
   const firstRow = new RegExp(`(?:\\b[\\da-f]{6,16})?${cell}{2,}`)
@@ -40,7 +40,7 @@ export function inexactRows(source: Source): Unread | undefined {
   let row = firstRow
   for (let line = 0; line < source.lineCount; line++) {
     const start = source.lineStart(line)
-    const found = row.exec(source.text.slice(start, Math.min(source.lineEnd(line), start + LONGEST_LINE)))
+    const found = row.exec(source.text.slice(start, Math.min(source.lineEnd(line), start + MAX_LINE_LENGTH)))
     if (found) parts.push({ start: start + found.index, end: start + found.index + found[0].length })
     row = found ? nextRow : firstRow
   }

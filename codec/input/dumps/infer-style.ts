@@ -1,18 +1,18 @@
 /** Finds out how a dump is written from its first row and the next address: the difference is the number of bytes in a row. */
-import type { Source } from '../source.ts'
-import { likeness, showsBytes } from './characters.ts'
-import { type Row, rowAfter } from './row.ts'
-import { bytesIn, characterByte, readRow, type Style } from './style.ts'
+import type { SourceText } from '../source.ts'
+import { countMatchingCharacters, showsBytes } from './characters.ts'
+import { type DumpRow, rowAfter } from './row.ts'
+import { bytesIn, characterByte, readRow, type DumpStyle } from './style.ts'
 
 /** The parts of a style that follow from the form the user chose. */
 export interface StyleHint {
-  readonly kind?: Style['kind']
+  readonly kind?: DumpStyle['kind']
   readonly little?: boolean
-  readonly radix?: Style['radix']
+  readonly radix?: DumpStyle['radix']
 }
 
 /** An address as a number, or NaN where it has digits that do not exist in its base. */
-export function addressOf(row: Row, radix: number): number {
+export function addressOf(row: DumpRow, radix: number): number {
   if (radix === 8 && /[89a-f]/i.test(row.digits)) return NaN
   if (radix === 10 && /[a-f]/i.test(row.digits)) return NaN
   return parseInt(row.digits, radix)
@@ -25,14 +25,14 @@ const ROWS_TO_COMPARE = 12
 
 /** The style of a dump that begins with a row, or undefined. `following` are the next lines with an address. */
 export function inferStyle(
-  source: Source,
-  row: Row,
-  following: readonly Row[],
+  source: SourceText,
+  row: DumpRow,
+  following: readonly DumpRow[],
   squeezed: boolean,
   hint?: StyleHint,
-): Style | undefined {
+): DumpStyle | undefined {
   const [next] = following
-  let best: Style | undefined
+  let best: DumpStyle | undefined
   let bestScore = 0
   for (const { kind, width, unit, little } of kindsOf(row, hint)) {
     for (const radix of hint?.radix === undefined ? RADIXES : [hint.radix]) {
@@ -40,9 +40,9 @@ export function inferStyle(
       const score = next
         ? scoreWith(source.text, row, next, squeezed, style)
         : radix === 16
-          ? alone(source, row, style, hint)
+          ? scoreSingleRow(source, row, style, hint)
           : 0
-      const all = score > 0 ? score + chained(source.text, following, style) / 100 : 0
+      const all = score > 0 ? score + countConsecutiveRows(source.text, following, style) / 100 : 0
       if (all > bestScore) {
         best = style
         bestScore = all
@@ -50,7 +50,7 @@ export function inferStyle(
     }
   }
   if (!best || best.unit === 1) return best
-  const little = best.kind === 'hex' ? comesLastFirst(source, row, next, best) : best.little
+  const little = best.kind === 'hex' ? isLittleEndian(source, row, next, best) : best.little
   return { ...best, little: hint?.little ?? little }
 }
 
@@ -58,10 +58,10 @@ export function inferStyle(
 const OCTAL_UNITS: Partial<Record<number, number>> = { 3: 1, 6: 2, 11: 4, 22: 8 }
 
 /** The kinds that the first cell could be, most likely first. */
-function kindsOf(row: Row, hint: StyleHint | undefined): Omit<Style, 'radix'>[] {
+function kindsOf(row: DumpRow, hint: StyleHint | undefined): Omit<DumpStyle, 'radix'>[] {
   const [start = 0, end = 0] = row.cells
   const width = end - start
-  const kinds: Omit<Style, 'radix'>[] = []
+  const kinds: Omit<DumpStyle, 'radix'>[] = []
   if (width === 8) kinds.push({ kind: 'binary', width, unit: 1, little: false })
   if (width % 2 === 0 && width > 0) {
     kinds.push({ kind: 'hex', width, unit: width / 2, little: width > 2 && !row.colon && !row.prefixed && width <= 16 })
@@ -79,50 +79,53 @@ function kindsOf(row: Row, hint: StyleHint | undefined): Omit<Style, 'radix'>[] 
  * Scores a style by the row and the next address: 4 if the ASCII column confirms it, 3 for a full match, less if text
  * is left over, 0 if impossible.
  */
-function scoreWith(text: string, row: Row, next: Row, squeezed: boolean, style: Style): number {
+function scoreWith(text: string, row: DumpRow, next: DumpRow, squeezed: boolean, style: DumpStyle): number {
   const distance = addressOf(next, style.radix) - addressOf(row, style.radix)
-  const there = bytesIn(text, row, style)
-  if (!(distance > 0) || there === 0) return 0
+  const byteCount = bytesIn(text, row, style)
+  if (!(distance > 0) || byteCount === 0) return 0
   if (style.kind === 'characters') {
     // Spaces at the end of a row are bytes that may be lost when the text is pasted.
-    const unfinished = distance < there && text.slice(row.dataStart + 4 * distance, row.end).trim() === ''
+    const unfinished = distance < byteCount && text.slice(row.dataStart + 4 * distance, row.end).trim() === ''
     if (unfinished && charactersFit(text, row, distance)) return 3
-    if (!charactersFit(text, row, there) || (!squeezed && (distance < there || distance > Math.max(there, 16))))
+    if (
+      !charactersFit(text, row, byteCount) ||
+      (!squeezed && (distance < byteCount || distance > Math.max(byteCount, 16)))
+    )
       return 0
-    return distance === there ? 3 : 2
+    return distance === byteCount ? 3 : 2
   }
   if ((style.kind === 'octal' || style.kind === 'decimal') && !/^\s*(?:[>|].*)?$/.test(restOf(text, row))) return 0
   // An ASCII column that matches the cells is conclusive.
   if (!squeezed && style.unit === 1 && cellsShown(text, row, style) === distance) return 4
-  if (squeezed) return distance % there === 0 ? 3 : distance > there ? 1 : 0
+  if (squeezed) return distance % byteCount === 0 ? 3 : distance > byteCount ? 1 : 0
   // The last word is padded: the address shows how many of its bytes are real.
   const mayBePadded = next.cells.length === 0 && style.unit <= 8
-  if (distance === there || (mayBePadded && distance < there && distance > there - style.unit)) return 3
+  if (distance === byteCount || (mayBePadded && distance < byteCount && distance > byteCount - style.unit)) return 3
   // Words after the cells may look like cells, with a gap before them. A row cannot end in half a cell.
-  if (distance > there || distance % style.unit !== 0 || row.digits.length < 4) return 0
+  if (distance > byteCount || distance % style.unit !== 0 || row.digits.length < 4) return 0
   if (style.kind !== 'hex' || !hasGapAfter(text, row, distance * 2)) return 0
   return style.radix === 16 ? 2 : 1
 }
 
 /** How many rows hold as many bytes as the next address says; shows the base of the addresses where the first rows do not. */
-function chained(text: string, rows: readonly Row[], style: Style): number {
+function countConsecutiveRows(text: string, rows: readonly DumpRow[], style: DumpStyle): number {
   let count = 0
   for (let i = 1; i < rows.length; i++) {
     const [row, next] = [rows[i - 1]!, rows[i]!]
     const distance = addressOf(next, style.radix) - addressOf(row, style.radix)
-    const there = bytesIn(text, row, style)
+    const byteCount = bytesIn(text, row, style)
     // A star between them replaces whole rows.
-    if (distance === there || (next.line > row.line + 1 && distance % there === 0)) count++
+    if (distance === byteCount || (next.line > row.line + 1 && distance % byteCount === 0)) count++
   }
   return count
 }
 
 /** The text after the cells of a row. */
-const restOf = (text: string, row: Row): string =>
+const restOf = (text: string, row: DumpRow): string =>
   text.slice(row.cells.at(-1), Math.min(row.end, row.cells.at(-1)! + 400))
 
 /** Whether a cell ends after exactly `digits` digits, and a gap separates it from any further digits. */
-function hasGapAfter(text: string, row: Row, digits: number): boolean {
+function hasGapAfter(text: string, row: DumpRow, digits: number): boolean {
   let left = digits
   for (let i = 0; i < row.cells.length; i += 2) {
     left -= row.cells[i + 1]! - row.cells[i]!
@@ -132,7 +135,7 @@ function hasGapAfter(text: string, row: Row, digits: number): boolean {
 }
 
 /** Whether the first cells of a row are characters as `od -c` prints them. */
-export function charactersFit(text: string, row: Row, count: number): boolean {
+export function charactersFit(text: string, row: DumpRow, count: number): boolean {
   for (let i = 0; i < Math.min(count, 64); i++) {
     const start = row.dataStart + 4 * i + 1
     if (start >= row.end) return i > 0
@@ -142,7 +145,7 @@ export function charactersFit(text: string, row: Row, count: number): boolean {
 }
 
 /** A row without a neighbour needs more evidence: it begins at 0, or also shows its bytes as characters. */
-function alone(source: Source, row: Row, style: Style, hint: StyleHint | undefined): number {
+function scoreSingleRow(source: SourceText, row: DumpRow, style: DumpStyle, hint: StyleHint | undefined): number {
   const { text } = source
   const count = bytesIn(text, row, style)
   if (count === 0) return 0
@@ -159,7 +162,7 @@ function alone(source: Source, row: Row, style: Style, hint: StyleHint | undefin
 }
 
 /** How many bytes of a row are also shown as characters after the cells, or 0. */
-export function cellsShown(text: string, row: Row, style: Style): number {
+export function cellsShown(text: string, row: DumpRow, style: DumpStyle): number {
   const count = bytesIn(text, row, style)
   if (count > 64 || style.kind === 'characters') return 0
   const bytes: number[] = []
@@ -176,7 +179,7 @@ export function cellsShown(text: string, row: Row, style: Style): number {
 }
 
 /** Whether words are little-endian: the characters beside them decide, else what tools without a colon usually write. */
-function comesLastFirst(source: Source, first: Row, next: Row | undefined, style: Style): boolean {
+function isLittleEndian(source: SourceText, first: DumpRow, next: DumpRow | undefined, style: DumpStyle): boolean {
   const size = next
     ? addressOf(next, style.radix) - addressOf(first, style.radix)
     : Math.max(...[true, false].map((little) => cellsShown(source.text, first, { ...style, little }))) ||
@@ -187,17 +190,17 @@ function comesLastFirst(source: Source, first: Row, next: Row | undefined, style
     if (!row) continue
     if (hasShortCellToTheRight(row, style.width, size / style.unit)) return true
     lead +=
-      likenessAs(source.text, row, { ...style, little: true }, size) -
-      likenessAs(source.text, row, { ...style, little: false }, size)
+      countMatchesInStyle(source.text, row, { ...style, little: true }, size) -
+      countMatchesInStyle(source.text, row, { ...style, little: false }, size)
   }
   return lead === 0 ? style.little : lead > 0
 }
 
 /** `xxd -e` right-aligns an incomplete group with the groups above. The ASCII column begins after `maxCells` cells. */
-function hasShortCellToTheRight({ cells, colon, dataStart }: Row, width: number, most: number): boolean {
+function hasShortCellToTheRight({ cells, colon, dataStart }: DumpRow, width: number, maxCells: number): boolean {
   // No other tool leaves a gap of that size before a first group that is short.
   if (colon && width < 8 && cells[0]! - dataStart === 9 - width) return true
-  for (let i = 2; i < Math.min(cells.length, 2 * most); i += 2) {
+  for (let i = 2; i < Math.min(cells.length, 2 * maxCells); i += 2) {
     const short = width - (cells[i + 1]! - cells[i]!)
     if (short !== 0) return short > 0 && short % 2 === 0 && cells[i]! - cells[i - 1]! === short + 1
   }
@@ -205,12 +208,12 @@ function hasShortCellToTheRight({ cells, colon, dataStart }: Row, width: number,
 }
 
 /** How many bytes are shown as their own character. Words behind the characters are no sign of another order. */
-function likenessAs(text: string, row: Row, style: Style, size: number): number {
+function countMatchesInStyle(text: string, row: DumpRow, style: DumpStyle, size: number): number {
   const bytes: number[] = []
   let last = row.dataStart
   readRow(text, row, style, Math.min(size, bytesIn(text, row, style), 256), (byte, end) => {
     bytes.push(byte)
     last = end
   })
-  return Math.max(0, likeness(text, last, row.end, Uint8Array.from(bytes)))
+  return Math.max(0, countMatchingCharacters(text, last, row.end, Uint8Array.from(bytes)))
 }

@@ -1,9 +1,9 @@
 /** Lines in a dump that replace rows: a star for repeated rows, dots or words for rows that were removed. */
-import { isSpace, type Source } from '../source.ts'
+import { isSpace, type SourceText } from '../source.ts'
 import { isGap, skipGap } from './row.ts'
 
 /** A line with only a star, also after the words that are before the address of each row. */
-export function endsWithStar(source: Source, line: number, words: number): boolean {
+export function endsWithStar(source: SourceText, line: number, words: number): boolean {
   const start = source.lineStart(line)
   let end = source.lineEnd(line)
   while (end > start && isGap(source.text.charCodeAt(end - 1))) end--
@@ -13,11 +13,11 @@ export function endsWithStar(source: Source, line: number, words: number): boole
 }
 
 /** A line that says that rows were left out. */
-export const isCut = (line: string): boolean =>
+export const isOmissionLine = (line: string): boolean =>
   line.length <= 300 && /^\W*(?:\.{2,}|…|<?snip|<?cut)\W*(?:\(?\d+ (?:more )?bytes.*)?$/i.test(line)
 
 /** How many bytes such a line says that it replaces. */
-export function cutLength(words: string): { length?: number } {
+export function omittedLength(words: string): { length?: number } {
   const count = /(\d{1,15}) (?:more )?bytes/.exec(words)?.[1]
   return count === undefined ? {} : { length: Number(count) }
 }

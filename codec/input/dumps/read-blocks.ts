@@ -1,41 +1,41 @@
 /** Reads all dumps of a text: rows with consecutive addresses are a block; lines between blocks are noted as skipped. */
 import type { Range } from '../../bytes/range.ts'
 import { ByteSink, type Skips } from '../recovery.ts'
-import { skipSpace, type Source, trimEnd } from '../source.ts'
+import { skipSpace, type SourceText, trimEnd } from '../source.ts'
 import { endOfCharacters } from './characters.ts'
-import { cutLength, endsWithStar, isCut } from './left-out.ts'
+import { omittedLength, endsWithStar, isOmissionLine } from './left-out.ts'
 import { addressOf, cellsShown, inferStyle, type StyleHint } from './infer-style.ts'
-import { type Row, rowAfter, rowsOf } from './row.ts'
-import { badCell, bytesIn, readRow, type Style } from './style.ts'
+import { type DumpRow, rowAfter, candidateRows } from './row.ts'
+import { badCell, bytesIn, readRow, type DumpStyle } from './style.ts'
 
 /** One dump. */
 export interface Block {
-  readonly style: Style
-  readonly first: Row
+  readonly style: DumpStyle
+  readonly first: DumpRow
   readonly sink: ByteSink
   /** The last line of words before it, empty where another block comes before. */
   readonly heading: string
   /** Where the last row ends in the text. */
   end: number
   /** Where the words begin that follow the bytes and characters of the last row. */
-  wordsBehind: number
+  trailingTextStart: number
   /** The first cell that is not valid, in a row that should be longer by the next address or the rows before. */
   bad?: Range
 }
 
 /** A `*` line stands for repeated rows. Beyond this many repeated bytes in all, they become a hole. */
-const MOST_REPEATED = 1 << 26
+const MAX_REPEATED_BYTES = 1 << 26
 
 /** All blocks of a text, in order. */
-export function readBlocks(source: Source, skips: Skips, hint?: StyleHint): Block[] {
+export function readBlocks(source: SourceText, skips: Skips, hint?: StyleHint): Block[] {
   const blocks: Block[] = []
   const between: number[] = []
-  const repeats = { left: MOST_REPEATED }
+  const repeats = { left: MAX_REPEATED_BYTES }
   let reader: BlockReader | undefined
   /** The last line of words since the last block. */
   let words = -1
   for (let line = 0; line < source.lineCount; line++) {
-    if (reader?.take(line)) continue
+    if (reader?.consume(line)) continue
     const found = firstRow(source, line, hint)
     if (found) {
       reader?.finish()
@@ -49,7 +49,7 @@ export function readBlocks(source: Source, skips: Skips, hint?: StyleHint): Bloc
   }
   reader?.finish()
   if (blocks.length > 0) {
-    for (const { wordsBehind, end } of blocks) skips.addWords(wordsBehind, end, 'words-around-a-dump')
+    for (const { trailingTextStart, end } of blocks) skips.addTrimmed(trailingTextStart, end, 'words-around-a-dump')
     for (const line of between)
       skips.addLine(line, isColumnHeader(source, line) ? 'column-header' : 'words-around-a-dump')
   }
@@ -57,15 +57,19 @@ export function readBlocks(source: Source, skips: Skips, hint?: StyleHint): Bloc
 }
 
 /** The nearest line of words before a block, without the headings of its columns. */
-function headingAt(source: Source, line: number): string {
+function headingAt(source: SourceText, line: number): string {
   let at = line
   while (at > Math.max(0, line - 4) && isColumnHeader(source, at)) at--
   return source.line(at).slice(0, 2000).trim()
 }
 
 /** The row with which a dump begins on a line. */
-function firstRow(source: Source, line: number, hint: StyleHint | undefined): { row: Row; style: Style } | undefined {
-  for (const row of rowsOf(source, line)) {
+function firstRow(
+  source: SourceText,
+  line: number,
+  hint: StyleHint | undefined,
+): { row: DumpRow; style: DumpStyle } | undefined {
+  for (const row of candidateRows(source, line)) {
     if (row.cells.length === 0 && row.digits.length < 6) continue
     const { next, squeezed } = nextRow(source, row)
     const chained =
@@ -77,22 +81,22 @@ function firstRow(source: Source, line: number, hint: StyleHint | undefined): { 
 }
 
 /** No row holds more than a few hundred bytes, and the rows that a star replaces seldom hold more than this. */
-function isNear(row: Row, next: Row): boolean {
+function isNear(row: DumpRow, next: DumpRow): boolean {
   const distance = parseInt(next.digits, 16) - parseInt(row.digits, 16)
   return distance > 0 && distance < 2 ** 40
 }
 
-const mayStandAlone = (row: Row): boolean =>
+const mayStandAlone = (row: DumpRow): boolean =>
   row.colon || (row.words === 0 && parseInt(row.digits, 16) === 0) || /^0+$/.test(row.digits)
 
 /** The next row with its address in the same position, and whether rows were left out before it. */
-function nextRow(source: Source, row: Row): { next?: Row; squeezed: boolean } {
+function nextRow(source: SourceText, row: DumpRow): { next?: DumpRow; squeezed: boolean } {
   let squeezed = false
   for (let line = row.line + 1; line < Math.min(source.lineCount, row.line + 4); line++) {
     const next = rowAfter(source, line, row.words)
     if (next && Math.abs(next.digits.length - row.digits.length) <= 1 && next.colon === row.colon)
       return { next, squeezed }
-    if (endsWithStar(source, line, row.words) || isCut(source.line(line))) squeezed = true
+    if (endsWithStar(source, line, row.words) || isOmissionLine(source.line(line))) squeezed = true
   }
   return { squeezed }
 }
@@ -101,7 +105,7 @@ function nextRow(source: Source, row: Row): { next?: Row; squeezed: boolean } {
 const ROWS_TO_CHAIN = 6
 
 /** A row and those directly after it. */
-function rowsFrom(source: Source, first: Row): Row[] {
+function rowsFrom(source: SourceText, first: DumpRow): DumpRow[] {
   const rows = [first]
   for (let line = first.line + 1; line < Math.min(source.lineCount, first.line + ROWS_TO_CHAIN); line++) {
     if (endsWithStar(source, line, first.words)) continue
@@ -113,7 +117,7 @@ function rowsFrom(source: Source, first: Row): Row[] {
 }
 
 /** A row of column numbers, or of lines that draw a table. */
-function isColumnHeader(source: Source, line: number): boolean {
+function isColumnHeader(source: SourceText, line: number): boolean {
   const text = source.text.slice(source.lineStart(line), Math.min(source.lineEnd(line), source.lineStart(line) + 400))
   return (
     /\b0?0 +0?1 +0?2 +0?3\b/.test(text) || /[-+=|─┬┌┐└┘┴┼│├┤]{10}\s*$/.test(text) || /\bhex\b.*\bascii\b/i.test(text)
@@ -122,68 +126,69 @@ function isColumnHeader(source: Source, line: number): boolean {
 
 class BlockReader {
   readonly block: Block
-  readonly #source: Source
+  readonly #source: SourceText
   readonly #repeats: { left: number }
-  #row: Row
+  #row: DumpRow
   #rowSize = 0
   /** How far from the address the last cell of a full row ends. */
   #cellsEnd = 0
   /** No characters follow the cells of full rows. */
   #bare = false
   #starred = false
-  #cut: { readonly length?: number } | undefined
+  #omission: { readonly length?: number } | undefined
   #done = false
 
-  constructor(source: Source, style: Style, first: Row, heading: string, repeats: { left: number }) {
+  constructor(source: SourceText, style: DumpStyle, first: DumpRow, heading: string, repeats: { left: number }) {
     this.#source = source
     this.#row = first
     this.#repeats = repeats
-    this.block = { style, first, sink: new ByteSink(source), heading, end: first.end, wordsBehind: Infinity }
+    this.block = { style, first, sink: new ByteSink(source), heading, end: first.end, trailingTextStart: Infinity }
   }
 
   /** Whether a line belongs to the block. */
-  take(line: number): boolean {
+  consume(line: number): boolean {
     if (this.#done) return false
     const row = rowAfter(this.#source, line, this.#row.words)
     if (row && this.#continues(row)) return true
     if (row?.words !== 0) {
-      for (const other of rowsOf(this.#source, line)) if (this.#follows(other) && this.#continues(other)) return true
+      for (const other of candidateRows(this.#source, line))
+        if (this.#follows(other) && this.#continues(other)) return true
     }
     const start = this.#source.lineStart(line)
     const end = this.#source.lineEnd(line)
     if (end - start > 300) return false
     const words = this.#source.text.slice(start, end).trim()
     if (endsWithStar(this.#source, line, this.#row.words)) this.#starred = true
-    else if (isCut(words)) this.#cut = cutLength(words)
+    else if (isOmissionLine(words)) this.#omission = omittedLength(words)
     else return false
     return true
   }
 
-  #follows(row: Row): boolean {
+  #follows(row: DumpRow): boolean {
     return addressOf(row, this.block.style.radix) - addressOf(this.#row, this.block.style.radix) === this.#size()
   }
 
-  #continues(row: Row): boolean {
+  #continues(row: DumpRow): boolean {
     const { style } = this.block
     const distance = addressOf(row, style.radix) - addressOf(this.#row, style.radix)
     // Spaces are bytes in a dump of characters; in others, a row without cells is the size.
     const last = (style.kind === 'characters' ? row.dataStart : row.contentStart) >= row.end
     if (!(distance > 0) || (!last && bytesIn(this.#source.text, row, style) === 0)) return false
-    const there = bytesIn(this.#source.text, this.#row, style)
+    const byteCount = bytesIn(this.#source.text, this.#row, style)
     // Spaces at the end of a row of characters may be lost; after a star, the rows that it replaces are what is missing.
-    const mayBeCut = style.kind === 'characters' && !this.#starred
-    if (distance <= there || (mayBeCut && distance <= Math.max(16, this.#rowSize))) this.#settle(distance)
+    const mayBeTrimmed = style.kind === 'characters' && !this.#starred
+    if (distance <= byteCount || (mayBeTrimmed && distance <= Math.max(16, this.#rowSize))) this.#emitRow(distance)
     else {
       if (row.words !== this.#row.words || row.colon !== this.#row.colon) return false
-      const size = this.#rowSize > 0 && this.#rowSize <= there ? this.#rowSize : this.#size()
+      const size = this.#rowSize > 0 && this.#rowSize <= byteCount ? this.#rowSize : this.#size()
       const beside = row.line === this.#row.line + 1 && distance <= (this.#rowSize || 64)
-      if (beside && size < distance) this.#blame()
-      this.#settle(size)
+      if (beside && size < distance) this.#recordBadCell()
+      this.#emitRow(size)
       this.#bridge(distance - size, size)
     }
     this.#row = row
     this.#starred = false
-    this.#cut = undefined
+    this.#omission = undefined
     this.block.end = row.end
     if (last) this.#done = true
     return true
@@ -207,17 +212,18 @@ class BlockReader {
   finish(): void {
     if (!this.#done) {
       const size = this.#size()
-      if (size < this.#rowSize && cellsShown(this.#source.text, this.#row, this.block.style) === 0) this.#blame()
+      if (size < this.#rowSize && cellsShown(this.#source.text, this.#row, this.block.style) === 0)
+        this.#recordBadCell()
       const { sink } = this.block
       const start = sink.length
-      const last = this.#settle(size)
-      this.block.wordsBehind = endOfCharacters(this.#source.text, last, this.#row.end, sink.view(start))
-      if (this.#cut) sink.hole(this.#cut.length)
+      const last = this.#emitRow(size)
+      this.block.trailingTextStart = endOfCharacters(this.#source.text, last, this.#row.end, sink.view(start))
+      if (this.#omission) sink.hole(this.#omission.length)
     }
     this.#done = true
   }
 
-  #blame(): void {
+  #recordBadCell(): void {
     const { style, bad } = this.block
     const last = this.#cellsEnd === 0 ? Infinity : this.#row.dataStart + this.#cellsEnd
     const cell = bad ?? badCell(this.#source.text, this.#row, style, last)
@@ -225,7 +231,7 @@ class BlockReader {
   }
 
   /** Adds the bytes of the row, and returns where its last cell ends. */
-  #settle(count: number): number {
+  #emitRow(count: number): number {
     const { sink, style } = this.block
     let last = this.#row.dataStart
     readRow(this.#source.text, this.#row, style, count, (byte, cellEnd, start, end) => {
@@ -246,14 +252,14 @@ class BlockReader {
    */
   #size(): number {
     const { style } = this.block
-    const there = bytesIn(this.#source.text, this.#row, style)
-    if (style.kind === 'characters') return there
+    const byteCount = bytesIn(this.#source.text, this.#row, style)
+    if (style.kind === 'characters') return byteCount
     const shown = this.#bare ? 0 : cellsShown(this.#source.text, this.#row, style)
     if (shown > 0) return shown
     const { cells, dataStart, end } = this.#row
     // Rows of different lengths: nothing but cells is in them.
     const isBare = this.#bare && trimEnd(this.#source.text, dataStart, end) === cells.at(-1)
-    if (this.#cellsEnd === 0 || isBare) return there
+    if (this.#cellsEnd === 0 || isBare) return byteCount
     const inside = bytesIn(this.#source.text, this.#row, style, this.#row.dataStart + this.#cellsEnd)
     return Math.min(inside, this.#rowSize)
   }

@@ -1,8 +1,8 @@
 /** One line of a dump: an address, cells of digits, and perhaps the same bytes as characters; also after log prefixes. */
-import { endOfHex, hexValue, isDecimal, isSpace, type Source } from '../source.ts'
+import { endOfHex, hexValue, isDecimal, isSpace, type SourceText } from '../source.ts'
 
 /** A line with an address. Offsets are in the whole text. */
-export class Row {
+export class DumpRow {
   readonly #text: string
   readonly line: number
   /** How many words are before the address. */
@@ -17,16 +17,16 @@ export class Row {
   readonly end: number
   #cells: number[] | undefined
 
-  constructor(text: string, facts: Omit<Row, 'cells' | 'contentStart'>) {
+  constructor(text: string, fields: Omit<DumpRow, 'cells' | 'contentStart'>) {
     this.#text = text
-    this.line = facts.line
-    this.words = facts.words
-    this.start = facts.start
-    this.digits = facts.digits
-    this.colon = facts.colon
-    this.prefixed = facts.prefixed
-    this.dataStart = facts.dataStart
-    this.end = facts.end
+    this.line = fields.line
+    this.words = fields.words
+    this.start = fields.start
+    this.digits = fields.digits
+    this.colon = fields.colon
+    this.prefixed = fields.prefixed
+    this.dataStart = fields.dataStart
+    this.end = fields.end
   }
 
   /** Where something other than white space and bars follows the address. */
@@ -45,8 +45,8 @@ export class Row {
 }
 
 /** Words that may be before an address, such as log prefixes. */
-const MOST_WORDS = 12
-const MOST_CELLS = 520
+const MAX_PREFIX_WORDS = 12
+const MAX_CELLS_PER_ROW = 520
 const BAR = 0x7c
 
 /** Bars of every kind: `|` and those that hexyl prints. */
@@ -59,7 +59,7 @@ const CLOSING = new Set(Array.from('"\'`“”‘’‟«»‹›)]{}<>.;!?*…'
 export const isGap = (code: number): boolean => isSpace(code) || isBar(code)
 
 /** The row whose address comes after this many words, or undefined. */
-export function rowAfter(source: Source, line: number, words: number): Row | undefined {
+export function rowAfter(source: SourceText, line: number, words: number): DumpRow | undefined {
   const { text } = source
   const end = source.lineEnd(line)
   let at = skipGap(text, source.lineStart(line), end)
@@ -68,12 +68,12 @@ export function rowAfter(source: Source, line: number, words: number): Row | und
 }
 
 /** The rows that a line could be, by the word that would be its address. */
-export function* rowsOf(source: Source, line: number): Generator<Row> {
+export function* candidateRows(source: SourceText, line: number): Generator<DumpRow> {
   const { text } = source
   const end = source.lineEnd(line)
   let at = skipGap(text, source.lineStart(line), end)
   let afterDigits = false
-  for (let words = 0; words < MOST_WORDS && at < end; words++) {
+  for (let words = 0; words < MAX_PREFIX_WORDS && at < end; words++) {
     const stop = endOfWord(text, at, end)
     // After a word of digits, only a word with a colon can be the address.
     const row = afterDigits && text.charCodeAt(stop - 1) !== 0x3a ? undefined : rowAt(text, line, words, at, end)
@@ -93,7 +93,7 @@ function endOfWord(text: string, at: number, end: number): number {
   return at
 }
 
-function rowAt(text: string, line: number, words: number, start: number, end: number): Row | undefined {
+function rowAt(text: string, line: number, words: number, start: number, end: number): DumpRow | undefined {
   const prefixed = text.charCodeAt(start) === 0x30 && (text.charCodeAt(start + 1) | 0x20) === 0x78
   const from = prefixed ? start + 2 : start
   let to = endOfHex(text, from, end)
@@ -110,7 +110,7 @@ function rowAt(text: string, line: number, words: number, start: number, end: nu
   const colon = text.charCodeAt(to) === 0x3a && to < end
   if (colon) to++
   if (digits.length < (colon ? 2 : 4) || (to < end && !isGap(text.charCodeAt(to)))) return undefined
-  return new Row(text, { line, words, start, digits, colon, prefixed, dataStart: to, end })
+  return new DumpRow(text, { line, words, start, digits, colon, prefixed, dataStart: to, end })
 }
 
 /** gdb prints the symbol after an address: ` <buffer+16>`. */
@@ -122,7 +122,7 @@ function afterSymbol(text: string, at: number, end: number): number {
 function cellsFrom(text: string, from: number, end: number): number[] {
   const cells: number[] = []
   let at = from
-  while (cells.length < 2 * MOST_CELLS) {
+  while (cells.length < 2 * MAX_CELLS_PER_ROW) {
     while (at < end && isGap(text.charCodeAt(at))) {
       // The characters begin at a bar without a space after it; a bar with a space after it separates columns.
       if (isBar(text.charCodeAt(at)) && at + 1 < end && !isGap(text.charCodeAt(at + 1)) && cells.length > 0)

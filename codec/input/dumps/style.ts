@@ -1,10 +1,10 @@
 /** How the cells of a dump hold its bytes (base of the digits, bytes in a cell, their order), and how to read them. */
 import type { Range } from '../../bytes/range.ts'
 import { hexValue, skipSpace } from '../source.ts'
-import type { Row } from './row.ts'
+import type { DumpRow } from './row.ts'
 
 /** What all rows of one dump have in common. */
-export interface Style {
+export interface DumpStyle {
   readonly kind: 'hex' | 'octal' | 'decimal' | 'binary' | 'characters'
   /** Digits per cell; the maximum for decimal cells. */
   readonly width: number
@@ -18,11 +18,11 @@ export interface Style {
 
 const OCTAL_LIMIT: Partial<Record<number, number>> = { 1: 0o377, 2: 0o177777, 4: 0o37777777777, 8: 2 ** 64 }
 
-const cellCount = (row: Row): number => row.cells.length >> 1
-const cellWidth = (row: Row, i: number): number => row.cells[2 * i + 1]! - row.cells[2 * i]!
+const cellCount = (row: DumpRow): number => row.cells.length >> 1
+const cellWidth = (row: DumpRow, i: number): number => row.cells[2 * i + 1]! - row.cells[2 * i]!
 
 /** How many bytes the cells of a row hold in a style, from the first cell on; `last` limits where a cell may end. */
-export function bytesIn(text: string, row: Row, style: Style, last = Infinity): number {
+export function bytesIn(text: string, row: DumpRow, style: DumpStyle, last = Infinity): number {
   if (style.kind === 'characters') return Math.max(0, Math.round((row.end - row.dataStart) / style.width))
   let bytes = 0
   for (let i = 0; i < cellCount(row) && row.cells[2 * i + 1]! <= last; i++) {
@@ -36,7 +36,7 @@ export function bytesIn(text: string, row: Row, style: Style, last = Infinity): 
 }
 
 /** The word where a cell is expected that looks like a cell but is not valid in this style, and ends at `last` or before. */
-export function badCell(text: string, row: Row, style: Style, last: number): Range | undefined {
+export function badCell(text: string, row: DumpRow, style: DumpStyle, last: number): Range | undefined {
   if (style.kind === 'characters') return undefined
   let from = row.dataStart
   for (let i = 0; i < cellCount(row) && cellBytes(text, row, i, style) > 0; i++) from = row.cells[2 * i + 1]!
@@ -47,7 +47,7 @@ export function badCell(text: string, row: Row, style: Style, last: number): Ran
 }
 
 /** Bytes of one cell, or 0 where it is not a cell of this style. */
-function cellBytes(text: string, row: Row, i: number, style: Style): number {
+function cellBytes(text: string, row: DumpRow, i: number, style: DumpStyle): number {
   const width = cellWidth(row, i)
   switch (style.kind) {
     case 'hex':
@@ -65,9 +65,9 @@ function cellBytes(text: string, row: Row, i: number, style: Style): number {
   }
 }
 
-const isUnsigned = (text: string, row: Row, i: number): boolean => text[row.cells[2 * i]!] !== '-'
+const isUnsigned = (text: string, row: DumpRow, i: number): boolean => text[row.cells[2 * i]!] !== '-'
 
-function digitsBelow(text: string, row: Row, i: number, base: number): boolean {
+function digitsBelow(text: string, row: DumpRow, i: number, base: number): boolean {
   for (let at = row.cells[2 * i]!; at < row.cells[2 * i + 1]!; at++) {
     const digit = hexValue(text.charCodeAt(at))
     if (digit < 0 || digit >= base) return false
@@ -75,11 +75,11 @@ function digitsBelow(text: string, row: Row, i: number, base: number): boolean {
   return true
 }
 
-function cellValue(text: string, row: Row, i: number, base: number): number {
+function cellValue(text: string, row: DumpRow, i: number, base: number): number {
   return parseInt(text.slice(row.cells[2 * i], row.cells[2 * i + 1]), base)
 }
 
-function decimalFits(text: string, row: Row, i: number, style: Style): boolean {
+function decimalFits(text: string, row: DumpRow, i: number, style: DumpStyle): boolean {
   const cell = text.slice(row.cells[2 * i], row.cells[2 * i + 1])
   if (cell.length > style.width || !/^-?\d+$/.test(cell)) return false
   const size = 256 ** style.unit
@@ -89,7 +89,7 @@ function decimalFits(text: string, row: Row, i: number, style: Style): boolean {
 type PushByte = (byte: number, cellEnd: number, start: number, end: number) => void
 
 /** Passes the first `count` bytes of a row to `push`. It gets where the byte's cell ends, and where its own characters are. */
-export function readRow(text: string, row: Row, style: Style, count: number, push: PushByte): void {
+export function readRow(text: string, row: DumpRow, style: DumpStyle, count: number, push: PushByte): void {
   if (style.kind === 'characters') return readCharacters(text, row, count, push)
   let left = count
   for (let i = 0; i < cellCount(row) && left > 0; i++) {
@@ -110,7 +110,7 @@ export function readRow(text: string, row: Row, style: Style, count: number, pus
 }
 
 /** The byte of a cell, counted from its most significant one. */
-function byteOf(text: string, row: Row, i: number, style: Style, size: number, k: number): number {
+function byteOf(text: string, row: DumpRow, i: number, style: DumpStyle, size: number, k: number): number {
   const start = row.cells[2 * i]!
   if (style.kind === 'hex') {
     return hexValue(text.charCodeAt(start + 2 * k)) * 16 + hexValue(text.charCodeAt(start + 2 * k + 1))
@@ -145,7 +145,7 @@ export function characterByte(cell: string): number {
 }
 
 /** Cells of `od -c` are four characters wide and aligned to the right. */
-function readCharacters(text: string, row: Row, count: number, push: PushByte): void {
+function readCharacters(text: string, row: DumpRow, count: number, push: PushByte): void {
   for (let i = 0; i < count; i++) {
     const start = row.dataStart + 4 * i + 1
     const end = Math.min(row.end, start + 3)

@@ -1,7 +1,7 @@
 /** Reads a Buffer as Node prints it: `<Buffer 00 01>`, `{"type":"Buffer","data":[0,1]}` inside any JSON, and an array's JSON. */
 import type { InputChunk, InputForm, InputProblem } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { hexValue, isDecimal, isSpace, skipSpace, type Source } from '../source.ts'
+import { hexValue, isDecimal, isSpace, skipSpace, type SourceText } from '../source.ts'
 import { Tokens } from '../literals/tokens.ts'
 
 /** Without the word "Buffer", a few digits in angle brackets could be a dump's ASCII column. */
@@ -26,10 +26,10 @@ interface Read {
   readonly end: number
 }
 
-type ReadOne = (source: Source, at: number) => Read | InputProblem | undefined
+type ReadOne = (source: SourceText, at: number) => Read | InputProblem | undefined
 
 function readAll(
-  source: Source,
+  source: SourceText,
   form: InputForm,
   forced: boolean,
   mark: RegExp,
@@ -58,7 +58,7 @@ function readAll(
     : undefined
 }
 
-function readInspected(source: Source, start: number): Read | undefined {
+function readInspected(source: SourceText, start: number): Read | undefined {
   const { text } = source
   let at = start
   while (at < text.length && (isSpace(text.charCodeAt(at)) || hexValue(text.charCodeAt(at)) >= 0)) at++
@@ -79,7 +79,7 @@ function readInspected(source: Source, start: number): Read | undefined {
   return text[at] === '>' && sink.length > 0 ? { sink, end: at + 1 } : undefined
 }
 
-function readArray(source: Source, start: number): Read | InputProblem {
+function readArray(source: SourceText, start: number): Read | InputProblem {
   const { text } = source
   const sink = new ByteSink(source)
   const tokens = new Tokens(text, start, text.length)
@@ -90,12 +90,12 @@ function readArray(source: Source, start: number): Read | InputProblem {
     }
     const value = tokens.valueIn(10)
     if (!(value >= -128 && value <= 255)) {
-      const facts = {
+      const details = {
         expected: 255,
         actual: text.slice(tokens.start, tokens.end).slice(0, 40),
         form: 'node-buffer-json' as const,
       }
-      return problemAt(source, 'value-over-255', tokens, facts)
+      return problemAt(source, 'value-over-255', tokens, details)
     }
     sink.pushAt(value & 0xff, tokens.start, tokens.end)
   }
@@ -105,7 +105,7 @@ function readArray(source: Source, start: number): Read | InputProblem {
 }
 
 /** `{"0":0,"1":21}`: the JSON of a Uint8Array. It ends where the indexes do not count up. */
-function readIndexed(source: Source, start: number): Read | undefined {
+function readIndexed(source: SourceText, start: number): Read | undefined {
   const { text } = source
   const sink = new ByteSink(source)
   let at = start

@@ -15,7 +15,7 @@ import { parseExactJson } from '../../message/exact-json.ts'
 import { fromKafkaJson } from '../../message/kafka-json.ts'
 import type { InputChunk, InputContext, InputHole } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 
 /** The `apiName` of what is not a request or response. */
 const FORMATS: ReadonlyMap<unknown, Format> = new Map<unknown, Format>([
@@ -68,12 +68,12 @@ export const readFrameLines: FormReader = (source, forced) => {
       { start: 0, end: 0 },
       { expected: 'frame', actual: 'this JSON is malformed or' },
     )
-  const facts = { expected: '"hex"', actual: '', form: 'frame-lines' } as const
-  return forced === undefined ? undefined : problemAt(source, 'not-this-form', { start: 0, end: 0 }, facts)
+  const details = { expected: '"hex"', actual: '', form: 'frame-lines' } as const
+  return forced === undefined ? undefined : problemAt(source, 'not-this-form', { start: 0, end: 0 }, details)
 }
 
 /** Each frame is in the next `hex` of its length, or else in the next `body`. */
-function withSpans({ text, tracksSpans }: Source, chunks: InputChunk[]): InputChunk[] {
+function withSpans({ text, tracksSpans }: SourceText, chunks: InputChunk[]): InputChunk[] {
   if (!tracksSpans) return chunks
   const values = text.matchAll(text.includes('"hex"') ? /"hex"\s*:\s*"([^"]*)/g : /"body"\s*:/g)
   return chunks.map((chunk) => {

@@ -3,12 +3,12 @@ import { getApi } from '../../catalog/apis.ts'
 import { parseExactJson } from '../../message/exact-json.ts'
 import type { RequestLogEntry } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 
 const KEY = '"requestHeader"'
 
 /** How far before the key to look for the entry's opening brace: other keys may come first. */
-const REACH = 4000
+const MAX_SEARCH_DISTANCE = 4000
 
 export const readRequestLog: FormReader = (source, forced) => {
   const { text } = source
@@ -21,7 +21,7 @@ export const readRequestLog: FormReader = (source, forced) => {
     ({ index }) => index,
   )
   for (const [i, at] of keys.entries()) {
-    const start = openingBefore(text, Math.max(floor, at - REACH), at)
+    const start = openingBefore(text, Math.max(floor, at - MAX_SEARCH_DISTANCE), at)
     floor = at + KEY.length
     if (start === undefined) continue
     // A truncated entry is never closed. It ends before the next one, which keeps the time linear.
@@ -78,7 +78,7 @@ function endOfObject(text: string, start: number, limit: number): number {
   return limit
 }
 
-function toEntry(source: Source, json: string, start: number): RequestLogEntry | undefined {
+function toEntry(source: SourceText, json: string, start: number): RequestLogEntry | undefined {
   let parsed: unknown
   try {
     parsed = parseExactJson(json)
@@ -110,8 +110,8 @@ const SESSION_ID = /\bsessionId"?[=:] ?"?([\w-]+)/
 
 /** The log pattern puts it after the entry or before it, on the same line. Inside the entry it would be a fetch session. */
 function findSessionId(text: string, start: number, end: number): string | undefined {
-  const after = text.slice(end, end + REACH).split('\n', 1)[0]!
-  const before = text.slice(Math.max(0, start - REACH), start)
+  const after = text.slice(end, end + MAX_SEARCH_DISTANCE).split('\n', 1)[0]!
+  const before = text.slice(Math.max(0, start - MAX_SEARCH_DISTANCE), start)
   return (SESSION_ID.exec(after) ?? SESSION_ID.exec(before.slice(before.lastIndexOf('\n') + 1)))?.[1]
 }
 

@@ -6,7 +6,7 @@ import type { Range } from '../../bytes/range.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import type { InputChunk, InputProblem } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { isSpace, skipSpace, type Source } from '../source.ts'
+import { isSpace, skipSpace, type SourceText } from '../source.ts'
 import { readQuoted } from '../strings/read-quoted.ts'
 
 const NUMBER = /-?(?:16#[0-9a-fA-F]+|0x[0-9a-fA-F]+|0b[01]+|0o[0-7]+|\d[\d_]*|\?\\?.)/y
@@ -15,10 +15,10 @@ const TYPE = /\s{0,99}(?:::?|\/)\s{0,99}([\w():*]{1,40}(?:\s{0,9}[-/]\s{0,9}[\w(
 /** Between values: white space, and comments as Erlang and Elixir have them. */
 const COMMENT = /[%#][^\n]*/y
 /** Elixir's operator that joins two bit strings. */
-const JOINT = /\s{0,999}<>\s{0,999}(?=["<])/y
+const CONCATENATION = /\s{0,999}<>\s{0,999}(?=["<])/y
 
 /** Limits a segment, so that a short text cannot allocate much memory. */
-const MOST_BITS = 512
+const MAX_SEGMENT_BITS = 512
 
 export const readBitStrings: FormReader = (source, forced) => {
   const { text } = source
@@ -55,31 +55,36 @@ interface Read {
 }
 
 /** One bit string, with those joined to it; undefined where `<<` does not begin one, as in a shift or a here-document. */
-function readOne(source: Source, start: number, comments: Range[]): Read | InputProblem | undefined {
+function readOne(source: SourceText, start: number, comments: Range[]): Read | InputProblem | undefined {
   const { text } = source
   const bits = new Bits(new ByteSink(source))
   let end = start
   let whole = 0
-  for (let at = start; ; at += JOINT.exec(text)![0].length) {
+  for (let at = start; ; at += CONCATENATION.exec(text)![0].length) {
     const after = text[at] === '"' ? readText(source, at, bits) : readSegments(source, at, bits, comments)
     if (after === undefined && at > start) {
       // Anything may follow an operator: the part that was read before it is valid.
-      bits.sink.cutTo(whole)
+      bits.sink.truncate(whole)
       bits.sink.hole()
       break
     }
     if (typeof after !== 'number') return after
     whole = bits.sink.length
     end = at = after
-    JOINT.lastIndex = at
-    if (!JOINT.test(text)) break
-    JOINT.lastIndex = at
+    CONCATENATION.lastIndex = at
+    if (!CONCATENATION.test(text)) break
+    CONCATENATION.lastIndex = at
   }
   return bits.sink.length === 0 ? undefined : { chunk: bits.sink.chunk(), end }
 }
 
 /** From `<<` to the end of `>>`. */
-function readSegments(source: Source, start: number, bits: Bits, comments: Range[]): number | InputProblem | undefined {
+function readSegments(
+  source: SourceText,
+  start: number,
+  bits: Bits,
+  comments: Range[],
+): number | InputProblem | undefined {
   const { text } = source
   if (!text.startsWith('<<', start)) return undefined
   let at = skipComments(text, start + 2, comments)
@@ -99,8 +104,8 @@ function readSegments(source: Source, start: number, bits: Bits, comments: Range
     at = skipComments(text, after, comments)
   }
   if (bits.count % 8 !== 0) {
-    const facts = { expected: 8, actual: bits.count % 8, form: 'bit-string' as const }
-    return problemAt(source, 'bits-left-over', { start: at, end: at + 2 }, facts)
+    const details = { expected: 8, actual: bits.count % 8, form: 'bit-string' as const }
+    return problemAt(source, 'bits-left-over', { start: at, end: at + 2 }, details)
   }
   return at + 2
 }
@@ -116,7 +121,7 @@ function skipComments(text: string, from: number, comments: Range[]): number {
   }
 }
 
-function readText(source: Source, at: number, bits: Bits): number | InputProblem | undefined {
+function readText(source: SourceText, at: number, bits: Bits): number | InputProblem | undefined {
   const sink = new ByteSink()
   const read = readQuoted(source, at, sink, 'utf8', 'bit-string')
   if (typeof read !== 'number') return read
@@ -126,7 +131,7 @@ function readText(source: Source, at: number, bits: Bits): number | InputProblem
   return read + (TYPE.exec(source.text)?.[0].length ?? 0)
 }
 
-function readNumber(source: Source, at: number, bits: Bits): number | InputProblem | undefined {
+function readNumber(source: SourceText, at: number, bits: Bits): number | InputProblem | undefined {
   const { text } = source
   NUMBER.lastIndex = at
   const literal = NUMBER.exec(text)?.[0]
@@ -139,7 +144,7 @@ function readNumber(source: Source, at: number, bits: Bits): number | InputProbl
   const value = numberOf(literal)
   const token = { start: at, end: at + literal.length }
   const end = token.end + (found?.[0].length ?? 0)
-  if (width > MOST_BITS || width === 0) return undefined
+  if (width > MAX_SEGMENT_BITS || width === 0) return undefined
   if (stated === undefined && type === '' && (value > 255n || value < -128n)) {
     return problemAt(source, 'value-over-255', token, {
       expected: 255,

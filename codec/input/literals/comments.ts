@@ -1,7 +1,7 @@
 /** Removes comments and notes from program text before anything else looks at it, so that their content cannot matter. */
-import { changed, type ChangedText, type TextChange } from '../changed-text.ts'
+import { applyTextChanges, type ChangedText, type TextChange } from '../changed-text.ts'
 import { CHARACTER_CELLS } from '../quotation-marks.ts'
-import { skipSpace, type Source, trimEnd } from '../source.ts'
+import { skipSpace, type SourceText, trimEnd } from '../source.ts'
 import { quotedExtent } from '../strings/read-quoted.ts'
 import { endOfBlockComment, Tokens } from './tokens.ts'
 
@@ -14,7 +14,7 @@ const END_OF_CODE = /(?:^|[,;[\]{}()<>+=\\"'`/]|\d\w*|\b[\da-f]{2,})$/i
 const MAIL_SIGNATURE = '-- '
 
 /** Undefined for a text without comments. */
-export function withoutComments(source: Source): ChangedText | undefined {
+export function withoutComments(source: SourceText): ChangedText | undefined {
   const { text } = source
   if (CHARACTER_CELLS.test(text) && !text.includes(',')) return undefined
   const removed: TextChange[] = []
@@ -32,7 +32,7 @@ export function withoutComments(source: Source): ChangedText | undefined {
     const codeEnd = trimEnd(text, start, removed[count]?.start ?? end)
     if (codeEnd > start) isInList = ',[{(<'.includes(text[codeEnd - 1]!)
   }
-  return removed.length === 0 ? undefined : { ...changed(text, removed), removed }
+  return removed.length === 0 ? undefined : { ...applyTextChanges(text, removed), removed }
 }
 
 const comment = (start: number, end: number): TextChange => ({ start, end, by: ' ', why: 'comment' })
@@ -65,7 +65,7 @@ const NEXT_VALUE = /\s*(?:-?\d|[\da-f]{2},|\(byte\)|[#/])/iy
 const CLOSE = /\s*(?:[\]})]|>>|$)/y
 
 /** Where a note without a comment mark begins on a line of a list, or else the end of the line. */
-function findNote(source: Source, line: number, start: number, isInList: boolean): number {
+function findNote(source: SourceText, line: number, start: number, isInList: boolean): number {
   const { text } = source
   const end = source.lineEnd(line)
   const isFollowedBy = (pattern: RegExp): boolean => {

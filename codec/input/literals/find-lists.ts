@@ -22,8 +22,8 @@ export interface Traits {
   /** How many have a prefix for their base, such as 0x. */
   readonly based: number
   /** The largest and smallest number of digits among the values with a hex prefix. */
-  readonly longest: number
-  readonly shortest: number
+  readonly maxDigits: number
+  readonly minDigits: number
   /** Some value without a prefix has a letter from a to f. */
   readonly letters: boolean
   /** Some value of two digits without a prefix begins with 0. */
@@ -36,12 +36,12 @@ export interface Traits {
   readonly commas: boolean
 }
 
-type Growing = { -readonly [K in keyof Traits]: Traits[K] }
+type MutableTraits = { -readonly [K in keyof Traits]: Traits[K] }
 
 const NO_TRAITS: Traits = {
   based: 0,
-  longest: 0,
-  shortest: Infinity,
+  maxDigits: 0,
+  minDigits: Infinity,
   letters: false,
   padded: false,
   single: false,
@@ -51,8 +51,8 @@ const NO_TRAITS: Traits = {
 }
 
 /** Lists of fewer than four values hold no frame, and a log has many: dates, ids. Beyond this number they are skipped as text. */
-const MOST_SHORT = 1000
-const SHORT = 4
+const MAX_SHORT_LISTS = 1000
+const MIN_LIST_LENGTH = 4
 
 /** All lists of a text, in order. */
 export function findLists(text: string): NumberList[] {
@@ -67,12 +67,12 @@ export function findLists(text: string): NumberList[] {
         valuesEnd: number
         bracket: string
         count: number
-        traits: Growing
+        traits: MutableTraits
         bad?: Range
       }
     | undefined
   const close = (): void => {
-    if (current && (current.count >= SHORT || short++ < MOST_SHORT)) lists.push(current)
+    if (current && (current.count >= MIN_LIST_LENGTH || short++ < MAX_SHORT_LISTS)) lists.push(current)
     current = undefined
   }
   for (let kind = tokens.next(); kind !== 'end'; kind = tokens.next()) {
@@ -85,7 +85,7 @@ export function findLists(text: string): NumberList[] {
         count: 0,
         traits: { ...NO_TRAITS },
       }
-      note(current.traits, tokens, text, current.count)
+      updateTraits(current.traits, tokens, text, current.count)
       current.count++
       current.valuesEnd = tokens.end
       opened = -1
@@ -105,15 +105,15 @@ export function findLists(text: string): NumberList[] {
   return lists
 }
 
-function note(traits: Growing, tokens: Tokens, text: string, index: number): void {
+function updateTraits(traits: MutableTraits, tokens: Tokens, text: string, index: number): void {
   const length = tokens.digitsEnd - tokens.digitsStart
   if (tokens.negative) traits.negative = true
   if (index > 0 && tokens.comma) traits.commas = true
   if (tokens.base !== 0) {
     traits.based++
     if (tokens.base === 16) {
-      traits.longest = Math.max(traits.longest, length)
-      traits.shortest = Math.min(traits.shortest, length)
+      traits.maxDigits = Math.max(traits.maxDigits, length)
+      traits.minDigits = Math.min(traits.minDigits, length)
     }
     return
   }

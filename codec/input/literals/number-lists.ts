@@ -2,7 +2,7 @@
 import type { InputChunk, InputDirection, InputForm, InputProblem } from '../parsed-input.ts'
 import { stripPackets } from '../packets/strip.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 import { areFrames } from '../whole-frames.ts'
 import { findLists, type NumberList, type Traits } from './find-lists.ts'
 import { Tokens } from './tokens.ts'
@@ -28,18 +28,18 @@ const LANGUAGES: readonly { readonly form: InputForm; readonly before: RegExp; r
 ]
 
 /** How much text before a bracket is looked at. */
-const REACH = 120
+const MAX_LOOK_BEHIND = 120
 
 /** The form of the literal whose bracket is at an offset, or undefined. */
 function languageAt(text: string, bracketAt: number): InputForm | undefined {
-  const before = text.slice(Math.max(0, bracketAt - REACH), bracketAt)
+  const before = text.slice(Math.max(0, bracketAt - MAX_LOOK_BEHIND), bracketAt)
   return LANGUAGES.find(({ before: pattern, bracket }) => bracket.includes(text[bracketAt]!) && pattern.test(before))
     ?.form
 }
 
 /** The line of words in front of a literal: its declaration. */
 function declarationAt(text: string, at: number): string {
-  const before = text.slice(Math.max(0, at - REACH), at)
+  const before = text.slice(Math.max(0, at - MAX_LOOK_BEHIND), at)
   return before.slice(before.lastIndexOf('\n') + 1).trim()
 }
 
@@ -63,13 +63,13 @@ export const LIST_FORMS: readonly InputForm[] = [
   'follow-c-arrays',
 ]
 
-interface Chosen {
+interface ListWithLanguage {
   readonly list: NumberList
   readonly language: InputForm | undefined
 }
 
 /** Shorter lists among words can be frames by chance. */
-const SMALLEST_FRAME = 10
+const MIN_FRAME_BYTES = 10
 /** A correlation ID and an error code, without the size. */
 const MIN_RESPONSE_BYTES = 6
 
@@ -102,7 +102,7 @@ export const readNumberLists: FormReader = (source, forced) => {
 }
 
 /** The lists that are meant as bytes: those with a declaration, else those in brackets, else one that is nearly the whole text. */
-function choose(source: Source, forced: boolean): Chosen[] {
+function choose(source: SourceText, forced: boolean): ListWithLanguage[] {
   const { text } = source
   const all = findLists(text)
     .filter(({ traits }) => !isDashed(traits))
@@ -110,7 +110,7 @@ function choose(source: Source, forced: boolean): Chosen[] {
   const named = all.filter(({ language, list }) => language !== undefined && !isIndex(text, list))
   if (named.length > 0) return named
   const length = text.trim().length
-  const share = ({ list }: Chosen): number => (closeOf(text, list.valuesEnd) - list.start) / length
+  const share = ({ list }: ListWithLanguage): number => (closeOf(text, list.valuesEnd) - list.start) / length
   const bracketed = all.filter(({ list }) => list.bracket !== '' && list.count >= 4)
   if (bracketed.reduce((sum, item) => sum + share(item), 0) >= 0.5 && bracketed.some(fits))
     return bracketed.filter(fits)
@@ -129,7 +129,7 @@ function choose(source: Source, forced: boolean): Chosen[] {
   const framed = all.filter(
     ({ list }) =>
       (list.bracket !== '' || !isBareHex(list.traits)) &&
-      list.count >= SMALLEST_FRAME &&
+      list.count >= MIN_FRAME_BYTES &&
       isFrame(source, list, formOf(source, list)),
   )
   if (framed.length > 0) return framed
@@ -144,7 +144,7 @@ const isIndex = (text: string, list: NumberList): boolean =>
   /[\w\])]\s*$/.test(text.slice(Math.max(0, list.start - 20), list.start)) &&
   !/Array\(\d+\)\s*$/.test(text.slice(Math.max(0, list.start - 40), list.start))
 
-const fits = ({ list: { traits } }: Chosen): boolean => traits.bareLength <= 3
+const fits = ({ list: { traits } }: ListWithLanguage): boolean => traits.bareLength <= 3
 
 /** A list without brackets and 0x: several numbers that can be bytes, and that are not printed as hexadecimal usually is. */
 function plausible({ count, traits, bracket }: NumberList): boolean {
@@ -159,7 +159,7 @@ const isBareHex = (traits: Traits): boolean => traits.bareLength <= 2 && (traits
 /** `00-1f-0b` has no negative numbers but dashes between its bytes. */
 const isDashed = (traits: Traits): boolean => traits.negative && isBareHex(traits)
 
-function formOf(source: Source, list: NumberList): InputForm {
+function formOf(source: SourceText, list: NumberList): InputForm {
   const { traits } = list
   if (traits.based > 0 && traits.bareLength === 0) return '0x-list'
   if (isBareHex(traits)) return 'hex-list'
@@ -168,28 +168,33 @@ function formOf(source: Source, list: NumberList): InputForm {
   return mayBeHex && isFrame(source, list, 'hex-list') ? 'hex-list' : 'decimal-list'
 }
 
-function isFrame(source: Source, list: NumberList, form: InputForm): boolean {
+function isFrame(source: SourceText, list: NumberList, form: InputForm): boolean {
   const read = readList(source, list, form, new Skips(source))
   return !('problem' in read) && areFrames(read.sink.view())
 }
 
 /** A word in a list in brackets, after a comma, that begins like a number but is not one. */
-function badValue(source: Source, list: NumberList, form: InputForm): InputProblem | undefined {
+function badValue(source: SourceText, list: NumberList, form: InputForm): InputProblem | undefined {
   const { bad, bracket, traits } = list
   if (!bad || bracket === '') return undefined
-  const facts = {
+  const details = {
     expected: traits.based > 0 ? 'base 16' : 'base 10',
     actual: source.text.slice(bad.start, bad.end).slice(0, 40),
     form,
   }
-  return problemAt(source, 'bad-character', bad, facts)
+  return problemAt(source, 'bad-character', bad, details)
 }
 
-function readList(source: Source, list: NumberList, form: InputForm, skips: Skips): { sink: ByteSink } | InputProblem {
+function readList(
+  source: SourceText,
+  list: NumberList,
+  form: InputForm,
+  skips: Skips,
+): { sink: ByteSink } | InputProblem {
   const { text } = source
   const { traits } = list
   const bareBase = form === 'hex-list' || (form !== 'decimal-list' && isBareHex(traits)) ? 16 : 10
-  const grouped = traits.longest > 2 && traits.longest === traits.shortest && traits.longest % 2 === 0
+  const grouped = traits.maxDigits > 2 && traits.maxDigits === traits.minDigits && traits.maxDigits % 2 === 0
   const sink = new ByteSink(source)
   const tokens = new Tokens(text, list.valuesStart, list.valuesEnd)
   for (let kind = tokens.next(); kind !== 'end'; kind = tokens.next()) {
@@ -199,14 +204,14 @@ function readList(source: Source, list: NumberList, form: InputForm, skips: Skip
       if (grouped && tokens.base === 16) sink.pushHex(text, tokens.digitsStart, tokens.digitsEnd)
       else {
         const value = tokens.valueIn(bareBase)
-        const facts = {
+        const details = {
           expected: value < 0 ? -128 : 255,
           actual: text.slice(tokens.start, tokens.end).slice(0, 40),
           form,
         }
         if (Number.isNaN(value))
-          return problemAt(source, 'bad-character', tokens, { ...facts, expected: `base ${bareBase}` })
-        if (value > 255 || value < -128) return problemAt(source, 'value-over-255', tokens, facts)
+          return problemAt(source, 'bad-character', tokens, { ...details, expected: `base ${bareBase}` })
+        if (value > 255 || value < -128) return problemAt(source, 'value-over-255', tokens, details)
         sink.push(value & 0xff)
       }
       sink.locate(tokens.start, tokens.end)

@@ -8,14 +8,14 @@ import { missing, MISSING_REST } from '../../message/missing.ts'
 import type { FieldSchema, MessageSchema, ResolvedMessage, Value } from '../../schema/types.ts'
 import { inRange } from '../../schema/versions.ts'
 import { ByteSink } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 import { quotedExtent, readInner } from '../strings/read-quoted.ts'
-import type { Fields } from './at-version.ts'
+import type { LoggedFields } from './at-version.ts'
 
 export interface LoggedValue {
-  readonly value: Fields
+  readonly value: LoggedFields
   /** The structs that the text does not show to their end. */
-  readonly open?: ReadonlySet<Fields>
+  readonly open?: ReadonlySet<LoggedFields>
   /** Where the message ends in the text. */
   readonly end: number
   /** The first comma of each array of strings without quotes: it may also be a part of a string. */
@@ -27,7 +27,7 @@ export interface LoggedValue {
  * begins; `escaped` says that strings are written as in Python.
  */
 export const readLogged = (
-  source: Source,
+  source: SourceText,
   at: number,
   limit: number,
   { schema, version }: ResolvedMessage,
@@ -40,11 +40,11 @@ const ENDED = new Error('the text ends')
 /**
  * What usually follows a message, after Kroxylicious' extra bracket: the end of the line, punctuation, or more words.
  */
-const USUAL = /\)?(?:$|[^\w',)\]]|[^\w\s]{1,40}$|, \w+ )/my
-const ANYTHING = /(?:)/y
+const USUAL_SUFFIX = /\)?(?:$|[^\w',)\]]|[^\w\s]{1,40}$|, \w+ )/my
+const ANY_SUFFIX = /(?:)/y
 
-interface Attempt {
-  readonly behind: RegExp
+interface ParseMode {
+  readonly suffix: RegExp
   /** Fields that the schema does not have are allowed: a newer client prints them. */
   readonly isNewer?: boolean
   /** Strings can have line breaks. */
@@ -52,28 +52,28 @@ interface Attempt {
 }
 
 /** How a message is read, in this order, until all of it is there. */
-const ATTEMPTS: readonly Attempt[] = [
-  { behind: USUAL },
-  { behind: ANYTHING },
-  { behind: USUAL, isNewer: true },
-  { behind: ANYTHING, isNewer: true },
-  { behind: USUAL, inLines: true },
+const PARSE_MODES: readonly ParseMode[] = [
+  { suffix: USUAL_SUFFIX },
+  { suffix: ANY_SUFFIX },
+  { suffix: USUAL_SUFFIX, isNewer: true },
+  { suffix: ANY_SUFFIX, isNewer: true },
+  { suffix: USUAL_SUFFIX, inLines: true },
 ]
 
 /** The end of a truncated text, perhaps inside a name or a number. */
-const END = /[\w, =([-]{0,80}?(?:$|\n|\.{2,}|…|[[(<]?truncated)/iy
+const TRUNCATED_END = /[\w, =([-]{0,80}?(?:$|\n|\.{2,}|…|[[(<]?truncated)/iy
 /** How many ways of pairing the quotes in a line are tried. */
-const MOST_TRIES = 50
-const LONGEST_STRING = 70_000
+const MAX_TRIES = 50
+const MAX_STRING_LENGTH = 70_000
 
 type Follows = (at: number) => boolean
 
 class Reader {
-  #open = new Set<Fields>()
+  #open = new Set<LoggedFields>()
   readonly #text: string
   readonly #structs: ReadonlyMap<string, readonly FieldSchema[]>
   #at: number
-  #attempt: Attempt = { behind: USUAL }
+  #mode: ParseMode = { suffix: USUAL_SUFFIX }
   #limit = 0
   /** Where strings with several possible ends begin, in order, and how many ends were refused. */
   #strings: number[] = []
@@ -81,7 +81,7 @@ class Reader {
   readonly #refused = new Map<number, number>()
 
   constructor(
-    readonly source: Source,
+    readonly source: SourceText,
     readonly start: number,
     readonly limit: number,
     readonly schema: MessageSchema,
@@ -94,32 +94,33 @@ class Reader {
   }
 
   read(): LoggedValue | undefined {
-    let cut: LoggedValue | undefined
-    for (const attempt of ATTEMPTS) {
-      const found = this.#readAs(attempt)
+    let truncated: LoggedValue | undefined
+    for (const mode of PARSE_MODES) {
+      const found = this.#readAs(mode)
       if (found && !found.open) return found
-      cut ??= found
+      truncated ??= found
     }
-    return cut
+    return truncated
   }
 
-  #readAs(attempt: Attempt): LoggedValue | undefined {
+  #readAs(mode: ParseMode): LoggedValue | undefined {
     const { source, limit, start } = this
-    this.#attempt = attempt
-    this.#limit = attempt.inLines ? limit : Math.min(limit, source.lineEnd(source.lineAt(start)))
+    this.#mode = mode
+    this.#limit = mode.inLines ? limit : Math.min(limit, source.lineEnd(source.lineAt(start)))
     this.#refused.clear()
-    for (let tries = 0; tries < MOST_TRIES; tries++) {
+    for (let tries = 0; tries < MAX_TRIES; tries++) {
       const root: { value?: Value } = {}
       this.#at = start
       this.#strings = []
-      const open = new Set<Fields>()
+      const open = new Set<LoggedFields>()
       this.#open = open
       this.#commas = []
       try {
-        this.#struct(this.schema.fields, this.#isBehind, (value) => (root.value = value))
-        if (this.#isBehind(this.#at)) return { value: root.value as Fields, end: this.#at, commas: this.#commas }
+        this.#struct(this.schema.fields, this.#isSuffix, (value) => (root.value = value))
+        if (this.#isSuffix(this.#at)) return { value: root.value as LoggedFields, end: this.#at, commas: this.#commas }
       } catch (error) {
-        if (error === ENDED) return { value: (root.value ?? {}) as Fields, open, end: this.#at, commas: this.#commas }
+        if (error === ENDED)
+          return { value: (root.value ?? {}) as LoggedFields, open, end: this.#at, commas: this.#commas }
         if (error !== NO_FIT) throw error
       }
       const last = this.#strings.pop()
@@ -129,19 +130,19 @@ class Reader {
     return undefined
   }
 
-  readonly #isBehind: Follows = (at) => {
-    const { behind } = this.#attempt
-    behind.lastIndex = at
-    return behind.test(this.#text)
+  readonly #isSuffix: Follows = (at) => {
+    const { suffix } = this.#mode
+    suffix.lastIndex = at
+    return suffix.test(this.#text)
   }
 
   /** Unexpected text: either the line is truncated here, or it does not fit the schema. */
   #fail(): never {
-    END.lastIndex = this.#at
-    throw this.#at >= this.#limit || END.test(this.#text) ? ENDED : NO_FIT
+    TRUNCATED_END.lastIndex = this.#at
+    throw this.#at >= this.#limit || TRUNCATED_END.test(this.#text) ? ENDED : NO_FIT
   }
 
-  #take(pattern: RegExp): RegExpExecArray | undefined {
+  #consume(pattern: RegExp): RegExpExecArray | undefined {
     pattern.lastIndex = this.#at
     const found = pattern.exec(this.#text)
     if (!found || pattern.lastIndex > this.#limit) return undefined
@@ -149,8 +150,8 @@ class Reader {
     return found
   }
 
-  #need(pattern: RegExp): RegExpExecArray {
-    return this.#take(pattern) ?? this.#fail()
+  #expect(pattern: RegExp): RegExpExecArray {
+    return this.#consume(pattern) ?? this.#fail()
   }
 
   #struct(fields: readonly FieldSchema[], after: Follows, store: (value: Value) => void): void {
@@ -161,8 +162,8 @@ class Reader {
       return this.#value(only.type, only, after, (value) => {
         store({ [keyOf(only)]: value })
       })
-    this.#need(/\w*\(/y)
-    const value: Fields = {}
+    this.#expect(/\w*\(/y)
+    const value: LoggedFields = {}
     store(value)
     this.#open.add(value)
     const names = new Map(fields.map((field) => [plain(field.name), field]))
@@ -173,12 +174,12 @@ class Reader {
       const next = NEXT.exec(this.#text)
       if (!next || (next[1] === undefined && at + 1 < this.#limit && !after(at + 1))) return false
       const field = next[1] === undefined ? undefined : names.get(plain(next[1]))
-      if (next[1] !== undefined && !field) return this.#attempt.isNewer === true
+      if (next[1] !== undefined && !field) return this.#mode.isNewer === true
       const to = field ? fields.indexOf(field) : fields.length
       return to > current && fields.slice(current + 1, to).every((skipped) => !own.includes(skipped))
     }
-    for (let i = 0; !this.#take(/\)/y);) {
-      const [, name = ''] = this.#need(/(\w+)=/y)
+    for (let i = 0; !this.#consume(/\)/y);) {
+      const [, name = ''] = this.#expect(/(\w+)=/y)
       // kafka-python has names of its own, but only the fields of the version, in order.
       const field = names.get(plain(name)) ?? (isOther(name) ? undefined : own[i])
       if (field) {
@@ -188,20 +189,20 @@ class Reader {
         value[key] = MISSING_REST
         this.#value(field.type, field, follows, (read) => (value[key] = read))
       } else this.#other(follows)
-      if (!this.#take(/, /y) && this.#text[this.#at] !== ')') this.#fail()
+      if (!this.#consume(/, /y) && this.#text[this.#at] !== ')') this.#fail()
     }
     this.#open.delete(value)
   }
 
   /** A value that the schema does not have. */
   #other(follows: Follows): void {
-    for (const end = Math.min(this.#limit, this.#at + LONGEST_STRING); this.#at < end; this.#at++)
+    for (const end = Math.min(this.#limit, this.#at + MAX_STRING_LENGTH); this.#at < end; this.#at++)
       if (follows(this.#at)) return
     this.#fail()
   }
 
   #value(type: string, field: FieldSchema, follows: Follows, store: (value: Value) => void): void {
-    if (this.#take(/(?:null|None|NULL)(?!\w)/y)) return store(null)
+    if (this.#consume(/(?:null|None|NULL)(?!\w)/y)) return store(null)
     if (type.startsWith('[]')) return this.#array(type.slice(2), field, follows, store)
     const fields = field.fields ?? this.#structs.get(type)
     if (fields) return this.#struct(fields, follows, store)
@@ -212,9 +213,9 @@ class Reader {
       case 'records':
         return store(this.#bytes(field.name, follows))
       case 'bool':
-        return store(/^t/i.test(this.#need(/(?:true|false)(?!\w)/iy)[0]))
+        return store(/^t/i.test(this.#expect(/(?:true|false)(?!\w)/iy)[0]))
       case 'uuid': {
-        const uuid = uuidBytes(this.#need(/(?:UUID\(')?([\w-]{22,36})(?:'\))?/y)[1]!)
+        const uuid = uuidBytes(this.#expect(/(?:UUID\(')?([\w-]{22,36})(?:'\))?/y)[1]!)
         return store(uuid ? uuidText(uuid) : this.#fail())
       }
       case 'float64':
@@ -228,14 +229,14 @@ class Reader {
 
   /** A number at the end of a truncated text may have had more digits. */
   #number(pattern: RegExp): string {
-    const [number] = this.#need(pattern)
+    const [number] = this.#expect(pattern)
     if (!/[,)\]]/.test(this.#text[this.#at] ?? '')) this.#fail()
     return number
   }
 
   #array(type: string, field: FieldSchema, follows: Follows, store: (value: Value) => void): void {
     // Without anything after the bracket it is not known whether the array has elements.
-    this.#need(/\[(?=[^\s.…])/y)
+    this.#expect(/\[(?=[^\s.…])/y)
     const elements: Value[] = []
     store(elements)
     if (type === 'string' && !/["'\]]/.test(this.#text[this.#at] ?? '')) {
@@ -249,11 +250,11 @@ class Reader {
     // Behind an element is the next one, or the end of the array and what follows that.
     const last: Follows = (at) =>
       this.#text[at] === ']' ? at + 1 >= this.#limit || follows(at + 1) : this.#text.startsWith(', ', at)
-    while (!this.#take(/\]/y)) {
+    while (!this.#consume(/\]/y)) {
       const i = elements.length
       elements.push(MISSING_REST)
       this.#value(type, field, last, (value) => (elements[i] = value))
-      if (this.#take(/, /y) || this.#text[this.#at] === ']') continue
+      if (this.#consume(/, /y) || this.#text[this.#at] === ']') continue
       // If the text ends here, there may be more.
       elements.push(MISSING_REST)
       this.#fail()
@@ -262,7 +263,7 @@ class Reader {
 
   #string(follows: Follows): Value {
     if (this.escaped) return utf8Decode(this.#literal())
-    this.#need(/'/y)
+    this.#expect(/'/y)
     const end = this.#endBefore("'", follows)
     const text = this.#text.slice(this.#at, end)
     this.#at = end + 1
@@ -274,7 +275,7 @@ class Reader {
   #endBefore(mark: string, follows: Follows): number {
     const start = this.#at
     let refused = this.#refused.get(start) ?? 0
-    const limit = Math.min(this.#limit, start + LONGEST_STRING)
+    const limit = Math.min(this.#limit, start + MAX_STRING_LENGTH)
     for (let at = this.#text.indexOf(mark, start); at >= 0 && at < limit; at = this.#text.indexOf(mark, at + 1)) {
       if (!follows(at + 1) || refused-- > 0) continue
       this.#strings.push(start)
@@ -286,10 +287,10 @@ class Reader {
 
   /** Signed decimals, Python's literal, or for buffers only their size. */
   #bytes(name: string, follows: Follows): Value {
-    if (this.#take(/\[/y)) {
-      const numbers = this.#need(/[-\d, ]*/y)[0]
-      this.#need(/\]/y)
-      if (numbers === '' && this.schema.name.endsWith('Request') && EMPTIED.includes(name)) return missing()
+    if (this.#consume(/\[/y)) {
+      const numbers = this.#expect(/[-\d, ]*/y)[0]
+      this.#expect(/\]/y)
+      if (numbers === '' && this.schema.name.endsWith('Request') && REDACTED_FIELDS.includes(name)) return missing()
       return Uint8Array.from(numbers === '' ? [] : numbers.split(', '), Number)
     }
     if (this.escaped) {
@@ -297,9 +298,9 @@ class Reader {
       // Of long values it prints the first hundred bytes and three dots.
       return bytes.length === 103 && /\.{3}['"]$/.test(this.#text.slice(this.#at - 4, this.#at)) ? missing() : bytes
     }
-    const buffer = this.#take(/\w+\(size=(\d{1,10})(?:, buffer=[^()\]]*\])?\)/y)
+    const buffer = this.#consume(/\w+\(size=(\d{1,10})(?:, buffer=[^()\]]*\])?\)/y)
     if (buffer) return missing(Number(buffer[1]))
-    const plain = this.#take(/[\w.]+\[pos=(\d{1,10}) lim=(\d{1,10}) cap=\d+\]/y)
+    const plain = this.#consume(/[\w.]+\[pos=(\d{1,10}) lim=(\d{1,10}) cap=\d+\]/y)
     if (plain) return missing(Number(plain[2]) - Number(plain[1]))
     this.#other(follows)
     return missing()
@@ -307,7 +308,7 @@ class Reader {
 
   /** The bytes of a literal of Python. */
   #literal(): Uint8Array {
-    this.#need(/[bu]?(?=["'])/y)
+    this.#expect(/[bu]?(?=["'])/y)
     const { innerStart, innerEnd, end, closed } = quotedExtent(this.#text, this.#at)
     if (!closed) throw ENDED
     const sink = new ByteSink()
@@ -318,7 +319,7 @@ class Reader {
 }
 
 /** Kafka prints these empty in requests, because they are secret. */
-const EMPTIED = ['Salt', 'SaltedPassword', 'Hmac']
+const REDACTED_FIELDS = ['Salt', 'SaltedPassword', 'Hmac']
 
 /** What may follow a value: the next field, or the end of the struct. */
 const NEXT = /, (\w+)=|\)/y

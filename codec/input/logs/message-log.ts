@@ -7,33 +7,33 @@ import { missing } from '../../message/missing.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { Value } from '../../schema/types.ts'
 import { inRange } from '../../schema/versions.ts'
-import { changed, type ChangedText, readChanged } from '../changed-text.ts'
+import { applyTextChanges, type ChangedText, readChanged } from '../changed-text.ts'
 import type { InputChunk, InputSkip } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../recovery.ts'
-import { isSpace, type Source } from '../source.ts'
+import { isSpace, type SourceText } from '../source.ts'
 import { atVersion } from './at-version.ts'
 import { type LoggedValue, readLogged } from './logged-value.ts'
 
 /** What a line break replaces, by the character before it. */
-type Joint = (before: string) => string
+type BreakReplacement = (before: string) => string
 
 /** Mail programs break lines at spaces. */
-const AT_SPACES: Joint = () => ' '
+const AT_SPACES: BreakReplacement = () => ' '
 /** Terminals break them anywhere. A space at the end of a line can be lost; the client prints one after these marks. */
-const ANYWHERE: Joint = (before) => (before === ',' || before === ':' ? ' ' : '')
+const ANYWHERE: BreakReplacement = (before) => (before === ',' || before === ':' ? ' ' : '')
 
 /** Mail programs wrap at this width or below. */
-const LONGEST_IN_MAIL = 100
+const MAX_MAIL_WIDTH = 100
 
 /** Undoes the line wrapping of a mail program or a terminal. Yields both variants, the more likely one first. */
-function* withoutLines({ text }: Source): Generator<ChangedText> {
+function* unwrapLines({ text }: SourceText): Generator<ChangedText> {
   if (!text.includes('\n')) return
   for (const joint of isFromTerminal(text) ? [ANYWHERE, AT_SPACES] : [AT_SPACES, ANYWHERE]) {
     const breaks = Array.from(text.matchAll(/\r?\n\s*/g), ({ 0: all, index }) => {
       const by = isSpace(text.charCodeAt(index - 1)) ? '' : /[^\r\n]$/.test(all) ? ' ' : joint(text.charAt(index - 1))
       return { start: index, end: index + all.length, by }
     })
-    yield changed(text, breaks)
+    yield applyTextChanges(text, breaks)
   }
 }
 
@@ -44,7 +44,7 @@ function isFromTerminal(text: string): boolean {
     .split(/\r?\n/, 1000)
     .map(({ length }) => length)
   const widest = Math.max(...widths)
-  return widest > LONGEST_IN_MAIL || widths.filter((width) => width === widest).length * 2 >= widths.length
+  return widest > MAX_MAIL_WIDTH || widths.filter((width) => width === widest).length * 2 >= widths.length
 }
 
 // The Java client logs only a summary of a ProduceRequest: `{acks=-1,timeout=30000,partitionSizes=[...]}`.
@@ -81,17 +81,17 @@ const ENTITIES: Partial<Record<string, string>> = { quot: '"', apos: "'", amp: '
 const ESCAPES: Partial<Record<string, string>> = { n: '\n', r: '', t: '\t', b: '\b', f: '\f' }
 
 /** One way in which JSON, a web page or a chat rewrites the characters of a log line. */
-interface Writing {
+interface Escaping {
   /** Matches only text that was rewritten in this way. */
-  readonly sign: RegExp
+  readonly signature: RegExp
   readonly characters: RegExp
   readonly read: (character: string) => string
 }
 
-const WRITINGS: readonly Writing[] = [
+const ESCAPINGS: readonly Escaping[] = [
   {
     // HTML
-    sign: /=&(?:#0*39|#x0*27|apos|quot);/i,
+    signature: /=&(?:#0*39|#x0*27|apos|quot);/i,
     characters: /&(?:#\d{1,6}|#x[\da-f]{1,5}|quot|apos|amp|lt|gt|nbsp);/gi,
     read: (entity) => {
       const name = entity.slice(1, -1).toLowerCase()
@@ -100,34 +100,34 @@ const WRITINGS: readonly Writing[] = [
   },
   {
     // A message in a JSON string
-    sign: /"\s{0,9}:\s{0,9}"(?:[^"\\\n]|\\.)*?(?:Request|Response)(?:Data|_v\d+|Header)\(/,
+    signature: /"\s{0,9}:\s{0,9}"(?:[^"\\\n]|\\.)*?(?:Request|Response)(?:Data|_v\d+|Header)\(/,
     characters: /\\(?:u[\da-f]{4}|["\\/bfnrt])/gi,
     read: (escape) =>
       escape[1] === 'u' ? fromCode(parseInt(escape.slice(2), 16)) : (ESCAPES[escape[1]!] ?? escape[1]!),
   },
   {
     // Word processors and chats
-    sign: /[=[(][‘’‚‛´]/,
+    signature: /[=[(][‘’‚‛´]/,
     characters: /[‘’‚‛´“”„‟]/g,
     read: (mark) => ('“”„‟'.includes(mark) ? '"' : "'"),
   },
-  { sign: /,[\u00a0\u202f]\w+=/, characters: /[\u00a0\u202f]/g, read: () => ' ' },
+  { signature: /,[\u00a0\u202f]\w+=/, characters: /[\u00a0\u202f]/g, read: () => ' ' },
 ]
 
 const fromCode = (code: number): string => (code <= 0x10ffff ? String.fromCodePoint(code) : '')
 
 /** Restores the characters that the client printed. Undefined if nothing was rewritten. */
-function asPrinted({ text }: Source): ChangedText | undefined {
-  const writings = WRITINGS.filter(({ sign }) => sign.test(text))
-  if (writings.length === 0) return undefined
-  const changes = writings.flatMap(({ characters, read }) =>
+function undoEscaping({ text }: SourceText): ChangedText | undefined {
+  const escapings = ESCAPINGS.filter(({ signature }) => signature.test(text))
+  if (escapings.length === 0) return undefined
+  const changes = escapings.flatMap(({ characters, read }) =>
     Array.from(text.matchAll(characters), ({ 0: all, index }) => ({
       start: index,
       end: index + all.length,
       by: read(all),
     })),
   )
-  return changed(
+  return applyTextChanges(
     text,
     changes.sort((a, b) => a.start - b.start),
   )
@@ -145,14 +145,14 @@ const HEADERS: readonly RegExp[] = [
   /(?:Sending request|Received response)(?: (?<id>\d+))? $/,
 ]
 const SUMMARISED = 'ProduceRequest'
-const LONGEST_HEADER = 2000
+const MAX_HEADER_LENGTH = 2000
 
 export const readMessageLog: FormReader = (source, forced) => {
-  const log = readChanged(source, asPrinted(source), readWrapped)
+  const log = readChanged(source, undoEscaping(source), readWrapped)
   if (log.chunks.length > 0) return { form: 'message-log', chunks: log.chunks, skipped: log.skipped }
   if (forced === undefined) return undefined
-  const facts = { expected: 'RequestHeader', actual: '', form: forced }
-  return problemAt(source, 'not-this-form', { start: 0, end: 0 }, facts)
+  const details = { expected: 'RequestHeader', actual: '', form: forced }
+  return problemAt(source, 'not-this-form', { start: 0, end: 0 }, details)
 }
 
 interface Log {
@@ -166,17 +166,17 @@ interface Log {
 /** Shows that the text has a log line, even if it was wrapped. */
 const HINT = /\b(?:apiKey|clientId|correlationId|headerVersion)=/
 
-function readWrapped(source: Source): Log {
+function readWrapped(source: SourceText): Log {
   let best = readLines(source)
   if (!best.hasOthers && (best.whole > 0 || !HINT.test(source.text))) return best
-  for (const line of withoutLines(source)) {
+  for (const line of unwrapLines(source)) {
     const log = readChanged(source, line, readLines)
     if (log.whole > best.whole) best = log
   }
   return best
 }
 
-function readLines(source: Source): Log {
+function readLines(source: SourceText): Log {
   const { text } = source
   const skips = new Skips(source)
   const chunks: InputChunk[] = []
@@ -194,12 +194,12 @@ function readLines(source: Source): Log {
     if (frame?.isWhole) whole++
     else hasOthers = true
     if (!frame) continue
-    skips.addWords(end, frame.start, 'prose')
+    skips.addTrimmed(end, frame.start, 'prose')
     for (const comma of frame.commas ?? []) skips.add(comma, comma + 1, 'comma-between-names')
     chunks.push(source.tracksSpans ? { ...frame.chunk, range: { start: frame.start, end: frame.end } } : frame.chunk)
     ;({ end } = frame)
   }
-  skips.addWords(end, text.length, 'prose')
+  skips.addTrimmed(end, text.length, 'prose')
   return { chunks, skipped: skips.list(), whole, hasOthers }
 }
 
@@ -208,13 +208,13 @@ function readLines(source: Source): Log {
  * does not fit the schema.
  */
 function readFrame(
-  source: Source,
+  source: SourceText,
   { 0: start, 1: name = SUMMARISED, 2: suffix, 3: first, index }: RegExpExecArray,
   from: number,
   limit: number,
 ): (Pick<LoggedValue, 'commas' | 'end'> & { start: number; chunk: InputChunk; isWhole: boolean }) | undefined {
   const api = getApi(name)
-  const before = source.text.slice(Math.max(from, index - LONGEST_HEADER), index)
+  const before = source.text.slice(Math.max(from, index - MAX_HEADER_LENGTH), index)
   const found = HEADERS.map((pattern) => pattern.exec(before)).find((match) => match !== null)
   const header = found?.groups
   const version = Number(header?.version ?? suffix ?? first ?? NaN)

@@ -1,15 +1,15 @@
 /** Finds logged messages that could not be parsed, so that their names and values are not mistaken for bytes. */
 import type { Range } from '../../bytes/range.ts'
 import { problemAt } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 import type { Unread } from '../unread.ts'
 
 const PRINTED = /\b(?:[A-Z]\w{1,60}(?:Request|Response)(?:Data|_v\d{1,3})|RequestHeader(?:Data)?)\(\s*\w+=/g
 /** Brackets, and the blank line after which there is another text. */
-const STEPS = /[()]|\n\s*\n/g
+const BRACKET_OR_BLANK_LINE = /[()]|\n\s*\n/g
 
 /** Undefined for a text without such messages. */
-export function unreadMessages(source: Source): Unread | undefined {
+export function findUnreadMessages(source: SourceText): Unread | undefined {
   const { text } = source
   const parts: Range[] = []
   PRINTED.lastIndex = 0
@@ -19,17 +19,17 @@ export function unreadMessages(source: Source): Unread | undefined {
     PRINTED.lastIndex = end
   }
   const [first] = parts
-  const facts = { expected: 'message', actual: '', form: 'message-log' } as const
-  return first && { parts, problem: problemAt(source, 'log-line', first, facts) }
+  const details = { expected: 'message', actual: '', form: 'message-log' } as const
+  return first && { parts, problem: problemAt(source, 'log-line', first, details) }
 }
 
 function endOfBrackets(text: string, start: number): number {
   let depth = 0
-  STEPS.lastIndex = start
-  for (let step = STEPS.exec(text); step; step = STEPS.exec(text)) {
+  BRACKET_OR_BLANK_LINE.lastIndex = start
+  for (let step = BRACKET_OR_BLANK_LINE.exec(text); step; step = BRACKET_OR_BLANK_LINE.exec(text)) {
     if (step[0] === '(') depth++
     else if (step[0] !== ')') return step.index
-    else if (--depth === 0) return STEPS.lastIndex
+    else if (--depth === 0) return BRACKET_OR_BLANK_LINE.lastIndex
   }
   return text.length
 }

@@ -32,7 +32,7 @@ const isInFrame = (turn: Turn): boolean => Math.abs(turn.nextFrame - turn.sink.l
 
 export class ChunkStream implements ByteStream {
   readonly #connection: Endpoints
-  readonly #textOf: (place: number) => ByteSink | undefined
+  readonly #textOf: (packetIndex: number) => ByteSink | undefined
   readonly #views: ReadonlyMap<number, readonly ByteSink[]>
   readonly #turns: Turn[] = []
   readonly #current: (Turn | undefined)[] = []
@@ -47,7 +47,7 @@ export class ChunkStream implements ByteStream {
    */
   constructor(
     connection: Endpoints,
-    textOf: (place: number) => ByteSink | undefined,
+    textOf: (packetIndex: number) => ByteSink | undefined,
     views: ReadonlyMap<number, readonly ByteSink[]> = new Map(),
   ) {
     this.#textOf = textOf
@@ -59,14 +59,14 @@ export class ChunkStream implements ByteStream {
     this.#opener = client
   }
 
-  push(peer: Peer, data: Uint8Array, start: number, end: number, { place, time }: Origin): void {
-    const turn = this.#turnOf(peer, place)
+  push(peer: Peer, data: Uint8Array, start: number, end: number, { place: packetIndex, time }: Origin): void {
+    const turn = this.#turnOf(peer, packetIndex)
     const { sink } = turn
     const before = sink.length
-    appendFrom(sink, data.subarray(start, end), this.#textOf(place))
-    for (const view of this.#views.get(place) ?? []) {
+    appendFrom(sink, data.subarray(start, end), this.#textOf(packetIndex))
+    for (const view of this.#views.get(packetIndex) ?? []) {
       if (endsWith(sink.view(), view.view())) continue
-      sink.cutTo(before)
+      sink.truncate(before)
       appendFrom(sink, view.view(), view)
     }
     turn.times.push({ end: sink.length, time })
@@ -110,7 +110,7 @@ export class ChunkStream implements ByteStream {
 
   /** Removes and returns the chunks: all, or those before the first incomplete frame. */
   drain(hasTimes: boolean, all: boolean, index = this.#connection.index): Ordered[] {
-    const open = all ? -1 : this.#turns.findIndex((turn) => isInFrame(turn) && this.#goesOn(turn))
+    const open = all ? -1 : this.#turns.findIndex((turn) => isInFrame(turn) && this.#continues(turn))
     const turns = this.#turns.splice(0, open < 0 ? this.#turns.length : open)
     for (const turn of turns) if (this.#current[turn.peer] === turn) this.#current[turn.peer] = undefined
     const { names, fromPort, toPort } = this.#connection
@@ -135,7 +135,7 @@ export class ChunkStream implements ByteStream {
   }
 
   /** A frame goes on while the other side sends. Without the handshake, its size could be any four bytes. */
-  #goesOn(turn: Turn): boolean {
+  #continues(turn: Turn): boolean {
     return (
       turn === this.#current[turn.peer] &&
       (turn === this.#turns.at(-1) || (this.#opener !== undefined && isInFrame(turn)))
@@ -147,7 +147,7 @@ export class ChunkStream implements ByteStream {
     const last = this.#turns.at(-1)
     this.#isOneWay &&= peer === (this.#lastPeer ?? peer)
     this.#lastPeer = peer
-    if (current && this.#goesOn(current)) return current
+    if (current && this.#continues(current)) return current
     const turn: Turn = {
       peer,
       sink: new ByteSink(this.#textOf(packet)),

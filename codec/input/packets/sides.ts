@@ -2,7 +2,7 @@
 import type { InputDirection } from '../parsed-input.ts'
 
 /** The side that the words before some bytes name, where they name only one. */
-export function sideByWords(words: string): InputDirection | undefined {
+export function directionFromText(words: string): InputDirection | undefined {
   const text = words.slice(-300)
   const request = /request/i.test(text)
   const response = /response|reply/i.test(text)

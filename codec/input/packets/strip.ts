@@ -7,10 +7,10 @@ import type { InputChunk, InputPacket } from '../parsed-input.ts'
 import type { ByteSink, Skips } from '../recovery.ts'
 import { ChunkStream, inOrder } from './chunk-stream.ts'
 import { Clock, guessLink, parseTime } from './dumped-packet.ts'
-import { sideByWords } from './sides.ts'
+import { directionFromText } from './sides.ts'
 
 /** One dump or one literal, perhaps a packet. */
-export interface Piece {
+export interface DumpedPiece {
   readonly sink: ByteSink
   /** The line before it. */
   readonly heading: string
@@ -37,14 +37,14 @@ interface Stripped {
   readonly capture?: readonly InputPacket[]
 }
 
-const plainChunk = ({ sink, heading }: Piece): InputChunk => sink.chunk(sideByWords(heading))
+const plainChunk = ({ sink, heading }: DumpedPiece): InputChunk => sink.chunk(directionFromText(heading))
 
 /** The chunks that some pieces make. */
-export function stripPackets(pieces: readonly Piece[], skips: Skips): Stripped {
-  const dumped: { readonly piece: Piece; readonly link: number }[] = []
+export function stripPackets(pieces: readonly DumpedPiece[], skips: Skips): Stripped {
+  const dumped: { readonly piece: DumpedPiece; readonly link: number }[] = []
   const views = new Map<number, ByteSink[]>()
-  const derived: Piece[] = []
-  const plain: Piece[] = []
+  const derived: DumpedPiece[] = []
+  const plain: DumpedPiece[] = []
   for (const piece of pieces) {
     const section = SECTION.exec(piece.heading)?.[1] ?? ''
     const isView = section !== '' && !PACKET.test(section)
@@ -112,7 +112,7 @@ export class PacketJoiner {
       openStream: (connection) => {
         const stream = new ChunkStream(connection, textOf, views)
         this.#streams.push(stream)
-        return recordPlaces(skipsPreludes ? new PreludeStage(stream) : stream, this.#used)
+        return recordPacketIndexes(skipsPreludes ? new PreludeStage(stream) : stream, this.#used)
       },
     })
   }
@@ -139,10 +139,10 @@ export class PacketJoiner {
 }
 
 /** A stage that notes which packets its bytes come from. */
-const recordPlaces = (next: ByteStream, places: Set<number>): ByteStream => ({
+const recordPacketIndexes = (next: ByteStream, indexes: Set<number>): ByteStream => ({
   begin: (client) => next.begin(client),
   push: (peer, data, start, end, origin) => {
-    places.add(origin.place)
+    indexes.add(origin.place)
     next.push(peer, data, start, end, origin)
   },
   miss: (peer, length, time) => next.miss(peer, length, time),

@@ -1,18 +1,18 @@
 /** Reads base64 and base64url: a whole text of it, with or without line breaks, or long words of it among others. */
 import { stripPackets } from '../packets/strip.ts'
 import type { InputChunk } from '../parsed-input.ts'
-import { ByteSink, type FormReader, problemAt, type Recovered, Skips } from '../recovery.ts'
-import { hexValue, isDecimal, isSpace, skipSpace, type Source, trimEnd } from '../source.ts'
+import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../recovery.ts'
+import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../source.ts'
 import { areFrames } from '../whole-frames.ts'
 import { base64Value, decodeBase64 } from './base64-decoder.ts'
-import { slipInBase64 } from './typos.ts'
+import { findTypoInBase64 } from './typos.ts'
 
 const PADDING = 0x3d
-const SHORTEST_WORD = 12
+const MIN_WORD_LENGTH = 12
 /** A name before its value, such as `throttleTimeMs=`: the mark is no padding. Or a function, such as `decodeBase64(`. */
 const NAME = /^(?:[a-z]{1,30}(?:[A-Z][a-z]{1,30}){1,9}=(?!=)|(?!AA)\w+\()/
 /** A word of this length is hardly a variable name or a path. */
-const SURELY_NO_NAME = 80
+const MAX_NAME_LENGTH = 80
 
 export const readBase64: FormReader = (source, forced) => {
   const { text } = source
@@ -21,15 +21,15 @@ export const readBase64: FormReader = (source, forced) => {
   const outcome = decodeBase64(text, start, end, new ByteSink(source))
   if ('problem' in outcome) {
     if (forced === undefined && outcome.problem === 'base64-character') return undefined
-    const facts = {
+    const details = {
       expected: outcome.problem === 'base64-length' ? 2 : 'base64',
       actual: text[outcome.at] ?? '',
       form: forced ?? 'base64',
     }
-    return problemAt(source, outcome.problem, { start: outcome.at, end: outcome.at + 1 }, facts)
+    return problemAt(source, outcome.problem, { start: outcome.at, end: outcome.at + 1 }, details)
   }
   const skips = new Skips(source)
-  if (/\w/.test(text.slice(0, start))) skips.addWords(0, start, 'prose')
+  if (/\w/.test(text.slice(0, start))) skips.addTrimmed(0, start, 'prose')
   const { chunks } = stripPackets([{ sink: outcome.sink, heading: '', start, end }], skips)
   return { form: forced ?? (outcome.urlSafe ? 'base64url' : 'base64'), chunks, skipped: skips.list() }
 }
@@ -44,10 +44,10 @@ const isInside = (text: string, at: number): boolean =>
 /** A text of base64 with a wrong character in it, which is then the problem. */
 export const readBrokenBase64: FormReader = (source) => {
   const { start, end } = wholeRange(source.text)
-  const at = slipInBase64(source.text, start, end)
+  const at = findTypoInBase64(source.text, start, end)
   if (at < 0 || !isInside(source.text, at) || LABEL.test(source.text.slice(start, at + 1))) return undefined
-  const facts = { expected: 'base64', actual: source.text[at]!, form: 'base64' as const }
-  return problemAt(source, 'base64-character', { start: at, end: at + 1 }, facts)
+  const details = { expected: 'base64', actual: source.text[at]!, form: 'base64' as const }
+  return problemAt(source, 'base64-character', { start: at, end: at + 1 }, details)
 }
 
 /** Words of base64 among others. */
@@ -69,7 +69,7 @@ export const readOnlyWord: FormReader = (source) => {
   return found && !('problem' in found) && found.chunks.length === 1 ? found : undefined
 }
 
-function readWords(source: Source, names: boolean): Recovered {
+function readWords(source: SourceText, names: boolean): ReaderResult {
   const { text } = source
   const skips = new Skips(source)
   const chunks: InputChunk[] = []
@@ -82,10 +82,10 @@ function readWords(source: Source, names: boolean): Recovered {
       continue
     }
     at = endOfLines(source, start)
-    if (at - start < SHORTEST_WORD) continue
+    if (at - start < MIN_WORD_LENGTH) continue
     const isNamed = names || isValueMember(text, start, at)
-    if (!isNamed && !looksEncoded(text, start, at, SHORTEST_WORD)) continue
-    if (!isNamed && at - start < SURELY_NO_NAME && NAME.test(text.slice(start, at + 1))) continue
+    if (!isNamed && !looksEncoded(text, start, at, MIN_WORD_LENGTH)) continue
+    if (!isNamed && at - start < MAX_NAME_LENGTH && NAME.test(text.slice(start, at + 1))) continue
     const outcome = decodeBase64(text, start, at, new ByteSink(source))
     if ('problem' in outcome) continue
     if (
@@ -110,7 +110,7 @@ function isValueMember(text: string, start: number, end: number): boolean {
   if ((end - start) % 4 !== 0 || !`"'`.includes(text[end] ?? ' ')) return false
   if (!/(?:value|payload|data|body|bytes)["']?\s?[:=]\s?["']$/i.test(text.slice(Math.max(0, start - 16), start)))
     return false
-  const word = text.slice(start, Math.min(end, start + SURELY_NO_NAME))
+  const word = text.slice(start, Math.min(end, start + MAX_NAME_LENGTH))
   const count = (pattern: RegExp): number => word.match(pattern)?.length ?? 0
   return !/[-_]/.test(word) && count(/[A-Z](?![a-z]{2})/g) * 6 >= word.length && count(/[g-z]/g) > 0
 }
@@ -127,7 +127,7 @@ const isNoise = (bytes: Uint8Array): boolean =>
     : bytes.some((byte) => byte >= 0x7f || byte < 0x20))
 
 /** Where the word at an offset ends. Lines of a single word each are one word, up to the first shorter line. */
-function endOfLines(source: Source, start: number): number {
+function endOfLines(source: SourceText, start: number): number {
   const { text } = source
   let end = endOfWord(text, start)
   const width = end - start
@@ -144,7 +144,7 @@ function endOfLines(source: Source, start: number): number {
   return end
 }
 
-const isLast = (source: Source, line: number, end: number): boolean =>
+const isLast = (source: SourceText, line: number, end: number): boolean =>
   trimEnd(source.text, end, source.lineEnd(line)) === end
 
 function endOfWord(text: string, at: number): number {
@@ -167,7 +167,7 @@ function wholeRange(text: string): { start: number; end: number } {
 }
 
 /** Only base64 characters, with only line breaks between them. */
-function isOneBlock(source: Source, start: number, end: number): boolean {
+function isOneBlock(source: SourceText, start: number, end: number): boolean {
   const { text } = source
   let width = 0
   let isLast = false
@@ -196,13 +196,13 @@ function areFramesIn(text: string, start: number, end: number): boolean {
 }
 
 /** Not hexadecimal, not a word or a path: characters of several kinds, or many zero bytes, or padding, or whole frames. */
-function looksEncoded(text: string, start: number, end: number, shortest: number): boolean {
+function looksEncoded(text: string, start: number, end: number, minLength: number): boolean {
   let upper = 0
   let lower = 0
   let digits = 0
   let marks = 0
   let hex = 0
-  let turns = 0
+  let kindChanges = 0
   let last = 0
   for (let at = start; at < end; at++) {
     const code = text.charCodeAt(at)
@@ -213,14 +213,14 @@ function looksEncoded(text: string, start: number, end: number, shortest: number
     else if (kind === 1) digits++
     else if (kind === 2) lower++
     else upper++
-    if (kind !== last) turns++
+    if (kind !== last) kindChanges++
     last = kind
   }
   const length = upper + lower + digits + marks
   if (upper === 0) return false
   const isPadded = text[end - 1] === '='
-  if (length < shortest || (hex === length && !isPadded)) return areFramesIn(text, start, end)
+  if (length < minLength || (hex === length && !isPadded)) return areFramesIn(text, start, end)
   if (isPadded || ZEROS.test(text.slice(start, end))) return true
   if (marks > 2 && marks * 8 > length) return false
-  return lower > 0 && digits > 0 && (turns * 5 >= length * 1.5 || length >= SURELY_NO_NAME)
+  return lower > 0 && digits > 0 && (kindChanges * 5 >= length * 1.5 || length >= MAX_NAME_LENGTH)
 }

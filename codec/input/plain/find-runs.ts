@@ -1,8 +1,8 @@
 /** Finds runs of hexadecimal bytes in lines of other text, and excludes words, dates, ids and addresses. */
-import { endOfHex, hexValue, isSpace, isWordPart, type Source } from '../source.ts'
+import { endOfHex, hexValue, isSpace, isWordPart, type SourceText } from '../source.ts'
 
 /** A run on one line. */
-export interface Run {
+export interface HexRun {
   readonly line: number
   readonly start: number
   readonly end: number
@@ -13,18 +13,18 @@ export interface Run {
 }
 
 /** The fewest digits that make a run strong. */
-const SHORTEST_STRONG = 8
+const MIN_STRONG_DIGITS = 8
 
 /** Longer than any decimal id: 128 bits have 39 digits. */
-const LONGER_THAN_NUMBERS = 40
+const MIN_NON_DECIMAL_DIGITS = 40
 
-const JOINTS = new Set([' ', ':', '-', ',', '_', '|', '\t'])
+const SEPARATORS = new Set([' ', ':', '-', ',', '_', '|', '\t'])
 
 /** The runs of a line. `before` is the last run of the lines before it. */
-export function runsOf(source: Source, line: number, before?: Run): Run[] {
+export function runsOf(source: SourceText, line: number, before?: HexRun): HexRun[] {
   const { text } = source
   const end = source.lineEnd(line)
-  const runs: Run[] = []
+  const runs: HexRun[] = []
   const fields = fieldsAtEnd(text, source.lineStart(line), end)
   let at = source.lineStart(line)
   while (at < end) {
@@ -43,7 +43,7 @@ export function runsOf(source: Source, line: number, before?: Run): Run[] {
 }
 
 /** With this many groups of different lengths, they are a frame's fields rather than numbers in prose. */
-const FEWEST_FIELDS = 4
+const MIN_FIELDS = 4
 
 /** Where the last words of a line start and end, if all have whole bytes: each can be a field, so their lengths differ. */
 function fieldsAtEnd(text: string, from: number, end: number): readonly number[] {
@@ -57,7 +57,7 @@ function fieldsAtEnd(text: string, from: number, end: number): readonly number[]
     if (start === from || !isSpace(text.charCodeAt(start - 1))) break
     start--
   }
-  return pieces.length >= 2 * FEWEST_FIELDS ? pieces.reverse() : []
+  return pieces.length >= 2 * MIN_FIELDS ? pieces.reverse() : []
 }
 
 /** Not inside a word, unless the characters before it are a prefix: `0x`, `\x`, `X'`. */
@@ -80,7 +80,7 @@ const isPadded = (text: string, start: number, end: number): boolean =>
 /** Where pieces of digits with the same separator start and end. */
 function piecesFrom(text: string, start: number, end: number): number[] {
   const pieces: number[] = []
-  let joint = ''
+  let separator = ''
   let at = start
   while (at < end) {
     const from = text.startsWith('0x', at) || text.startsWith('\\x', at) ? at + 2 : at
@@ -93,8 +93,8 @@ function piecesFrom(text: string, start: number, end: number): number[] {
     pieces.push(from, stop)
     if (length < first) break
     const next = stop < end ? text[stop]! : ''
-    if (!JOINTS.has(next) || (joint !== '' && next !== joint)) break
-    joint = next
+    if (!SEPARATORS.has(next) || (separator !== '' && next !== separator)) break
+    separator = next
     let after = stop + 1
     while (after < end && after < stop + 4 && isSpace(text.charCodeAt(after))) after++
     at = after
@@ -104,19 +104,19 @@ function piecesFrom(text: string, start: number, end: number): number[] {
 
 /** The run that some pieces make, or undefined where there are too few or they are something else. */
 function toRun(
-  source: Source,
+  source: SourceText,
   line: number,
   start: number,
   pieces: readonly number[],
-  before: Run | undefined,
-): Run | undefined {
+  before: HexRun | undefined,
+): HexRun | undefined {
   const { text } = source
   const length = (pieces[1] ?? 0) - (pieces[0] ?? 0)
   const count = pieces.length >> 1
   if (count === 0) return undefined
   const run = { line, start, end: pieces.at(-1)!, pieces }
-  if (before && goesOn(text, before, run)) return { ...run, strong: before.strong }
-  if (length * count < SHORTEST_STRONG) return isLabelled(source, run) ? { ...run, strong: false } : undefined
+  if (before && continuesRun(text, before, run)) return { ...run, strong: before.strong }
+  if (length * count < MIN_STRONG_DIGITS) return isLabelled(source, run) ? { ...run, strong: false } : undefined
   if (isIdentifier(text, run)) return undefined
   if (isStrong(text, pieces)) return { ...run, strong: true }
   // A line of only decimal digits may also be one of many lines of hexadecimal.
@@ -133,7 +133,7 @@ function isStrong(text: string, pieces: readonly number[]): boolean {
   const looksHex = /[a-f]/i.test(all) || /(?:^|\W|x)0[\da-f]/i.test(all)
   if (length === 2) return count >= 4 && looksHex
   if (count >= 2) return count * length >= 12 && looksHex && (length !== 4 || count >= 3)
-  if (length >= LONGER_THAN_NUMBERS) return true
+  if (length >= MIN_NON_DECIMAL_DIGITS) return true
   return length >= 12 && (all.startsWith('00') || (/[a-f]/i.test(all) && /\d/.test(all)))
 }
 
@@ -141,7 +141,11 @@ function isStrong(text: string, pieces: readonly number[]): boolean {
 const LINE_BREAK = /^[ \t,:|-]{0,9}\r?\n[ \t]{0,40}$/
 
 /** Whether a run continues the one on the previous line: it has several pieces, or no word follows it. */
-function goesOn(text: string, before: Run, { start, end, pieces }: Pick<Run, 'start' | 'end' | 'pieces'>): boolean {
+function continuesRun(
+  text: string,
+  before: HexRun,
+  { start, end, pieces }: Pick<HexRun, 'start' | 'end' | 'pieces'>,
+): boolean {
   if (start - before.end > 60 || !LINE_BREAK.test(text.slice(before.end, start))) return false
   if (pieces[1]! - pieces[0]! > before.pieces[1]! - before.pieces[0]!) return false
   if (pieces.length > 2) return text[pieces[1]!] === text[before.pieces[1]!]
@@ -149,17 +153,17 @@ function goesOn(text: string, before: Run, { start, end, pieces }: Pick<Run, 'st
 }
 
 /** UUIDs, MAC addresses, dates and times. */
-function isIdentifier(text: string, { start, end, pieces }: Pick<Run, 'start' | 'end' | 'pieces'>): boolean {
+function isIdentifier(text: string, { start, end, pieces }: Pick<HexRun, 'start' | 'end' | 'pieces'>): boolean {
   const before = text.slice(Math.max(0, start - 12), start)
   const after = text.slice(end, end + 30)
   if (/^-[\da-f]{4}-[\da-f]{4}/i.test(after) || /[\da-f]{4}-$/i.test(before)) return true
   if (/^[.:]\d/.test(after) || /\d[.:-]$/.test(before)) return true
-  const joint = text[pieces[1]!]
-  return pieces.length === 12 && (joint === ':' || joint === '-') && pieces[1]! - pieces[0]! === 2
+  const separator = text[pieces[1]!]
+  return pieces.length === 12 && (separator === ':' || separator === '-') && pieces[1]! - pieces[0]! === 2
 }
 
 /** Whether a weak run has a label or a comment: `size: 00 0a`, `00 0a   size`. */
-export function isLabelled(source: Source, { line, start, end }: Pick<Run, 'line' | 'start' | 'end'>): boolean {
+export function isLabelled(source: SourceText, { line, start, end }: Pick<HexRun, 'line' | 'start' | 'end'>): boolean {
   const { text } = source
   const lineStart = source.lineStart(line)
   const lineEnd = source.lineEnd(line)

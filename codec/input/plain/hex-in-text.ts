@@ -1,13 +1,13 @@
 /** Reads hexadecimal bytes among other words: in log lines, in prose, after labels. */
-import { sideByWords } from '../packets/sides.ts'
+import { directionFromText } from '../packets/sides.ts'
 import { stripPackets } from '../packets/strip.ts'
 import type { InputChunk, InputDirection } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { skipSpace, type Source } from '../source.ts'
+import { skipSpace, type SourceText } from '../source.ts'
 import { endOfFrames, isSizeOf } from '../whole-frames.ts'
-import { type Run, runsOf } from './find-runs.ts'
+import { type HexRun, runsOf } from './find-runs.ts'
 
-const CUT = /^\s?(?:\.{2,}|…|\[?<?\(?truncated)[\s([<]*(?:(\d{1,12}) (?:more )?bytes?)?/i
+const TRUNCATION_MARK = /^\s?(?:\.{2,}|…|\[?<?\(?truncated)[\s([<]*(?:(\d{1,12}) (?:more )?bytes?)?/i
 
 export const readHexInText: FormReader = (source, forced) => {
   const runs = chooseRuns(source, forced !== undefined)
@@ -22,16 +22,16 @@ export const readHexInText: FormReader = (source, forced) => {
     )
   }
   const skips = new Skips(source)
-  const parts = new Parts(source)
+  const parts = new RunGroups(source)
   let end = 0
   for (const run of runs) {
     const words = source.text.slice(end, run.start)
     const prose = /\w/.test(words.replace(/0x$/, ''))
     if (prose) skips.add(end, run.start, 'prose')
-    const sink = parts.next(prose, sideByWords(words), areQuoted(words) ? countOf(run) : undefined)
+    const sink = parts.next(prose, directionFromText(words), areQuoted(words) ? countOf(run) : undefined)
     for (let i = 0; i < run.pieces.length; i += 2) sink.pushHex(source.text, run.pieces[i]!, run.pieces[i + 1]!)
-    const cut = CUT.exec(source.text.slice(run.end, run.end + 60))
-    if (cut) sink.hole(cut[1] === undefined ? undefined : Number(cut[1]))
+    const truncation = TRUNCATION_MARK.exec(source.text.slice(run.end, run.end + 60))
+    if (truncation) sink.hole(truncation[1] === undefined ? undefined : Number(truncation[1]))
     ;({ end } = run)
   }
   skips.add(end, source.text.trimEnd().length, 'prose')
@@ -39,8 +39,8 @@ export const readHexInText: FormReader = (source, forced) => {
 }
 
 /** The strong runs; where most lines have some, also the weak ones with a label. */
-function chooseRuns(source: Source, forced: boolean): Run[] {
-  const runs: Run[] = []
+function chooseRuns(source: SourceText, forced: boolean): HexRun[] {
+  const runs: HexRun[] = []
   let strong = 0
   let lines = 0
   let linesWithRuns = 0
@@ -69,7 +69,7 @@ function chooseRuns(source: Source, forced: boolean): Run[] {
 }
 
 /** Without runs that are as long as a digest, if there are other runs. */
-function withoutDigests(text: string, runs: Run[]): Run[] {
+function withoutDigests(text: string, runs: HexRun[]): HexRun[] {
   const others = runs.filter(({ start, end, pieces }) => {
     const length = end - start
     return pieces.length !== 2 || ![32, 40, 64].includes(length) || text.startsWith('00', start)
@@ -81,13 +81,13 @@ function withoutDigests(text: string, runs: Run[]): Run[] {
 const areQuoted = (words: string): boolean => /^["'`][^\n]*["'`](?:0x)?$/.test(words)
 
 /** How many bytes a run has. */
-function countOf({ pieces }: Run): number {
+function countOf({ pieces }: HexRun): number {
   let digits = 0
   for (let i = 0; i < pieces.length; i += 2) digits += pieces[i + 1]! - pieces[i]!
   return digits / 2
 }
 
-interface Part {
+interface RunGroup {
   readonly sink: ByteSink
   direction: InputDirection | undefined
   /** Where the next frame would begin, by the sizes so far. */
@@ -95,10 +95,10 @@ interface Part {
 }
 
 /** Runs with words between them are one part until it holds whole frames, the words name the other side, or each is quoted. */
-class Parts {
-  readonly #parts: Part[] = []
+class RunGroups {
+  readonly #parts: RunGroup[] = []
 
-  constructor(readonly source: Source) {}
+  constructor(readonly source: SourceText) {}
 
   /** `quoted` is the number of bytes in a quotation of its own; only its size can be in the quotation before it. */
   next(prose: boolean, direction: InputDirection | undefined, quoted?: number): ByteSink {
@@ -109,7 +109,7 @@ class Parts {
       last.direction ??= last.sink.length === 0 ? direction : undefined
       return last.sink
     }
-    const part: Part = { sink: new ByteSink(this.source), direction, boundary: 0 }
+    const part: RunGroup = { sink: new ByteSink(this.source), direction, boundary: 0 }
     this.#parts.push(part)
     return part.sink
   }
@@ -125,7 +125,7 @@ class Parts {
   }
 }
 
-function isWhole(part: Part): boolean {
+function isWhole(part: RunGroup): boolean {
   const bytes = part.sink.view()
   part.boundary = endOfFrames(bytes, part.boundary)
   return part.boundary === bytes.length && part.boundary > 0

@@ -4,21 +4,21 @@ import { hexDecode } from '../../bytes/hex.ts'
 import { stripPackets } from '../packets/strip.ts'
 import type { InputProblem } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { hexValue, skipSpace, type Source, trimEnd } from '../source.ts'
+import { hexValue, skipSpace, type SourceText, trimEnd } from '../source.ts'
 import { type HexVisitor, scanHex } from './scan-hex.ts'
-import { isSlipInHex } from './typos.ts'
+import { isTypoInHex } from './typos.ts'
 
 const WRAPPER = /^(?:[xXhHb]|hex|HEX|base16|16)?\s*[:=('"#]+\s*/
-const LEAST_DIGITS_TO_BLAME = 8
+const MIN_DIGITS_TO_REPORT = 8
 
 /** Statistics over all runs of digits. */
-class Shape implements HexVisitor {
+class RunStats implements HexVisitor {
   runs = 0
   odd = 0
   singles = 0
   padded = false
   letters = false
-  longest = 0
+  maxLength = 0
   total = 0
   /** Runs that have neither two nor four digits. */
   uneven = 0
@@ -46,7 +46,7 @@ class Shape implements HexVisitor {
     if (this.#text.startsWith('\\x', start - 2)) this.escaped++
     if (length !== 2 && length !== 4) this.uneven++
     if (length === 2 && this.#text[start] === '0') this.padded = true
-    this.longest = Math.max(this.longest, length)
+    this.maxLength = Math.max(this.maxLength, length)
     for (let at = start; at < end && !this.letters; at++) if (this.#text.charCodeAt(at) > 0x39) this.letters = true
   }
 }
@@ -54,22 +54,22 @@ class Shape implements HexVisitor {
 export const readPlainHex: FormReader = (source, forced) => {
   const { text } = source
   const { start, end } = unwrapped(text)
-  const shape = new Shape(text)
-  const stop = scanHex(text, start, end, shape)
-  if (stop >= 0 || shape.total < 2) {
-    if (forced === undefined && !(stop >= 0 && isSlipInHex(text, stop))) return undefined
+  const stats = new RunStats(text)
+  const stop = scanHex(text, start, end, stats)
+  if (stop >= 0 || stats.total < 2) {
+    if (forced === undefined && !(stop >= 0 && isTypoInHex(text, stop))) return undefined
     const at = Math.max(stop, 0)
-    const facts = { expected: 'hex digit', actual: text.slice(at, at + 1), form: 'hex' as const }
-    return problemAt(source, stop >= 0 ? 'bad-character' : 'not-this-form', { start: at, end: at + 1 }, facts)
+    const details = { expected: 'hex digit', actual: text.slice(at, at + 1), form: 'hex' as const }
+    return problemAt(source, stop >= 0 ? 'bad-character' : 'not-this-form', { start: at, end: at + 1 }, details)
   }
   // Numbers without leading zeros: with a letter among them they are hexadecimal bytes, else probably decimal ones.
-  const unpadded = shape.singles > 0 && !shape.padded && shape.longest <= 2 && (shape.letters || forced !== undefined)
-  if (forced === undefined && (isLiteral(shape, text) || (!unpadded && isSomethingElse(shape, text)))) return undefined
+  const unpadded = stats.singles > 0 && !stats.padded && stats.maxLength <= 2 && (stats.letters || forced !== undefined)
+  if (forced === undefined && (isLiteral(stats, text) || (!unpadded && isSomethingElse(stats, text)))) return undefined
   const skips = new Skips(source)
   const bytes = new Emitter(source, skips, unpadded)
   scanHex(text, start, end, bytes)
-  const problem = bytes.finish(shape)
-  if (problem) return forced === undefined && !isWorthBlaming(shape) ? undefined : problem
+  const problem = bytes.finish(stats)
+  if (problem) return forced === undefined && !isWorthReporting(stats) ? undefined : problem
   const piece = { sink: bytes.sink, heading: '', start, end }
   const { chunks } = stripPackets([piece], skips)
   return { form: 'hex', chunks, skipped: skips.list() }
@@ -121,24 +121,24 @@ const BYTEA = /^(?:\s*\\x(?:[\da-f]{2}){3,}(?=\s|$))+\s*$/i
 const BINARY = /^\W*(?:0b[01]+[\s,]+){3}0b[01]/i
 
 /** Lists in brackets, with 0x or 0b, and strings with `\x`: there the text beside the escapes is characters. */
-function isLiteral(shape: Shape, text: string): boolean {
+function isLiteral(stats: RunStats, text: string): boolean {
   if (/^\s*[[{(].{0,40},/.test(text) || BINARY.test(text)) return true
-  if (shape.runs === 1 || BYTEA.test(text)) return false
+  if (stats.runs === 1 || BYTEA.test(text)) return false
   return (
-    shape.marked === shape.runs || (shape.escaped > 0 && (shape.escaped * 2 > shape.runs || /^\s*[bB]?["']/.test(text)))
+    stats.marked === stats.runs || (stats.escaped > 0 && (stats.escaped * 2 > stats.runs || /^\s*[bB]?["']/.test(text)))
   )
 }
 
 /** Decimal lists, dates, version numbers and the like. */
-function isSomethingElse(shape: Shape, text: string): boolean {
-  if (shape.runs > 3 && shape.longest <= 3 && shape.singles > 0 && !shape.padded) return true
-  if (shape.runs > 3 && shape.longest === 3 && !shape.letters && !shape.padded) return true
-  if (shape.loose > 0 && shape.odd * 2 > shape.runs) return true
-  return shape.uneven > 0 && shape.runs > 1 && /\d\.\d/.test(text.slice(0, 200))
+function isSomethingElse(stats: RunStats, text: string): boolean {
+  if (stats.runs > 3 && stats.maxLength <= 3 && stats.singles > 0 && !stats.padded) return true
+  if (stats.runs > 3 && stats.maxLength === 3 && !stats.letters && !stats.padded) return true
+  if (stats.loose > 0 && stats.odd * 2 > stats.runs) return true
+  return stats.uneven > 0 && stats.runs > 1 && /\d\.\d/.test(text.slice(0, 200))
 }
 
-const isWorthBlaming = ({ total, odd, runs }: Shape): boolean =>
-  total >= LEAST_DIGITS_TO_BLAME && (runs === 1 || odd * 2 <= runs)
+const isWorthReporting = ({ total, odd, runs }: RunStats): boolean =>
+  total >= MIN_DIGITS_TO_REPORT && (runs === 1 || odd * 2 <= runs)
 
 /** Without white space and without what a language puts around hexadecimal text: `X'..'`, `hex:`. */
 function unwrapped(text: string): { start: number; end: number } {
@@ -151,14 +151,14 @@ function unwrapped(text: string): { start: number; end: number } {
 /** Joins digits to bytes, also where the end of a line is inside a byte. */
 class Emitter implements HexVisitor {
   readonly sink: ByteSink
-  readonly #source: Source
+  readonly #source: SourceText
   readonly #skips: Skips
   readonly #unpadded: boolean
   /** A run with an odd number of digits; its last digit waits for the next line. */
   #waiting: { readonly start: number; readonly end: number } | undefined
   #problem: { readonly start: number; readonly end: number } | undefined
 
-  constructor(source: Source, skips: Skips, unpadded: boolean) {
+  constructor(source: SourceText, skips: Skips, unpadded: boolean) {
     this.sink = new ByteSink(source)
     this.#source = source
     this.#skips = skips
@@ -176,7 +176,7 @@ class Emitter implements HexVisitor {
         this.#waiting.end - 1,
       )
       this.#waiting = undefined
-    } else if (this.#waiting) this.#blame()
+    } else if (this.#waiting) this.#reportOddRun()
     if (this.#unpadded && end - at === 1) this.#push(0, hexValue(text.charCodeAt(at++)), at, start)
     for (; at + 1 < end; at += 2) this.#push(hexValue(text.charCodeAt(at)), hexValue(text.charCodeAt(at + 1)), at + 2)
     if (at < end) this.#waiting = { start, end }
@@ -191,11 +191,11 @@ class Emitter implements HexVisitor {
   }
 
   /** The run whose last digit has no partner, if there is one. */
-  finish(shape: Shape): InputProblem | undefined {
-    if (this.#waiting) this.#blame()
+  finish(stats: RunStats): InputProblem | undefined {
+    if (this.#waiting) this.#reportOddRun()
     if (!this.#problem) return undefined
     const { start, end } = this.#problem
-    const actual = shape.runs === 1 ? end - start : shape.odd === 1 && shape.total % 2 === 1 ? shape.total : end - start
+    const actual = stats.runs === 1 ? end - start : stats.odd === 1 && stats.total % 2 === 1 ? stats.total : end - start
     return problemAt(this.#source, 'odd-digits', { start: end - 1, end }, { expected: 'even', actual, form: 'hex' })
   }
 
@@ -203,7 +203,7 @@ class Emitter implements HexVisitor {
     this.sink.pushAt(high * 16 + low, start, end)
   }
 
-  #blame(): void {
+  #reportOddRun(): void {
     this.#problem ??= this.#waiting
     this.#waiting = undefined
   }

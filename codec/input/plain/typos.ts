@@ -2,11 +2,11 @@
 import { hexValue, isDecimal, isSpace } from '../source.ts'
 import { base64Value } from './base64-decoder.ts'
 
-const MOST_SLIPS = 2
-const LEAST_DIGITS = 16
+const MAX_TYPOS = 2
+const MIN_DIGITS = 16
 
 /** Whether the character at an offset is in a word of digits, in a text that is almost only hexadecimal digits. */
-export function isSlipInHex(text: string, at: number): boolean {
+export function isTypoInHex(text: string, at: number): boolean {
   let start = at
   let end = at
   while (start > 0 && at - start < 64 && !isSpace(text.charCodeAt(start - 1))) start--
@@ -16,29 +16,29 @@ export function isSlipInHex(text: string, at: number): boolean {
   // A question mark after whole bytes is punctuation, not an unreadable digit.
   if (text[at] === '?' && at === end - 1 && word.length % 2 === 1) return false
   let digits = 0
-  let slips = 0
-  for (let i = 0; i < text.length && slips <= MOST_SLIPS; i++) {
+  let typos = 0
+  for (let i = 0; i < text.length && typos <= MAX_TYPOS; i++) {
     const code = text.charCodeAt(i)
     if (hexValue(code) >= 0) digits++
-    else if (!isSpace(code) && code !== 0x3a && code !== 0x2c && code !== 0x2d) slips++
+    else if (!isSpace(code) && code !== 0x3a && code !== 0x2c && code !== 0x2d) typos++
   }
-  return slips <= MOST_SLIPS && digits >= LEAST_DIGITS
+  return typos <= MAX_TYPOS && digits >= MIN_DIGITS
 }
 
 /** The offset of the only wrong character in a text of base64 lines, or -1 where it is not such a text. */
-export function slipInBase64(text: string, start: number, end: number): number {
-  let slip = -1
-  let slips = 0
+export function findTypoInBase64(text: string, start: number, end: number): number {
+  let typo = -1
+  let typos = 0
   let kinds = 0
-  for (let at = start; at < end && slips <= MOST_SLIPS; at++) {
+  for (let at = start; at < end && typos <= MAX_TYPOS; at++) {
     const code = text.charCodeAt(at)
     if (code === 0x20 || code === 0x09) return -1
     if (isSpace(code) || code === 0x3d) continue
     if (base64Value(code) < 0) {
-      slips++
-      if (slip < 0) slip = at
+      typos++
+      if (typo < 0) typo = at
     } else kinds |= isDecimal(code) ? 1 : code >= 0x61 ? 2 : code >= 0x41 ? 4 : 0
   }
   const encoded = kinds === 7 || text.startsWith('AA', start)
-  return slips <= MOST_SLIPS && encoded && end - start >= LEAST_DIGITS ? slip : -1
+  return typos <= MAX_TYPOS && encoded && end - start >= MIN_DIGITS ? typo : -1
 }

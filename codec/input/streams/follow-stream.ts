@@ -2,22 +2,22 @@
 import type { InputChunk, InputDirection, InputForm } from '../parsed-input.ts'
 import { clientByPorts } from '../../net/segment.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { endOfHex, skipSpace, type Source } from '../source.ts'
+import { endOfHex, skipSpace, type SourceText } from '../source.ts'
 import { cellsShown } from '../dumps/infer-style.ts'
-import { type Row, rowAfter } from '../dumps/row.ts'
-import { bytesIn, readRow, type Style } from '../dumps/style.ts'
+import { type DumpRow, rowAfter } from '../dumps/row.ts'
+import { bytesIn, readRow, type DumpStyle } from '../dumps/style.ts'
 
-const ROW: Style = { kind: 'hex', width: 2, unit: 1, little: false, radix: 16 }
+const ROW: DumpStyle = { kind: 'hex', width: 2, unit: 1, little: false, radix: 16 }
 const HEADER = /^Follow: (?:tcp|tls|ssl|sctp),(hex|raw)/m
 const FLUSH_ROW = /^0{7,8}:? /m
 const INDENTED_ROW = /^(?:\t| {4})0{7,8}:? /m
 const HEADER_LINE = /^(?:=+|Follow: .*|Filter: .*|Node [01]: .*)$/
 
 /** Turns of a conversation: a new one begins when the other side sends something. */
-export class Turns {
+export class ConversationTurns {
   readonly #turns: { readonly side: 0 | 1; readonly sink: ByteSink }[] = []
 
-  constructor(readonly source: Source) {}
+  constructor(readonly source: SourceText) {}
 
   /** Where the bytes of a side are added now. */
   of(side: 0 | 1): ByteSink {
@@ -42,16 +42,16 @@ export const readFollowStream: FormReader = (source, forced) => {
   if (form === undefined) return undefined
   const skips = new Skips(source)
   const ports: (number | undefined)[] = []
-  const turns = new Turns(source)
-  const take = form === 'follow-hex' ? dumpRows(source, turns) : rawLines(source, turns)
+  const turns = new ConversationTurns(source)
+  const consume = form === 'follow-hex' ? dumpRows(source, turns) : rawLines(source, turns)
   for (let line = 0; line < source.lineCount; line++) {
-    if (take(line)) continue
+    if (consume(line)) continue
     const words = source.line(line).trim()
     const node = /^Node ([01]): \S*:(\d{1,5})$/.exec(words)
     if (node) ports[Number(node[1])] = Number(node[2])
     skips.addLine(line, HEADER_LINE.test(words) ? 'stream-header' : 'prose')
   }
-  take(undefined)
+  consume(undefined)
   const chunks = turns.chunks(ports)
   if (chunks.length > 0) return { form, chunks, skipped: skips.list() }
   if (forced === undefined) return undefined
@@ -65,37 +65,38 @@ function formOf(text: string): InputForm | undefined {
 }
 
 /** Reads a line; called with undefined after the last one. Returns false where the line holds no bytes. */
-type TakeLine = (line: number | undefined) => boolean
+type LineConsumer = (line: number | undefined) => boolean
 
-function dumpRows(source: Source, turns: Turns): TakeLine {
+function dumpRows(source: SourceText, turns: ConversationTurns): LineConsumer {
   const { text } = source
-  const open: ({ readonly row: Row; readonly sink: ByteSink } | undefined)[] = [undefined, undefined]
-  const settle = (side: number, next?: Row): void => {
+  const open: ({ readonly row: DumpRow; readonly sink: ByteSink } | undefined)[] = [undefined, undefined]
+  const emitRow = (side: number, next?: DumpRow): void => {
     const last = open[side]
     if (!last) return
-    const there = bytesIn(text, last.row, ROW)
+    const byteCount = bytesIn(text, last.row, ROW)
     const distance = next ? parseInt(next.digits, 16) - parseInt(last.row.digits, 16) : 0
-    const count = distance > 0 && distance <= there ? distance : cellsShown(text, last.row, ROW) || Math.min(there, 16)
+    const count =
+      distance > 0 && distance <= byteCount ? distance : cellsShown(text, last.row, ROW) || Math.min(byteCount, 16)
     readRow(text, last.row, ROW, count, (byte, _, start, end) => last.sink.pushAt(byte, start, end))
     if (distance > count) last.sink.hole(distance - count)
     open[side] = undefined
   }
   return (line) => {
     if (line === undefined) {
-      settle(0)
-      settle(1)
+      emitRow(0)
+      emitRow(1)
       return true
     }
     const row = rowAfter(source, line, 0)
     if (!row || bytesIn(text, row, ROW) === 0) return false
     const side = row.start > source.lineStart(line) ? 1 : 0
-    settle(side, row)
+    emitRow(side, row)
     open[side] = { row, sink: turns.of(side) }
     return true
   }
 }
 
-function rawLines(source: Source, turns: Turns): TakeLine {
+function rawLines(source: SourceText, turns: ConversationTurns): LineConsumer {
   const { text } = source
   return (line) => {
     if (line === undefined) return true

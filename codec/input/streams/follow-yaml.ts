@@ -1,15 +1,15 @@
 /** Reads the YAML that Wireshark writes for a followed stream: packets with a peer and base64 data. */
 import { type FormReader, problemAt, Skips } from '../recovery.ts'
-import { skipSpace, type Source } from '../source.ts'
+import { skipSpace, type SourceText } from '../source.ts'
 import { decodeBase64 } from '../plain/base64-decoder.ts'
-import { Turns } from './follow-stream.ts'
+import { ConversationTurns } from './follow-stream.ts'
 
 const BINARY = /!!binary\s*(.*)$/
 
 export const readFollowYaml: FormReader = (source, forced) => {
   if (forced === undefined && !/!!binary/.test(source.text)) return undefined
   const skips = new Skips(source)
-  const turns = new Turns(source)
+  const turns = new ConversationTurns(source)
   const ports: (number | undefined)[] = []
   let peer = 0
   for (let line = 0; line < source.lineCount; line++) {
@@ -49,7 +49,7 @@ export const readFollowYaml: FormReader = (source, forced) => {
 
 /** The base64 after the tag on its own line, or in the lines that follow with more indentation. */
 function dataRange(
-  source: Source,
+  source: SourceText,
   line: number,
   binary: RegExpExecArray,
 ): { start: number; end: number; lastLine: number } {
@@ -66,7 +66,7 @@ function dataRange(
 }
 
 /** Columns before the first character; a list's dash counts as indentation. None for an empty line. */
-function indentation(source: Source, line: number): number {
+function indentation(source: SourceText, line: number): number {
   const start = source.lineStart(line)
   const end = source.lineEnd(line)
   let at = skipSpace(source.text, start, end)

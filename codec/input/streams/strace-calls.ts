@@ -2,7 +2,7 @@
 import type { Range } from '../../bytes/range.ts'
 import { parseTime } from '../packets/dumped-packet.ts'
 import { ByteSink } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 import { quotedExtent, readInner } from '../strings/read-quoted.ts'
 
 const NAMES = '(?:read|write)v?|recv(?:from|msg)?|send(?:to|msg)?|close|connect'
@@ -48,7 +48,7 @@ export class CallParser {
   readonly #unfinished = new Map<string, Call>();
 
   /** The calls in the order in which their data is shown. */
-  *parse(source: Source, isLast: boolean): Generator<Call> {
+  *parse(source: SourceText, isLast: boolean): Generator<Call> {
     for (const { ranges } of this.#unfinished.values()) ranges.length = 0
     for (let line = 0; line < source.lineCount; line++) {
       const text = source.line(line)
@@ -76,7 +76,7 @@ export class CallParser {
 }
 
 /** Adds the strings of a line that are data, and not addresses. False if one of them has an invalid escape. */
-function readBuffers(source: Source, line: number, { buffers, ranges }: Call): boolean {
+function readBuffers(source: SourceText, line: number, { buffers, ranges }: Call): boolean {
   const text = source.line(line)
   const offset = source.lineStart(line)
   for (let at = text.indexOf('"'); at >= 0;) {
@@ -94,7 +94,7 @@ function readBuffers(source: Source, line: number, { buffers, ranges }: Call): b
 }
 
 /** Replaces the buffers of a call by the complete dump below it, if there is one. Returns the call's last line. */
-function readDump(source: Source, line: number, { buffers, ranges }: Call): number {
+function readDump(source: SourceText, line: number, { buffers, ranges }: Call): number {
   const sink = new ByteSink(source)
   for (; line + 1 < source.lineCount; line++) {
     const text = source.line(line + 1)

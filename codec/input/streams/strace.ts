@@ -7,7 +7,7 @@ import { ChunkStream, inOrder } from '../packets/chunk-stream.ts'
 import { Clock } from '../packets/dumped-packet.ts'
 import type { ParsedInput } from '../parsed-input.ts'
 import { type ByteSink, type FormReader, Skips } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 import { beginWithRequest } from '../whole-frames.ts'
 import { type Call, CallParser, hasCalls } from './strace-calls.ts'
 
@@ -42,10 +42,10 @@ export class StraceReader {
   #calls = 0
   #connections = 0
 
-  read(source: Source, isLast: boolean): Omit<ParsedInput, 'alternatives'> {
+  read(source: SourceText, isLast: boolean): Omit<ParsedInput, 'alternatives'> {
     const calls = [...this.#parser.parse(source, isLast)]
     const times = this.#clock.elapsed(calls.map(({ time }) => time))
-    for (const [i, call] of calls.entries()) this.#take(call, times[i] ?? 0)
+    for (const [i, call] of calls.entries()) this.#handleCall(call, times[i] ?? 0)
     const ranges: (Range & { readonly isKafka: boolean })[] = []
     const chunks = [...this.#active].flatMap((descriptor) => {
       const { id, stream, chunks: collected } = descriptor
@@ -58,15 +58,15 @@ export class StraceReader {
     const skips = new Skips(source)
     let from = 0
     for (const { start, end, isKafka } of ranges.sort((a, b) => a.start - b.start)) {
-      skips.addWords(from, start, 'system-call')
+      skips.addTrimmed(from, start, 'system-call')
       if (!isKafka) skips.add(start, end, 'other-descriptor')
       from = end
     }
-    skips.addWords(from, source.text.length, 'system-call')
+    skips.addTrimmed(from, source.text.length, 'system-call')
     return { form: 'strace', chunks: inOrder(chunks), skipped: skips.list() }
   }
 
-  #take(call: Call, time: number): void {
+  #handleCall(call: Call, time: number): void {
     const { name, buffers, pid, fd, result } = call
     if (name === 'close' || name === 'connect') this.#open.get(fd)?.delete(pid)
     const first = buffers.find(({ sink }) => sink.length > 0)?.sink.view()

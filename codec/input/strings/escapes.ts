@@ -102,11 +102,11 @@ function unicodeAt(text: string, at: number, end: number): { value: number; stop
   const braced = kind === 'u' && text[at + 2] === '{'
   if (kind !== 'u' && kind !== 'U') return undefined
   const start = braced ? at + 3 : at + 2
-  const most = braced ? 6 : kind === 'u' ? 4 : 8
+  const maxDigits = braced ? 6 : kind === 'u' ? 4 : 8
   let stop = start
-  while (stop < Math.min(end, start + most) && hexValue(text.charCodeAt(stop)) >= 0) stop++
+  while (stop < Math.min(end, start + maxDigits) && hexValue(text.charCodeAt(stop)) >= 0) stop++
   const value = parseInt(text.slice(start, stop), 16)
-  if (stop === start || (!braced && stop !== start + most) || value > 0x10ffff) return undefined
+  if (stop === start || (!braced && stop !== start + maxDigits) || value > 0x10ffff) return undefined
   if (braced && text[stop] !== '}') return undefined
   return { value, stop: braced ? stop + 1 : stop }
 }

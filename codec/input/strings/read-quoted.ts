@@ -1,11 +1,11 @@
 /** Reads one string literal from its opening quote. */
 import type { InputForm, InputProblem } from '../parsed-input.ts'
 import { type ByteSink, problemAt } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 import { type EscapeMode, pushCharacter, pushEscape } from './escapes.ts'
 
 /** Where the literal's text ends: before the closing quote, or where a line or the text ends without one. */
-export interface Extent {
+export interface QuotedExtent {
   readonly innerStart: number
   readonly innerEnd: number
   readonly end: number
@@ -16,7 +16,7 @@ export interface Extent {
  * Finds the end of the literal whose opening quote is at `at`. To check many quotes of one text, pass the same
  * `unclosed` cache, so that the text after an unclosed quote is scanned only once.
  */
-export function quotedExtent(text: string, at: number, unclosed?: Map<string, number>): Extent {
+export function quotedExtent(text: string, at: number, unclosed?: Map<string, number>): QuotedExtent {
   const quote = text[at]!
   const triple = text.startsWith(quote.repeat(3), at) && quote !== '`'
   const mark = triple ? quote.repeat(3) : quote
@@ -40,7 +40,7 @@ export function quotedExtent(text: string, at: number, unclosed?: Map<string, nu
 
 /** Adds the bytes of a literal's text; a problem where an escape is not valid. */
 export function readInner(
-  source: Source,
+  source: SourceText,
   start: number,
   end: number,
   sink: ByteSink,
@@ -78,7 +78,7 @@ export function readInner(
 
 /** Reads the whole literal at a quote and returns where it ends. A literal that is not closed is a problem. */
 export function readQuoted(
-  source: Source,
+  source: SourceText,
   at: number,
   sink: ByteSink,
   mode: EscapeMode,

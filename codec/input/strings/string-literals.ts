@@ -2,21 +2,21 @@
 import { isEscapedBytes } from '../tools/printed-bytes.ts'
 import type { InputForm, SkipReason } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { isWordPart, type Source } from '../source.ts'
+import { isWordPart, type SourceText } from '../source.ts'
 import { type EscapeMode, REPLACEMENT_IN_TEXT } from './escapes.ts'
-import { type Extent, quotedExtent, readInner } from './read-quoted.ts'
+import { type QuotedExtent, quotedExtent, readInner } from './read-quoted.ts'
 
 /** An escape that gives a byte by its number, not text. */
-const NUMBERED = /\\(?:x[0-9a-fA-F]|x\{|[0-3][0-7]{2}|u00|u\{|0)/
+const NUMERIC_ESCAPE = /\\(?:x[0-9a-fA-F]|x\{|[0-3][0-7]{2}|u00|u\{|0)/
 
 /** What may be between two literals that are one string: operators, and comments at the ends of lines. */
-const JOINT = /(?:[\s+.&()\\]|(?:#|\/\/)[^\n"'`]{0,200}\n|\/\*[^*"'`]{0,200}\*\/){0,400}(?:[bB]|\$)?/y
-const LONGEST_JOINT = 400
+const CONCATENATION = /(?:[\s+.&()\\]|(?:#|\/\/)[^\n"'`]{0,200}\n|\/\*[^*"'`]{0,200}\*\/){0,400}(?:[bB]|\$)?/y
+const MAX_CONCATENATION_LENGTH = 400
 
 /** What follows a string that was truncated when it was printed. */
-const CUT = /^ ?(?:\.{3}|…)(?: ?[[(<]?\+?(\d{1,12})(?: more)? bytes[\])>]?)?/
+const TRUNCATION_MARK = /^ ?(?:\.{3}|…)(?: ?[[(<]?\+?(\d{1,12})(?: more)? bytes[\])>]?)?/
 
-interface Literal extends Extent {
+interface Literal extends QuotedExtent {
   readonly start: number
   /** Written as bytes: `b'...'`. */
   readonly bytes: boolean
@@ -24,7 +24,7 @@ interface Literal extends Extent {
 
 export const readStringLiterals: FormReader = (source, forced) => {
   const { text } = source
-  if (forced === undefined && !NUMBERED.test(text) && !/\b[bB]['"]/.test(text)) return undefined
+  if (forced === undefined && !NUMERIC_ESCAPE.test(text) && !/\b[bB]['"]/.test(text)) return undefined
   const all = literalsOf(text)
   const chosen = all.filter((literal) => isOfBytes(text, literal))
   const joined = chosen.length > 0 ? withNeighbours(text, all, chosen) : forced === undefined ? [] : all
@@ -39,17 +39,17 @@ export const readStringLiterals: FormReader = (source, forced) => {
   let end = 0
   for (const literal of joined) {
     const between = chunks.length === 0 ? undefined : text.slice(end, literal.start)
-    if (between === undefined || !isJoint(between)) {
+    if (between === undefined || !isConcatenation(between)) {
       chunks.push(new ByteSink(source))
       addSkip(skips, text, end, literal.start)
     } else addSkip(skips, text, end, literal.start, 'comment')
     const sink = chunks.at(-1)!
     const problem = readInner(source, literal.innerStart, literal.innerEnd, sink, mode, form)
     if (problem) return problem
-    const cut = literal.closed ? CUT.exec(text.slice(literal.end, literal.end + 40)) : undefined
-    if (cut) sink.hole(cut[1] === undefined ? undefined : Number(cut[1]))
+    const truncation = literal.closed ? TRUNCATION_MARK.exec(text.slice(literal.end, literal.end + 40)) : undefined
+    if (truncation) sink.hole(truncation[1] === undefined ? undefined : Number(truncation[1]))
     if (!literal.closed) sink.hole()
-    end = literal.end + (cut?.[0].length ?? 0)
+    end = literal.end + (truncation?.[0].length ?? 0)
   }
   addSkip(skips, text, end, text.length)
   return { form, chunks: chunks.filter(({ length }) => length > 0).map((sink) => sink.chunk()), skipped: skips.list() }
@@ -120,7 +120,7 @@ function literalsOf(text: string): Literal[] {
 }
 
 /** A literal that is not closed ends with its last escape, where that is known. */
-function withoutWords(text: string, extent: Extent): Extent {
+function withoutWords(text: string, extent: QuotedExtent): QuotedExtent {
   const { innerStart, innerEnd, closed } = extent
   const length = closed ? undefined : endOfEscapes(text.slice(innerStart, innerEnd))
   return length === undefined ? extent : { ...extent, innerEnd: innerStart + length, end: innerStart + length }
@@ -133,28 +133,28 @@ function isPrefix(text: string, at: number): boolean {
 }
 
 const isOfBytes = (text: string, { bytes, innerStart, innerEnd }: Literal): boolean =>
-  innerEnd > innerStart && (bytes || NUMBERED.test(text.slice(innerStart, innerEnd)))
+  innerEnd > innerStart && (bytes || NUMERIC_ESCAPE.test(text.slice(innerStart, innerEnd)))
 
 /** The chosen literals, and those beside them with only an operator or a comment between. */
 function withNeighbours(text: string, all: readonly Literal[], chosen: readonly Literal[]): Literal[] {
-  const taken = new Set(chosen)
+  const included = new Set(chosen)
   const join = (literal: Literal | undefined, neighbour: Literal | undefined): void => {
-    if (!literal || !neighbour || taken.has(literal) || !taken.has(neighbour)) return
+    if (!literal || !neighbour || included.has(literal) || !included.has(neighbour)) return
     const [left, right] = literal.start < neighbour.start ? [literal, neighbour] : [neighbour, literal]
-    if (isJoint(text.slice(left.end, right.start))) taken.add(literal)
+    if (isConcatenation(text.slice(left.end, right.start))) included.add(literal)
   }
   for (let i = 1; i < all.length; i++) join(all[i], all[i - 1])
   for (let i = all.length - 2; i >= 0; i--) join(all[i], all[i + 1])
-  return all.filter((literal) => taken.has(literal))
+  return all.filter((literal) => included.has(literal))
 }
 
-function isJoint(between: string): boolean {
-  JOINT.lastIndex = 0
-  return between.length <= LONGEST_JOINT && JOINT.exec(between)?.[0].length === between.length
+function isConcatenation(between: string): boolean {
+  CONCATENATION.lastIndex = 0
+  return between.length <= MAX_CONCATENATION_LENGTH && CONCATENATION.exec(between)?.[0].length === between.length
 }
 
 function addSkip(skips: Skips, text: string, start: number, end: number, why: SkipReason = 'code'): void {
-  if (/\w/.test(text.slice(start, end))) skips.addWords(start, end, why)
+  if (/\w/.test(text.slice(start, end))) skips.addTrimmed(start, end, why)
 }
 
 /** Reads escapes without quotes: `\x00\x15` in a line, with text around them. */
@@ -198,7 +198,7 @@ function isPrintedValue(before: string, printed: string): boolean {
  * From the first backslash of the line to the last escape if letters are escaped too; else also the words after it, if the
  * line begins with an escape, or the rest of its word.
  */
-function escapesIn(source: Source, line: number): { start: number; end: number } | undefined {
+function escapesIn(source: SourceText, line: number): { start: number; end: number } | undefined {
   const text = source.line(line)
   const first = text.indexOf('\\')
   if (first < 0) return undefined

@@ -3,9 +3,9 @@
  * property is set. The order is that of Kafka's DefaultMessageFormatter.
  */
 import type { Range } from '../../bytes/range.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 import { areFrames } from '../whole-frames.ts'
-import { createLeaf, type Literal, matchAt, type Member } from './literal.ts'
+import { createLeaf, type Literal, matchAt, type LiteralMember } from './literal.ts'
 import { isEscapedBytes } from './printed-bytes.ts'
 
 const LABEL = /(CreateTime|LogAppendTime|Partition|Offset|Delivery|Epoch):(-?\d{1,19}|NOT_PRESENT)|NO_TIMESTAMP/y
@@ -20,12 +20,12 @@ const SEPARATOR = /\t| ?[|,;:#=>~-]{1,3} ?(?=[A-Z\\])| {1,8}(?=[A-Z][a-z]+:)| ?[
 const ESCAPE = /\\x[\dA-F]{2}/
 
 interface Line extends Range {
-  readonly labels: readonly Member[]
+  readonly labels: readonly LiteralMember[]
   /** What follows the labels. */
   readonly fields: readonly Range[]
 }
 
-export function parseConsoleLines(source: Source, isForced: boolean): Literal[] {
+export function parseConsoleLines(source: SourceText, isForced: boolean): Literal[] {
   const { text } = source
   const lines: Line[] = []
   for (let line = 0; line < source.lineCount; line++) {
@@ -50,7 +50,7 @@ const TOTAL = 'Processed a total of '
 const REGISTRY_PREFIX = /^\\x00\\x00\\x0[01]/
 
 /** Values without labels or keys. They start alike, or the consumer's last line says that each line is one. */
-function parseValueLines(source: Source): Literal[] {
+function parseValueLines(source: SourceText): Literal[] {
   const lines: Range[] = []
   for (let line = 0; line < source.lineCount; line++) {
     const printed = source.line(line)
@@ -92,7 +92,7 @@ const isUnlabelledRecord = (text: string, { start, end, fields }: Line, isForced
 
 function splitLine(text: string, start: number, end: number): Line {
   const line = text.slice(start, end)
-  const labels: Member[] = []
+  const labels: LiteralMember[] = []
   let at = 0
   let separator: string | undefined
   for (let label; (label = matchAt(LABEL, line, at));) {
@@ -146,7 +146,7 @@ function nameColumns(text: string, lines: readonly Line[]): readonly string[] {
 function toLiteral(text: string, line: Line, columns: readonly string[]): Literal {
   if (line.fields.length < columns.length) return { ...createLeaf('object', line.start, line.end), isBroken: true }
   const end = extendOverJson(text, line)
-  const members = columns.map((name, i): Member => {
+  const members = columns.map((name, i): LiteralMember => {
     const field = { start: line.fields[i]!.start, end: name === 'value' ? end : line.fields[i]!.end }
     return { name, value: name === 'headers' ? parseHeaders(text, field) : toPart(text, field) }
   })

@@ -1,6 +1,6 @@
 /** Parses the toString() of Java's ConsumerRecord. Nothing in it is quoted, so the printed sizes say where key and value end. */
 import { utf8Encode } from '../../bytes/utf8.ts'
-import { createLeaf, type Literal, matchAt, type Member, parseLiteral } from './literal.ts'
+import { createLeaf, type Literal, matchAt, type LiteralMember, parseLiteral } from './literal.ts'
 import { isEscapedBytes } from './printed-bytes.ts'
 
 export const JAVA_START = 'ConsumerRecord(topic = '
@@ -18,7 +18,7 @@ const HEADERS_END = /\], isReadOnly = \w+\), /y
 const VALUE_LABEL = ', value = '
 
 export function parseJavaRecord(text: string, start: number): Literal {
-  const members: Member[] = []
+  const members: LiteralMember[] = []
   const finish = (end: number, isBroken = false): Literal => ({
     kind: 'object',
     name: 'java',
@@ -62,7 +62,7 @@ const toPart = (text: string, start: number, end: number, size: number): Literal
   createLeaf(size !== 4 && end - start === 4 && text.startsWith('null', start) ? 'word' : 'printed', start, end)
 
 function parseHeaders(text: string, start: number): Literal {
-  const members: Member[] = []
+  const members: LiteralMember[] = []
   let at = start
   for (let header; (header = matchAt(HEADER_START, text, at));) {
     const value = parseLiteral(text, at + header[0].length)

@@ -2,7 +2,7 @@
 import type { Range } from '../../bytes/range.ts'
 import { skipSpace, trimEnd } from '../source.ts'
 
-export interface Member {
+export interface LiteralMember {
   /** Empty in an array. */
   readonly name: string
   readonly value: Literal
@@ -16,7 +16,7 @@ export interface Literal extends Range {
   readonly kind: 'object' | 'array' | 'string' | 'word' | 'printed'
   /** The class or function in front of a parenthesis. */
   readonly name?: string
-  readonly members: readonly Member[]
+  readonly members: readonly LiteralMember[]
   /** Truncated or malformed. Parsing stopped at `end`, and the last member can be broken too. */
   readonly isBroken?: boolean
 }
@@ -27,7 +27,7 @@ const STRING_START = /b?["']/y
 const CALL_START = /[A-Za-z_][\w.]{0,200}\(/y
 const MEMBER_NAME = /(?:"((?:[^"\\\n]|\\.){0,1000})"|'((?:[^'\\\n]|\\.){0,1000})'|(\w{1,200}))\s{0,20}[:=]/y
 const WORD = /<[^<>\n]{0,1000}>|[^,{}[\]()\n]*/y
-const NO_MEMBERS: readonly Member[] = []
+const NO_MEMBERS: readonly LiteralMember[] = []
 
 export const createLeaf = (kind: Literal['kind'], start: number, end: number): Literal => ({
   kind,
@@ -39,7 +39,7 @@ export const createLeaf = (kind: Literal['kind'], start: number, end: number): L
 export const findMember = (literal: Literal | undefined, name: string | undefined): Literal | undefined =>
   literal?.members.find((member) => member.name === name)?.value
 
-export const isNull = (text: string, { kind, start, end }: Literal): boolean =>
+export const isNullLiteral = (text: string, { kind, start, end }: Literal): boolean =>
   kind === 'word' && end - start === 4 && /^(?:null|None)$/.test(text.slice(start, end))
 
 /** The match of a sticky pattern at an offset. */
@@ -72,7 +72,7 @@ function parseString(text: string, start: number, opening: string): Literal {
 
 function parseMembers(text: string, start: number, name: string, depth: number): Literal {
   const opener = text[start + name.length]!
-  const members: Member[] = []
+  const members: LiteralMember[] = []
   const kind = opener === '{' || name !== '' ? 'object' : 'array'
   const finish = (end: number, isBroken: boolean): Literal => ({ kind, name, start, end, members, isBroken })
   for (let at = start + name.length + 1; ;) {

@@ -3,11 +3,11 @@ import { utf8Encode } from '../../bytes/utf8.ts'
 import type { PartCaveat } from '../parsed-input.ts'
 import { decodeBase64 } from '../plain/base64-decoder.ts'
 import { ByteSink } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 import { pushEscape } from '../strings/escapes.ts'
 import { WINDOWS_1252 } from '../text-in-bytes.ts'
-import { findMember, isNull, type Literal, matchAt } from './literal.ts'
-import type { Encoding } from './shapes.ts'
+import { findMember, isNullLiteral, type Literal, matchAt } from './literal.ts'
+import type { PrintedEncoding } from './shapes.ts'
 
 export interface PrintedBytes {
   /** Null for a null, and if the tool printed no bytes. */
@@ -35,18 +35,18 @@ function isWholeBase64(content: string): boolean {
 }
 
 /** Undefined if it is malformed. `size` is the serialized size, where the tool prints it. */
-export function readBytes(
-  source: Source,
+export function readPrintedBytes(
+  source: SourceText,
   literal: Literal,
-  encoding: Encoding,
+  encoding: PrintedEncoding,
   size?: number,
 ): PrintedBytes | undefined {
   const { text } = source
-  if (isNull(text, literal)) return { sink: null }
+  if (isNullLiteral(text, literal)) return { sink: null }
   if (encoding === 'typed') return readTyped(source, literal)
   const sink = new ByteSink(source)
   const { kind, name, start, end, members } = literal
-  if (name === 'bytearray' && members[0]) return readBytes(source, members[0].value, encoding, size)
+  if (name === 'bytearray' && members[0]) return readPrintedBytes(source, members[0].value, encoding, size)
   if (kind === 'printed') return readPrinted(source, literal, size)
   if (kind !== 'string') {
     pushCharacters(text, start, end, sink)
@@ -66,19 +66,20 @@ export function readBytes(
   return { sink, caveat: size !== undefined && size !== sink.length ? 'deserialized' : undefined }
 }
 
-function readTyped(source: Source, literal: Literal): PrintedBytes | undefined {
+function readTyped(source: SourceText, literal: Literal): PrintedBytes | undefined {
   const [type, data] = [findMember(literal, 'type'), findMember(literal, 'data')]
   if (!data) return { sink: null, caveat: 'not-printed' }
   const name = type && inner(source.text, type)
-  if (name === 'BINARY' || name === 'STRING') return readBytes(source, data, name === 'BINARY' ? 'base64' : 'text')
-  if (isNull(source.text, data)) return { sink: null }
+  if (name === 'BINARY' || name === 'STRING')
+    return readPrintedBytes(source, data, name === 'BINARY' ? 'base64' : 'text')
+  if (isNullLiteral(source.text, data)) return { sink: null }
   const sink = new ByteSink(source)
   pushCharacters(source.text, data.start, data.end, sink)
   return { sink, caveat: name === 'JSON' ? undefined : 'deserialized' }
 }
 
 /** An array of numbers, signed or not. Undefined if it holds anything else. */
-export function readByteArray(source: Source, { members }: Literal): ByteSink | undefined {
+export function readByteArray(source: SourceText, { members }: Literal): ByteSink | undefined {
   const sink = new ByteSink(source)
   for (const { value } of members) {
     const digits = source.text.slice(value.start, value.end)
@@ -91,7 +92,7 @@ export function readByteArray(source: Source, { members }: Literal): ByteSink | 
 /** Whether Kafka's Bytes.toString() can have written it. That escapes the backslash and all but printable ASCII. */
 export const isEscapedBytes = (printed: string): boolean => !/[^ -~]|\\(?!x(?:[0189A-F][\dA-F]|5C|7F))/i.test(printed)
 
-function readPrinted(source: Source, { start, end }: Literal, size: number | undefined): PrintedBytes {
+function readPrinted(source: SourceText, { start, end }: Literal, size: number | undefined): PrintedBytes {
   const { text } = source
   const printed = text.slice(start, end)
   if (JAVA_REFERENCE.test(printed)) return { sink: null, caveat: 'reference' }
@@ -107,7 +108,13 @@ function readPrinted(source: Source, { start, end }: Literal, size: number | und
   return { sink, caveat: isOtherSize ? 'deserialized' : undefined }
 }
 
-function pushCharacters(text: string, start: number, end: number, sink: ByteSink, encoding: Encoding = 'text'): void {
+function pushCharacters(
+  text: string,
+  start: number,
+  end: number,
+  sink: ByteSink,
+  encoding: PrintedEncoding = 'text',
+): void {
   for (let at = start, next; at < end; at = next) {
     const code = text.codePointAt(at)!
     next = at + (code > 0xffff ? 2 : 1)
@@ -128,7 +135,7 @@ export function toWindows1252(code: number): number {
 function pushString(
   text: string,
   literal: Literal,
-  encoding: Encoding,
+  encoding: PrintedEncoding,
   isPythonText: boolean,
   sink: ByteSink,
 ): boolean {
@@ -155,7 +162,7 @@ function pushString(
     if (next < 0) return false
     if (isPythonText && text[at + 1] === 'x') {
       const [code] = sink.view(sink.length - 1)
-      sink.cutTo(sink.length - 1)
+      sink.truncate(sink.length - 1)
       sink.append(utf8Encode(String.fromCharCode(code!)))
     }
     sink.locate(at, next)

@@ -5,14 +5,14 @@
 import { isUtf8, utf8Decode } from '../../bytes/utf8.ts'
 
 /** How much of a line identifies the tool. */
-const LINE_HEAD = 400
+const LINE_HEAD_BYTES = 400
 const KCAT_LINE = /\{"topic":"[^"]*","partition":-?\d+,"offset":-?\d+,/
 const CONSOLE_LABELS = /^(?:(?:(?:CreateTime|LogAppendTime|Partition|Offset|Delivery|Epoch):[-\w]+|NO_TIMESTAMP)\t)+/
 const TAB = 0x09
 const LF = 0x0a
 const BACKSLASH = 0x5c
 
-const headOf = (bytes: Uint8Array): string => utf8Decode(bytes.subarray(0, LINE_HEAD))
+const headOf = (bytes: Uint8Array): string => utf8Decode(bytes.subarray(0, LINE_HEAD_BYTES))
 const ESCAPES = Array.from({ length: 256 }, (_, byte) => `\\x${byte.toString(16).toUpperCase().padStart(2, '0')}`)
 
 export const hasKcatLine = (text: string): boolean => KCAT_LINE.test(text)
@@ -51,10 +51,10 @@ export class ConsoleEscaper {
     for (let at = 0; at < line.length - Number(this.#hasLineBreak); at++) {
       const byte = line[at]!
       const isBeforePrefix = line[at + 1] === 0 && line[at + 2] === 0 && line[at + 3]! <= 1
-      const isKept =
+      const isLiteral =
         byte === TAB ? !this.#isBinary || isBeforePrefix : byte >= 0x20 && byte < 0x7f && byte !== BACKSLASH
-      this.#isBinary ||= !isKept && byte < 0x20
-      escaped += isKept ? String.fromCharCode(byte) : ESCAPES[byte]!
+      this.#isBinary ||= !isLiteral && byte < 0x20
+      escaped += isLiteral ? String.fromCharCode(byte) : ESCAPES[byte]!
     }
     return escaped
   }

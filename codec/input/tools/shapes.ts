@@ -2,9 +2,9 @@
 import type { InputForm } from '../parsed-input.ts'
 
 /** How a string holds bytes. `typed` is the REST proxy's `{"type": "BINARY", "data": …}`. */
-export type Encoding = 'text' | 'latin1' | 'base64' | 'typed'
+export type PrintedEncoding = 'text' | 'latin1' | 'base64' | 'typed'
 
-export interface Shape {
+export interface RecordShape {
   readonly form: InputForm
   /** The class that prints it. JSON has none. */
   readonly name?: string
@@ -12,7 +12,7 @@ export interface Shape {
   readonly needs: readonly string[]
   /** The member of the enclosing object that it must be in. */
   readonly parent?: string
-  readonly encoding: Encoding
+  readonly encoding: PrintedEncoding
   /** Whether a null key or value is left out. Otherwise an absent one is unknown. */
   readonly omitsNull?: boolean
   /** Names of members that differ from `USUAL_MEMBERS`. */
@@ -39,7 +39,7 @@ const REST_V3 = {
 } as const
 const CONSUMED = ['partition', 'offset', 'value']
 
-export const SHAPES: readonly Shape[] = [
+export const SHAPES: readonly RecordShape[] = [
   { form: 'python-record', name: 'ConsumerRecord', needs: ['topic', 'value'], encoding: 'text' },
   { form: 'java-record', name: 'java', needs: ['value'], encoding: 'text' },
   { form: 'console-consumer', name: 'console', needs: [], encoding: 'text' },

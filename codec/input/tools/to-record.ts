@@ -3,10 +3,10 @@ import { utf8Decode } from '../../bytes/utf8.ts'
 import type { RecordHeader } from '../../records/value.ts'
 import type { InputChunk, PrintedRecord } from '../parsed-input.ts'
 import { ByteSink } from '../recovery.ts'
-import type { Source } from '../source.ts'
-import { findMember, isNull, type Literal } from './literal.ts'
-import { type PrintedBytes, readByteArray, readBytes } from './printed-bytes.ts'
-import { type Encoding, type Shape, USUAL_MEMBERS } from './shapes.ts'
+import type { SourceText } from '../source.ts'
+import { findMember, isNullLiteral, type Literal } from './literal.ts'
+import { type PrintedBytes, readByteArray, readPrintedBytes } from './printed-bytes.ts'
+import { type PrintedEncoding, type RecordShape, USUAL_MEMBERS } from './shapes.ts'
 
 /** A longer key gets a chunk of its own, so that its bytes can be inspected. */
 const MAX_PLAIN_KEY = 256
@@ -18,14 +18,14 @@ const isPlainKey = (key: Uint8Array): boolean =>
  * One chunk for the value, after one for the key unless that is plain text. A record without a value has only the chunk of its
  * key, or an empty one. Undefined if a part is malformed.
  */
-export function toRecordChunks(source: Source, literal: Literal, shape: Shape): InputChunk[] | undefined {
+export function toRecordChunks(source: SourceText, literal: Literal, shape: RecordShape): InputChunk[] | undefined {
   const { text } = source
   const member = (name: keyof typeof USUAL_MEMBERS) => findMember(literal, shape.members?.[name] ?? USUAL_MEMBERS[name])
   const readPart = (part: 'key' | 'value'): PrintedBytes | undefined => {
     const printed = member(part)
     if (!printed) return { sink: null, caveat: shape.omitsNull === true ? undefined : 'not-printed' }
     const size = readCount(text, member(`${part}Size`))
-    return readBytes(source, printed, shape.encoding, typeof size === 'number' ? size : undefined)
+    return readPrintedBytes(source, printed, shape.encoding, typeof size === 'number' ? size : undefined)
   }
   const [key, value] = [readPart('key'), readPart('value')]
   const headers = readHeaders(source, member('headers'), shape.encoding === 'typed' ? 'base64' : shape.encoding)
@@ -50,7 +50,7 @@ export function toRecordChunks(source: Source, literal: Literal, shape: Shape): 
 }
 
 function readScalar(text: string, literal: Literal | undefined): string | null {
-  if (!literal || literal.members.length > 0 || isNull(text, literal)) return null
+  if (!literal || literal.members.length > 0 || isNullLiteral(text, literal)) return null
   const quote = literal.kind === 'string' ? 1 : 0
   return text.slice(literal.start + quote, literal.end - quote)
 }
@@ -68,13 +68,21 @@ function readTimestamp(text: string, literal: Literal | undefined): number | big
   return Number.isNaN(time) ? readCount(text, literal) : time
 }
 
-function readHeaders(source: Source, literal: Literal | undefined, encoding: Encoding): RecordHeader[] | undefined {
+function readHeaders(
+  source: SourceText,
+  literal: Literal | undefined,
+  encoding: PrintedEncoding,
+): RecordHeader[] | undefined {
   const headers: RecordHeader[] = []
   for (const [name, printed] of literal ? listHeaders(literal) : []) {
     const key =
-      typeof name === 'string' ? name : name && readBytes(source, name, encoding === 'latin1' ? encoding : 'text')?.sink
+      typeof name === 'string'
+        ? name
+        : name && readPrintedBytes(source, name, encoding === 'latin1' ? encoding : 'text')?.sink
     const value =
-      printed?.kind === 'array' ? readByteArray(source, printed) : printed && readBytes(source, printed, encoding)?.sink
+      printed?.kind === 'array'
+        ? readByteArray(source, printed)
+        : printed && readPrintedBytes(source, printed, encoding)?.sink
     if (key === undefined || key === null || (printed && value === undefined)) return undefined
     headers.push({ key: typeof key === 'string' ? key : utf8Decode(key.view()), value: value?.chunk().bytes ?? null })
   }

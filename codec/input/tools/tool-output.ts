@@ -1,14 +1,14 @@
 /** Reads the records that kcat, the REST proxy, AWS Lambda, Python, Java and the console consumer print, by their structure. */
-import { changed, type ChangedText, readChanged, type TextChange } from '../changed-text.ts'
+import { applyTextChanges, type ChangedText, readChanged, type TextChange } from '../changed-text.ts'
 import type { InputChunk, InputForm } from '../parsed-input.ts'
 import { type FormReader, Skips } from '../recovery.ts'
-import { Source } from '../source.ts'
+import { SourceText } from '../source.ts'
 import { REPLACEMENT_IN_TEXT } from '../strings/escapes.ts'
 import { parseConsoleLines } from './console-lines.ts'
 import { JAVA_START, parseJavaRecord } from './java-record.ts'
-import { findMember, isNull, type Literal, parseLiteral } from './literal.ts'
+import { findMember, isNullLiteral, type Literal, parseLiteral } from './literal.ts'
 import { isBase64, toWindows1252 } from './printed-bytes.ts'
-import { type Shape, SHAPES } from './shapes.ts'
+import { type RecordShape, SHAPES } from './shapes.ts'
 import { toRecordChunks } from './to-record.ts'
 
 const MAY_HAVE_OBJECTS = /\b(?:value|payload|timestampType|data)["']?\s?[:=]|ConsumerRecord\(/
@@ -19,7 +19,7 @@ const RECORD_START = /^(?:ConsumerRecord\(topic|\{\s*["'](?:topic|key|value)["']
 interface Found {
   readonly literal: Literal
   /** Undefined for a truncated or malformed record. */
-  readonly shape: Shape | undefined
+  readonly shape: RecordShape | undefined
   /** The outermost object around it. */
   readonly outer: Literal
 }
@@ -28,7 +28,7 @@ export const readToolOutput: FormReader = (source, forced) => {
   // A web page can turn all spaces into no-break spaces.
   const isFromWeb = source.text.includes('ConsumerRecord(topic\xa0=')
   const found = readRecords(
-    isFromWeb ? new Source(source.text.replaceAll('\xa0', ' '), source.tracksSpans) : source,
+    isFromWeb ? new SourceText(source.text.replaceAll('\xa0', ' '), source.tracksSpans) : source,
     forced,
   )
   const nested = found ? undefined : unquoteRecords(source.text)
@@ -54,7 +54,9 @@ function unquoteRecords(text: string): ChangedText | undefined {
     from = end - 1
   }
   for (const literal of parseObjects(text)) visit(literal)
-  return changes.length > 0 ? changed(text, [...changes, { start: from, end: text.length, by: '' }]) : undefined
+  return changes.length > 0
+    ? applyTextChanges(text, [...changes, { start: from, end: text.length, by: '' }])
+    : undefined
 }
 
 const readRecords: FormReader = (source, forced) => {
@@ -64,7 +66,7 @@ const readRecords: FormReader = (source, forced) => {
   let form: InputForm | undefined
   let end = 0
   const skipTo = (start: number): void => {
-    if (/[\p{L}\p{N}]/u.test(source.text.slice(end, start))) skips.addWords(end, start, 'prose')
+    if (/[\p{L}\p{N}]/u.test(source.text.slice(end, start))) skips.addTrimmed(end, start, 'prose')
   }
   for (const { literal, shape, outer } of found) {
     skipTo(outer.start)
@@ -73,7 +75,7 @@ const readRecords: FormReader = (source, forced) => {
     if (parts) {
       form ??= shape.form
       chunks.push(...parts)
-    } else skips.addWords(literal.start, literal.end, 'damaged-record')
+    } else skips.addTrimmed(literal.start, literal.end, 'damaged-record')
   }
   skipTo(source.text.length)
   // Damaged records alone are no proof: any truncated JSON can look like one.
@@ -81,7 +83,7 @@ const readRecords: FormReader = (source, forced) => {
   return form && { form, chunks, skipped: skips.list() }
 }
 
-function findRecords(source: Source, forced: InputForm | undefined): Found[] {
+function findRecords(source: SourceText, forced: InputForm | undefined): Found[] {
   const { text } = source
   const allowed = SHAPES.filter(({ form }) => forced === undefined || form === forced)
   const consoleShape = allowed.find(({ name }) => name === 'console')
@@ -96,7 +98,7 @@ function findRecords(source: Source, forced: InputForm | undefined): Found[] {
     }))
   if (!MAY_HAVE_OBJECTS.test(text)) return []
   const outers = parseObjects(text)
-  const match = (shapes: readonly Shape[]): Found[] =>
+  const match = (shapes: readonly RecordShape[]): Found[] =>
     outers.flatMap((outer) => matchShapes(text, outer, outer, shapes))
   const found = match(allowed)
   if (forced !== undefined) return found
@@ -121,7 +123,13 @@ function parseObjects(text: string): Literal[] {
   return literals
 }
 
-function matchShapes(text: string, literal: Literal, outer: Literal, shapes: readonly Shape[], parent = ''): Found[] {
+function matchShapes(
+  text: string,
+  literal: Literal,
+  outer: Literal,
+  shapes: readonly RecordShape[],
+  parent = '',
+): Found[] {
   const { kind, members, isBroken, start } = literal
   const shape = kind === 'object' ? shapes.find((one) => hasShape(text, literal, one, parent)) : undefined
   if (shape && isBroken !== true) return [{ literal, shape, outer }]
@@ -140,7 +148,7 @@ function matchShapes(text: string, literal: Literal, outer: Literal, shapes: rea
 function hasShape(
   text: string,
   literal: Literal,
-  { name = '', needs, parent, encoding }: Shape,
+  { name = '', needs, parent, encoding }: RecordShape,
   within: string,
 ): boolean {
   const find = (path: string): Literal | undefined => path.split('.').reduce<Literal | undefined>(findMember, literal)
@@ -151,7 +159,9 @@ function hasShape(
 
 /** Other tools print the same members with text in them, and a timestamp, which the REST proxy does not. */
 function hasBase64Parts(text: string, record: Literal): boolean {
-  const parts = ['key', 'value'].flatMap((name) => findMember(record, name) ?? []).filter((part) => !isNull(text, part))
+  const parts = ['key', 'value']
+    .flatMap((name) => findMember(record, name) ?? [])
+    .filter((part) => !isNullLiteral(text, part))
   const isUnlikeText = ({ start, end }: Literal): boolean =>
     /=.$|^.AAAA|^(?=.*[G-Z])(?=.*[g-z])(?=.*[\d+/]).{18}/.test(text.slice(start, end))
   return (

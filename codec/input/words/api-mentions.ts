@@ -6,13 +6,15 @@ import type { FormReader } from '../recovery.ts'
 /** `HeartbeatRequest (v3`, `Heartbeat(key: 12, version: 3`, `wrote Fetch v13`, `Sending LIST_OFFSETS`. */
 const MENTION =
   /\b([A-Z][A-Za-z_]{3,60}?)(Request|Response)?(?:[ _(]{1,2}(?:key: \d+, )?(?:v|version[:=]? ?)(\d{1,3}))?\b/g
-const MAX_SEARCHED = 1 << 16
+const MAX_SEARCHED_LENGTH = 1 << 16
 const MAX_MENTIONS = 4
 
 /** The first APIs that a text names: `Heartbeat v3`. A plain word such as "Fetch" needs a version, or "request" beside it. */
 export function findApiMentions(text: string): string[] {
   const found = new Set<string>()
-  for (const { 0: all, 1: name = '', 2: side, 3: version, index } of text.slice(0, MAX_SEARCHED).matchAll(MENTION)) {
+  for (const { 0: all, 1: name = '', 2: side, 3: version, index } of text
+    .slice(0, MAX_SEARCHED_LENGTH)
+    .matchAll(MENTION)) {
     const api = getApi(name.replaceAll('_', '')) ?? getApi(`${name}s`)
     const around = text.slice(Math.max(0, index - 12), index + all.length + 12)
     if (api && (side ?? version ?? /request|response|sending|api_?key/i.exec(around)))

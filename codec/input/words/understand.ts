@@ -1,7 +1,7 @@
 /** Understands texts without bytes: the output of kafka-dump-log, and messages about a size that is not a size. */
 import type { InputFact, Understood } from '../parsed-input.ts'
 import { type FormReader, problemAt } from '../recovery.ts'
-import type { Source } from '../source.ts'
+import type { SourceText } from '../source.ts'
 import { sizeMeaning } from './size-meaning.ts'
 
 /** Keys that kafka-dump-log prints; several of them on a line identify it. */
@@ -11,14 +11,14 @@ const DUMP_KEYS_NEEDED = 4
 
 /** Words that mark a number beside them as a size. */
 const ABOUT_SIZES = /size|length|\blarge|receive|\bbytes|frame|message|payload|limit|max/i
-const LONGEST_LINE = 4000
+const MAX_LINE_LENGTH = 4000
 
 export const readDumpLog: FormReader = (source) => {
   if (!/\b(?:isvalid|keySize|baseOffset|valueSize|keysize|valuesize): ?/.test(source.text)) return undefined
   const facts: InputFact[] = []
   let lines = 0
   for (let line = 0; line < source.lineCount; line++) {
-    const text = source.line(line).slice(0, LONGEST_LINE)
+    const text = source.line(line).slice(0, MAX_LINE_LENGTH)
     if (
       (text.match(DUMP_KEYS)?.length ?? 0) < DUMP_KEYS_NEEDED &&
       !/^(?:Starting offset|Dumping|Log starting offset)\b/.test(text.trim())
@@ -33,7 +33,7 @@ export const readDumpLog: FormReader = (source) => {
 export const readSizeInMessage: FormReader = (source, forced) => {
   const facts: InputFact[] = []
   for (let line = 0; line < source.lineCount; line++) {
-    const text = source.line(line).slice(0, LONGEST_LINE)
+    const text = source.line(line).slice(0, MAX_LINE_LENGTH)
     const bare = /^\s*-?\d{9,10}\s*$/.test(text)
     if (!bare && !ABOUT_SIZES.test(text)) continue
     for (const [, value = ''] of text.matchAll(/(?:^|[^\w.-])(\d{8,10})(?![\w-]|\.\d)/g)) {
@@ -59,7 +59,7 @@ const understood = (what: Understood): ReturnType<FormReader> => ({
   understood: what,
 })
 
-const nothing = (source: Source): ReturnType<FormReader> =>
+const nothing = (source: SourceText): ReturnType<FormReader> =>
   problemAt(source, 'not-this-form', { start: 0, end: 0 }, { expected: 'words', actual: '', form: 'text' })
 
 /** `key: value key: value`; a value ends at the next key. */

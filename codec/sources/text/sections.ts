@@ -3,7 +3,7 @@ import { FrameFinder, recogniseInput } from '../../diagnose/find/find-frames.ts'
 import type { FindOptions, FoundInput } from '../../diagnose/find/found-frame.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from '../../input/parsed-input.ts'
 import { ENTRY_FORMS, SectionParser } from '../../input/section-parser.ts'
-import { skipSpace, Source } from '../../input/source.ts'
+import { skipSpace, SourceText } from '../../input/source.ts'
 import { TOOL_FORMS } from '../../input/tools/shapes.ts'
 import { type FileContent, InputError, readBytes } from '../read-file.ts'
 
@@ -14,7 +14,7 @@ const MAX_RETRY_LENGTH = 1 << 23
 const MAX_SECTION_LENGTH = 1 << 27
 
 export interface Section {
-  readonly source: Source
+  readonly source: SourceText
   /** The lines and characters before it. */
   readonly line: number
   readonly offset: number
@@ -33,7 +33,7 @@ export async function* readSections<Parsed>(
     buffered += text
     for (let isIdle = text === '' && wanted === length; isIdle || buffered.length > wanted; isIdle = false) {
       const end = trim(buffered.slice(0, isIdle ? findIdleEnd(buffered) : findSectionEnd(buffered, wanted)))
-      const source = new Source(buffered.slice(0, end))
+      const source = new SourceText(buffered.slice(0, end))
       const parsed = end === 0 ? undefined : parse({ source, line, offset, isLast: false })
       if (parsed === undefined) {
         if (!isIdle) wanted = end === 0 ? 2 * wanted : 4 * wanted <= MAX_RETRY_LENGTH ? 4 * wanted : Infinity
@@ -50,7 +50,7 @@ export async function* readSections<Parsed>(
         `Reading stopped at line ${String(line + 1)}: text without a whole frame or log entry on each line is limited to 128 MiB. Split the file.`,
       )
   }
-  yield parse({ source: new Source(buffered), line, offset, isLast: true })!
+  yield parse({ source: new SourceText(buffered), line, offset, isLast: true })!
 }
 
 /** The start of the last line up to `max` that does not continue pretty-printed JSON, or 0. */
@@ -124,7 +124,7 @@ const PACKET_LINE =
   /^\s*(?:0x)?[\da-f]{4,8}:?\s+[\da-f]{2}|\S [>→] \S.*\d|\b(?:IP6?|ARP|STP|LLDP|MPLS)\b.*\blength|\(\d+ bytes\):?$/
 
 /** The lines that are not blank and consist of skipped parts only. Dumped packets and their summary lines are counted as packets. */
-export function countSkippedLines(source: Source, input: ParsedInput | InputProblem): number {
+export function countSkippedLines(source: SourceText, input: ParsedInput | InputProblem): number {
   const { text } = source
   const skipped = isInputProblem(input) || input.understood ? [{ start: 0, end: text.length }] : input.skipped
   const isCapture = !isInputProblem(input) && input.capture !== undefined
