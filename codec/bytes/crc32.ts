@@ -1,8 +1,6 @@
 /** CRC-32 of IEEE 802.3, used by gzip and by Kafka's messages of magic 0 and 1. */
 
-// Reflected 32-bit CRCs for any polynomial, computed eight bytes at a time.
-
-/** Eight tables of 256 entries for a polynomial in reflected form. */
+/** Eight tables of 256 entries for a reflected polynomial, so that the CRC is computed eight bytes at a time. */
 function crcTables(polynomial: number): Int32Array {
   const tables = new Int32Array(8 * 256)
   for (let i = 0; i < 256; i++) {

@@ -1,4 +1,4 @@
-/** Finds what somebody types in bytes: hexadecimal, a text, or a number in the encodings that Kafka uses. */
+/** Searches bytes for what the user types: hex, text, or a number in the encodings that Kafka uses. */
 import { hexDecode } from './hex.ts'
 import type { Range } from './range.ts'
 import { utf8Encode } from './utf8.ts'
@@ -9,15 +9,14 @@ import { Writer } from './writer.ts'
 /** How the search text is read; `any` finds all of them. */
 export type SearchForm = 'any' | 'hex' | 'text' | 'number'
 
-/** A place where the bytes are, and as what: `text`, `int32 or uint32`. */
+/** A match, with the encoding that matched: `text`, `int32 or uint32`. */
 export interface ByteMatch extends Range {
   readonly as: string
 }
 
-/** At most so many places are given. */
 export const MOST_MATCHES = 10_000
 
-/** All places that count, in order of offset, longer ones first. Empty for a text that has no such form. */
+/** The matches that `accepts` allows, by offset, longer ones first. Empty if the text has no such form. */
 export function findBytes(
   bytes: Uint8Array,
   text: string,
@@ -63,7 +62,7 @@ function patternsOf(text: string, form: SearchForm): Pattern[] {
   return [...patterns.values()].map(({ names, pattern }) => ({ as: names.join(' or '), pattern }))
 }
 
-/** The types of whole numbers, with the range of each in bits. */
+/** The integer types, with their widths in bits. */
 const WHOLE = [
   ['int8', 8],
   ['int16', 16],

@@ -20,7 +20,7 @@ export function hexEncode(bytes: Uint8Array, separator = ''): string {
   return text
 }
 
-/** Bytes from which on a text that grows pair by pair takes longer than one that is decoded from its letters. */
+/** Above this length, decoding a buffer of digits is faster than concatenating strings. */
 const MANY = 256
 const LETTERS = utf8Encode('0123456789abcdef')
 
@@ -43,7 +43,7 @@ export function hexDecode(text: string): Uint8Array | null {
   return bytes
 }
 
-/** The value of a digit: of a letter the last four bits are 1 to 6. */
+/** The value of a hex digit. The low four bits of the letters a to f are 1 to 6. */
 const digitAt = (text: string, at: number): number => {
   const code = text.charCodeAt(at)
   return code > 0x39 ? (code & 15) + 9 : code & 15

@@ -10,7 +10,7 @@ export function uvarintSize(value: number): number {
   return size
 }
 
-/** The end of the varint at `at`; -1 if it is cut off, -2 if it is longer than `most` bytes. */
+/** The end of the varint at `at`; -1 if it is truncated, -2 if it is longer than `maxBytes`. */
 export function varintEnd(bytes: Uint8Array, at: number, end: number, most: number): number {
   for (let i = at; i < end && i < at + most; i++) if (bytes[i]! < 0x80) return i + 1
   return at + most <= end ? -2 : -1
@@ -70,7 +70,7 @@ export function uvarlongAt(bytes: Uint8Array, at: number): bigint {
   return BigInt.asUintN(64, value)
 }
 
-/** The unsigned varint of up to 32 bits at `at`; undefined if it is cut off or longer. */
+/** The unsigned varint of up to 32 bits at `at`; undefined if it is truncated or longer. */
 export function readUvarint(bytes: Uint8Array, at = 0): number | undefined {
   const end = varintEnd(bytes, at, bytes.length, 5)
   return end < 0 || (end - at === 5 && bytes[end - 1]! > 15) ? undefined : uvarintAt(bytes, at)

@@ -40,7 +40,7 @@ export const visibleText = (text: string): string => reveal(text, escapeOf)
 export const escapeControls = (text: string): string => text.replace(/[^\P{Cc}\t\n\r]|\p{Bidi_Control}/gu, escapeOf)
 
 /**
- * The text in quotes, cut to its first `most` characters. A backslash is doubled as in JSON, so an escape differs from
+ * The text in quotes, truncated to `maxLength` characters. A backslash is doubled as in JSON, so an escape differs from
  * the same letters in the text.
  */
 export function quotedText(text: string, most = Infinity): string {

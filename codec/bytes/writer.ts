@@ -6,7 +6,7 @@ export class Writer {
   #bytes: Uint8Array
   #view: DataView
   length = 0
-  /** Where bytes are left out that are not known, and how many if that is known. */
+  /** The offsets at which unknown bytes are left out, with their number if that is known. */
   readonly holes: { readonly at: number; readonly length?: number }[] = []
 
   constructor(capacity = 256) {
@@ -27,7 +27,7 @@ export class Writer {
     return at
   }
 
-  /** The buffer, with room for so many more bytes. The caller writes them from `length` on, and then sets `length`. */
+  /** The buffer, with room for `count` more bytes. The caller writes them from `length` on, and then sets `length`. */
   room(count: number): Uint8Array {
     const at = this.#reserve(count)
     this.length = at

@@ -1,4 +1,4 @@
-/** The ways in which writers put a length or a count into bytes. */
+/** The encodings in which a length or a count may have been written, rightly or by mistake. */
 import { unzigzag32, uvarintAt, varintEnd } from './varint.ts'
 
 /** A length as one of these forms reads it, and the offset after it. */

@@ -23,7 +23,7 @@ const CAVEATS = {
 type Kind = 'truncated' | 'encrypted' | 'corrupt' | 'guessed' | 'skipped'
 export type Caveat = keyof typeof CAVEATS
 export type CaveatCounts = Partial<Record<Caveat, number>>
-/** Also what is in no frame. */
+/** The caveats, together with the counts of what is outside any frame. */
 export type CoverageCounts = Readonly<CaveatCounts & SkippedCounts>
 
 /** What was read. Responses count if their API is known, and batches if they are in no frame, as in a log segment. */

@@ -1,7 +1,7 @@
 /**
- * The frames of a conversation in the order in which they were complete, whatever they come from: a capture, a log, live
- * traffic. A frame takes 40 bytes, so that millions of them fit; bytes and fields are read when somebody asks for them. Where
- * frames come without an end, old ones can be dropped; the others keep their indices.
+ * The frames of a conversation in order of completion, from any source: a capture, a log or live traffic. Each takes 40
+ * bytes in a typed array, so that millions fit; its bytes and fields are read on demand. For endless input, old frames
+ * can be dropped, and the others keep their indices.
  */
 import { getApi } from '../catalog/apis.ts'
 import type { PrintedPart } from '../input/parsed-input.ts'
@@ -30,17 +30,17 @@ export interface NewFrame {
   readonly connection: number
   readonly isResponse: boolean
   readonly kind?: FrameKind
-  /** Whether all of its bytes are there. */
+  /** False if any of its bytes are missing. */
   readonly isComplete: boolean
-  /** When its last byte came, in microseconds since the start of the list. */
+  /** When its last byte arrived, in microseconds since the start of the list. */
   readonly time: number
-  /** Bytes with the size in front, as the size says. */
+  /** The declared length in bytes, including the size prefix. */
   readonly size: number
-  /** -1 for a response until it has found its request. */
+  /** -1 for a response until it is paired with its request. */
   readonly apiKey: number
   readonly version: number
   readonly correlationId: number
-  /** Where the source finds the bytes again. */
+  /** With `mark`, where the source finds the bytes again. See `Origin`. */
   readonly place: number
   readonly mark: number
 }
@@ -48,7 +48,7 @@ export interface NewFrame {
 const WORDS = 10
 const BLOCK = 1 << 14
 
-// Words of a frame: 0 and 1 its time, 2 and 3 its place (float64), then as named here.
+// A frame is ten 32-bit words: 0 and 1 hold its time, 2 and 3 its `place` (both float64), and the others these fields.
 const SIZE = 4
 const API = 5
 const CORRELATION = 6
@@ -68,7 +68,7 @@ interface Block {
   readonly floats: Float64Array
 }
 
-/** In place of dropped blocks. Nothing matches its frames: they have no API, correlation id or partner. */
+/** Stands in for all dropped blocks. Its frames have no API, correlation id or partner, so they match nothing. */
 let dropped: Block | undefined
 
 function newBlock(): Block {
@@ -87,15 +87,15 @@ export class FrameList {
   readonly connections: Connection[] = []
   /** Microseconds since 1970 at which the times begin; 0 where the source has no clock. */
   start = 0
-  /** What the input holds besides frames. `formatSkipped` words it. */
+  /** What the input holds besides frames. `formatSkipped` describes it. */
   readonly skipped: SkippedCounts = {}
-  /** What limits the trust in its frames. `measureCoverage` joins it with `skipped` and `read`. */
+  /** What makes its frames less reliable. `measureCoverage` combines it with `skipped` and `read`. */
   readonly caveats: CaveatCounts = {}
-  /** Dropped frames count. */
+  /** How much was read, including dropped frames. */
   readonly read: ReadCounts = { requests: 0, responses: 0, batches: 0, records: 0 }
   /** The records of the frames of kind `printed-record`, and the part whose bytes the frame has. */
   readonly printed = new Map<number, PrintedPart>()
-  /** When the input ends so far: the time of its latest frame or packet. */
+  /** The time of the latest frame or packet so far. */
   endTime = 0
   #hasTimes = false
   #length = 0
@@ -130,7 +130,7 @@ export class FrameList {
     this.#hasTimes = hasTimes
   }
 
-  /** The index behind the newest frame. Dropped frames count. */
+  /** The index after the newest frame. It includes dropped frames. */
   get length(): number {
     return this.#length
   }
@@ -185,7 +185,7 @@ export class FrameList {
     else if (isResponse) this.addCaveat('unpaired-response')
   }
 
-  /** Makes a response the answer of a request, which says of which API and version it is. A dropped request has no answer. */
+  /** Pairs a response with its request, which gives it its API and version. A dropped request is not linked. */
   pair(request: number, response: number): void {
     const words = this.#words(response)
     if (this.apiKey(response) < 0 && this.kind(response) === 'message') {

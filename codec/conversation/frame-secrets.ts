@@ -26,7 +26,7 @@ const SECRET_MESSAGES: ReadonlySet<string> = new Set([
 
 const knownByList = new WeakMap<FrameList, KnownSecrets>()
 
-/** Those of the frames that `findFrameSecrets` and `learnSecrets` were given. */
+/** The secrets seen so far by `findFrameSecrets` and `learnSecrets` in this list. */
 export function knownSecretsOf(list: FrameList): KnownSecrets {
   let known = knownByList.get(list)
   if (!known) knownByList.set(list, (known = new KnownSecrets()))
@@ -103,7 +103,7 @@ function decodeIfSuspect(list: FrameList, index: number, bytes: Uint8Array): Lay
   return !list.isComplete(index) || fitsWithSecrets(bytes) ? diagnose(bytes, spec).layout : undefined
 }
 
-/** Whether a response can be one that has secrets. A quick look, because finding out what it is takes long. */
+/** Whether a response could be one that has secrets. A quick check, because a full diagnosis is slow. */
 const fitsWithSecrets = (bytes: Uint8Array): boolean =>
   listApis().some(({ apiKey, response, versions: { lo, hi } }) => {
     if (!canHaveSecrets(response, bytes)) return false

@@ -30,7 +30,7 @@ export const kindOfFormat = (format: Format): FrameKind | undefined =>
 
 const UNSUPPORTED_VERSION = 35
 
-/** With the bytes, also a response is known that has another version than its request. */
+/** Given the bytes, it also detects a response whose version differs from its request's. */
 export function specOf(list: FrameList, index: number, bytes?: Uint8Array): ListedSpec {
   const kind = list.kind(index)
   const printed = kind === 'printed-record' ? list.printed.get(index) : undefined

@@ -18,7 +18,10 @@ const FETCH = 1
 /** Versions above the newest known one that a request may have. */
 const NEWER_VERSIONS = 5
 
-/** Whether these can be the size of a request, and its API and version. Clients may ask for any version of ApiVersions. */
+/**
+ * Whether the first two int32s can be a request's size and its API key and version. Any version of ApiVersions is
+ * allowed.
+ */
 export function isRequest(size: number, second: number): boolean {
   const isSize = size >= REQUEST_HEAD - SIZE_LENGTH && size <= MOST_BYTES && !isTls(size)
   const isFirst = second >> 16 === API.ApiVersions && second << 16 >= 0
@@ -32,9 +35,9 @@ function isNearVersion(second: number): boolean {
 }
 
 /**
- * Whether a request begins here, where anything can be. Its first numbers do not tell: a response with the correlation id 7
- * begins like a Produce request v7. So its fields are read as far as the bytes go. `isLikely` decides for versions whose
- * fields nobody knows yet.
+ * Whether a request starts at an arbitrary position. The first numbers are not enough: a response with correlation id 7
+ * starts like Produce v7. So the fields are checked as far as the bytes go. For versions newer than the catalog,
+ * `isLikely` decides.
  */
 export function isRequestStart(bytes: Uint8Array, at: number, end: number, isLikely: boolean): boolean {
   if (end - at < REQUEST_HEAD) return false
@@ -58,7 +61,10 @@ export function isRequestStart(bytes: Uint8Array, at: number, end: number, isLik
 /** `text`: printable and not empty. `possible`: null, empty, or not among the bytes at hand. */
 export type ClientIdLook = 'text' | 'possible' | 'invalid'
 
-/** What is where a request has its client id. It shows a request whose API is unknown or whose body is malformed. */
+/**
+ * Checks the bytes where a request has its client id. That identifies a request with an unknown API or a malformed
+ * body.
+ */
 export function lookAtClientId(bytes: Uint8Array, at: number, end: number): ClientIdLook {
   const start = at + REQUEST_HEAD + 2
   if (at + SIZE_LENGTH > end) return 'possible'
@@ -81,7 +87,7 @@ export const isRequestHeader = (bytes: Uint8Array, at: number, end: number): boo
 export const isTls = (first: number): boolean =>
   first >>> 24 >= 0x14 && first >>> 24 <= 0x17 && ((first >> 16) & 0xff) === 3
 
-/** The largest responses that are expected, of Fetch and of others. */
+/** The largest expected response in bytes: for Fetch, then for other APIs. */
 const LARGE = [1 << 26, 1 << 23] as const
 
 /** Whether the response to a request of this API and version begins here, by its fields. */
@@ -90,7 +96,7 @@ export function isResponseStart(bytes: Uint8Array, at: number, end: number, apiK
   if (whole < RESPONSE_HEAD || whole > LARGE[apiKey === FETCH ? 0 : 1]) return false
   const { versions } = getApi(apiKey) ?? {}
   if (!versions || version < versions.lo || version > versions.hi) return true
-  // A broker that does not know the version answers in the first one.
+  // A broker that lacks the requested version of ApiVersions responds with v0.
   const isOldForm = apiKey === API.ApiVersions && fits(bytes, at, end, whole, 'response', apiKey, 0)
   return isOldForm || fits(bytes, at, end, whole, 'response', apiKey, version)
 }
@@ -108,10 +114,13 @@ function fits(
   return mayFit(frame, { format: 'size+header+body', side, apiKey, version }, at + whole > end ? whole : undefined)
 }
 
-/** A client that reconnects often then has one string for all its connections. */
+/** Reused, so that all connections of a client that reconnects often share one string. */
 let lastClientId = ''
 
-/** The client id of the request that begins here; undefined if it is not whole. All headers have it at the same place. */
+/**
+ * The client id of the request that starts here; undefined if it is incomplete. All header versions have it at one
+ * offset.
+ */
 export function clientIdAt(data: Uint8Array, at: number, end: number): string | undefined {
   const start = at + REQUEST_HEAD + 2
   if (start > end || !isRequest(int32At(data, at), int32At(data, at + SIZE_LENGTH))) return undefined

@@ -1,4 +1,4 @@
-/** Whole numbers in a list that grows to millions. The first ones can be dropped; others come and go near the end. */
+/** A list of int32 that can grow to millions. Dropping from the start is cheap, and so are changes near the end. */
 export class Ints {
   #numbers = new Int32Array(1024)
   /** The part of the numbers that is in use. */
@@ -31,7 +31,7 @@ export class Ints {
     this.#numbers.copyWithin(at, at + 1, this.#end--)
   }
 
-  /** Drops so many numbers from the start. */
+  /** Drops `count` numbers from the start. */
   drop(count: number): void {
     this.#start = Math.min(this.#end, this.#start + count)
   }

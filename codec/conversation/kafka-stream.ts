@@ -1,4 +1,18 @@
-/** Divides what both sides of a connection send into frames, and finds the request of each response. */
+/**
+ * Splits both directions of a connection into frames, and pairs each response with its request.
+ *
+ * With a complete capture this only follows size prefixes. But a capture can start in the middle of a frame, lose
+ * packets, or hold another protocol. So each direction (a `PartialFrame`) is in one of three states:
+ *
+ *                a frame start is found               the frame ends at a boundary
+ *   out of sync -----------------------> tentative ---------------------------------> in sync
+ *        ^                                   |                                           |
+ *        +---- an invalid size, a frame that ends nowhere, or a gap beyond the frame ----+
+ *
+ * A TCP handshake starts both directions in sync. A gap inside a frame keeps the sync, because the size still says
+ * where the next frame starts. In addition, a new connection is on probation: its frames are held back until one shows
+ * that it is Kafka, and which side is the client (probation.ts). Only then do they enter the `FrameList`.
+ */
 import { int32At } from '../bytes/numbers.ts'
 import { concat } from '../bytes/byte-arrays.ts'
 import { PendingRequests } from '../frame/pairing.ts'
@@ -21,7 +35,7 @@ import {
 import { type Gap, PartialFrame } from './partial-frame.ts'
 import { type FrameHead, Probation } from './probation.ts'
 
-/** Gets the bytes of a frame that was added to the list, and where some are missing in them. They can change after the call. */
+/** Receives the bytes and gaps of a frame that was added to the list. The bytes may be overwritten after the call. */
 export type FrameSink = (index: number, bytes: Uint8Array, gaps: readonly Gap[]) => void
 
 export type { Gap, Origin }
@@ -60,15 +74,15 @@ export class KafkaStream implements ByteStream {
   /** Segments that start like a TLS record, where the handshake is missing. */
   #tlsRecords = 0
   #hasServerData = false
-  /** Bytes that are in no frame of the list: those that are there, and those that were not captured. */
+  /** Bytes outside any listed frame: those that were captured, and those that were not. */
   #unframed = 0
   #missing = 0
   readonly #pending = new PendingRequests<number>()
-  /** Whether tokens can follow without a header, as after SaslHandshake v0 (KIP-43), and how many have no answer. */
+  /** Whether raw SASL tokens may follow, as after SaslHandshake v0 (KIP-43), and how many still await a response. */
   #hasTokens = false
   #tokens = 0
 
-  /** `likelyClient` decides where the bytes can be a request and a response. */
+  /** `likelyClient` breaks the tie if bytes could be a request as well as a response. */
   constructor(list: FrameList, connection: Connection, sink?: FrameSink, likelyClient?: Peer) {
     this.#list = list
     this.#connection = connection
@@ -84,7 +98,7 @@ export class KafkaStream implements ByteStream {
     for (const half of this.#halves) half.isInStep = true
   }
 
-  /** Takes the next bytes of a side. They may be overwritten afterwards. */
+  /** Consumes the next bytes of one side. They may be overwritten afterwards. */
   push(peer: Peer, data: Uint8Array, start: number, end: number, origin: Origin): void {
     const half = this.#halves[peer]
     this.#unframed += end - start
@@ -97,7 +111,7 @@ export class KafkaStream implements ByteStream {
       half.isInStep = half.isUnsure = first >= 0
       if (first < 0 && this.#probation && peer === this.#client) this.#probation.hasJunk[peer] = true
     }
-    /** Where the bytes of the frame begin that are not kept yet. */
+    /** The start of the current frame's bytes that are not buffered yet. */
     let begun = first
     for (let at = first; at < end && half.isInStep;) {
       if (half.length === 0) {
@@ -128,7 +142,7 @@ export class KafkaStream implements ByteStream {
     if (this.#sink && half.length > 0) (half.parts ??= []).push(data.slice(begun, end))
   }
 
-  /** Passes over bytes of a side that the source does not have. */
+  /** Skips bytes of one side that were not captured. */
   miss(peer: Peer, length: number, time: number, isEstimate = false): void {
     const half = this.#halves[peer]
     if (half.size > 0 && half.headLength < half.headSize) {
@@ -146,7 +160,7 @@ export class KafkaStream implements ByteStream {
     if (length > inFrame || isEstimate) this.#lose(half)
   }
 
-  /** No more bytes come. What is there of the last frames is added, with the time of their last bytes. */
+  /** Ends the stream. Incomplete frames are added too, with the time of their last bytes. */
   end(_time: number, close?: PeerClose): void {
     for (const half of this.#halves) if (half.size > 0) this.#finish(half, half.time)
     const hadFrames = (this.#probation?.frames.length ?? 0) > 0
@@ -178,7 +192,7 @@ export class KafkaStream implements ByteStream {
     this.#unframed = this.#missing = 0
   }
 
-  /** Looks at a segment of a connection on probation. False if it is of another protocol. */
+  /** Inspects a segment of a connection on probation. False if it belongs to another protocol. */
   #examine(half: PartialFrame, data: Uint8Array, start: number, end: number): boolean {
     const { protocol, client } = this.#connection
     this.#hasServerData ||= half.peer !== client
@@ -244,7 +258,7 @@ export class KafkaStream implements ByteStream {
     for (const half of this.#halves) this.#lose(half)
   }
 
-  /** The next frame has to be found. */
+  /** Drops the current frame. The start of the next one must then be searched for. */
   #lose(half: PartialFrame): void {
     half.reset()
     half.isInStep = false
@@ -275,7 +289,7 @@ export class KafkaStream implements ByteStream {
     return true
   }
 
-  /** Ends a frame; `last` has those of its bytes that are not kept. */
+  /** Completes a frame. `last` is the part of it that is not buffered. */
   #finish(half: PartialFrame, time: number, last = NO_BYTES): void {
     const bytes = half.parts ? concat([...half.parts, last]) : last
     const probation = this.#probation
@@ -327,8 +341,8 @@ export class KafkaStream implements ByteStream {
   }
 
   /**
-   * Where the next frame begins, after bytes that are not known; -1 if it does not begin here. Mostly that is the start of what
-   * was sent at once. Behind it, only whole frames up to the end count, because a few bytes can look like anything.
+   * Where the next frame starts after a loss of sync, or -1. Usually that is the start of a segment. A later offset
+   * counts only if whole frames fill the rest of the segment, because a few bytes can look like anything.
    */
   #findFrame(peer: Peer, data: Uint8Array, start: number, end: number): number {
     if (this.#isFrameStart(peer, data, start, end)) return start
@@ -337,7 +351,7 @@ export class KafkaStream implements ByteStream {
     return -1
   }
 
-  /** Whether these bytes are one or more whole frames. `tried` has the places from which they are not. */
+  /** Whether these bytes are one or more whole frames. `tried` collects the offsets from which they are not. */
   #areFrames(peer: Peer, data: Uint8Array, start: number, end: number, tried?: Set<number>): boolean {
     let at = start
     while (at + RESPONSE_HEAD <= end) {
@@ -350,7 +364,7 @@ export class KafkaStream implements ByteStream {
     return at === end
   }
 
-  /** Whether a frame can end here: what is sent at once ends too, or the next frame begins. */
+  /** Whether a frame can end here: the segment ends too, or the next frame starts. */
   #isBorder(peer: Peer, data: Uint8Array, at: number, end: number): boolean {
     return end - at < REQUEST_HEAD || isRequestHeader(data, at, end) || this.#isKnownStart(peer, data, at, end)
   }

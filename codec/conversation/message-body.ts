@@ -1,4 +1,4 @@
-/** Decodes single frames of a list, for the few whose facts are not enough. */
+/** Decodes single frames of a list, for the few cases that `FrameFacts` does not cover. */
 import { sameBytes } from '../bytes/byte-arrays.ts'
 import { decodePlain } from '../frame/decode.ts'
 import type { Layout } from '../layout/layout.ts'
@@ -28,7 +28,7 @@ export function layoutOf({ list, index, bytes }: ListedFrame): Layout {
   return secrets.length === 0 ? layout : decodePlain(maskBytes(bytes, secrets), spec)
 }
 
-/** A member's heartbeats differ only in their correlation id, and several parts of the analysis ask for each. */
+/** A member's heartbeats differ only in their correlation id, and several parts of the analysis decode each one. */
 const recentBodies = new Map<number, { readonly rest: Uint8Array; readonly body: object }>()
 const MAX_CACHED_BYTES = 256
 

@@ -1,4 +1,4 @@
-/** Texts that many frames repeat, each decoded once. */
+/** Interns strings that many frames repeat, so that each is decoded once. */
 import { int32At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 

@@ -2,39 +2,42 @@
 import type { Peer } from '../net/byte-stream.ts'
 import { type ClientIdLook, SIZE_LENGTH } from './frame-start.ts'
 
-/** Bytes of a frame that the source does not have. */
+/** Bytes of a frame that were not captured. */
 export interface Gap {
-  /** Where they are missing in the bytes that are there. */
+  /** The position of the gap, as an offset into the captured bytes. */
   readonly at: number
   readonly length: number
 }
 
-/** What one side has sent of a frame that is not finished. There are two for each connection, so it is small. */
+/** The unfinished frame of one side. It stays small, because every connection has two. */
 export class PartialFrame {
-  /** Whether the next byte belongs to a frame, or is the first of one. */
+  /** Whether the frame boundaries are known. */
   isInStep = false
-  /** Whether the frame was found behind unknown bytes, and nothing confirms it yet. */
+  /** Whether the frame was found by searching after a loss of sync, and is not confirmed yet. */
   isUnsure = false
   headLength = 0
-  /** How long the head is, as far as that is known. */
+  /** The expected length of the head, as far as it is known. `headLength` is how much of it was read. */
   headSize = SIZE_LENGTH
-  /** The first twelve bytes as numbers: the size; API key and version, or the correlation id of a response; that of a request. */
+  /**
+   * The first three int32s: the size; a request's API key and version, or a response's correlation id; a request's
+   * correlation id.
+   */
   first = 0
   second = 0
   third = 0
   /** The whole frame, with its size; 0 until it is known. */
   size = 0
-  /** What is still to come after the head. */
+  /** The bytes that remain to be read after the head. */
   left = 0
-  /** Of the latest bytes. */
+  /** When the latest bytes arrived. */
   time = 0
   place = 0
   mark = 0
-  /** Bytes that are there. */
+  /** The number of captured bytes. */
   length = 0
   gaps: Gap[] | undefined
   parts: Uint8Array[] | undefined
-  /** Only looked at until the connection is known to be Kafka. */
+  /** Checked only while the connection is on probation. */
   clientId: ClientIdLook = 'possible'
 
   constructor(readonly peer: Peer) {}

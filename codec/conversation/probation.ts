@@ -1,6 +1,7 @@
 /**
- * Holds the first frames of a connection until they show that it is Kafka, and which side is the client. Mostly the first
- * request shows both. This is for the rest: it is malformed, of an unknown API or version, or not in the capture.
+ * Holds the first frames of a connection until they show that it is Kafka, and which side is the client. Usually the
+ * first request shows both. This handles the other cases: it is malformed, of an unknown API or version, or not
+ * captured.
  */
 import type { Peer } from '../net/byte-stream.ts'
 import { otherPeer } from '../net/byte-stream.ts'
@@ -11,7 +12,7 @@ export interface FrameHead {
   readonly peer: Peer
   /** With the size field. */
   readonly size: number
-  /** Bytes that are there, of the frame and of its head. */
+  /** The captured bytes of the frame, and of its head. */
   readonly length: number
   readonly headLength: number
   /** API key and version, or the correlation id of a response. */
@@ -21,7 +22,7 @@ export interface FrameHead {
   readonly clientId: ClientIdLook
 }
 
-/** So many frames are enough to judge a connection. */
+/** This many frames are enough to judge a connection. */
 const MAX_FRAMES = 8
 const MAX_BYTES = 1 << 24
 /** Vendors number their own APIs from 1,000 or 10,000. */
@@ -32,7 +33,7 @@ export class Probation<Frame extends FrameHead> {
   /** The sides that have sent something that is no frame. */
   readonly hasJunk = [false, false]
 
-  /** Whether to judge now. A single frame can be large, and its id does not tell anything. */
+  /** Whether to judge now. One frame is never enough, however large: a single correlation id shows nothing. */
   get isFull(): boolean {
     const { frames } = this
     return (

@@ -1,7 +1,9 @@
-/** What is remembered of requests, clients and sessions, so that a conversation can go on without end. */
+/**
+ * Bounded maps and lists for the state of requests, clients and sessions, so that endless input needs limited memory.
+ */
 const MOST = 10_000
 
-/** Adds to the map, and forgets what is the longest in it. */
+/** Adds to the map, and evicts its oldest entries when it is full. */
 export function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
   map.set(key, value)
   if (map.size <= MOST) return
@@ -9,7 +11,7 @@ export function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Valu
   for (const oldest of map.keys()) if (map.delete(oldest) && map.size <= MOST * 0.9) return
 }
 
-/** Adds to the list, and forgets its oldest items. */
+/** Adds to the list, and evicts its oldest items when it is full. */
 export function append<Item>(items: Item[], item: Item): void {
   if (items.push(item) > MOST) items.splice(0, MOST * 0.1)
 }

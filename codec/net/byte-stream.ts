@@ -4,11 +4,11 @@ import type { SkippedCounts } from './skipped.ts'
 /** One side of a connection: 0 is the one that was seen first. */
 export type Peer = 0 | 1
 
-/** Who talks to whom, and what is known of it. */
+/** The endpoints of a connection, and what is known about it. */
 export interface Connection {
-  /** Its place in the order of the first packets, which is Wireshark's number of a TCP stream too. */
+  /** Connections are numbered by their first packet, like Wireshark's TCP streams. */
   readonly index: number
-  /** `10.0.0.7:43122` for each side; empty where the source does not tell. */
+  /** `10.0.0.7:43122` for each side; empty if unknown. */
   readonly names: readonly [string, string]
   /** The side that sends requests, once that is known. */
   client?: Peer
@@ -18,13 +18,13 @@ export interface Connection {
   tls?: TlsOutcome
   /** For another protocol: whether the server never sent a byte. */
   isSilent?: boolean
-  /** As its first request says; empty if that has none. */
+  /** From its first request; empty if that has none. */
   clientId?: string
   /** When it was first seen, in microseconds since the start of the list. */
   readonly time?: number
-  /** Why it was never open: the other side refused it, or did not answer. */
+  /** Why it never opened: the other side refused it, or did not respond. */
   failure?: 'refused' | 'unanswered' | undefined
-  /** Whether more frames can come, as far as the source tells. */
+  /** Whether more frames can follow, as far as the source knows. */
   readonly isOpen?: boolean
   /** Who closed or reset it, and when. It is set after its last frame. */
   closed?: ConnectionClose
@@ -74,12 +74,15 @@ export interface PeerClose extends Omit<ConnectionClose, 'by'> {
   readonly peer: Peer
 }
 
-/** Where bytes come from. A source changes one object for all of them. */
+/**
+ * Where bytes come from, so that they can be read again. `place` is the position of their packet or record in the
+ * input: an offset in a file, or an index in a text. A source reuses one object for all calls.
+ */
 export interface Origin {
   /** Microseconds since the start of the list. */
   time: number
   place: number
-  /** The number of the first byte in its place or in its stream. */
+  /** The position of the first byte in its stream, such as its TCP sequence number, or within its `place`. */
   mark: number
 }
 
@@ -89,7 +92,7 @@ export interface ByteStream {
   begin(client: Peer): void
   /** Data. The bytes and `origin` may be overwritten after the call. */
   push(peer: Peer, data: Uint8Array, start: number, end: number, origin: Origin): void
-  /** A gap: bytes that were sent but not captured. If the length is an estimate, no frame goes on after it. */
+  /** A gap: bytes that were sent but not captured. If the length is an estimate, no frame continues after it. */
   miss(peer: Peer, length: number, time: number, isEstimate?: boolean): void
   /** The end. Without `close`, the input ended while the connection was open. */
   end(time: number, close?: PeerClose): void

@@ -16,7 +16,7 @@ interface Fragment {
 
 interface Reassembled {
   readonly payload: Uint8Array
-  /** Of the fragment that came first. */
+  /** The position of the fragment that arrived first. */
   readonly place: number
   readonly count: number
 }

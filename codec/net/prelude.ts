@@ -15,7 +15,7 @@ interface Message {
   readonly starts?: Prelude
 }
 
-/** `more`: the bytes are too few to tell. */
+/** `more`: too few bytes to decide. */
 type Match = Message | 'more' | undefined
 
 interface Side {

@@ -2,7 +2,7 @@
 import { int32At, uint16At } from '../bytes/numbers.ts'
 import type { Peer } from './byte-stream.ts'
 
-/** A segment. One object is used again for all packets, because there are millions. */
+/** One object is reused for all packets, because there are millions. */
 export interface Segment {
   /** Addresses as two numbers: an IPv4 address is the second, of an IPv6 address both are hashes. */
   fromHigh: number
@@ -17,9 +17,9 @@ export interface Segment {
   /** The payload in the packet. */
   start: number
   end: number
-  /** Bytes of the payload that the capture does not have, because it cut the packet. */
+  /** Payload bytes that the capture lacks, because it truncated the packet. */
   missing: number
-  /** Where the addresses are, to write them as text. */
+  /** The offset of the IP header, for formatting the addresses. */
   ip: number
 }
 
@@ -55,7 +55,7 @@ export const ipv6Addresses = (bytes: Uint8Array, ip: number): readonly [string, 
 export const addressText = (bytes: Uint8Array): string =>
   bytes.length === 4 ? ipv4Text(int32At(bytes, 0)) : `[${ipv6Text(bytes, 0)}]`
 
-/** With `::` for the longest run of zeros, as RFC 5952 asks for. */
+/** With `::` for the longest run of zeros, as RFC 5952 requires. */
 function ipv6Text(bytes: Uint8Array, at: number): string {
   const groups = Array.from({ length: 8 }, (_, i) => uint16At(bytes, at + 2 * i).toString(16)).join(':')
   const zeros = [...groups.matchAll(/(?<![^:])0(?::0)+(?![^:])/g)].sort((a, b) => b[0].length - a[0].length)[0]
@@ -81,7 +81,7 @@ function hashEndpoint(address: number, port: number): number {
   return Math.imul(hash ^ (hash >>> 15), 0x85ebca6b)
 }
 
-/** The same for both directions. It has 31 bits, which engines store without allocating. */
+/** A hash that is equal for both directions. It has 31 bits, which engines store without allocating. */
 export const keyOf = ({ fromHigh, from, toHigh, to, fromPort, toPort }: Peers): number =>
   (hashEndpoint(from ^ fromHigh, fromPort) + hashEndpoint(to ^ toHigh, toPort)) >> 1
 

@@ -48,7 +48,7 @@ export class TcpFlow {
     public next?: number,
   ) {}
 
-  /** Takes the receiver's word for the start: it has chosen among SYN-ACKs that differ, as with SYN cookies. */
+  /** Trusts the receiver about the start: it has chosen among SYN-ACKs that differ, as with SYN cookies. */
   startAt(sequence: number): void {
     if (this.#length === 0 && !this.isFinished) this.next = sequence
   }
@@ -59,7 +59,7 @@ export class TcpFlow {
     if (next === undefined || sequence === next) return
     if (sequence === this.synStart) this.startAt(sequence)
     else if (this.isFinished && length > 1 && distance(sequence, next) === 1) {
-      // Data in the place of the FIN.
+      // Data at the sequence number of the FIN shows that the FIN was false.
       this.next = sequence
       this.isFinished = false
     } else if (sequence === this.#strayEnd || (this.#length === 0 && sequence === this.acknowledged)) {

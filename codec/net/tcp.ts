@@ -1,4 +1,17 @@
-/** Sorts TCP segments into connections, and writes each connection to a byte stream. */
+/**
+ * TCP reassembly: sorts segments into connections, and writes each connection to a `ByteStream` in order.
+ *
+ * Each direction is a `TcpFlow` that knows the next sequence number it expects:
+ *
+ *   ... delivered | next     gap     | held | held |
+ *   A segment before `next` is a retransmission, one at `next` is delivered, and one after it is held.
+ *
+ * A segment is also held if it acknowledges bytes of the other direction that are not delivered yet, so a response does
+ * not overtake its request. Unlike a real receiver, a capture may never get the missing bytes. A gap is therefore
+ * reported with `miss` once later bytes were acknowledged and `REORDER_TIMEOUT_US` has passed, when too much is held,
+ * or when the connection ends. A connection ends after both FINs, some time after a reset, or when its ports are
+ * reused.
+ */
 import {
   type ByteStream,
   type Connection,
@@ -23,25 +36,25 @@ import {
 } from './segment.ts'
 import { distance, isNear, MAX_WINDOW, TcpFlow } from './tcp-flow.ts'
 
-/** How long acknowledged bytes are waited for, and data in flight after a reset, in microseconds. */
+/** How long to wait for bytes that were acknowledged but not seen, and for data in flight after a reset. */
 export const REORDER_TIMEOUT = 1_000_000
 /** With more bytes after a gap, the gap is final. */
 const MAX_HELD = 4 << 20
-/** The same in segments, which bounds the time to sort one in. */
+/** The same limit in segments, which bounds the time to insert one. */
 const MAX_HELD_SEGMENTS = 4096
 
 /** The state of a connection until it ends. */
 interface Open {
   readonly stream: ByteStream
   readonly flows: readonly [TcpFlow, TcpFlow]
-  /** Who has sent the SYN, once a part of the handshake was seen. */
+  /** The side that sent the SYN, once any part of the handshake was seen. */
   opener: Peer | undefined
   /** Whether a segment without SYN was seen. */
   isEstablished: boolean
   close: PeerClose | undefined
 }
 
-/** There can be hundreds of thousands, so it keeps little when it is closed. */
+/** There can be hundreds of thousands, so a closed one retains little state. */
 export class TcpConnection implements Connection, Peers {
   client?: Peer
   protocol?: 'tls' | 'other'
@@ -125,7 +138,7 @@ export class TcpReassembler {
     this.#options = options
   }
 
-  /** Takes a segment in `bytes`; `origin` has the time and place of its packet. */
+  /** Consumes a segment in `bytes`. `origin` has the time and position of its packet. */
   take(bytes: Uint8Array, segment: Segment, origin: Origin): void {
     const { time } = origin
     if (this.#resets.length > 0) this.#expireResets(time)

@@ -1,11 +1,10 @@
-/** Finds the next record of a file behind a damaged part. */
+/** Finds the next record of a file after a damaged part. */
 
-/** What is at an offset: a record, nothing, or the start of what can be a record when more bytes are there. */
+/** What is at an offset: a record, nothing, or a possible start that needs more bytes to decide. */
 export type Look = 'record' | 'nothing' | 'start'
 
 /**
- * Where the next record begins, from `at` on. If it is not there yet, this is where it can begin; with `isLast` the start of a
- * record does not count, and the answer can be `end`.
+ * The offset of the next record from `at` on, or of a possible start unless `isLast`. Returns `end` if there is none.
  */
 export function findRecord(look: (at: number) => Look, at: number, end: number, isLast: boolean): number {
   for (let place = at; place < end; place++) {

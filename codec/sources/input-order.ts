@@ -5,7 +5,7 @@ import type { PacketSink, SourceInput } from './source.ts'
 import { detectSource } from './sources.ts'
 
 export interface OrderedInputs<Input> {
-  /** By the time of the first packet. Names do not tell: `tcpdump -W` overwrites files in a ring. */
+  /** By the time of the first packet. Names are no guide: `tcpdump -W` overwrites files in a ring. */
   readonly captures: readonly Input[]
   /** Files of a broker, by partition and offset. */
   readonly stored: readonly Input[]

@@ -6,7 +6,7 @@ import type { FrameSink } from '../conversation/kafka-stream.ts'
 import type { InputChunk } from '../input/parsed-input.ts'
 import { endpointsOf } from '../net/byte-stream.ts'
 
-/** What a frame takes besides its bytes. */
+/** The memory overhead of a chunk, in bytes. */
 const CHUNK_OVERHEAD = 150
 
 export class ListedChunks {

@@ -1,8 +1,8 @@
-/** Looks at the first bytes of an input, which is then read from its start. */
+/** Reads the first bytes of an input without consuming them. */
 import { concat } from '../bytes/byte-arrays.ts'
 
 export interface Peeked {
-  /** At least so many bytes, if the input has them; a pipe can give fewer at once. */
+  /** At least `minLength` bytes, if the input has them. A pipe can deliver fewer at once. */
   readonly head: Uint8Array
   readonly chunks: AsyncIterable<Uint8Array>
 }
@@ -17,7 +17,7 @@ export async function peek(
   let head: Uint8Array = new Uint8Array(0)
   let isIdle = false
   for (let next = await iterator.next(); next.done !== true; next = await iterator.next()) {
-    // The first chunk is used as it is, if no other one is asked for.
+    // The first chunk is not copied unless a second one is needed.
     head = head.length === 0 ? next.value : concat([head, next.value])
     isIdle = next.value.length === 0 && isEnough?.(head) === true
     if (isIdle || head.length >= least) break

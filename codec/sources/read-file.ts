@@ -91,7 +91,7 @@ export interface FileContent {
   readonly text: AsyncIterable<string> | undefined
 }
 
-/** Opens decompressed bytes. `onNote` is told of a guessed encoding. Throws InputError. */
+/** Opens decompressed bytes. `onNote` reports a guessed encoding. Throws InputError. */
 export async function openContent(input: Chunks, onNote?: (note: string) => void): Promise<FileContent> {
   const { head, chunks } = await peek(input, SAMPLE_BYTES, (start) => start.includes(LF))
   const magic = hexEncode(head.subarray(0, 272))

@@ -8,7 +8,7 @@ import type { ReadOptions, SourceInput } from './source.ts'
  */
 export type RecordReader = (bytes: Uint8Array, at: number, end: number, place: number, isLast: boolean) => number
 
-/** How much of a chunk is copied behind the rest of the last one, at first: most records end there. */
+/** How much of a new chunk is first joined to the rest of the previous one. Most records end within it. */
 const SEAM = 1 << 16
 
 /** Up to this length, what is left of a chunk is read again with each new one. The packets of live traffic are shorter. */
@@ -20,7 +20,7 @@ export async function readRecords(input: SourceInput, read: RecordReader, option
   /** Bytes that were read, without `rest`. */
   let place = 0
   let rest: Uint8Array = NOTHING
-  /** Chunks that wait, because the rest is long and longer than they are: so long records are not copied with each chunk. */
+  /** Chunks are collected until they exceed a long rest, so that a long record is not copied once per chunk. */
   let waiting: Uint8Array[] = []
   let waitingLength = 0
   const keys = options.tls?.keys

@@ -1,4 +1,4 @@
-/** What a source of frames is: a function that reads an input of its kind and adds the frames to a list. */
+/** The interfaces of a source of frames, which reads one kind of input and adds its frames to a list. */
 import type { Connection, FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink, Gap, Origin } from '../conversation/kafka-stream.ts'
 import type { StopSignal } from '../diagnose/find/found-frame.ts'
@@ -15,14 +15,14 @@ export interface SourceInput {
   readonly chunks: AsyncIterable<Uint8Array>
 }
 
-/** Gets the TCP segments of a capture, one after another. */
+/** Receives the TCP segments of a capture in order. */
 export interface SegmentTaker {
   readonly take: (bytes: Uint8Array, segment: Segment, origin: Origin) => void
   /** No more segments come. */
   readonly end: (time: number) => void
 }
 
-/** A part of a file that says how what follows is read, such as the header of a capture. */
+/** A part of a file that is needed to read what follows, such as the header of a capture. */
 export interface FileHead {
   readonly place: number
   readonly bytes: Uint8Array
@@ -76,7 +76,7 @@ export interface PacketSink {
     place: number,
     isPartial?: boolean,
   ) => void
-  /** Takes an address of this length followed by a zero-terminated name. Later connections have the name. */
+  /** Receives an address of this length, then a zero-terminated name. Later connections use the name. */
   readonly nameHost: (bytes: Uint8Array, addressLength: number) => void
 }
 
@@ -102,12 +102,12 @@ export interface FileSource extends Source, Partial<Pick<PacketFormat, 'readPack
   ) => Promise<void> | void
 }
 
-/** Bytes that can be read again from any place, such as a file. */
+/** An input with random access, such as a file. */
 export interface StoredInput {
   readonly name: string
   readonly size: number
   readonly read: (start: number, end: number) => Promise<Uint8Array>
-  /** All bytes from the start, in chunks that take only some milliseconds each: others wait for their end. */
+  /** All bytes from the start, in chunks that take a few milliseconds each, because other work waits for each chunk. */
   readonly chunks: () => AsyncIterable<Uint8Array>
 }
 
@@ -115,7 +115,7 @@ export interface StoredFile {
   readonly input: StoredInput
   readonly source: FileSource
   readonly heads: readonly FileHead[]
-  /** The place of its first byte. Places count through all files of a capture. */
+  /** The offset of its first byte. Offsets run through all files of a capture. */
   readonly offset: number
 }
 

@@ -10,7 +10,7 @@ import { peek, type Peeked } from './peek.ts'
 import { decompressFile } from './read-file.ts'
 import type { FileSource, ReadOptions, Source, SourceInput } from './source.ts'
 
-/** Bytes by which a source is recognised. */
+/** How many bytes are needed to recognise a source. */
 const HEAD = 24
 
 export const SOURCES: readonly FileSource[] = [PCAP, PCAPNG, LOG, STORED_FILE, TEXT]
@@ -38,7 +38,10 @@ export class InputSequence {
     this.#options = options
   }
 
-  /** `onStart` gets the source, and the place of the input's first byte: 0 unless it continues a capture. It returns options for this input. */
+  /**
+   * `onStart` gets the source and the offset of the input's first byte, which is 0 unless it continues a capture. It
+   * returns options for this input.
+   */
   async read(input: SourceInput, onStart?: (source: FileSource, offset: number) => ReadOptions): Promise<FileSource> {
     const { source, head, chunks } = await detectSource(input)
     const reporters = this.#reporters(input)

@@ -1,4 +1,4 @@
-/** A conversation in files: its frames are listed once, and their bytes are read again when somebody asks for them. */
+/** A conversation in files: its frames are listed once, and their bytes are read again on demand. */
 import { FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
 import type { FoundFrame, StopSignal } from '../diagnose/find/found-frame.ts'
@@ -17,14 +17,14 @@ interface Part extends StoredPart {
   readonly firstFrame: number
 }
 
-/** Frames that are farther apart in a file are read one by one. */
+/** Frames that are farther apart in a file are read separately. */
 const NEAR = 1 << 18
 
 export class StoredConversation {
   readonly list = new FrameList()
   readonly #parts: Part[] = []
 
-  /** Lists the frames of one more input, which can still grow. A text has no sink: its frames are kept. */
+  /** Lists the frames of one more input, which can still grow. A text has no sink: its frames are buffered. */
   add(input: StoredInput, options: Omit<ReadOptions, 'segments'> = {}): Promise<void> {
     return this.addAll([input], options)
   }

@@ -1,4 +1,4 @@
-/** One direction of a TLS connection: takes its records, and writes plaintext and gaps to the next stage. */
+/** One direction of a TLS connection: decrypts its records, and writes plaintext and gaps to the next stage. */
 import type { ByteStream, Origin, Peer } from '../byte-stream.ts'
 import type { DirectionKeys, Handshake, Role } from './handshake.ts'
 import type { RecordIndex } from './record-index.ts'
@@ -15,7 +15,7 @@ import {
 
 /** Sequence numbers that are tried between two opened records. */
 const MAX_TRIALS = 4096
-/** After so many failures in a row the key is wrong, and searching is of no use. */
+/** After this many failures in a row the key is wrong, and searching is useless. */
 const MAX_FAILURES = 16
 
 /**
@@ -23,7 +23,7 @@ const MAX_FAILURES = 16
  * the other possible ones are tried and the tag decides. That follows the end of the handshake, KeyUpdate and lost records alike.
  */
 class RecordOpener {
-  /** Of the last record that was opened. */
+  /** The key and sequence number of the last record that was opened. */
   key: RecordKey | undefined
   sequence = -1
   /** Whether that record was not where it was expected, so that an unknown amount of content is lost. */
@@ -130,7 +130,7 @@ export class Direction implements RecordSink {
     const opener = this.#opener
     onEncrypted(peer, record.length)
     this.isEncrypted = true
-    // Each record asks again, because a pcapng can bring the secrets after the handshake.
+    // Retried for each record, because a pcapng can have the secrets after the handshake.
     const keys = (this.keys ??= crypto && handshake.deriveKeys(role, crypto))
     opener.key ??= keys?.handshake ?? keys?.application
     const opened = opener.open(record)

@@ -30,7 +30,7 @@ export type Role = 'CLIENT' | 'SERVER'
 
 export interface DirectionKeys {
   readonly application: RecordKey
-  /** Of TLS 1.3. A key log need not have it. */
+  /** Only in TLS 1.3, and optional in a key log. */
   readonly handshake?: RecordKey | undefined
 }
 
@@ -57,7 +57,7 @@ export class Handshake {
     return this.#clientRandom !== '' && this.#serverRandom !== ''
   }
 
-  /** Takes the content of a record. Messages can span records. */
+  /** Consumes the content of a record. Messages can span records. */
   push(role: Role, fragment: Uint8Array): void {
     const partial = this.#partial[role]
     if (!partial) return

@@ -33,7 +33,10 @@ export class KeyLog {
     return this.#mustLoad
   }
 
-  /** Takes a slow source of secrets, such as a search through a whole file. It runs only if a session lacks its keys. */
+  /**
+   * Registers a slow source of secrets, such as a search through a whole file. It runs only if a session lacks its
+   * keys.
+   */
   defer(load: () => Promise<void>): void {
     this.#deferred.push(load)
   }

@@ -2,7 +2,7 @@
 import type { RecordKey } from './record-key.ts'
 
 export interface IndexedRecord {
-  /** Of its content in the plaintext stream. */
+  /** The offset of its content in the plaintext stream. */
   readonly position: number
   /** Its earliest packet, TCP sequence number and length. */
   readonly place: number
@@ -18,7 +18,7 @@ export class RecordIndex {
   /** Numbers, because a capture can have millions of records. */
   readonly #fields: number[] = []
   readonly #keys: RecordKey[] = []
-  /** Records that follow a gap of unknown length. No frame goes on in them. */
+  /** Records that follow a gap of unknown length. No frame continues into them. */
   readonly #breaks = new Set<number>()
 
   add({ position, place, mark, length, sequence, key }: IndexedRecord): void {
@@ -30,7 +30,9 @@ export class RecordIndex {
     this.#breaks.add(this.#keys.length)
   }
 
-  /** The position and records of a frame. Its `mark` is the position modulo 4 GiB, and its `place` tells the rest. */
+  /**
+   * The position and records of a frame. Its `mark` is the position modulo 4 GiB, and its `place` determines the rest.
+   */
   find(mark: number, place: number, size: number): { position: number; records: IndexedRecord[] } {
     const placeAt = (position: number): number => this.#at(this.#search(position)).place
     let position = mark >>> 0

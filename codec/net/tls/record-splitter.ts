@@ -24,7 +24,7 @@ export class RecordSplitter {
   /** The start of a record that spans segments. */
   #buffer = new Uint8Array(HEADER_LENGTH)
   #filled = 0
-  /** Of that record; 0 until its header is complete. */
+  /** The length of that record; 0 until its header is complete. */
   #length = 0
   #hasHole = false
   #isLost = false

@@ -26,10 +26,10 @@ const isAlertSize = (length: number): boolean => length < 36 || length === 40
 const CLOSE_NOTIFY = 0
 const USER_CANCELED = 90
 
-/** Tells from the order and sizes of records whether a handshake failed, also where they cannot be decrypted. */
+/** Infers from the order and sizes of records whether a handshake failed, even if they cannot be decrypted. */
 export class FailureDetector {
   #readable: TlsFailure | undefined
-  /** Who was the first to send an encrypted record that can only be an alert. */
+  /** The side that first sent an encrypted record that can only be an alert. */
   #firstAlert: Side | undefined
   /** Encrypted records of the client that are more than an alert, and whether the broker has sent one after the first. */
   #clientRecords = 0
@@ -71,7 +71,7 @@ export interface Decryption {
   readonly keys: KeyLog
   /** Without it nothing is decrypted. */
   readonly crypto?: TlsCrypto | undefined
-  /** Gets the records of both peers, for those who read frames again. */
+  /** Receives an index of each peer's records, for reading frames again. */
   readonly indexes?: Map<Connection, readonly [RecordIndex, RecordIndex]> | undefined
 }
 
@@ -79,7 +79,7 @@ export class TlsStage implements ByteStream {
   readonly #next: ByteStream
   readonly #connection: Connection
   readonly #decryption: Decryption
-  /** The next stage, or a session before it. Undefined until the first bytes tell. */
+  /** The next stage, or a TLS session in front of it. Undefined until the first bytes decide. */
   #target: Omit<ByteStream, 'begin'> | undefined
   #held: { readonly peer: Peer; readonly data: Uint8Array; readonly origin: Origin } | undefined
 

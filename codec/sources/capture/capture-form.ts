@@ -2,19 +2,19 @@
 
 export interface PcapKind {
   readonly isLittleEndian: boolean
-  /** Units of time in a second. */
+  /** Timestamp units per second. */
   readonly resolution: number
   readonly packetHeader: number
 }
 
-/** Times in microseconds or nanoseconds, and an old form with more in front of each packet. */
+/** By magic number: microseconds, nanoseconds, and an old variant with a longer packet header. */
 const KINDS: ReadonlyMap<number, Omit<PcapKind, 'isLittleEndian'>> = new Map([
   [0xa1b2c3d4, { resolution: 1e6, packetHeader: 16 }],
   [0xa1b23c4d, { resolution: 1e9, packetHeader: 16 }],
   [0xa1b2cd34, { resolution: 1e6, packetHeader: 24 }],
 ])
 
-/** The same in both orders of bytes. */
+/** The same in both byte orders. */
 const PCAPNG = 0x0a0d0d0a
 
 export function pcapKind(head: Uint8Array): PcapKind | undefined {

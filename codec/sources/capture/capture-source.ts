@@ -20,7 +20,7 @@ export const captureSource = (format: PacketFormat): FileSource => ({
     const capture = new CaptureReader(list, { segments: collector })
     capture.hasStart = true
     const place = list.place(frames[0]!)
-    // A frame can go on in the next file.
+    // A frame can continue in the next file.
     for (const { input, source, heads, offset } of files.slice(files.findLastIndex((file) => file.offset <= place))) {
       const start = Math.max(0, place - offset)
       const before = heads.filter((one) => one.place < start)

@@ -1,4 +1,4 @@
-/** What all capture files have in common: packets at a time, from which connections are read. */
+/** Turns the timed packets of any capture format into frames: packet headers, TCP, proxy preludes, TLS, then Kafka. */
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { type Connection, FrameList } from '../../conversation/frame-list.ts'
 import { KafkaStream } from '../../conversation/kafka-stream.ts'
@@ -20,7 +20,7 @@ const EXPORTED_PDUS = 252
 
 export class CaptureReader implements PacketSink {
   hasStart: boolean
-  /** What this capture adds stays here, so that reading it again gives the same frames. */
+  /** Secrets found in this capture stay local to it, so that reading it again gives the same frames. */
   readonly keys: KeyLog
   readonly #list: FrameList
   readonly #options: ReadOptions
@@ -30,7 +30,7 @@ export class CaptureReader implements PacketSink {
   readonly #unknownLinks = new Set<number>()
   /** The names of hosts by their addresses, as far as the capture has them. */
   readonly #hosts = new Map<string, string>()
-  /** Connections of earlier inputs. */
+  /** The number of connections from earlier inputs. */
   readonly #before: number
   #fileOffset = 0
   #fileStart: number | undefined
@@ -45,7 +45,7 @@ export class CaptureReader implements PacketSink {
     this.#tcp = options.segments ?? this.#newReassembler()
   }
 
-  /** The next packets are of another file, whose first byte has this place. */
+  /** Starts another file, whose first byte is at this offset in the whole capture. */
   startFile(offset: number): void {
     this.#fileOffset = offset
     this.#isFirstOfFile = !this.#options.segments
@@ -162,10 +162,9 @@ function describeUnknownLink(link: number): string {
   return `Packets of link type ${String(link)} were skipped: ${reason}.`
 }
 
-/** Targets that are named. */
 const MOST_TARGETS = 5
 
-/** What clients could not reach, a sentence for each address. */
+/** One sentence for each address that clients could not reach. */
 function failedConnections(connections: readonly Connection[]): string[] {
   const attempts = new Map<string, number>()
   for (const { failure, names } of connections.filter((one) => one.failure !== undefined)) {

@@ -1,4 +1,4 @@
-/** Takes the bytes of single frames out of a capture that was read before. */
+/** Extracts the bytes of single frames from a capture that was read before. */
 import { concat } from '../../bytes/byte-arrays.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { FrameSink, Gap } from '../../conversation/kafka-stream.ts'
@@ -37,7 +37,7 @@ class Collected {
   }
 }
 
-/** The end of a flow that starts at the first byte of a frame, or of its first TLS record. */
+/** Collects a TCP flow from the first byte of a frame, or of its first TLS record. */
 class WantedFrame extends Collected {
   readonly connection: TcpConnection
   readonly flow: TcpFlow
@@ -102,7 +102,7 @@ export class FrameCollector implements SegmentTaker {
 
   take(bytes: Uint8Array, segment: Segment, origin: Origin): void {
     if (payloadLength(segment) > 0) this.#collect(bytes, segment, origin)
-    // A complete frame is there for sure, even if the clock has jumped.
+    // Keep searching for a frame that was complete the first time, even if the clock has jumped.
     if (origin.time > this.#lastTime)
       this.isDone ||= this.#frames.every(({ left, index }) => left === 0 || !this.#list.isComplete(index))
   }
@@ -111,7 +111,7 @@ export class FrameCollector implements SegmentTaker {
     this.isDone = true
   }
 
-  /** Gives what was found of each frame. */
+  /** Emits what was found of each frame. */
   emit(sink: FrameSink): void {
     for (const frame of this.#frames) {
       const { index, flow } = frame

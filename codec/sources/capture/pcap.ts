@@ -1,4 +1,4 @@
-/** Reads pcap files: a header, then packets, each behind its time and length. */
+/** Reads pcap files: a file header, then packets, each after a header with its time and length. */
 import { findRecord, type Look } from '../find-record.ts'
 import { readRecords } from '../read-records.ts'
 import type { FileSource, PacketFormat } from '../source.ts'
@@ -8,7 +8,7 @@ import { captureSource, damagedAt, truncatedAt } from './capture-source.ts'
 const FILE_HEADER = 24
 /** A longer packet means that the file is damaged: the largest that any program writes is 256 KiB. */
 const MOST_BYTES = 1 << 18
-/** What is searched behind a damaged part has at least an IP header, and a time near that of others, in seconds. */
+/** After damage, a candidate packet must hold at least an IP header, and have a time near that of the others. */
 const LEAST_BYTES = 20
 const NEAR = 86_400
 
@@ -27,14 +27,14 @@ const FORMAT: PacketFormat = {
     let isBegun = false
     let link = 0
     let time = 0
-    /** When the times of the list begin; an earlier file can have said it. */
+    /** The list's start time. An earlier file may have set it. */
     let first = !capture.hasStart ? undefined : { seconds: Math.floor(list.start / 1e6), micros: list.start % 1e6 }
     let last: number | undefined
-    /** What the capture kept of the last packet that was longer. */
+    /** The captured length of the last truncated packet. */
     let cutLength = 0
     /** By how much the last packet's captured length was above its original length. */
     let excess = 0
-    /** Whether the next packet has to be found. */
+    /** Whether the next packet must be searched for, after damage. */
     let isLost = false
 
     const uint32 = (bytes: Uint8Array, at: number): number =>
@@ -50,7 +50,7 @@ const FORMAT: PacketFormat = {
     }
     const isNear = (seconds: number): boolean =>
       last === undefined || Math.abs(seconds - last) < NEAR || Math.abs(seconds - first!.seconds) < NEAR
-    /** Whether behind a packet there is one of a near time, or another file, as far as the bytes are there. */
+    /** Whether a packet with a similar time, or another file, follows this packet. True if the bytes end first. */
     const isFollowed = (bytes: Uint8Array, at: number, end: number): boolean => {
       const next = at + kind.packetHeader + uint32(bytes, at + 8)
       if (next + kind.packetHeader > end || isFile(bytes, next, end)) return true
@@ -61,7 +61,7 @@ const FORMAT: PacketFormat = {
       const original = uint32(bytes, at + 12)
       return captured === original || captured === original + excess || captured === cutLength
     }
-    /** Where two packets follow one another. */
+    /** Finds the next offset at which two packets follow each other. */
     const findPacket = (bytes: Uint8Array, from: number, end: number, isLast: boolean): number => {
       const look = (at: number): Look => {
         const length = uint32(bytes, at + 8)

@@ -1,4 +1,4 @@
-/** Reads pcapng files: blocks with a length at both ends. Interfaces and the order of bytes can change within a file. */
+/** Reads pcapng files: blocks with a length at both ends. Interfaces and byte order can change within a file. */
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { findRecord, type Look } from '../find-record.ts'
 import { readRecords } from '../read-records.ts'
@@ -16,13 +16,13 @@ const PACKET = 6
 const SECRETS = 10
 /** "TLSK": the secrets are the lines of a key log. */
 const TLS_KEY_LOG = 0x544c534b
-/** What somebody has written about a packet. */
+/** The option that holds a packet's comment. */
 export const COMMENT_OPTION = 1
 const RESOLUTION_OPTION = 9
 const OFFSET_OPTION = 14
 const IPV4_NAME = 1
 const IPV6_NAME = 2
-/** A longer block means that the file is damaged. Behind a damaged part, only shorter ones are waited for. */
+/** A longer block means that the file is damaged. When searching after damage, only shorter ones are waited for. */
 const MOST_BYTES = 16 << 20
 const MOST_FOUND = 1 << 19
 /** Type, length, and the length again at the end. */
@@ -31,7 +31,7 @@ const FRAME = 12
 interface Interface {
   readonly link: number
   readonly snapLength: number
-  /** Seconds of a unit of time. */
+  /** Seconds per timestamp unit. */
   readonly unit: number
   /** Seconds to add. */
   readonly offset: number
@@ -46,9 +46,9 @@ const FORMAT: PacketFormat = {
   async readPackets(input, list, options, capture) {
     let isLittleEndian = true
     let interfaces: Interface[] = []
-    /** When the times of the list begin, in seconds; an earlier file can have said it. */
+    /** The list's start time in seconds. An earlier file may have set it. */
     let first = !capture.hasStart ? undefined : list.start / 1e6
-    /** Whether the next block has to be found. */
+    /** Whether the next block must be searched for, after damage. */
     let isLost = false
     let time = 0
 
@@ -59,7 +59,7 @@ const FORMAT: PacketFormat = {
         ? (uint16(bytes, at) | (uint16(bytes, at + 2) << 16)) >>> 0
         : ((uint16(bytes, at) << 16) | uint16(bytes, at + 2)) >>> 0
 
-    /** A section says in which order its bytes are. If that is damaged, they are as before. */
+    /** A section declares its byte order. If that is damaged, the previous order stays. */
     const readOrder = (bytes: Uint8Array, at: number): void => {
       if (uint32(bytes, at) !== SECTION) return
       const wasLittleEndian = isLittleEndian
@@ -86,7 +86,7 @@ const FORMAT: PacketFormat = {
       return found
     }
     const isStillLost = (): boolean => isLost
-    /** What blocks have lists of, such as options: a type, and where the value begins and ends. */
+    /** The entries of a list in a block, such as its options: the type of each, and the start and end of its value. */
     function* entriesIn(bytes: Uint8Array, from: number, end: number): Generator<readonly [number, number, number]> {
       for (let at = from; at + 4 <= end; at += 4 + ((uint16(bytes, at + 2) + 3) & ~3))
         yield [uint16(bytes, at), at + 4, Math.min(at + 4 + uint16(bytes, at + 2), end)]
@@ -140,7 +140,7 @@ const FORMAT: PacketFormat = {
         if (found === 'start' && !isLast) return at
         if (found !== 'record') {
           const next = findBlock(bytes, at + 1, end, isLast)
-          // The last packet of a file can be cut.
+          // The last packet of a file can be truncated.
           if (found === 'nothing' || next < end) {
             options.onDamage?.(damagedAt(place))
             return next

@@ -9,7 +9,7 @@ import { COMMENT_OPTION } from './pcapng.ts'
 
 const PUSH = 8
 const TCP = 6
-/** The most bytes behind the headers of an IPv4 packet. */
+/** The largest TCP payload in an IPv4 packet. */
 const MOST_PAYLOAD = 65_495
 const NO_BYTES = new Uint8Array(0)
 
@@ -94,7 +94,9 @@ export class PcapngWriter {
     return connection.failure === 'refused' ? concat([asked, packet(broker, client, RST | ACK, stamp)]) : asked
   }
 
-  /** The packets that end a connection, as its `closed` says; by default the client closes. Nothing is kept of it afterwards. */
+  /**
+   * The packets that end a connection, as its `closed` says; by default the client closes. Its state is then released.
+   */
   close({ index, closed }: Connection, time: number): Uint8Array {
     const open = this.#open.get(index)
     if (!open) return NO_BYTES
@@ -135,7 +137,7 @@ export class PcapngWriter {
     const isKnown = known[0] && known[0].address.length === known[1]?.address.length
     const [from, to] = (isKnown ? known : inventedEndpoints(index)) as [Endpoint, Endpoint]
     const key = [...from.address, from.port, ...to.address, to.port].join(' ')
-    // Where ports are used again, readers see by another first number that this is another connection.
+    // If ports are reused, a different initial sequence number shows readers that this is a new connection.
     const next = ++this.#count
     const open = { index, key, client: { ...from, next }, broker: { ...to, next } }
     const before = this.#byKey.get(key)
@@ -262,7 +264,7 @@ function packet(
   return bytes
 }
 
-/** Writes what is around a packet: its time, how many of its bytes are there, and how long it was. */
+/** Writes the block around a packet: its time, captured length and original length. */
 function writeBlock(bytes: Uint8Array<ArrayBuffer>, time: number, length: number, whole: number): DataView {
   const view = new DataView(bytes.buffer)
   const stamp = Math.round(time)

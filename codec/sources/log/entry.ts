@@ -19,7 +19,7 @@ export function entrySize(bytes: Uint8Array, at: number, end: number): number {
   return size >= least && size <= MOST_BYTES ? size : -1
 }
 
-/** Whether an entry can begin at a place where nothing says that one does. It is quick, and right for few other bytes. */
+/** A quick check whether an entry can start at an arbitrary offset. It has few false positives. */
 export function mayBegin(bytes: Uint8Array, at: number, end: number): boolean {
   // The first byte of an offset; offsets are never that large.
   if (bytes[at] !== 0 || entrySize(bytes, at, end) <= 0) return false

@@ -6,8 +6,8 @@ import type { ReadOptions } from '../source.ts'
 import { ENTRY_HEAD, entrySize, mayBegin, timestampOf } from './entry.ts'
 
 /**
- * Checksums of damaged or invented entries cost time and lead nowhere. Their bytes are paid from a credit, which grows with
- * the bytes that were searched, so that hostile files take linear time too.
+ * Checksums of damaged or false entries waste time. Their bytes are charged to a credit that grows with the bytes
+ * searched, so that even a hostile file takes linear time.
  */
 const CREDIT = 1 << 27
 const CREDIT_PER_BYTE = 16
@@ -15,7 +15,7 @@ const CREDIT_PER_BYTE = 16
 /** An entry with a wrong checksum or without its end. It is added when it is known whether another one begins inside it. */
 interface Doubtful {
   readonly frame: NewFrame
-  /** What is there of it, if somebody wants the bytes. */
+  /** Its available bytes, if there is a sink. */
   readonly bytes: Uint8Array | undefined
 }
 
@@ -25,7 +25,7 @@ export class LogReader {
   readonly #options: ReadOptions
   /** Where the next entry should begin. */
   #next = 0
-  /** Where the damage begins that the reader is in; -1 if the last entry was right. */
+  /** The offset at which the current damage begins; -1 if the last entry was valid. */
   #damage = -1
   /** Whether only zeros came since then. */
   #isBlank = false
@@ -67,7 +67,7 @@ export class LogReader {
     return this.#search(bytes, at, end, place, isLast)
   }
 
-  /** Ends the file, which has so many bytes. */
+  /** Ends the file, which has `size` bytes. */
   end(size: number): void {
     const isCut = this.#next > size && this.#doubtful?.frame.place === this.#damage
     this.#addDoubtful(size)
@@ -86,7 +86,7 @@ export class LogReader {
     return isRight
   }
 
-  /** The next place at which an entry may begin; otherwise where too few bytes are left to say it. */
+  /** The next offset at which an entry may start, or from which too few bytes are left to decide. */
   #search(bytes: Uint8Array, at: number, end: number, place: number, isLast: boolean): number {
     let from = at + 1
     if (this.#isBlank) {
@@ -104,7 +104,7 @@ export class LogReader {
     return isLast && end - found < ENTRY_HEAD ? end : Math.min(found, end)
   }
 
-  /** Says what was damaged before the right entry at `place`. */
+  /** Reports the damage before the valid entry at `place`. */
   #leaveDamage(place: number): void {
     if (this.#damage < 0) return
     this.#addDoubtful(place)

@@ -9,7 +9,7 @@ import { entrySize, mayBegin } from './entry.ts'
 import { LogReader } from './log-reader.ts'
 import { shortName, storedKind } from './stored-files.ts'
 
-/** In how many bytes a batch is searched, to find out whether a file is a log. */
+/** How far to search for a batch when detecting a log. */
 const SEARCHED = 1 << 20
 
 /** Neighbouring batches are read together: in a browser, each read takes a fraction of a millisecond. */

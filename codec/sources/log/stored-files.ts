@@ -1,4 +1,4 @@
-/** Knows the files that a broker stores by their names: what is in them, and their order in the folder of a partition. */
+/** Recognises the files in a broker's log directory by name: their content, and their order within a partition. */
 import type { FrameKind } from '../../conversation/frame-list.ts'
 import { KIND_FORMATS, topicOfFile } from '../../conversation/frame-spec-of.ts'
 import type { Format } from '../../frame/frame-spec.ts'

@@ -45,7 +45,7 @@ export class FrameLister {
     this.#firstConnection = list.connections.length
   }
 
-  /** Takes every found frame, in order. */
+  /** Must be called for every found frame, in order. */
   add(frame: Omit<FoundFrame, 'layout'>): void {
     const list = this.#list
     const { sink, onRemark, onClose } = this.#options
