@@ -18,7 +18,7 @@ export function readArguments(args: readonly string[], options: NonNullable<Pars
 }
 
 /** At most one argument: the file to read. */
-export function fileOf({ positionals }: Pick<Arguments, 'positionals'>): string | undefined {
+export function fileArgument({ positionals }: Pick<Arguments, 'positionals'>): string | undefined {
   if (positionals.length > 1)
     throw new UsageError(`one file at a time: "${positionals[1]!}" is too many${hexAdvice(positionals.join(''))}`)
   return positionals[0]
@@ -35,18 +35,18 @@ export const textOption = ({ values }: Arguments, name: string): string | undefi
 
 export const flagOption = ({ values }: Arguments, name: string): boolean => values[name] === true
 
-export function integerOption(args: Arguments, name: string, least: number, most: number): number | undefined {
+export function integerOption(args: Arguments, name: string, min: number, max: number): number | undefined {
   const text = textOption(args, name)
   if (text === undefined) return undefined
-  return toInteger(text, `--${name}`, least, most)
+  return toInteger(text, `--${name}`, min, max)
 }
 
 /** `what` names the value in the error message. A `v` before a version is allowed. */
-export function toInteger(text: string, what: string, least: number, most: number): number {
+export function toInteger(text: string, what: string, min: number, max: number): number {
   const digits = /^v?(-?\d{1,16})$/.exec(text)?.[1]
   const value = Number(digits)
-  if (digits === undefined || value < least || value > most)
-    throw new UsageError(`${what} must be an integer from ${least} to ${most}, not "${text}"`)
+  if (digits === undefined || value < min || value > max)
+    throw new UsageError(`${what} must be an integer from ${min} to ${max}, not "${text}"`)
   return value
 }
 
@@ -74,7 +74,7 @@ export function sizeOption(args: Arguments, name: string): number | undefined {
 }
 
 /** An API by key or name. The name of one of its messages also gives the side. */
-export function apiNamed(name: string): { readonly api: ApiInfo; readonly side?: Side } {
+export function findApi(name: string): { readonly api: ApiInfo; readonly side?: Side } {
   const api = getApi(/^\d+$/.test(name) ? Number(name) : name)
   if (!api) throw new UsageError(`there is no API "${name}"${suggestion(name)}`)
   const lower = name.toLowerCase()

@@ -3,7 +3,7 @@ import { EXIT } from './command.ts'
 import { type Io, OutputClosed } from './io.ts'
 
 /** The rest of the input can hold a failure, but `| head` should return soon. */
-const MAX_CPU_TIME = 2e6
+const MAX_CPU_MICROS = 2e6
 
 /**
  * Lets the command go on without output, until its CPU time is up or live input is idle. Only then do `write` and
@@ -12,7 +12,7 @@ const MAX_CPU_TIME = 2e6
 export async function outliveReader(io: Io, run: (io: Io) => Promise<number>): Promise<number> {
   let atClose: NodeJS.CpuUsage | undefined
   const notes: string[] = []
-  const isOver = (): boolean => atClose !== undefined && process.cpuUsage(atClose).user > MAX_CPU_TIME
+  const isOver = (): boolean => atClose !== undefined && process.cpuUsage(atClose).user > MAX_CPU_MICROS
   let status: number = EXIT.broken
   try {
     return (status = await run({

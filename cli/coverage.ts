@@ -1,8 +1,8 @@
 /** Says on standard error what the result of a command rests on. */
 import { type CaveatCounts, describeCoverage, measureCoverage } from '../codec/index.ts'
-import type { DecodedFrame } from './decode/decode-frames.ts'
+import type { DiagnosedFrame } from './decode/decode-frames.ts'
 import { isRecognised } from './decode/findings.ts'
-import type { InputSummary } from './decode/read-frames.ts'
+import type { InputStatus } from './decode/read-frames.ts'
 import type { Io } from './io.ts'
 
 /** Prints nothing if everything was read and nothing was guessed. */
@@ -11,7 +11,7 @@ export function noteCoverage(io: Pick<Io, 'note'>, ...parts: Parameters<typeof m
 }
 
 /** Adds what limits a decoded frame to `counts`. The truncated frames of a capture were counted when it was read. */
-export function countFrame(frame: DecodedFrame, { form }: InputSummary, counts: CaveatCounts = {}): CaveatCounts {
+export function countFrame(frame: DiagnosedFrame, { form }: InputStatus, counts: CaveatCounts = {}): CaveatCounts {
   const add = (reason: keyof CaveatCounts): number => (counts[reason] = (counts[reason] ?? 0) + 1)
   if (frame.diagnosis.foreign || !isRecognised(frame)) return counts
   if (!frame.found.sure && frame.diagnosis.spec.apiKey !== undefined) add('guessed-api')

@@ -6,7 +6,7 @@ import type { Arguments, Command } from './command.ts'
 import { EXIT } from './command.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
-import { messagesNamed } from './messages-named.ts'
+import { findMessages } from './messages-named.ts'
 import { UsageError } from './usage-error.ts'
 
 const HELP = `Usage: wirescope diff [OPTIONS] NAME VERSION VERSION
@@ -39,8 +39,8 @@ export const DIFF: Command = {
 async function diff(args: Arguments, io: Io): Promise<number> {
   const { name, texts } = versionsOf(args.positionals)
   const asJson = choiceOption(args, 'format', ['text', 'json']) === 'json'
-  const found = messagesNamed(name, sideOption(args)).map((schema) => compare(schema, texts))
-  await io.write(asJson ? `${visibleJson(found, 2)}\n` : found.map(textOf).join('\n'))
+  const found = findMessages(name, sideOption(args)).map((schema) => compare(schema, texts))
+  await io.write(asJson ? `${visibleJson(found, 2)}\n` : found.map(formatComparison).join('\n'))
   return EXIT.decoded
 }
 
@@ -80,8 +80,8 @@ function compare(schema: MessageSchema, texts: readonly [string, string]): Compa
   return { name: schema.name, from, to, headerFrom: header(from), headerTo: header(to), changes }
 }
 
-function textOf({ name, from, to, headerFrom, headerTo, changes }: Comparison): string {
-  const lines = changes.map((change) => `  ${sentenceOf(change)}${change.wire ? '' : ' (the bytes do not change)'}`)
+function formatComparison({ name, from, to, headerFrom, headerTo, changes }: Comparison): string {
+  const lines = changes.map((change) => `  ${formatChange(change)}${change.wire ? '' : ' (the bytes do not change)'}`)
   if (headerFrom !== headerTo) lines.unshift(`  header: v${headerFrom ?? 0} to v${headerTo ?? 0}`)
   return `${name} v${from} to v${to}\n${lines.length === 0 ? '  nothing' : lines.join('\n')}\n`
 }
@@ -102,5 +102,5 @@ const SENTENCES: Readonly<Record<Change['kind'], (detail: string) => string>> = 
 
 const SIGNS: Partial<Record<Change['kind'], string>> = { 'field-added': '+', 'field-removed': '-' }
 
-const sentenceOf = ({ kind, path, detail = '' }: Change): string =>
+const formatChange = ({ kind, path, detail = '' }: Change): string =>
   `${SIGNS[kind] ?? '~'} ${path === '' ? 'the message' : path} ${SENTENCES[kind](detail)}`

@@ -1,7 +1,7 @@
 /** Connects the codec's file reader to files and standard input. */
 import { decompressFile, InputError, openContent, readBytes, textInBytes, type FileContent } from '../codec/index.ts'
 import { type Io, plainBytes } from './io.ts'
-import type { Progress } from './progress.ts'
+import type { ProgressLine } from './progress.ts'
 
 /** Text up to this length is read at once, so its frames are counted before the first is printed. */
 export const SECTION_LENGTH = 8 << 20
@@ -15,7 +15,7 @@ export interface Input extends FileContent {
 export async function openInput(
   file: string | Uint8Array | undefined,
   io: Io,
-  progress: Progress,
+  progress: ProgressLine,
   isRaw = false,
 ): Promise<Input> {
   let isDamaged = false

@@ -31,10 +31,10 @@ const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
 }
 
 /** Resolves to whether the command was started. */
-function openAddress(address: string): Promise<boolean> {
+function openUrl(url: string): Promise<boolean> {
   const [program, ...args] = OPENERS[process.platform] ?? ['xdg-open']
   return new Promise((resolve) => {
-    const opener = node.childProcess.spawn(program!, [...args, address], { detached: true, stdio: 'ignore' })
+    const opener = node.childProcess.spawn(program!, [...args, url], { detached: true, stdio: 'ignore' })
     opener.on('error', () => resolve(false)).on('spawn', () => resolve(true))
     opener.unref()
   })
@@ -70,7 +70,7 @@ export interface Io {
   /** Whether output is discarded, so that it need not be made. */
   readonly isOutputClosed?: () => boolean
   /** Resolves to whether the system's command for opening URLs could be started. */
-  readonly openAddress: (address: string) => Promise<boolean>
+  readonly openUrl: (url: string) => Promise<boolean>
   /** The folder of the site that is part of the package. */
   readonly site: string
   readonly outIsTerminal: boolean
@@ -82,10 +82,10 @@ export interface OutputFile {
   readonly close: () => Promise<void>
 }
 
-const CHUNK = 1 << 20
+const CHUNK_BYTES = 1 << 20
 
 /** How long a stopped command waits for its output to be read. */
-const PATIENCE = 2000
+const READER_TIMEOUT_MS = 2000
 
 /** Thrown when standard output is closed, for example after `| head`. */
 export class OutputClosed extends Error {}
@@ -96,7 +96,9 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
   const interrupt = new Interrupt()
   async function* open(name = '-'): AsyncGenerator {
     if (name !== '-')
-      yield* isFile(name) ? createReadStream(name, { highWaterMark: CHUNK }) : interrupt.follow(await openPipe(name))
+      yield* isFile(name)
+        ? createReadStream(name, { highWaterMark: CHUNK_BYTES })
+        : interrupt.follow(await openPipe(name))
     else {
       if (stdin.isTTY) stderr.write('Paste the input, then press Ctrl-D.\n')
       yield* stdin.isTTY || fstatSync(0).isFile() ? stdin : interrupt.follow(stdin)
@@ -120,7 +122,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     if (left > 0 && left === before) {
       closed = true
       giveUp()
-    } else setTimeout(waitForReader, PATIENCE, left).unref()
+    } else setTimeout(waitForReader, READER_TIMEOUT_MS, left).unref()
   }
   return {
     read: (name) => readBytes(readable(open(name), name)),
@@ -141,7 +143,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     },
     write: async (text) => {
       if (isClosed()) throw new OutputClosed()
-      if (!stdout.write(text)) await Promise.race([roomIn(stdout), givenUp])
+      if (!stdout.write(text)) await Promise.race([waitForDrain(stdout), givenUp])
       // The error of a closed pipe arrives shortly after the write.
       if (isClosed()) throw new OutputClosed()
     },
@@ -152,7 +154,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
         const file = await openFile(name, 'w')
         return { write: (bytes) => file.writeFile(bytes), close: () => file.close() }
       } catch (error) {
-        throw new UsageError(`${name} cannot be written: ${reasonOf(error as NodeJS.ErrnoException)}`)
+        throw new UsageError(`${name} cannot be written: ${describeFileError(error as NodeJS.ErrnoException)}`)
       }
     },
     // Only once: a second Ctrl+C ends the process at once.
@@ -168,7 +170,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     isInterrupted: () => interrupt.hasHappened(),
     closePipes: () => interrupt.closePipes(),
     isGivenUp: () => closed && stdout.writableLength > 0,
-    openAddress,
+    openUrl,
     // `lib/site/` is beside `lib/cli/`.
     site: fileURLToPath(new URL('../site', import.meta.url)),
     outIsTerminal: stdout.isTTY,
@@ -179,8 +181,8 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
 /** Fresh buffers would pile up between garbage collections. A FileHandle would warn if its reader stops early. */
 async function* readIntoOneBuffer(name: string): AsyncGenerator<Uint8Array> {
   const file = openSync(name, 'r')
-  const buffer = new Uint8Array(CHUNK)
-  const next = async (): Promise<number> => (await promisify(read)(file, buffer, 0, CHUNK, null)).bytesRead
+  const buffer = new Uint8Array(CHUNK_BYTES)
+  const next = async (): Promise<number> => (await promisify(read)(file, buffer, 0, CHUNK_BYTES, null)).bytesRead
   try {
     for (let length = await next(); length > 0; length = await next()) yield buffer.subarray(0, length)
   } finally {
@@ -198,7 +200,7 @@ function isFile(name: string): boolean {
 }
 
 /** Resolves when the stream can take more, or is closed. */
-const roomIn = (stream: NodeJS.WriteStream): Promise<void> =>
+const waitForDrain = (stream: NodeJS.WriteStream): Promise<void> =>
   new Promise((resolve) => {
     const done = (): void => {
       for (const event of EVENTS) stream.off(event, done)
@@ -221,7 +223,7 @@ async function* readable(stream: AsyncIterable<unknown>, name: string | undefine
     const { code } = error as NodeJS.ErrnoException
     // An error without a code comes from the consumer, not from the file.
     if (code === undefined) throw error
-    const reason = `${reasonOf(error as NodeJS.ErrnoException)}${hexAdvice(name ?? '')}`
+    const reason = `${describeFileError(error as NodeJS.ErrnoException)}${hexAdvice(name ?? '')}`
     throw new UsageError(`${name ?? 'standard input'} cannot be read: ${reason}`)
   }
 }
@@ -233,4 +235,4 @@ const REASONS: Readonly<Record<string, string>> = {
   ENAMETOOLONG: 'the name is too long',
 }
 
-const reasonOf = ({ code, message }: NodeJS.ErrnoException): string => REASONS[code ?? ''] ?? message
+const describeFileError = ({ code, message }: NodeJS.ErrnoException): string => REASONS[code ?? ''] ?? message

@@ -16,26 +16,26 @@ import { choiceOption, flagOption, integerOption, textOption } from './arguments
 import { painter } from './colours.ts'
 import { type Arguments, type Command, EXIT } from './command.ts'
 import { countFrame, noteCoverage } from './coverage.ts'
-import { type DecodedFrame, statusOf } from './decode/decode-frames.ts'
+import { type DiagnosedFrame, statusOf } from './decode/decode-frames.ts'
 import { READ_HELP } from './decode/decode-help.ts'
-import { findings, heading, isRecognised } from './decode/findings.ts'
+import { formatProblems, formatHeading, isRecognised } from './decode/findings.ts'
 import { frameOptions, READ_OPTIONS, type ReadFrames, readFrames } from './decode/read-frames.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
 import { UsageError } from './usage-error.ts'
 
-interface Place {
+interface LayoutRow {
   readonly layout: Layout
   readonly row: number
 }
 
-const MOST_NEAR = 3
+const MAX_SUGGESTIONS = 3
 
 /**
  * The row with this path in a frame or in its decompressed batches. `body.` can be left out, and letters can have any
  * case. Throws UsageError if there is no such path, or if it has no bytes.
  */
-function placeNamed(spaces: readonly Layout[], path: string): Place {
+function findRow(spaces: readonly Layout[], path: string): LayoutRow {
   const wanted = path.toLowerCase()
   const known = spaces.map((layout) => [...allPaths(layout)])
   for (const name of [wanted, `body.${wanted}`])
@@ -47,7 +47,7 @@ function placeNamed(spaces: readonly Layout[], path: string): Place {
     }
   // The tree and the pictures show names such as RequestHeader and request_api_key, which are not in the paths.
   const shown = spaces.flatMap((layout, i) => known[i]!.filter((_, row) => layout.name(row).toLowerCase() === wanted))
-  const near = [...new Set([...shown, ...nearPaths(known.flat(), wanted)])].slice(0, MOST_NEAR)
+  const near = [...new Set([...shown, ...nearPaths(known.flat(), wanted)])].slice(0, MAX_SUGGESTIONS)
   throw new UsageError(
     `there is no "${path}" in this frame${near.length === 0 ? '; "wirescope decode --format hex" prints its paths' : `. Did you mean ${near.join(' or ')}?`}`,
   )
@@ -140,19 +140,19 @@ async function picture(args: Arguments, io: Io): Promise<number> {
   const [at, to] = [textOption(args, 'at'), textOption(args, 'to')]
   if (to !== undefined && at === undefined) throw new UsageError('--to needs --at, the first field of the picture')
   const read = await readFrames(await frameOptions(args, io), io)
-  const frame = await frameNumber(read, number, io)
+  const frame = await findFrame(read, number, io)
   if (!frame) return EXIT.broken
 
   if (frame.severity === 'warning' || statusOf(frame) !== EXIT.decoded || !frame.found.sure) {
     const plain = painter('never', io)
-    io.note([heading(frame, plain), ...findings(frame, plain, showSecrets)].join('\n'))
+    io.note([formatHeading(frame, plain), ...formatProblems(frame, plain, showSecrets)].join('\n'))
   }
   if (!isRecognised(frame)) return EXIT.broken
 
-  const { layout, part } = at === undefined ? { layout: frame.diagnosis.layout } : partNamed(frame.spaces, at, to)
+  const { layout, part } = at === undefined ? { layout: frame.diagnosis.layout } : findRange(frame.spaces, at, to)
   const title = titleOf(frame, layout, part)
   const highlighted = textOption(args, 'highlight')
-  const highlight = highlighted === undefined ? undefined : partNamed([layout], highlighted).part
+  const highlight = highlighted === undefined ? undefined : findRange([layout], highlighted).part
   if (highlight && part && (highlight.end <= part.start || highlight.start >= part.end))
     throw new UsageError(`--highlight ${highlight.name} is outside the fields of --at`)
   const drawn = framePicture(layout, {
@@ -175,11 +175,11 @@ async function picture(args: Arguments, io: Io): Promise<number> {
 }
 
 /** The frame with this number, from 1; without a number the first one, with a note if there are others. */
-async function frameNumber(
+async function findFrame(
   { found, frames, progress }: ReadFrames,
   number: number | undefined,
   io: Io,
-): Promise<DecodedFrame | undefined> {
+): Promise<DiagnosedFrame | undefined> {
   let count = 0
   for await (const frame of frames) {
     if (++count < (number ?? 1)) continue
@@ -192,24 +192,24 @@ async function frameNumber(
   throw new UsageError(`--frame ${number} is too large: the input has ${count === 1 ? 'one frame' : `${count} frames`}`)
 }
 
-interface Part extends Range {
+interface NamedRange extends Range {
   readonly name: string
 }
 
 /** The bytes of a field, or those from one field to the end of another one. */
-function partNamed(
+function findRange(
   spaces: readonly Layout[],
   at: string,
   to?: string,
-): { readonly layout: Layout; readonly part: Part } {
-  const { layout, row } = placeNamed(spaces, at)
+): { readonly layout: Layout; readonly part: NamedRange } {
+  const { layout, row } = findRow(spaces, at)
   const first = { name: layout.name(row), start: layout.start(row), end: layout.end(row) }
   if (to === undefined) return { layout, part: first }
-  const last = placeNamed([layout], to).row
+  const last = findRow([layout], to).row
   if (layout.start(last) < first.start) throw new UsageError(`"${to}" is before "${at}"`)
   return { layout, part: { ...first, name: `${first.name} to ${layout.name(last)}`, end: layout.end(last) } }
 }
 
 /** `Produce v9 request: Acks, 2 of 245 bytes` */
-const titleOf = ({ diagnosis }: DecodedFrame, layout: Layout, part?: Part): string =>
+const titleOf = ({ diagnosis }: DiagnosedFrame, layout: Layout, part?: NamedRange): string =>
   captionFor(diagnosis.spec, layout, part)

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { Progress } from './progress.ts'
+import { ProgressLine } from './progress.ts'
 
 const told = (times: readonly number[]): string[] => {
   const said: string[] = []
   let time = 0
-  const progress = new Progress({ status: (text) => void said.push(text) }, () => time)
+  const progress = new ProgressLine({ status: (text) => void said.push(text) }, () => time)
   for (const at of times) {
     time = at
     progress.step(`at ${at}`)
@@ -23,6 +23,6 @@ it('says after a second what is being done, at most ten times a second, and clea
 
 it('says nothing if there is no terminal', () => {
   expect(() => {
-    new Progress({}, () => 5000).step('work')
+    new ProgressLine({}, () => 5000).step('work')
   }).not.toThrow()
 })

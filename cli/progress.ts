@@ -3,12 +3,12 @@ import { setImmediate } from 'node:timers/promises'
 import type { Io } from './io.ts'
 
 /** Shorter work shows no progress. */
-const PATIENCE_MS = 1000
-const EVERY_MS = 100
+const START_DELAY_MS = 1000
+const UPDATE_INTERVAL_MS = 100
 
-export class Progress {
+export class ProgressLine {
   readonly #started: number
-  #said = 0
+  #shownAt = 0
 
   constructor(
     readonly io: Pick<Io, 'status'>,
@@ -20,19 +20,19 @@ export class Progress {
   step(text: string): void {
     const { status } = this.io
     const now = this.now()
-    if (!status || now - this.#started < PATIENCE_MS || now - this.#said < EVERY_MS) return
-    this.#said = now
+    if (!status || now - this.#started < START_DELAY_MS || now - this.#shownAt < UPDATE_INTERVAL_MS) return
+    this.#shownAt = now
     status(text)
   }
 
   /** Clears the line, so that output can follow. */
   clear(): void {
-    if (this.#said > 0) this.io.status?.('')
-    this.#said = 0
+    if (this.#shownAt > 0) this.io.status?.('')
+    this.#shownAt = 0
   }
 
   /** Lets other events (a signal, a closed pipe) be handled between two long steps. */
-  async breathe(): Promise<void> {
+  async yieldToEvents(): Promise<void> {
     await setImmediate()
   }
 }

@@ -40,9 +40,9 @@ const COMMANDS: readonly Command[] = [
 ]
 
 /** Runs `wirescope` with these arguments and resolves to its exit status. */
-export async function run(args: readonly string[], world: Io): Promise<number> {
+export async function run(args: readonly string[], rawIo: Io): Promise<number> {
   // Notes can contain names and input with invisible characters.
-  const io: Io = { ...world, note: (text) => world.note(text.split('\n').map(visibleText).join('\n')) }
+  const io: Io = { ...rawIo, note: (text) => rawIo.note(text.split('\n').map(visibleText).join('\n')) }
   const [name, ...rest] = args
   const command = COMMANDS.find((one) => one.name === name)
   try {
@@ -65,14 +65,14 @@ async function runCommand(command: Command, rest: readonly string[], io: Io): Pr
   if (flagOption(args, 'help')) return outliveReader(io, ({ write }) => write(command.help).then(() => EXIT.decoded))
   if (command.usesNetwork) return command.run(args, io)
   io.endInputOnSignal?.()
-  return outliveReader(io, (patient) => command.run(args, patient))
+  return outliveReader(io, (tolerantIo) => command.run(args, tolerantIo))
 }
 
 async function runGeneral([first, second]: readonly string[], io: Io): Promise<number> {
-  const asked = first === 'help' ? COMMANDS.find(({ name }) => name === second) : undefined
+  const subject = first === 'help' ? COMMANDS.find(({ name }) => name === second) : undefined
   if (first === '--version' || first === '-V') await io.write(`${packageJson.version}\n`)
   else if (first === '--help' || first === '-h' || first === 'help')
-    await io.write(asked?.help ?? generalHelp(COMMANDS))
+    await io.write(subject?.help ?? generalHelp(COMMANDS))
   else if (first === undefined)
     throw new UsageError(`which command? There are ${COMMANDS.map(({ name }) => name).join(', ')}`)
   else throw new UsageError(`there is no command "${first}"`)

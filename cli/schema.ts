@@ -18,7 +18,7 @@ import type { Arguments, Command } from './command.ts'
 import { EXIT } from './command.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
-import { messagesNamed } from './messages-named.ts'
+import { findMessages } from './messages-named.ts'
 import { UsageError } from './usage-error.ts'
 
 const SAMPLES = ['example', 'smallest', 'defaults', 'nulls', 'populated'] as const
@@ -69,7 +69,7 @@ async function schema(args: Arguments, io: Io): Promise<number> {
     await io.write(listText())
     return EXIT.decoded
   }
-  const found = messagesNamed(name, sideOption(args))
+  const found = findMessages(name, sideOption(args))
   const hasOneVersion = found.every(({ validVersions }) => validVersions!.lo === validVersions!.hi)
   if (sample !== undefined && text === undefined && !hasOneVersion) throw new UsageError('--sample needs a --version')
   const words = flagOption(args, 'explain') ? await loadWords() : undefined
@@ -79,7 +79,7 @@ async function schema(args: Arguments, io: Io): Promise<number> {
     if (sample !== undefined) {
       const json = toKafkaJson(message, version ?? lo, sampleValue(message, version ?? lo, sample))
       await io.write(`${visibleJson(json, 2)}\n`)
-    } else await io.write(`${schemaText(version === undefined ? message : at(message, version), words)}\n`)
+    } else await io.write(`${schemaText(version === undefined ? message : schemaAtVersion(message, version), words)}\n`)
   }
   return EXIT.decoded
 }
@@ -88,7 +88,7 @@ const schemaText = (message: MessageSchema, words: Words | undefined): string =>
   schemaToJson(message, words && ((path) => words.field(message.name, path)))
 
 /** The schema with only the fields of the version. */
-function at(message: MessageSchema, version: number): MessageSchema {
+function schemaAtVersion(message: MessageSchema, version: number): MessageSchema {
   const present = (fields: readonly FieldSchema[]): FieldSchema[] =>
     fields
       .filter(({ versions }) => inRange(versions, version))

@@ -135,7 +135,7 @@ describe.each(Object.entries(KINDS))('%s', (kind, file) => {
     const tap = new TappedConversation({ keep: 1 << 20, showSecrets: false, note: () => undefined })
     const watcher = tap.connected({ client: '192.0.2.1:40000', broker: '192.0.2.2:9092' })
     for (const [index, bytes] of frames.entries()) watcher.bytes(list.isResponse(index), bytes)
-    expect(frames.map((_, index) => leaks(tap.kept.bytes(index)))).toEqual(frames.map(() => false))
+    expect(frames.map((_, index) => leaks(tap.buffer.bytes(index)))).toEqual(frames.map(() => false))
   })
 
   it('is masked wherever its frame is truncated', async () => {

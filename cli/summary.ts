@@ -21,7 +21,7 @@ import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from './frames/topic-names.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
 import { NODE_DECOMPRESSORS } from './node-engines.ts'
-import { Progress } from './progress.ts'
+import { ProgressLine } from './progress.ts'
 
 const HELP = `Usage: wirescope summary [OPTIONS] [FILE | FOLDER | -]...
 
@@ -90,7 +90,7 @@ export async function inspectInputs(args: Arguments, io: Io): Promise<Inspection
   await loadCodecs()
   await readInputs(await resolveInputs(inputOptions(args), io), list, io, {
     sink: inspection.take,
-    progress: new Progress(io),
+    progress: new ProgressLine(io),
   })
   return inspection
 }

@@ -1,6 +1,6 @@
 import { TLSSocket } from 'node:tls'
 import { expect, it, onTestFinished } from 'vitest'
-import { brokerNamed } from '../tap/tap-options.ts'
+import { parseBrokerAddress } from '../tap/tap-options.ts'
 import { connectTo } from './broker-link.ts'
 import { startServer } from '../testing/fake-broker.ts'
 import { TEST_CERTIFICATE, TEST_KEY } from '../testing/test-certificate.ts'
@@ -43,4 +43,4 @@ it('refuses a certificate for another address', () =>
 it.each([
   ['SASL_SSL://kafka-1:9092', 'kafka-1'],
   [' my-listener.1://[::1]:9092', '::1'],
-])('skips the listener name of %s', (text, host) => expect(brokerNamed(text)).toEqual({ host, port: 9092 }))
+])('skips the listener name of %s', (text, host) => expect(parseBrokerAddress(text)).toEqual({ host, port: 9092 }))

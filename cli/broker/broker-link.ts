@@ -21,9 +21,9 @@ export interface TlsOptions {
 export const SOCKET_OPTIONS = { allowHalfOpen: true, noDelay: true, highWaterMark: 1 << 18 }
 
 /** As long as Kafka's clients wait for a connection. */
-const MOST_WAIT = 10_000
+const CONNECT_TIMEOUT_MS = 10_000
 
-export const addressText = ({ host, port }: BrokerAddress): string =>
+export const formatBrokerAddress = ({ host, port }: BrokerAddress): string =>
   `${host.includes(':') ? `[${host}]` : host}:${String(port)}`
 
 /** Sends the name as SNI, unless it is an IP address (RFC 6066, section 3). The certificate must be valid for it either way. */
@@ -47,23 +47,26 @@ export function connectTo(
     // tls.connect ignores `noDelay`, and Nagle's algorithm would hold back the rest of a split request for 40 ms.
     socket.setNoDelay(true)
     onOpen(socket)
-    const late = (): unknown => socket.destroy(new Error(`timed out after ${String(MOST_WAIT / 1000)} seconds`))
-    socket.setTimeout(MOST_WAIT, late)
+    const timeOut = (): unknown =>
+      socket.destroy(new Error(`timed out after ${String(CONNECT_TIMEOUT_MS / 1000)} seconds`))
+    socket.setTimeout(CONNECT_TIMEOUT_MS, timeOut)
     socket.once('error', reject).once('close', () => reject(new Error('the connection was closed')))
     socket.once(tls ? 'secureConnect' : 'connect', () => {
-      socket.setTimeout(0).off('timeout', late)
+      socket.setTimeout(0).off('timeout', timeOut)
       resolve(socket)
     })
   })
 }
 
 /** The wildcard addresses, and where a connection to each arrives. */
-const ALL: Readonly<Record<string, string>> = { '0.0.0.0': '127.0.0.1', '::': '::1' }
+const WILDCARD_ADDRESSES: Readonly<Record<string, string>> = { '0.0.0.0': '127.0.0.1', '::': '::1' }
 
 /** Whether a connection to a host arrives at a listener with this address, if both have the same port. */
 export async function arrivesAt(listener: string, host: string): Promise<boolean> {
   const own = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address))
   const isOwn = (address: string): boolean =>
-    listener in ALL ? own.includes(address) || address.startsWith('127.') : address === listener
-  return (await node.dns.lookup(host, { all: true })).some(({ address }) => isOwn(ALL[address] ?? address))
+    listener in WILDCARD_ADDRESSES ? own.includes(address) || address.startsWith('127.') : address === listener
+  return (await node.dns.lookup(host, { all: true })).some(({ address }) =>
+    isOwn(WILDCARD_ADDRESSES[address] ?? address),
+  )
 }

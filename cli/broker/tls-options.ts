@@ -24,13 +24,13 @@ export const CERTIFICATE_HELP = [
 ] as const
 
 /** Options with files in PEM format. */
-const FILES = ['ca', 'cert', 'key'] as const
+const PEM_OPTIONS = ['ca', 'cert', 'key'] as const
 
 /** Undefined without any of the options. */
 export async function readTlsOptions(args: Arguments, io: Io): Promise<TlsOptions | undefined> {
   const servername = textOption(args, 'servername')
   let tls: TlsOptions = servername === undefined ? {} : { servername }
-  for (const name of FILES) {
+  for (const name of PEM_OPTIONS) {
     const file = textOption(args, name)
     if (file !== undefined) tls = { ...tls, [name]: (await readSettingsFile(file, io)) ?? '' }
   }
@@ -40,11 +40,14 @@ export async function readTlsOptions(args: Arguments, io: Io): Promise<TlsOption
 /**
  * Rejects unusable files before the first connection. `sourceOf` names the option or property that a part came from.
  */
-export function checkTlsFiles(tls: TlsOptions, sourceOf = (part: (typeof FILES)[number]): string => `--${part}`): void {
+export function checkTlsFiles(
+  tls: TlsOptions,
+  sourceOf = (part: (typeof PEM_OPTIONS)[number]): string => `--${part}`,
+): void {
   const { cert, key } = tls
   if ((cert === undefined) !== (key === undefined))
     throw new UsageError(`${sourceOf('cert')} and ${sourceOf('key')} must be given together`)
-  for (const name of FILES)
+  for (const name of PEM_OPTIONS)
     try {
       if (tls[name] === undefined) continue
       if (name === 'key') node.crypto.createPrivateKey(tls[name])
@@ -61,7 +64,7 @@ export function checkTlsFiles(tls: TlsOptions, sourceOf = (part: (typeof FILES)[
     throw new UsageError(`the key of ${sourceOf('key')} does not match the certificate of ${sourceOf('cert')}`)
 }
 
-export const explainConversion = (part: (typeof FILES)[number]): string =>
+export const explainConversion = (part: (typeof PEM_OPTIONS)[number]): string =>
   part === 'ca'
     ? `Convert a JKS or PKCS12 truststore, then pass --ca ca.pem:
   keytool -list -rfc -keystore TRUSTSTORE > ca.pem

@@ -14,10 +14,10 @@ import {
   type LayoutVerdict,
 } from '../../codec/index.ts'
 import { EXIT } from '../command.ts'
-import type { Progress } from '../progress.ts'
+import type { ProgressLine } from '../progress.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 
-export interface DecodedFrame {
+export interface DiagnosedFrame {
   readonly index: number
   /** Undefined for a text that is streamed. */
   readonly count: number | undefined
@@ -32,9 +32,9 @@ export interface DecodedFrame {
 }
 
 /** The exit status for a frame. */
-export const statusOf = ({ severity }: DecodedFrame): number => (isBroken(severity) ? EXIT.broken : EXIT.decoded)
+export const statusOf = ({ severity }: DiagnosedFrame): number => (isBroken(severity) ? EXIT.broken : EXIT.decoded)
 
-export interface OpenOptions {
+export interface DecodeFramesOptions {
   /** The maximum decompressed size of one batch in bytes. */
   readonly limit?: number
   /** The topic of all records. */
@@ -50,9 +50,9 @@ export interface OpenOptions {
 export async function* decodeFrames(
   { count, frames }: Pick<FoundInput, 'count' | 'frames'>,
   chosen: Partial<FrameSpec>,
-  progress: Progress,
-  { limit, topic, supply, topicNames = new Map(), onLimit }: OpenOptions = {},
-): AsyncGenerator<DecodedFrame> {
+  progress: ProgressLine,
+  { limit, topic, supply, topicNames = new Map(), onLimit }: DecodeFramesOptions = {},
+): AsyncGenerator<DiagnosedFrame> {
   let index = 0
   const reader = new FactReader(new FrameList())
   for (const [id, name] of topicNames) reader.nameTopic(id, name)
@@ -73,6 +73,6 @@ export async function* decodeFrames(
     const verdict = judgeDiagnosis(diagnosis, spaces.slice(1))
     yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, verdict, severity }
     // A closed pipe is noticed only if other events can be handled in between.
-    await progress.breathe()
+    await progress.yieldToEvents()
   }
 }

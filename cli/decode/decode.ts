@@ -8,14 +8,14 @@ import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { countFrame, noteCoverage } from '../coverage.ts'
 import type { Io } from '../io.ts'
-import { type DecodedFrame, statusOf } from './decode-frames.ts'
+import { type DiagnosedFrame, statusOf } from './decode-frames.ts'
 import { DECODE_HELP } from './decode-help.ts'
-import { findings, heading } from './findings.ts'
+import { formatProblems, formatHeading } from './findings.ts'
 import { frameJson } from './frame-json.ts'
 import { treeLines } from './frame-tree.ts'
 import { skippedIn, skippedText } from './input-notes.ts'
 import { jsonPieces } from './json-pieces.ts'
-import { frameOptions, READ_OPTIONS, readFrames, type InputSummary, type ReadFrames } from './read-frames.ts'
+import { frameOptions, READ_OPTIONS, readFrames, type InputStatus, type ReadFrames } from './read-frames.ts'
 
 export const PRINT_OPTIONS = {
   format: { type: 'string', short: 'f' },
@@ -42,7 +42,7 @@ export async function printFrames(args: Arguments, io: Io, read: () => Promise<R
   let worst: number | undefined
   let hide = false
   const counts: CaveatCounts = {}
-  async function* printed(): AsyncGenerator<DecodedFrame> {
+  async function* printed(): AsyncGenerator<DiagnosedFrame> {
     for await (const frame of frames) {
       progress.clear()
       hide ||= !showSecrets && frame.found.hasSecrets
@@ -66,8 +66,8 @@ export async function printFrames(args: Arguments, io: Io, read: () => Promise<R
 }
 
 async function writeJson(
-  found: InputSummary,
-  frames: AsyncIterable<DecodedFrame>,
+  found: InputStatus,
+  frames: AsyncIterable<DiagnosedFrame>,
   showSecrets: boolean,
   listSkipped: () => unknown,
   io: Io,
@@ -85,13 +85,13 @@ async function writeJson(
 
 /** The lines of a frame, part by part: one generator for all of them would take longer than the lines themselves. */
 function* frameParts(
-  frame: DecodedFrame,
+  frame: DiagnosedFrame,
   format: 'tree' | 'hex' | 'markdown',
   paint: Paint,
   showSecrets: boolean,
   words?: Words,
 ): Iterable<Iterable<string>> {
-  yield [...(frame.index === 0 ? [] : ['']), heading(frame, paint)]
+  yield [...(frame.index === 0 ? [] : ['']), formatHeading(frame, paint)]
   if (frame.found.printed && frame.bytes.length === 0) return
   if (!frame.diagnosis.foreign || format !== 'tree')
     for (const [i, layout] of frame.spaces.entries()) {
@@ -104,16 +104,16 @@ function* frameParts(
     }
   const guess = guessRelease(frame.diagnosis.layout)
   if (guess) yield ['', `${guess.title}.`, ...guess.differences.map((difference) => `  ${difference}`)]
-  const found = findings(frame, paint, showSecrets)
+  const found = formatProblems(frame, paint, showSecrets)
   if (found.length > 0) yield ['', ...found]
 }
 
-const AT_ONCE = 1000
+const TEXTS_PER_WRITE = 1000
 
 /** Writes the texts in batches, each followed by `end`. The output for a large frame is too long for one string. */
 async function writeAll(parts: Iterable<Iterable<string>>, io: Io, end = ''): Promise<void> {
   const waiting: string[] = []
   const write = (): Promise<void> => io.write(waiting.splice(0).join(end) + end)
-  for (const texts of parts) for (const text of texts) if (waiting.push(text) === AT_ONCE) await write()
+  for (const texts of parts) for (const text of texts) if (waiting.push(text) === TEXTS_PER_WRITE) await write()
   if (waiting.length > 0) await write()
 }

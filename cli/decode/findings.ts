@@ -19,19 +19,19 @@ import {
   withoutViolations,
 } from '../../codec/index.ts'
 import type { Ink, Paint } from '../colours.ts'
-import type { DecodedFrame } from './decode-frames.ts'
+import type { DiagnosedFrame } from './decode-frames.ts'
 import { nameOf, otherFits, type OtherFit } from './other-fits.ts'
 
 const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', incomplete: 'error', warning: 'warning', info: 'dim' }
 
 /** Whether the frame could be one of Kafka's: it is not of another protocol, and its API is known. */
-export const isRecognised = ({ found, diagnosis: { foreign, spec } }: DecodedFrame): boolean =>
+export const isRecognised = ({ found, diagnosis: { foreign, spec } }: DiagnosedFrame): boolean =>
   !foreign &&
   spec.format !== UNRECOGNISED_FORMAT &&
   (found.sure || getApi(spec.apiKey ?? -1) !== undefined || !spec.format.endsWith('body'))
 
 /** The line above a frame: what it is and how large. */
-export function heading(frame: DecodedFrame, paint: Paint): string {
+export function formatHeading(frame: DiagnosedFrame, paint: Paint): string {
   const { index, count, bytes, found, diagnosis } = frame
   const number = count === 1 ? '' : `Frame ${index + 1}${count === undefined ? '' : ` of ${count}`}: `
   const size = `${bytes.length} ${bytes.length === 1 ? 'byte' : 'bytes'}`
@@ -46,7 +46,7 @@ export function heading(frame: DecodedFrame, paint: Paint): string {
 }
 
 /** Problems, their root cause, and what would fit. */
-export function findings(frame: DecodedFrame, paint: Paint, showSecrets: boolean): string[] {
+export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets: boolean): string[] {
   const { diagnosis, spaces, found } = frame
   const { violations, malformed } = frame.verdict
   const { problems, remarks, rootCause, consequences = [], explanations, foreign, layout } = diagnosis
@@ -55,24 +55,24 @@ export function findings(frame: DecodedFrame, paint: Paint, showSecrets: boolean
   const secrets = showSecrets ? [] : findSecrets(layout, spaces)
   const inside = spaces.slice(1).flatMap((space) => space.problems)
   const others = otherFits({ found, diagnosis, spaces })
-  const said = [...problems, ...inside].map(formatProblem)
+  const sentences = [...problems, ...inside].map(formatProblem)
   const isMistake = rootCause && problems.some(({ severity }) => isBroken(severity))
-  const mistake = isMistake ? withoutEnd(formatRootCause(rootCause, explanations[0]), said) : ''
+  const mistake = isMistake ? withoutEnd(formatRootCause(rootCause, explanations[0]), sentences) : ''
   // A doubtful explanation says so itself, and gets no label.
   const isPossible = rootCause?.problem === undefined && explanations[0]?.doubt !== undefined
   const label = found.sure ? 'Cause' : 'Likely cause'
-  const unlessSaid = (text: string): string => (text === mistake ? '' : `: ${text}`)
+  const unlessPrinted = (text: string): string => (text === mistake ? '' : `: ${text}`)
   const offered = [
     ...explanations.map((explanation) => [
-      `${paint('bold', explanationTitle(explanation))}${unlessSaid(formatExplanation(explanation))}`,
+      `${paint('bold', explanationTitle(explanation))}${unlessPrinted(formatExplanation(explanation))}`,
       ...fixText(explanation, layout.bytes, secrets, showSecrets),
     ]),
-    ...others.slice(0, MOST_OTHERS).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
+    ...others.slice(0, MAX_ALTERNATIVES).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
   ]
-  const lines = [...problems, ...inside].map(({ severity }, i) => line(severity, said[i]!))
+  const lines = [...problems, ...inside].map(({ severity }, i) => line(severity, sentences[i]!))
   const independent = lines.filter((_, i) => !consequences.includes(i))
   const folded = foldConsequences(
-    consequences.filter((i) => isBroken(problems[i]!.severity)).map((i) => said[i]!),
+    consequences.filter((i) => isBroken(problems[i]!.severity)).map((i) => sentences[i]!),
     paint,
   )
   return [
@@ -83,7 +83,7 @@ export function findings(frame: DecodedFrame, paint: Paint, showSecrets: boolean
     ...withoutViolations(remarks, violations).map((remark) => line(remark.severity, formatRemark(remark))),
     ...(offered.length === 0 ? [] : ['Fixes and alternatives:']),
     ...offered.flatMap((texts, i) => texts.map((text, j) => (j === 0 ? `  ${i + 1}. ${text}` : `     ${text}`))),
-    ...moreText(others.slice(MOST_OTHERS)),
+    ...moreText(others.slice(MAX_ALTERNATIVES)),
   ]
 }
 
@@ -97,12 +97,12 @@ function foldConsequences(lines: readonly string[], paint: Paint): string[] {
 }
 
 /** Removes the last sentence of the text if it is among those already printed. */
-function withoutEnd(text: string, said: readonly string[]): string {
-  const end = said.find((sentence) => text.endsWith(sentence)) ?? ''
+function withoutEnd(text: string, sentences: readonly string[]): string {
+  const end = sentences.find((sentence) => text.endsWith(sentence)) ?? ''
   return text.slice(0, text.length - end.length).trim()
 }
 
-const MOST_OTHERS = 5
+const MAX_ALTERNATIVES = 5
 
 /**
  * Counts the alternatives that are not listed. One API can fit in several ways: as a request, a response, or a bare
@@ -122,11 +122,11 @@ function fixText(
   secrets: Parameters<typeof hexPairs>[1],
   showSecrets: boolean,
 ): string[] {
-  return (fix?.changes ?? []).slice(0, MOST_CHANGES).map((change) => changeText(change, bytes, secrets, showSecrets))
+  return (fix?.changes ?? []).slice(0, MAX_CHANGES).map((change) => changeText(change, bytes, secrets, showSecrets))
 }
 
-const MOST_CHANGES = 8
-const MOST_BYTES = 16
+const MAX_CHANGES = 8
+const MAX_CHANGE_BYTES = 16
 
 function changeText(
   change: Fix['changes'][number],
@@ -136,26 +136,29 @@ function changeText(
 ): string {
   const { start, end } = change
   const [before, after] = [bytes.subarray(start, end), change.bytes]
-  const same = Math.max(before.length, after.length) > MOST_BYTES ? sameAtEnds(before, after) : { first: 0, last: 0 }
+  const same =
+    Math.max(before.length, after.length) > MAX_CHANGE_BYTES ? sameAtEnds(before, after) : { first: 0, last: 0 }
   const at = `0x${hexDigits(start + same.first)}`
-  const old = cut(hexPairs(bytes, secrets, start + same.first, end - same.last))
-  const put = cut(hexPairs(after, showSecrets ? [] : (change.secrets ?? []), same.first, after.length - same.last))
+  const old = truncateHex(hexPairs(bytes, secrets, start + same.first, end - same.last))
+  const put = truncateHex(
+    hexPairs(after, showSecrets ? [] : (change.secrets ?? []), same.first, after.length - same.last),
+  )
   if (old === '') return `At ${at} insert ${put}`
   return put === '' ? `At ${at} remove ${old}` : `At ${at} write ${put} instead of ${old}`
 }
 
 /** How many unchanged bytes a long change shows before the first difference and after the last. */
-const AROUND = 2
+const CONTEXT_BYTES = 2
 
 /** How many bytes at both ends of a long change are not shown, because they do not change. */
 function sameAtEnds(before: Uint8Array, after: Uint8Array): { first: number; last: number } {
-  const least = Math.min(before.length, after.length)
+  const shorter = Math.min(before.length, after.length)
   let first = 0
-  while (first < least && before[first] === after[first]) first++
+  while (first < shorter && before[first] === after[first]) first++
   let last = 0
-  while (last < least - first && before.at(-1 - last) === after.at(-1 - last)) last++
-  return { first: Math.max(0, first - AROUND), last: Math.max(0, last - AROUND) }
+  while (last < shorter - first && before.at(-1 - last) === after.at(-1 - last)) last++
+  return { first: Math.max(0, first - CONTEXT_BYTES), last: Math.max(0, last - CONTEXT_BYTES) }
 }
 
-const cut = (pairs: readonly string[]): string =>
-  pairs.slice(0, MOST_BYTES).join(' ') + (pairs.length > MOST_BYTES ? ` ... (${pairs.length} bytes)` : '')
+const truncateHex = (pairs: readonly string[]): string =>
+  pairs.slice(0, MAX_CHANGE_BYTES).join(' ') + (pairs.length > MAX_CHANGE_BYTES ? ` ... (${pairs.length} bytes)` : '')

@@ -25,12 +25,12 @@ import {
   withoutViolations,
   type Reaction,
 } from '../../codec/index.ts'
-import type { DecodedFrame } from './decode-frames.ts'
+import type { DiagnosedFrame } from './decode-frames.ts'
 import { otherFits } from './other-fits.ts'
 import type { Json } from './json-pieces.ts'
 
 /** One element of `frames`, or one line of JSON Lines. Its long lists are generators, and can be iterated once. */
-export function frameJson(frame: DecodedFrame, showSecrets: boolean): Record<string, Json> {
+export function frameJson(frame: DiagnosedFrame, showSecrets: boolean): Record<string, Json> {
   const { bytes, diagnosis, spaces, found } = frame
   const { layout, rootCause, explanations } = diagnosis
   const secretsIn = (space: Layout): readonly Range[] => (showSecrets ? [] : findSecrets(space, spaces))
@@ -73,8 +73,8 @@ export function frameJson(frame: DecodedFrame, showSecrets: boolean): Record<str
 }
 
 /** The JSON for bytes of another protocol: only the problem and the bytes. */
-function foreignJson({ bytes }: DecodedFrame, foreign: Foreign): Record<string, Json> {
-  const place = { start: 0, end: bytes.length, path: '', expected: 'kafka', actual: foreign.protocol }
+function foreignJson({ bytes }: DiagnosedFrame, foreign: Foreign): Record<string, Json> {
+  const details = { start: 0, end: bytes.length, path: '', expected: 'kafka', actual: foreign.protocol }
   const message = formatForeign(foreign)
   const nothing = { side: null, apiKey: null, apiName: null, version: null, headerVersion: null }
   return {
@@ -84,8 +84,8 @@ function foreignJson({ bytes }: DecodedFrame, foreign: Foreign): Record<string, 
     header: null,
     body: null,
     nodes: [],
-    problems: [{ code: 'foreign', severity: 'error', ...place, message }],
-    rootCause: { code: 'foreign', ...place, message },
+    problems: [{ code: 'foreign', severity: 'error', ...details, message }],
+    rootCause: { code: 'foreign', ...details, message },
     readings: [],
   }
 }
@@ -126,7 +126,7 @@ function* nodesOf(spaces: readonly Layout[], secretsIn: (space: Layout) => reado
   }
 }
 
-function* problemsOf({ spaces, diagnosis, verdict: { violations, malformed } }: DecodedFrame): Iterable<Json> {
+function* problemsOf({ spaces, diagnosis, verdict: { violations, malformed } }: DiagnosedFrame): Iterable<Json> {
   for (const [i, space] of spaces.entries())
     for (const problem of space.problems)
       yield problemJson(problem, i, problem === malformed?.problem ? malformed.reaction : undefined)

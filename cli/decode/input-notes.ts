@@ -53,8 +53,8 @@ function recordsLeftOut([first, ...others]: readonly string[]): string[] {
   return [`Request logs omit records: an empty batch is in their place at ${first}${more}.`]
 }
 
-const MOST_SKIPS = 20
-const LONGEST_SKIP = 100
+const MAX_SKIPS = 20
+const MAX_SKIP_LENGTH = 100
 
 /** Skipped text near a password or token can repeat it in another encoding, so it is masked. */
 export function skippedIn({ skipped }: Pick<ParsedInput, 'skipped'>, hide: boolean): ParsedInput['skipped'] {
@@ -67,14 +67,14 @@ export function skippedText(parts: ParsedInput['skipped'], paint: Paint, unliste
     ({ text, why }) => why !== 'system-call' && (text === MASK || /[\p{L}\p{N}]/u.test(text)),
   )
   if (skipped.length === 0) return []
-  const more = Math.max(0, skipped.length - MOST_SKIPS) + unlisted
+  const more = Math.max(0, skipped.length - MAX_SKIPS) + unlisted
   return [
     paint('bold', 'Skipped text:'),
     ...skipped
-      .slice(0, MOST_SKIPS)
+      .slice(0, MAX_SKIPS)
       .map(
         ({ line, column, text, why }) =>
-          `  line ${line}, column ${column}: ${quotedText(text, LONGEST_SKIP)} ${paint('dim', `(${formatSkipReason(why)})`)}`,
+          `  line ${line}, column ${column}: ${quotedText(text, MAX_SKIP_LENGTH)} ${paint('dim', `(${formatSkipReason(why)})`)}`,
       ),
     ...(more > 0 ? [`  and ${more} more ${more === 1 ? 'part' : 'parts'}`] : []),
   ]

@@ -11,12 +11,12 @@ import {
   InputError,
   ListedChunks,
 } from '../../codec/index.ts'
-import { fileOf } from '../arguments.ts'
+import { fileArgument } from '../arguments.ts'
 import { noteCoverage } from '../coverage.ts'
 import { type Inputs, readInputs } from '../frames/open-input.ts'
 import { type Input, openInput, SECTION_LENGTH } from '../input.ts'
 import type { Io } from '../io.ts'
-import type { Progress } from '../progress.ts'
+import type { ProgressLine } from '../progress.ts'
 
 /** A capture with up to this many bytes of frames is read at once, so its frames are counted before the first is printed. */
 const SECTION_BYTES = SECTION_LENGTH / 2
@@ -34,9 +34,9 @@ export async function openFrames(
   content: Uint8Array | undefined,
   options: FindOptions,
   io: Io,
-  progress: Progress,
+  progress: ProgressLine,
 ): Promise<OpenedFrames> {
-  const file = fileOf({ positionals: inputs.names })
+  const file = fileArgument({ positionals: inputs.names })
   const isRaw = options.form === 'binary'
   const input = await openInput(content ?? file, io, progress, isRaw)
   // A dump such as that of `tcpdump -X` can be decrypted too.
@@ -56,7 +56,7 @@ async function* findInCapture(
   list: FrameList,
   finder: FrameFinder,
   io: Io,
-  progress: Progress,
+  progress: ProgressLine,
 ): AsyncGenerator<FoundSection, undefined> {
   const listed = new ListedChunks(list)
   // Reading pauses until the section has been consumed.

@@ -1,7 +1,7 @@
 /** Lists the other ways to decode ambiguous bytes, with the options that select each. */
 import type { FrameSpec } from '../../codec/index.ts'
 import { getApi, groupCandidates, listFormats } from '../../codec/index.ts'
-import type { DecodedFrame } from './decode-frames.ts'
+import type { DiagnosedFrame } from './decode-frames.ts'
 
 export interface OtherFit {
   /** `Fetch response v12`. */
@@ -11,7 +11,7 @@ export interface OtherFit {
 }
 
 /** The internal topics that undecoded records could belong to. */
-const topicFits = ({ found, spaces }: Pick<DecodedFrame, 'found' | 'spaces'>): OtherFit[] =>
+const topicFits = ({ found, spaces }: Pick<DiagnosedFrame, 'found' | 'spaces'>): OtherFit[] =>
   [...new Set(spaces.map(({ subject }) => subject.possibleTopic))].flatMap((topic) =>
     topic === undefined
       ? []
@@ -26,11 +26,11 @@ const topicFits = ({ found, spaces }: Pick<DecodedFrame, 'found' | 'spaces'>): O
  * Possible topics; for a frame that is a guess also everything else that fits, one entry for each API. An entry whose
  * versions an explanation or the frame itself already shows is left out.
  */
-export function otherFits(frame: Pick<DecodedFrame, 'found' | 'diagnosis' | 'spaces'>): OtherFit[] {
+export function otherFits(frame: Pick<DiagnosedFrame, 'found' | 'diagnosis' | 'spaces'>): OtherFit[] {
   return [...topicFits(frame), ...otherReadings(frame)]
 }
 
-function otherReadings({ found, diagnosis }: Pick<DecodedFrame, 'found' | 'diagnosis'>): OtherFit[] {
+function otherReadings({ found, diagnosis }: Pick<DiagnosedFrame, 'found' | 'diagnosis'>): OtherFit[] {
   if (found.sure) return []
   const offered = [found.spec, ...diagnosis.explanations.filter(({ asIs }) => asIs)]
   const clean = found.candidates.filter((one) => one.clean)

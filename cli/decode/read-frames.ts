@@ -22,25 +22,17 @@ import {
   listInputForms,
   topicOfSegment,
 } from '../../codec/index.ts'
-import {
-  apiNamed,
-  checkVersion,
-  choiceOption,
-  integerOption,
-  sideOption,
-  sizeOption,
-  textOption,
-} from '../arguments.ts'
+import { findApi, checkVersion, choiceOption, integerOption, sideOption, sizeOption, textOption } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
 import type { Inputs } from '../frames/open-input.ts'
 import { inputOptions, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
 import { TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
 import type { Io } from '../io.ts'
-import { Progress } from '../progress.ts'
+import { ProgressLine } from '../progress.ts'
 import { openSchemas, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { UsageError } from '../usage-error.ts'
-import { type DecodedFrame, decodeFrames } from './decode-frames.ts'
+import { type DiagnosedFrame, decodeFrames } from './decode-frames.ts'
 import { inputNotes } from './input-notes.ts'
 import { openFrames } from './open-frames.ts'
 
@@ -61,7 +53,7 @@ export const READ_OPTIONS = {
 const FORM_NAMES = listInputForms().map(({ form }) => form)
 
 /** What is known of the input. It is final when all frames have been read. */
-export interface InputSummary {
+export interface InputStatus {
   readonly form: ParsedInput['form'] | null
   /** The number of frames; undefined for a text that is streamed. */
   readonly count: number | undefined
@@ -78,10 +70,10 @@ export interface InputSummary {
 const MAX_LISTED_SKIPS = 5000
 
 export interface ReadFrames {
-  readonly found: InputSummary
+  readonly found: InputStatus
   /** Can be iterated once; each frame is decoded when it is requested. */
-  readonly frames: AsyncIterable<DecodedFrame>
-  readonly progress: Progress
+  readonly frames: AsyncIterable<DiagnosedFrame>
+  readonly progress: ProgressLine
 }
 
 /** What to read, and how. */
@@ -123,13 +115,13 @@ export async function frameOptions(args: Arguments, io: Io, files = args.positio
 /** Reads the file or standard input, and prints notes on it. */
 export async function readFrames(options: FrameOptions, io: Io): Promise<ReadFrames> {
   const { inputs, form, chosen, limit, topic, supply } = options
-  const progress = new Progress(io)
-  const onProgress = (now: FindProgress): void => progress.step(progressWords(now))
+  const progress = new ProgressLine(io)
+  const onProgress = (now: FindProgress): void => progress.step(formatProgress(now))
   const how = { spec: chosen, schemas: supply?.schemas, onProgress, form }
   const content = await openFrames(inputs, options.content, how, io, progress)
   const { sections } = content
   const first = (await sections.next()).value!
-  const found: InputSummary = {
+  const found: InputStatus = {
     form: content.isCapture ? 'capture' : isInputProblem(first.input) ? null : first.input.form,
     count: first.isLast ? first.count : undefined,
     skipped: [],
@@ -175,7 +167,7 @@ export async function readFrames(options: FrameOptions, io: Io): Promise<ReadFra
 const lacksBytes = ({ printed }: InputChunk): boolean =>
   Object.values(printed?.record.caveats ?? {}).includes('reference')
 
-const progressWords = ({ stage, done, total }: FindProgress): string =>
+const formatProgress = ({ stage, done, total }: FindProgress): string =>
   stage === 'text'
     ? 'Looking for the bytes in the text'
     : `${stage === 'log' ? 'Encoding entry' : 'Decoding frame'} ${done + 1} of ${total}`
@@ -184,7 +176,7 @@ const FORMATS = /^(?:size\+header\+body|header\+body|body|recordset|metadata-rec
 
 function chosenSpec(args: Arguments, usualSide: Side | undefined): Partial<FrameSpec> {
   const name = textOption(args, 'api')
-  const named = name === undefined ? undefined : apiNamed(name)
+  const named = name === undefined ? undefined : findApi(name)
   const side = sideOption(args) ?? usualSide ?? named?.side
   const version = integerOption(args, 'version', 0, 32767)
   const format = textOption(args, 'layout') as Format | undefined

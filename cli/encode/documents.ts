@@ -47,7 +47,7 @@ export interface DocumentSection {
 }
 
 /** One JSON text, or one on each line. Throws EncodeError if the text is not JSON. */
-export async function* readDocuments(text: AsyncIterable<string>): AsyncGenerator<DocumentSection> {
+export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGenerator<DocumentSection> {
   let isLog = false
   const parse = (
     section: Section,

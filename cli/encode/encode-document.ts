@@ -13,7 +13,7 @@ import {
   listMessages,
   messageOf,
 } from '../../codec/index.ts'
-import { apiNamed, checkVersion } from '../arguments.ts'
+import { findApi, checkVersion } from '../arguments.ts'
 import { UsageError } from '../usage-error.ts'
 import type { BodyDocument } from './documents.ts'
 import { isObject } from './documents.ts'
@@ -46,7 +46,7 @@ const wasMasked = (bytes: Uint8Array, decode: (bytes: Uint8Array) => Layout): bo
 export function encodeDocument(document: BodyDocument, options: EncodeOptions): Encoded {
   const schema = options.api === undefined ? undefined : structureNamed(options.api)
   if (schema) return encodeStructure(schema, document, options)
-  const { api, side } = whatItIs(document, options)
+  const { api, side } = resolveApiAndSide(document, options)
   const version = options.version ?? document.version
   if (version === undefined)
     throw new UsageError(`--version is missing; ${api.name} has ${api.versions.lo} to ${api.versions.hi}`)
@@ -61,8 +61,8 @@ export function encodeDocument(document: BodyDocument, options: EncodeOptions): 
   return { name, isMasked: masked, bytes: layout === 'header+body' ? frame.subarray(4) : frame }
 }
 
-function whatItIs(document: BodyDocument, options: EncodeOptions): { api: ApiInfo; side: Side } {
-  const named = options.api === undefined ? undefined : apiNamed(options.api)
+function resolveApiAndSide(document: BodyDocument, options: EncodeOptions): { api: ApiInfo; side: Side } {
+  const named = options.api === undefined ? undefined : findApi(options.api)
   const api = named?.api ?? (document.apiKey === undefined ? undefined : getApi(document.apiKey))
   if (!api) throw new UsageError('--api is missing: the JSON of a body does not say which API it belongs to')
   const side = options.side ?? named?.side ?? document.side

@@ -8,7 +8,7 @@ import {
   LITERAL_LANGUAGES,
   literalLabel,
 } from '../../codec/index.ts'
-import { choiceOption, fileOf, integerOption, sideOption, textOption } from '../arguments.ts'
+import { choiceOption, fileArgument, integerOption, sideOption, textOption } from '../arguments.ts'
 import type { Arguments, Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { columns } from '../help.ts'
@@ -16,8 +16,8 @@ import { openInput } from '../input.ts'
 import { whileOutputIsOpen } from '../closed-output.ts'
 import { noteCoverage } from '../coverage.ts'
 import type { Io } from '../io.ts'
-import { Progress } from '../progress.ts'
-import { MASKED_WARNING, readDocuments } from './documents.ts'
+import { ProgressLine } from '../progress.ts'
+import { MASKED_WARNING, readJsonDocuments } from './documents.ts'
 import type { Encoded, EncodeOptions } from './encode-document.ts'
 import { encodeDocument, LAYOUTS } from './encode-document.ts'
 
@@ -87,11 +87,11 @@ export function readEncodeOptions(args: Arguments): EncodeOptions {
 }
 
 async function encode(args: Arguments, io: Io): Promise<number> {
-  const file = fileOf(args)
+  const file = fileArgument(args)
   const form = choiceOption(args, 'to', FORMS) ?? 'hex'
   const options = readEncodeOptions(args)
   const { side } = options
-  const progress = new Progress(io)
+  const progress = new ProgressLine(io)
   const input = await openInput(file, io, progress)
   if (!input.text)
     throw new InputError('The input is binary data, not JSON. "wirescope decode" and "wirescope frames" read it.')
@@ -100,7 +100,7 @@ async function encode(args: Arguments, io: Io): Promise<number> {
   let damaged = 0
   const { text } = input
   await whileOutputIsOpen(async () => {
-    for await (const { documents, skippedLines, damagedLines } of readDocuments(text)) {
+    for await (const { documents, skippedLines, damagedLines } of readJsonDocuments(text)) {
       for (const line of damagedLines) io.note(formatDamagedLine(line))
       damaged += damagedLines.length
       skipped += skippedLines
@@ -124,7 +124,7 @@ async function encode(args: Arguments, io: Io): Promise<number> {
       const isSingle = count + encoded.length === 1
       for (const one of encoded) {
         count++
-        await io.write(written(one, form, isSingle ? '' : ` frame ${count}`))
+        await io.write(formatEncoded(one, form, isSingle ? '' : ` frame ${count}`))
       }
     }
   })
@@ -132,5 +132,5 @@ async function encode(args: Arguments, io: Io): Promise<number> {
   return input.isDamaged() || damaged > 0 ? EXIT.broken : EXIT.decoded
 }
 
-const written = ({ name, bytes }: Encoded, form: Form, number: string): string | Uint8Array =>
+const formatEncoded = ({ name, bytes }: Encoded, form: Form, number: string): string | Uint8Array =>
   form === 'raw' ? bytes : `${bytesToText(bytes, form, name + number)}\n`

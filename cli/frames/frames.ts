@@ -16,7 +16,7 @@ import { EXIT } from '../command.ts'
 import { noteCoverage } from '../coverage.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
-import { Progress } from '../progress.ts'
+import { ProgressLine } from '../progress.ts'
 import { readWithSchemas } from '../schemas/read-with-schemas.ts'
 import { openSchemas } from '../schemas/schema-options.ts'
 import { UsageError } from '../usage-error.ts'
@@ -63,10 +63,10 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   const writer = openWriter(list, args, io, supply, {
     unansweredLast: true,
     waitsForNames: isFile,
-    onMatch: diagram?.add,
+    onMatch: diagram?.addExchange,
   })
   const inputs = await resolveInputs(inputOptions(args), io)
-  const progress = new Progress(io)
+  const progress = new ProgressLine(io)
   const printer = new Printer(writer, io, () => progress.clear())
   const topics = topicIndexOf(list)
   // Only a compressed message of an old format needs its codec to be counted.
@@ -88,7 +88,7 @@ async function frames(args: Arguments, io: Io): Promise<number> {
       sink: (index, bytes, gaps) => {
         if (io.isOutputClosed?.() === true) return
         try {
-          diagram?.take(index, bytes, gaps)
+          diagram?.addFrame(index, bytes, gaps)
           writer.take(index, bytes, gaps)
         } catch (error) {
           throw error instanceof NotTrafficError

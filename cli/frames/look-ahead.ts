@@ -11,7 +11,7 @@ import {
   toRecordFrame,
 } from '../../codec/index.ts'
 import type { Io } from '../io.ts'
-import type { Progress } from '../progress.ts'
+import type { ProgressLine } from '../progress.ts'
 import { type Inputs, openInputs } from './open-input.ts'
 
 /** Enough to recognise a capture. */
@@ -20,7 +20,7 @@ const HEAD_BYTES = 24
 interface LookAheadOptions {
   /** Gets the names. */
   readonly topics: TopicIndex
-  readonly progress: Progress
+  readonly progress: ProgressLine
   readonly onFrame?: (frame: RecordFrame) => void
   /** Stops at the first input that is no capture. */
   readonly onlyCaptures?: boolean

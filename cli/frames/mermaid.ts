@@ -17,7 +17,7 @@ import type { Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
 
 /** Labels need the bytes of their frames, but which frames get an arrow is known only at the end. */
-const MAX_KEPT_BYTES = 256 << 20
+const MAX_BUFFERED_BYTES = 256 << 20
 
 export class MermaidDiagram {
   readonly #analysis: ConversationAnalysis
@@ -30,14 +30,14 @@ export class MermaidDiagram {
   }
 
   /** Takes every frame. */
-  readonly take: FrameSink = (index, bytes, gaps) => this.#analysis.search(index, bytes, gaps)
+  readonly addFrame: FrameSink = (index, bytes, gaps) => this.#analysis.search(index, bytes, gaps)
 
   /** Takes the exchanges that match. */
-  readonly add = ({ request, response, bytes }: Exchange): void => {
+  readonly addExchange = ({ request, response, bytes }: Exchange): void => {
     const frames = [request, response].filter((frame) => frame >= 0)
     this.#exchanges.push(frames[0]!)
     for (const [i, own] of bytes().entries())
-      if ((this.#size += own.length) <= MAX_KEPT_BYTES) this.#bytes.set(frames[i]!, own)
+      if ((this.#size += own.length) <= MAX_BUFFERED_BYTES) this.#bytes.set(frames[i]!, own)
   }
 
   /** Rejects with UsageError if it is too long. */
@@ -56,7 +56,7 @@ export class MermaidDiagram {
         `the diagram would have ${formatNumber(length)} steps, and the limit is ${MAX_EXPORTED_ROWS}: narrow it with --filter, such as 'group=shop' or 'time>2s time<5s'`,
       )
     if (length === 0) io.note('There are no requests or responses to draw.')
-    if (this.#size > MAX_KEPT_BYTES) io.note('The frames are too large to keep, so later arrows lack their values.')
+    if (this.#size > MAX_BUFFERED_BYTES) io.note('The frames are too large to keep, so later arrows lack their values.')
     const rows = describeRows(sequence, 0, length, (frame) => this.#bytes.get(frame))
     await io.write(formatMermaid(withUsedLanes({ lanes: sequence.lanes.shown, rows })))
   }

@@ -2,7 +2,7 @@
 import type { Decryption, FrameList, ReadOptions, SourceInput } from '../../codec/index.ts'
 import { decompressFile, InputSequence, orderInputs, storedKind, topicIndexOf, visibleText } from '../../codec/index.ts'
 import type { Io } from '../io.ts'
-import type { Progress } from '../progress.ts'
+import type { ProgressLine } from '../progress.ts'
 import { UsageError } from '../usage-error.ts'
 import { describeWrongNames } from './topic-names.ts'
 
@@ -26,7 +26,7 @@ export interface Inputs {
   readonly opened?: readonly Pick<SourceInput, 'name' | 'chunks'>[]
 }
 
-interface OpenOptions {
+interface OpenInputsOptions {
   readonly note: Io['note']
   /** Called if the compression is truncated or corrupt. */
   readonly onDamage?: () => void
@@ -36,7 +36,7 @@ interface OpenOptions {
 export async function* openInputs(
   inputs: Inputs,
   io: Io,
-  { note, onDamage }: OpenOptions,
+  { note, onDamage }: OpenInputsOptions,
 ): AsyncGenerator<SourceInput> {
   const { names, keyLogs, opened } = inputs
   const follow = (name: string, chunks: SourceInput['chunks']) =>
@@ -71,7 +71,7 @@ async function* followKeyLogs(chunks: SourceInput['chunks'], { keyLogs, tls }: I
 }
 
 interface ReadInputsOptions extends Pick<ReadOptions, 'sink' | 'onClose'> {
-  readonly progress: Progress
+  readonly progress: ProgressLine
   /** Prints no notes, because a later pass will. */
   readonly isQuiet?: boolean
   /** Wraps the chunks of each input, to print between them. */

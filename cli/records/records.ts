@@ -29,7 +29,7 @@ import { FILTER_HELP, filterOption } from '../frames/writer-options.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
 import { NODE_DECOMPRESSORS } from '../node-engines.ts'
-import { Progress } from '../progress.ts'
+import { ProgressLine } from '../progress.ts'
 import { openSchemas, SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 
@@ -83,7 +83,7 @@ async function records(args: Arguments, io: Io): Promise<number> {
   const supply = await openSchemas(args, io)
   const inputs = await resolveInputs(inputOptions(args), io)
   await loadCodecs()
-  const progress = new Progress(io)
+  const progress = new ProgressLine(io)
   const list = new FrameList()
   const topics = topicIndexOf(list)
   const reader = new RecordReader({
@@ -127,7 +127,7 @@ interface PrinterOptions {
   readonly format: RecordFormat
   readonly filter: Filter
   readonly supply: SchemaSupply
-  readonly progress: Progress
+  readonly progress: ProgressLine
   readonly io: Io
 }
 

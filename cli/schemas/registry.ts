@@ -25,7 +25,7 @@ interface Fetched {
   readonly doubt?: string | undefined
 }
 
-interface Source {
+interface SchemaLookup {
   readonly root: Fetched
   readonly fetchReference: (reference: Reference) => Promise<Fetched>
 }
@@ -67,7 +67,7 @@ export class Registry {
   }
 
   /** An id is unique only within a context. The server finds the context by the subject. */
-  async #fetchConfluent(id: number | string, subject: string): Promise<Source> {
+  async #fetchConfluent(id: number | string, subject: string): Promise<SchemaLookup> {
     const fetchReference = async ({ subject: name, version }: Reference): Promise<Fetched> => {
       const path = `subjects/${encodeURIComponent(name)}/versions/${version}`
       // Old records keep the ids of schemas whose references are soft-deleted.
@@ -121,7 +121,7 @@ export class Registry {
   }
 
   /** Confluent's API on Apicurio takes content ids, unless its legacy id mode is on. */
-  async #fetchGlobal(id: number | string): Promise<Source> {
+  async #fetchGlobal(id: number | string): Promise<SchemaLookup> {
     for (const api of APICURIO_API.test(this.url) ? (['v3', 'v2'] as const) : []) {
       const base = this.url.replace(APICURIO_API, `/apis/registry/${api}`)
       const root = await orMissing(this.#getArtifact(base, `ids/globalIds/${id}`, ''))

@@ -2,8 +2,8 @@
 import { flagOption, integerOption, textOption } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
 import type { Io } from '../io.ts'
-import { addressText } from '../broker/broker-link.ts'
-import { brokerNamed } from '../tap/tap-options.ts'
+import { formatBrokerAddress } from '../broker/broker-link.ts'
+import { parseBrokerAddress } from '../tap/tap-options.ts'
 import { CERTIFICATE_HELP, checkTlsFiles, readTlsOptions, TLS_OPTIONS } from '../broker/tls-options.ts'
 import { UsageError } from '../usage-error.ts'
 import { type CommandConfig, readCommandConfig } from './command-config.ts'
@@ -44,9 +44,9 @@ export async function readBrokerOptions(args: Arguments, io: Io): Promise<Sender
   const [named, alias] = [textOption(args, 'broker'), textOption(args, 'bootstrap-server')]
   if (named !== undefined && alias !== undefined)
     throw new UsageError('--bootstrap-server is an alias of --broker: give only one')
-  const [broker, ...others] = (named ?? alias)?.split(',').map(brokerNamed) ?? []
+  const [broker, ...others] = (named ?? alias)?.split(',').map(parseBrokerAddress) ?? []
   if (!broker) throw new UsageError('--broker HOST:PORT is missing')
-  if (others.length > 0) io.note(`Using only the first broker, ${addressText(broker)}. --node chooses another.`)
+  if (others.length > 0) io.note(`Using only the first broker, ${formatBrokerAddress(broker)}. --node chooses another.`)
   const flags = await readTlsOptions(args, io)
   const file = textOption(args, 'command-config')
   const config = file === undefined ? { tls: flags } : await readCommandConfig(file, flags, io)

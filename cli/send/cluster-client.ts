@@ -1,7 +1,7 @@
 /** Connects and logs in to the given broker or to a node of its metadata, and looks up what the cluster has. */
 import { API, ERROR, errorName, quotedText } from '../../codec/index.ts'
 import type { BrokerAddress, Cluster, ClusterNode, Misrouting, StructValue, SupportedApi } from '../../codec/index.ts'
-import { addressText } from '../broker/broker-link.ts'
+import { formatBrokerAddress } from '../broker/broker-link.ts'
 import { BrokerConnection, type ConnectionOptions, SendError } from './connection.ts'
 import { authenticate, type Credentials } from './sasl.ts'
 
@@ -25,7 +25,7 @@ interface Metadata {
 
 type Coordinator = Node & { readonly errorCode: number }
 
-const toClusterNode = (node: Node): ClusterNode => ({ nodeId: node.nodeId, address: addressText(node) })
+const toClusterNode = (node: Node): ClusterNode => ({ nodeId: node.nodeId, address: formatBrokerAddress(node) })
 
 /** A node is always named by its id; undefined is the given broker. All methods reject with SendError. */
 export class ClusterClient {
@@ -109,7 +109,7 @@ export class ClusterClient {
     const isWanted = ({ nodeId }: Node): boolean => nodeId === wanted
     const node = this.#nodes.find(isWanted) ?? (await this.#fetchMetadata(false, signal)).brokers.find(isWanted)
     if (node) return node
-    const known = this.#nodes.map((one) => `${one.nodeId} (${addressText(one)})`).join(', ')
+    const known = this.#nodes.map((one) => `${one.nodeId} (${formatBrokerAddress(one)})`).join(', ')
     throw new SendError('refused', `The cluster has no node ${wanted}, only ${known}.`)
   }
 

@@ -3,8 +3,8 @@ import type { Socket } from 'node:net'
 import { API, apiName, decodeFrame, encodeFrame, formatSize, getApi, partOf } from '../../codec/index.ts'
 import type { BrokerAddress, SendFailure, StructValue, SupportedApi } from '../../codec/index.ts'
 import { plainBytes } from '../io.ts'
-import { addressText, connectTo, type TlsOptions } from '../broker/broker-link.ts'
-import { reasonOf } from '../tap/forward/remarks.ts'
+import { formatBrokerAddress, connectTo, type TlsOptions } from '../broker/broker-link.ts'
+import { describeSocketError } from '../tap/forward/remarks.ts'
 import type { ConnectionWatcher, TapWatcher } from '../tap/tap-watcher.ts'
 
 /** Its message can reach the page, so it never has credentials. */
@@ -56,7 +56,7 @@ export class BrokerConnection {
 
   /** Rejects with SendError. */
   static async open(broker: BrokerAddress, options: ConnectionOptions, signal: AbortSignal): Promise<BrokerConnection> {
-    const address = addressText(broker)
+    const address = formatBrokerAddress(broker)
     let connecting: Socket | undefined
     const cancel = (): unknown => connecting?.destroy()
     const timeOut = (): unknown => connecting?.destroy(new Error(`timed out after ${options.timeoutMs / 1000} s`))
@@ -70,7 +70,7 @@ export class BrokerConnection {
         options,
       )
     } catch (error) {
-      throw new SendError('unreachable', `Cannot connect to ${address}: ${reasonOf(error, options.tls)}.`)
+      throw new SendError('unreachable', `Cannot connect to ${address}: ${describeSocketError(error, options.tls)}.`)
     } finally {
       clearTimeout(timer)
       signal.removeEventListener('abort', cancel)
@@ -95,7 +95,7 @@ export class BrokerConnection {
   /** Records the traffic from now on. Called after the login, so that credentials are in no recording. */
   record(recorder: TapWatcher): void {
     const { localAddress: host = '', localPort: port = 0 } = this.#socket
-    this.#watcher = recorder.connected({ client: addressText({ host, port }), broker: this.address })
+    this.#watcher = recorder.connected({ client: formatBrokerAddress({ host, port }), broker: this.address })
   }
 
   /**
@@ -191,7 +191,7 @@ export class BrokerConnection {
     this.#watcher?.closing?.('broker', error !== undefined)
     // In TLS 1.3, a rejected client certificate shows only after the handshake.
     if (error?.code?.startsWith('ERR_SSL'))
-      this.#fail('unreachable', `Cannot connect to ${this.address}: ${reasonOf(error, this.#options.tls)}.`)
+      this.#fail('unreachable', `Cannot connect to ${this.address}: ${describeSocketError(error, this.#options.tls)}.`)
     else this.#fail('closed', `${this.address} closed the connection ${this.#progress()}.`)
   }
 

@@ -13,17 +13,17 @@ import {
   toKafkaJson,
 } from '../../codec/index.ts'
 import type { FoundFrame, InputForm } from '../../codec/index.ts'
-import { apiNamed, fileOf, textOption } from '../arguments.ts'
+import { findApi, fileArgument, textOption } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
 import { formOptions, readFrames } from '../decode/read-frames.ts'
-import { type BodyDocument, parseFrameHex, readDocuments } from '../encode/documents.ts'
+import { type BodyDocument, parseFrameHex, readJsonDocuments } from '../encode/documents.ts'
 import { encodeDocument, type EncodeOptions } from '../encode/encode-document.ts'
 import { readEncodeOptions } from '../encode/encode.ts'
 import type { Inputs } from '../frames/open-input.ts'
 import { inputOptions, resolveInputs } from '../frames/tls-keys.ts'
 import { openInput, readAtMost } from '../input.ts'
 import { type Io, plainBytes } from '../io.ts'
-import { Progress } from '../progress.ts'
+import { ProgressLine } from '../progress.ts'
 import { UsageError } from '../usage-error.ts'
 
 /** All of it is checked before anything is sent, so it is in memory. */
@@ -48,13 +48,13 @@ type Frame = InputRequest | 'response'
 /** Throws InputError unless every request is in the input with its real bytes. */
 export async function readRequests(args: Arguments, io: Io): Promise<InputRequest[]> {
   const options = readEncodeOptions(args)
-  if (options.side === 'response' || (options.api !== undefined && apiNamed(options.api).side === 'response'))
+  if (options.side === 'response' || (options.api !== undefined && findApi(options.api).side === 'response'))
     throw new UsageError('only requests can be sent')
   const form = textOption(args, 'form')
-  const progress = new Progress(io)
+  const progress = new ProgressLine(io)
   // Further files can be key logs.
   const inputs = await resolveInputs(inputOptions(args), io)
-  const input = await openInput(fileOf({ positionals: inputs.names }), io, progress, form === 'binary')
+  const input = await openInput(fileArgument({ positionals: inputs.names }), io, progress, form === 'binary')
   const bytes = await readAtMost(input.chunks, MAX_INPUT_BYTES, 'The input')
   progress.clear()
   if (input.isDamaged()) throw new InputError('Nothing was sent, because the file is damaged.')
@@ -102,7 +102,7 @@ function hasBodies(text: string, { api }: EncodeOptions): boolean {
 }
 
 async function* encodeBodies(text: string, options: EncodeOptions, io: Io): AsyncGenerator<Frame> {
-  for await (const { documents } of readDocuments(Readable.from([text])))
+  for await (const { documents } of readJsonDocuments(Readable.from([text])))
     for (const document of documents) {
       if (document.side === 'response') yield 'response'
       else if (document.kind === 'body') yield { bytes: encodeRequest(document, options, io) }

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { encodeRecords, type StructValue, utf8Encode } from '../../codec/index.ts'
 import { runWith } from '../testing/fake-io.ts'
 import type { Io } from '../io.ts'
-import { brokerNamed } from '../tap/tap-options.ts'
+import { parseBrokerAddress } from '../tap/tap-options.ts'
 import { TappedConversation } from '../tap/tapped-conversation.ts'
 import { requestOf, type ScriptedBroker, startScriptedBroker } from '../testing/scripted-broker.ts'
 import { Sender } from './sender.ts'
@@ -133,7 +133,7 @@ describe('a failure', () => {
   })
 
   it('can be a timeout of the response or of connecting', async () => {
-    const options = { broker: brokerNamed(broker.address), allowsWrites: false, timeoutMs: 1e6 }
+    const options = { broker: parseBrokerAddress(broker.address), allowsWrites: false, timeoutMs: 1e6 }
     const [sender, { signal }] = [new Sender(options), new AbortController()]
     await sender.send(REQUEST, undefined, signal)
     // Only once connected, which can take longer on a slow machine.
@@ -166,7 +166,12 @@ it('expects no response to acks=0, and explains a close', async () => {
   const { status, out, notes } = await send(produce, '--allow-writes')
   expect([status, out, notes]).toEqual([0, '', expect.stringContaining('With acks=0 there is no response')])
   broker.respond = closeConnection
-  const sender = new Sender({ broker: brokerNamed(broker.address), allowsWrites: true, timeoutMs: 1e6, silenceMs: 1e6 })
+  const sender = new Sender({
+    broker: parseBrokerAddress(broker.address),
+    allowsWrites: true,
+    timeoutMs: 1e6,
+    silenceMs: 1e6,
+  })
   expect((await sender.send(produce, undefined, new AbortController().signal)).message).toContain('Set Acks to 1')
 })
 
@@ -197,7 +202,10 @@ it('offers the coordinator without retrying, and knows only the nodes of the met
 
 it('records the latency that it reports', async () => {
   const conversation = new TappedConversation({ keep: 1e6, showSecrets: false, note: () => undefined })
-  const sender = new Sender({ broker: brokerNamed(broker.address), allowsWrites: false, timeoutMs: 1e6 }, conversation)
+  const sender = new Sender(
+    { broker: parseBrokerAddress(broker.address), allowsWrites: false, timeoutMs: 1e6 },
+    conversation,
+  )
   const { response } = await sender.send(REQUEST, undefined, new AbortController().signal)
   sender.close()
   const { list } = conversation

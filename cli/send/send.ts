@@ -13,11 +13,11 @@ import type { Arguments, Command } from '../command.ts'
 import { decodeFrames } from '../decode/decode-frames.ts'
 import { PRINT_HELP } from '../decode/decode-help.ts'
 import { PRINT_OPTIONS, printFrames } from '../decode/decode.ts'
-import { type InputSummary, READ_OPTIONS, type ReadFrames } from '../decode/read-frames.ts'
+import { type InputStatus, READ_OPTIONS, type ReadFrames } from '../decode/read-frames.ts'
 import { KEYLOG_HELP } from '../frames/tls-keys.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
-import { Progress } from '../progress.ts'
+import { ProgressLine } from '../progress.ts'
 import { openSchemas, SCHEMA_HELP } from '../schemas/schema-options.ts'
 import { BROKER_HELP, BROKER_OPTIONS, readBrokerOptions } from './broker-options.ts'
 import { type InputRequest, readRequests } from './read-requests.ts'
@@ -97,7 +97,7 @@ async function startSending(args: Arguments, io: Io, reporter: Reporter): Promis
     if (refusal !== undefined) throw new InputError(`Nothing was sent. ${label(index, requests)}${refusal}`)
   }
   const count = requests.length === 1 ? 1 : undefined
-  const found: InputSummary = {
+  const found: InputStatus = {
     form: 'binary',
     count,
     skipped: [],
@@ -110,7 +110,7 @@ async function startSending(args: Arguments, io: Io, reporter: Reporter): Promis
     found.isIncomplete = true
     reporter.note(message)
   }
-  const progress = new Progress(io)
+  const progress = new ProgressLine(io)
   const frames = sendAll(requests, options, { ...reporter, stopped: io.stopped }, fail)
   return { found, progress, frames: decodeFrames({ count, frames }, {}, progress, { ...decoding, onLimit: fail }) }
 }

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { API } from '../../codec/index.ts'
 import { requestOf, startScriptedBroker } from '../testing/scripted-broker.ts'
 import { servePage } from '../server/page-server.ts'
-import { brokerNamed } from '../tap/tap-options.ts'
+import { parseBrokerAddress } from '../tap/tap-options.ts'
 import { startBrokerSession } from './broker-session.ts'
 
 const REQUEST = requestOf('DescribeGroups', 0, { groups: ['billing'] })
@@ -14,7 +14,7 @@ async function start() {
   const broker = await startScriptedBroker()
   const credentials = { mechanism: 'PLAIN', username: 'private-name', password: 'private-password' } as const
   const session = startBrokerSession(
-    { broker: brokerNamed(broker.address), allowsWrites: false, timeoutMs: 1e6, credentials },
+    { broker: parseBrokerAddress(broker.address), allowsWrites: false, timeoutMs: 1e6, credentials },
     () => undefined,
   )
   const page = await servePage({ site: '', port: 0, secret: 'token', query: 'broker', routes: session.routes })
@@ -24,7 +24,7 @@ async function start() {
   })
   const call = async (route: string, body?: Buffer, headers = {}, signal?: AbortSignal) => {
     const options = { method: body ? 'POST' : 'GET', headers: { 'x-wirescope-secret': 'token', ...headers }, signal }
-    const [response] = (await once(request(new URL(`live/${route}`, page.address), options).end(body), 'response')) as [
+    const [response] = (await once(request(new URL(`live/${route}`, page.url), options).end(body), 'response')) as [
       IncomingMessage,
     ]
     return `${response.statusCode} ${await text(response)}`

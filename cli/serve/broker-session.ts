@@ -6,8 +6,8 @@ import { readAtMost } from '../input.ts'
 import type { Io } from '../io.ts'
 import { SendError } from '../send/connection.ts'
 import { orError, Sender, type SenderOptions } from '../send/sender.ts'
-import { addressText } from '../broker/broker-link.ts'
-import type { Route, Routes } from '../server/page-server.ts'
+import { formatBrokerAddress } from '../broker/broker-link.ts'
+import type { RouteHandler, Routes } from '../server/page-server.ts'
 import { tapRoutes } from '../tap/page/tap-page.ts'
 import { TappedConversation } from '../tap/tapped-conversation.ts'
 
@@ -19,7 +19,7 @@ export interface BrokerSession {
 }
 
 export function startBrokerSession(options: SenderOptions, note: Io['note']): BrokerSession {
-  const address = addressText(options.broker)
+  const address = formatBrokerAddress(options.broker)
   const keep = MAX_CONVERSATION_BYTES
   const conversation = new TappedConversation({ keep, showSecrets: false, note })
   const sender = new Sender(options, conversation)
@@ -47,7 +47,7 @@ export function startBrokerSession(options: SenderOptions, note: Io['note']): Br
   }
   return {
     routes: {
-      ...tapRoutes({ kept: conversation.kept, tap: { address, brokers: [address], keep } }),
+      ...tapRoutes({ buffer: conversation.buffer, tap: { address, brokers: [address], keep } }),
       'GET /live/cluster': jsonRoute(() => cluster),
       'POST /live/cluster': jsonRoute((response) => (cluster = lookUp(nodeOf(response)))),
       'POST /live/send': jsonRoute(send),
@@ -55,7 +55,7 @@ export function startBrokerSession(options: SenderOptions, note: Io['note']): Br
     close: () => {
       stop.abort()
       sender.close()
-      conversation.kept.end()
+      conversation.buffer.end()
     },
   }
 }
@@ -65,7 +65,7 @@ async function describeCluster(
   nodeId: number | undefined,
   signal: AbortSignal,
 ): Promise<Cluster> {
-  const given = { address: addressText(options.broker), allowsWrites: options.allowsWrites, nodeId, apis: [] }
+  const given = { address: formatBrokerAddress(options.broker), allowsWrites: options.allowsWrites, nodeId, apis: [] }
   const metadata = await orError(cluster.describe(signal))
   if (metadata instanceof SendError) return { ...given, nodes: [], topics: [], error: metadata.message }
   const apis = await orError(cluster.listApis(nodeId, signal))
@@ -79,7 +79,7 @@ function nodeOf({ req }: ServerResponse): number | undefined {
 }
 
 const jsonRoute =
-  (produce: (response: ServerResponse) => Promise<unknown>): Route =>
+  (produce: (response: ServerResponse) => Promise<unknown>): RouteHandler =>
   async (response) => {
     const json = JSON.stringify(await produce(response))
     response.writeHead(200, { 'content-type': 'application/json' }).end(json)

@@ -80,8 +80,8 @@ describe('wirescope serve', () => {
 
   it('keeps the token off the command line of the browser', async () => {
     const opened: string[] = []
-    const openAddress = (url: string) => Promise.resolve(opened.push(url) > 0)
-    const { token } = await serve([file('x.pcap'), '--open'], { openAddress })
+    const openUrl = (url: string) => Promise.resolve(opened.push(url) > 0)
+    const { token } = await serve([file('x.pcap'), '--open'], { openUrl: openUrl })
     expect(opened).toEqual([expect.not.stringContaining(token)])
     const { headers } = await fetch(opened[0]!, { redirect: 'manual' })
     expect(headers.get('location')).toBe(`/?serve#secret=${token}`)

@@ -11,13 +11,13 @@ import { inputOptions, KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../fram
 import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
-import { Progress } from '../progress.ts'
+import { ProgressLine } from '../progress.ts'
 import { readWithSchemas } from '../schemas/read-with-schemas.ts'
 import { openSchemas, SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { BROKER_HELP, BROKER_OPTIONS, hasBrokerOptions, readBrokerOptions } from '../send/broker-options.ts'
 import { openPage } from '../tap/page/open-page.ts'
-import { newSecret, type Page, type PageOptions, type Route, type Routes } from '../server/page-server.ts'
+import { newSecret, type Page, type PageOptions, type RouteHandler, type Routes } from '../server/page-server.ts'
 import { UsageError } from '../usage-error.ts'
 import { startBrokerSession } from './broker-session.ts'
 
@@ -115,7 +115,7 @@ function firstPage(hasFiles: boolean, hasSchemas: boolean, hasBroker: boolean): 
 function fetchSchemas(files: readonly ServedFile[], inputs: Inputs, supply: SchemaSupply, io: Io): Promise<void> {
   const opened = files.map(({ name, read }) => ({ name, chunks: read() }))
   return readWithSchemas(supply, { ...inputs, opened }, new FrameList(), io, {
-    progress: new Progress(io),
+    progress: new ProgressLine(io),
     isQuiet: true,
   })
 }
@@ -141,7 +141,7 @@ function readPipe(path: string, label: string, io: Io): Promise<Uint8Array> {
 /** Files are requested by index, so no part of a URL ever becomes a path. */
 function fileRoutes(files: readonly ServedFile[], { topicNames }: Inputs): Routes {
   const json =
-    (value: unknown): Route =>
+    (value: unknown): RouteHandler =>
     (response) =>
       void response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(value))
   return {
@@ -151,7 +151,7 @@ function fileRoutes(files: readonly ServedFile[], { topicNames }: Inputs): Route
   }
 }
 
-function fileRoute(file: ServedFile): Route {
+function fileRoute(file: ServedFile): RouteHandler {
   return async (response) => {
     // Reads before the status is sent: the file may have been deleted since the start.
     const { chunks } = await peek(file.read(), 1)

@@ -19,11 +19,17 @@ beforeAll(async () => {
   await writeFile(join(site, 'index.html'), 'the page')
   await writeFile(join(site, 'main.js'), 'the script')
   const tap = { address: '127.0.0.1:9092', brokers: ['kåfka-1:9092'], keep: 1 << 20 }
-  page = await servePage({ site, port: 0, secret, query: 'live', routes: tapRoutes({ kept: conversation.kept, tap }) })
-  port = Number(new URL(page.address).port)
+  page = await servePage({
+    site,
+    port: 0,
+    secret,
+    query: 'live',
+    routes: tapRoutes({ buffer: conversation.buffer, tap }),
+  })
+  port = Number(new URL(page.url).port)
 })
 afterAll(async () => {
-  conversation.kept.end()
+  conversation.buffer.end()
   await page.close()
   await rm(site, { recursive: true })
 })
@@ -77,7 +83,7 @@ describe('the server of the page', () => {
         const answer = await ask(path, { ...own(), ...headers }, method)
         expect([answer.status, answer.text], `${path} ${JSON.stringify(headers)}`).toEqual([403, ''])
       }
-    expect(conversation.kept.cleared).toBe(0)
+    expect(conversation.buffer.cleared).toBe(0)
   })
 
   it('gives its files to no other host name, which could be a rebound one', async () => {
@@ -117,7 +123,7 @@ describe('the server of the page', () => {
   })
 
   it('leads a browser to the page once, without the secret in the address that others can see', async () => {
-    const ticket = page.ticket()
+    const ticket = page.createOneTimeUrl()
     expect(ticket).not.toContain(secret)
     const { pathname } = new URL(ticket)
     expect(await ask(pathname, { host: 'evil.example' })).toMatchObject({ status: 403 })
@@ -135,7 +141,7 @@ describe('the server of the page', () => {
     send(1)
     expect(await ask('/live/clear', own(), 'POST')).toMatchObject({ status: 204, text: '' })
     send(2)
-    const answer = await fetch(new URL('/live/frames', page.address), { headers: { 'x-wirescope-secret': secret } })
+    const answer = await fetch(new URL('/live/frames', page.url), { headers: { 'x-wirescope-secret': secret } })
     expect(JSON.parse(answer.headers.get('x-wirescope-tap')!)).toEqual({
       ...{ address: '127.0.0.1:9092', brokers: ['kåfka-1:9092'], keep: 1 << 20, dropped: 0 },
       since: Math.round(conversation.list.start / 1000),
@@ -151,7 +157,7 @@ describe('the server of the page', () => {
         else {
           conversation.remark('kafka-2:9092 refused the connection.')
           connection.closed()
-          conversation.kept.end()
+          conversation.buffer.end()
         }
       },
     })

@@ -6,13 +6,13 @@
 import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { filesOf } from './static-server.mjs'
+import { createFileHandler } from './static-server.mjs'
 import { node } from '../node-modules.ts'
 
-export type Route = (response: ServerResponse) => void | Promise<void>
+export type RouteHandler = (response: ServerResponse) => void | Promise<void>
 
 /** By method and path. Everything under /live/ needs the token. */
-export type Routes = Readonly<Record<string, Route>>
+export type Routes = Readonly<Record<string, RouteHandler>>
 
 export interface PageOptions {
   /** The folder of the built site. */
@@ -29,19 +29,19 @@ export interface PageOptions {
 
 export interface Page {
   /** The page's URL, with the token. */
-  readonly address: string
+  readonly url: string
   /**
    * A single-use URL that redirects to the page. The browser gets this one, because other users can see its arguments.
    */
-  readonly ticket: () => string
+  readonly createOneTimeUrl: () => string
   /** Resolves when open pages have received the buffered frames, or after a timeout. */
   readonly close: () => Promise<void>
 }
 
 /** How long open pages get to receive the last frames. */
-const MOST_WAIT = 500
+const CLOSE_TIMEOUT_MS = 500
 
-const SAFE: Readonly<Record<string, string>> = {
+const SECURITY_HEADERS: Readonly<Record<string, string>> = {
   'x-frame-options': 'DENY',
   'content-security-policy': "frame-ancestors 'none'",
   'referrer-policy': 'no-referrer',
@@ -59,13 +59,13 @@ export async function servePage({
   path: firstPath = '/',
   routes,
 }: PageOptions): Promise<Page> {
-  const files = filesOf(site, { page: 'index.html', headers: SAFE })
-  const tickets = new Set<string>()
+  const files = createFileHandler(site, { page: 'index.html', headers: SECURITY_HEADERS })
+  const oneTimePaths = new Set<string>()
   const server = node.http.createServer((request, response) => {
     const host = request.headers.host ?? ''
     const [path = ''] = (request.url ?? '').split('?')
     if (!hosts.includes(host)) refuse(response)
-    else if (tickets.delete(path)) response.writeHead(302, { ...SAFE, ...NEVER_KEPT, location: place }).end()
+    else if (oneTimePaths.delete(path)) response.writeHead(302, { ...SECURITY_HEADERS, ...NO_STORE, location }).end()
     else if (!path.startsWith('/live/')) files(request, response)
     else if (isFromPage(request, host, secret)) void respond(response, routes[`${request.method ?? ''} ${path}`])
     else refuse(response)
@@ -73,27 +73,27 @@ export async function servePage({
   await once(server.listen(port, '127.0.0.1'), 'listening')
   const { port: own } = server.address() as AddressInfo
   const hosts = hostsOf(own)
-  const place = query === undefined ? '/' : `${firstPath}?${query}#secret=${secret}`
+  const location = query === undefined ? '/' : `${firstPath}?${query}#secret=${secret}`
 
   return {
-    address: `http://${hosts[0]!}${place}`,
-    ticket: () => {
+    url: `http://${hosts[0]!}${location}`,
+    createOneTimeUrl: () => {
       const path = `/open/${newSecret()}`
-      tickets.add(path)
+      oneTimePaths.add(path)
       return `http://${hosts[0]!}${path}`
     },
     close: async () => {
       const closed = once(server, 'close')
       server.close()
-      const late = setTimeout(() => server.closeAllConnections(), MOST_WAIT)
+      const timer = setTimeout(() => server.closeAllConnections(), CLOSE_TIMEOUT_MS)
       await closed
-      clearTimeout(late)
+      clearTimeout(timer)
     },
   }
 }
 
-async function respond(response: ServerResponse, route: Route | undefined): Promise<void> {
-  for (const [name, value] of Object.entries({ ...SAFE, ...NEVER_KEPT })) response.setHeader(name, value)
+async function respond(response: ServerResponse, route: RouteHandler | undefined): Promise<void> {
+  for (const [name, value] of Object.entries({ ...SECURITY_HEADERS, ...NO_STORE })) response.setHeader(name, value)
   try {
     if (route) await route(response)
     else response.writeHead(404).end()
@@ -110,9 +110,10 @@ export const hostsOf = (port: number): string[] =>
 
 export const newSecret = (): string => node.crypto.randomBytes(24).toString('base64url')
 
-const NEVER_KEPT = { 'cache-control': 'no-store' }
+const NO_STORE = { 'cache-control': 'no-store' }
 
-const refuse = (response: ServerResponse): void => void response.writeHead(403, { ...SAFE, ...NEVER_KEPT }).end()
+const refuse = (response: ServerResponse): void =>
+  void response.writeHead(403, { ...SECURITY_HEADERS, ...NO_STORE }).end()
 
 /** Browsers send Origin with each request that can change something, and Sec-Fetch-Site with all of them. */
 function isFromPage({ headers }: IncomingMessage, host: string, secret: string): boolean {

@@ -42,7 +42,7 @@ export function createStaticServer(folder, mount = '/') {
   // A frame with a sandbox has no origin, and an embed in it loads its scripts from here.
   /** @type {typeof import('node:http')} */
   const { createServer } = load('node:http')
-  return createServer(filesOf(folder, { mount, headers: { 'access-control-allow-origin': '*' } }))
+  return createServer(createFileHandler(folder, { mount, headers: { 'access-control-allow-origin': '*' } }))
 }
 
 /**
@@ -54,7 +54,7 @@ export function createStaticServer(folder, mount = '/') {
  * @param {Readonly<Record<string, string>>} [options.headers] sent with each response
  * @returns {import('node:http').RequestListener}
  */
-export function filesOf(folder, { mount = '/', page, headers = {} }) {
+export function createFileHandler(folder, { mount = '/', page, headers = {} }) {
   const root = resolve(folder)
   return (request, response) => {
     if (request.method !== 'GET' && request.method !== 'HEAD') {
@@ -62,10 +62,10 @@ export function filesOf(folder, { mount = '/', page, headers = {} }) {
       return
     }
     const zipped = /\bgzip\b/.test(String(request.headers['accept-encoding']))
-    const address = request.url ?? '/'
-    answer(root, mount, address)
+    const url = request.url ?? '/'
+    findReply(root, mount, url)
       .then(async (reply) => {
-        const isPage = page !== undefined && reply.status === 404 && extname(address.split('?')[0] ?? '') === ''
+        const isPage = page !== undefined && reply.status === 404 && extname(url.split('?')[0] ?? '') === ''
         return (isPage ? await fileReply(200, join(root, page)) : undefined) ?? reply
       })
       .then((reply) => (zipped ? compress(reply) : reply))
@@ -85,9 +85,9 @@ export function filesOf(folder, { mount = '/', page, headers = {} }) {
  * @property {Buffer} [body] what is sent in place of the file
  */
 
-/** @param {string} root @param {string} mount @param {string} address @returns {Promise<Reply>} */
-async function answer(root, mount, address) {
-  const [rawPath = '/', ...query] = address.split('?')
+/** @param {string} root @param {string} mount @param {string} url @returns {Promise<Reply>} */
+async function findReply(root, mount, url) {
+  const [rawPath = '/', ...query] = url.split('?')
   const path = readPath(rawPath)
   if (path === undefined) return { status: 400, headers: {} }
   if (`${path}/` === mount) return redirect(mount, query)

@@ -7,10 +7,10 @@ import { FrameList, readConversation } from '../../codec/index.ts'
 import type { Io } from '../io.ts'
 import { UsageError } from '../usage-error.ts'
 import type { TapOptions } from './forward/tap.ts'
-import { brokerNamed } from './tap-options.ts'
+import { parseBrokerAddress } from './tap-options.ts'
 import { node } from '../node-modules.ts'
 
-interface Recorded {
+interface RecordedFrame {
   readonly connection: number
   readonly isResponse: boolean
   /** Milliseconds since the start of its file. */
@@ -19,11 +19,11 @@ interface Recorded {
 }
 
 /** Both ends of a connection through the tap. */
-interface Ends {
+interface SocketPair {
   readonly client: Socket
   readonly broker: Socket
   /** Bytes of its requests so far. */
-  asked: number
+  requestBytes: number
 }
 
 export interface Example {
@@ -49,8 +49,8 @@ export async function openExample(io: Io): Promise<Example> {
       for (const socket of sockets) socket.destroy()
     },
     play: async (address, signal) => {
-      const { host, port } = brokerNamed(address)
-      const open = async (): Promise<Ends> => {
+      const { host, port } = parseBrokerAddress(address)
+      const open = async (): Promise<SocketPair> => {
         const accepted = once(server, 'connection', { signal })
         const client = node.net.connect({ host, port, noDelay: true })
         const [broker] = (await accepted) as [Socket]
@@ -58,16 +58,16 @@ export async function openExample(io: Io): Promise<Example> {
           sockets.add(socket.resume())
           socket.on('error', () => undefined).on('close', () => sockets.delete(socket))
         }
-        return { client, broker, asked: 0 }
+        return { client, broker, requestBytes: 0 }
       }
       for (const frames of recordings) await playOne(frames, open, signal)
     },
   }
 }
 
-async function read(file: string, io: Io): Promise<Recorded[]> {
+async function read(file: string, io: Io): Promise<RecordedFrame[]> {
   const list = new FrameList()
-  const frames: Recorded[] = []
+  const frames: RecordedFrame[] = []
   await readConversation({ name: basename(file), chunks: io.chunks(file) }, list, {
     sink: (index, bytes) => {
       const [connection, isResponse, time] = [list.connection(index), list.isResponse(index), list.time(index) / 1000]
@@ -77,16 +77,20 @@ async function read(file: string, io: Io): Promise<Recorded[]> {
   return frames
 }
 
-async function playOne(frames: readonly Recorded[], open: () => Promise<Ends>, signal: AbortSignal): Promise<void> {
-  const connections = new Map<number, Ends>()
+async function playOne(
+  frames: readonly RecordedFrame[],
+  open: () => Promise<SocketPair>,
+  signal: AbortSignal,
+): Promise<void> {
+  const connections = new Map<number, SocketPair>()
   const started = performance.now()
   for (const { connection, isResponse, time, bytes } of frames) {
     await sleep(Math.max(0, started + time - performance.now()), undefined, { signal })
     const ends = connections.get(connection) ?? (await open())
     connections.set(connection, ends)
     // A response must not overtake its request.
-    while (isResponse && ends.broker.bytesRead < ends.asked) await once(ends.broker, 'data', { signal })
-    if (!isResponse) ends.asked += bytes.length
+    while (isResponse && ends.broker.bytesRead < ends.requestBytes) await once(ends.broker, 'data', { signal })
+    if (!isResponse) ends.requestBytes += bytes.length
     ;(isResponse ? ends.broker : ends.client).write(bytes)
   }
   for (const { client } of connections.values()) client.end()

@@ -2,13 +2,13 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { FrameList } from '../../codec/index.ts'
 import { runs } from '../../codec/testdata/runs.ts'
-import { KeptFrames } from './kept-frames.ts'
-import { readKept, type Step } from './read-kept.ts'
+import { FrameBuffer } from './kept-frames.ts'
+import { readBuffer, type BufferEntry } from './read-kept.ts'
 
 const LIMIT = 64 << 10
 
 /** Keeps one more frame, whose bytes say which one it is. */
-function add(kept: KeptFrames, size: number): void {
+function add(kept: FrameBuffer, size: number): void {
   const index = kept.list.add({
     ...{ connection: 0, isResponse: false, isComplete: true, time: 0, size, apiKey: 3, version: 0 },
     ...{ correlationId: 0, place: 0, mark: 0 },
@@ -17,14 +17,14 @@ function add(kept: KeptFrames, size: number): void {
 }
 
 /** A short text for each step; the bytes of frames have to be those that were added. */
-const textOf = (step: Step): string => {
+const textOf = (step: BufferEntry): string => {
   if ('lost' in step) return `lost ${String(step.lost)}`
   if (!('bytes' in step)) return step.remark!
   expect(step.bytes.every((byte) => byte === (step.index & 255))).toBe(true)
   return `frame ${String(step.index)}`
 }
 
-async function allOf(steps: AsyncIterable<readonly Step[]>): Promise<string[]> {
+async function allOf(steps: AsyncIterable<readonly BufferEntry[]>): Promise<string[]> {
   const all: string[] = []
   for await (const some of steps) all.push(...some.map(textOf))
   return all
@@ -35,14 +35,14 @@ describe('the frames that a tap keeps', () => {
     const sizes = fc.array(fc.oneof(fc.nat(300), fc.nat(9000)), { maxLength: 60 })
     await fc.assert(
       fc.asyncProperty(sizes, fc.nat(60), async (all, readsFrom) => {
-        const kept = new KeptFrames(new FrameList(), 1 << 20)
+        const kept = new FrameBuffer(new FrameList(), 1 << 20)
         const expected: string[] = []
-        const early = allOf(readKept(kept))
+        const early = allOf(readBuffer(kept))
         let late: Promise<string[]> | undefined
         for (const [i, size] of all.entries()) {
-          if (i === readsFrom) late = allOf(readKept(kept))
+          if (i === readsFrom) late = allOf(readBuffer(kept))
           if (size % 7 === 0) {
-            kept.tell({ remark: `remark ${String(i)}` })
+            kept.addEvent({ remark: `remark ${String(i)}` })
             expected.push(`remark ${String(i)}`)
           }
           add(kept, size)
@@ -58,7 +58,7 @@ describe('the frames that a tap keeps', () => {
   })
 
   it('are the newest ones, in limited memory', () => {
-    const kept = new KeptFrames(new FrameList(), LIMIT)
+    const kept = new FrameBuffer(new FrameList(), LIMIT)
     for (let i = 0; i < 130_000; i++) add(kept, 100)
     const count = kept.list.length - kept.first
     expect(count * 100).toBeGreaterThan(LIMIT / 2)
@@ -70,23 +70,23 @@ describe('the frames that a tap keeps', () => {
 
   it('keep the names of connections that are open, or that they came from', () => {
     const list = new FrameList()
-    const kept = new KeptFrames(list, LIMIT)
+    const kept = new FrameBuffer(list, LIMIT)
     const open = list.connect(['client:1', 'broker:1'])
     const names = (): readonly string[] => list.connections.map((one) => one.names[0])
-    kept.tell({ closed: list.connect(['client:2', 'broker:1']) })
+    kept.addEvent({ closed: list.connect(['client:2', 'broker:1']) })
     add(kept, 100)
     expect(names()).toEqual(['client:1', 'client:2'])
     for (let i = 0; i < 1000; i++) add(kept, 100)
-    kept.tell({ closed: list.connect(['client:3', 'broker:1']) })
+    kept.addEvent({ closed: list.connect(['client:3', 'broker:1']) })
     expect(names()).toEqual(['client:1', '', 'client:3'])
     expect(list.connections[0]).toBe(open)
   })
 
   it('lead a slow reader to newer frames, with the number of those between', async () => {
-    const kept = new KeptFrames(new FrameList(), LIMIT)
-    const reader = readKept(kept)
+    const kept = new FrameBuffer(new FrameList(), LIMIT)
+    const reader = readBuffer(kept)
     for (let i = 0; i < 10; i++) add(kept, 1000)
-    const { value: first } = (await reader.next()) as { value: readonly Step[] }
+    const { value: first } = (await reader.next()) as { value: readonly BufferEntry[] }
     expect(first.map(textOf)).toHaveLength(10)
     for (let i = 0; i < 1000; i++) add(kept, 1000)
     kept.end()
@@ -98,9 +98,9 @@ describe('the frames that a tap keeps', () => {
   })
 
   it('that were cleared do not go to pages, but still into the file', async () => {
-    const kept = new KeptFrames(new FrameList(), LIMIT)
+    const kept = new FrameBuffer(new FrameList(), LIMIT)
     for (let i = 0; i < 5; i++) add(kept, 10)
-    const readers = [readKept(kept, true), readKept(kept)]
+    const readers = [readBuffer(kept, true), readBuffer(kept)]
     kept.cleared = 3
     expect(kept.dropped).toBe(0)
     kept.end()

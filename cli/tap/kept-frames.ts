@@ -21,15 +21,15 @@ interface Block {
   readonly ends: number[]
 }
 
-const MOST_BLOCK = 1 << 20
+const MAX_BLOCK_BYTES = 1 << 20
 /** 40 bytes in the frame list, and 8 in `ends`. */
-const EACH = 48
+const FRAME_OVERHEAD_BYTES = 48
 /** Frames stay in the list after their bytes are dropped, because a request can still be waiting for its response. */
-const MOST_OPEN = 100_000
+const MIN_LISTED_FRAMES = 100_000
 /** Replaces each connection that ended before the oldest frame. */
 const FORGOTTEN: Connection = { index: -1, names: ['', ''] }
 
-export class KeptFrames {
+export class FrameBuffer {
   readonly list: FrameList
   /** Frames before this one were cleared: pages do not show them any more. */
   cleared = 0
@@ -45,7 +45,7 @@ export class KeptFrames {
   constructor(list: FrameList, limit: number) {
     this.list = list
     this.#limit = limit
-    this.#blockSize = Math.min(MOST_BLOCK, Math.ceil(limit / 16))
+    this.#blockSize = Math.min(MAX_BLOCK_BYTES, Math.ceil(limit / 16))
   }
 
   /** The oldest frame whose bytes are kept. */
@@ -71,12 +71,12 @@ export class KeptFrames {
     }
     block.bytes.set(bytes, start)
     block.ends.push(start + bytes.length)
-    this.#size += EACH
+    this.#size += FRAME_OVERHEAD_BYTES
     while (this.#size > this.#limit && this.#blocks.length > 1) this.#dropOldest()
     this.#wake()
   }
 
-  tell(event: Omit<TapEvent, 'at'>): void {
+  addEvent(event: Omit<TapEvent, 'at'>): void {
     this.#events.push({ ...event, at: this.list.length })
     this.#wake()
   }
@@ -103,7 +103,7 @@ export class KeptFrames {
   }
 
   /** Resolves when there is something new. */
-  more(): Promise<void> {
+  waitForMore(): Promise<void> {
     return new Promise((resolve) => this.#waiting.push(resolve))
   }
 
@@ -115,11 +115,11 @@ export class KeptFrames {
 
   #dropOldest(): void {
     const { bytes, ends } = this.#blocks.shift()!
-    this.#size -= bytes.length + EACH * ends.length
+    this.#size -= bytes.length + FRAME_OVERHEAD_BYTES * ends.length
     const old = this.#events.findIndex(({ at }) => at >= this.first)
     const gone = this.#events.splice(0, old < 0 ? this.#events.length : old)
     this.#droppedEvents += gone.length
     for (const { closed } of gone) if (closed) this.list.connections[closed.index] = FORGOTTEN
-    this.list.dropBefore(Math.min(this.first, this.list.length - MOST_OPEN))
+    this.list.dropBefore(Math.min(this.first, this.list.length - MIN_LISTED_FRAMES))
   }
 }

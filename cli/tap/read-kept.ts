@@ -1,8 +1,8 @@
 /** Reads the tap's buffered and future frames in order, at the reader's pace. */
 import { setImmediate } from 'node:timers/promises'
-import type { KeptFrames, TapEvent } from './kept-frames.ts'
+import type { FrameBuffer, TapEvent } from './kept-frames.ts'
 
-export interface KeptFrame {
+export interface BufferedFrame {
   readonly index: number
   /** Masked, and valid until the next entries are requested. */
   readonly bytes: Uint8Array
@@ -13,40 +13,40 @@ export interface LostFrames {
   readonly lost: number
 }
 
-export type Step = KeptFrame | TapEvent | LostFrames
+export type BufferEntry = BufferedFrame | TapEvent | LostFrames
 
 /** After this much, the reader yields to the connections that are being forwarded. */
-const MOST_BYTES = 1 << 16
-const MOST_STEPS = 500
+const MAX_SLICE_BYTES = 1 << 16
+const MAX_SLICE_ENTRIES = 500
 
 /** Ends when the tap has ended and everything was read. Pages set `skipsCleared`. */
-export async function* readKept(kept: KeptFrames, skipsCleared = false): AsyncGenerator<readonly Step[]> {
-  let next = Math.max(kept.first, skipsCleared ? kept.cleared : 0)
-  let event = kept.firstEvent
+export async function* readBuffer(buffer: FrameBuffer, skipsCleared = false): AsyncGenerator<readonly BufferEntry[]> {
+  let next = Math.max(buffer.first, skipsCleared ? buffer.cleared : 0)
+  let event = buffer.firstEvent
   while (true) {
-    const steps: Step[] = []
-    if (skipsCleared) next = Math.max(next, kept.cleared)
-    if (next < kept.first) {
+    const entries: BufferEntry[] = []
+    if (skipsCleared) next = Math.max(next, buffer.cleared)
+    if (next < buffer.first) {
       // Resumes in the middle of the buffer, so that the reader does not fall off its end again at once.
-      const newer = Math.floor((kept.first + kept.list.length) / 2)
-      steps.push({ lost: newer - next })
+      const newer = Math.floor((buffer.first + buffer.list.length) / 2)
+      entries.push({ lost: newer - next })
       next = newer
     }
-    event = Math.max(event, kept.firstEvent)
-    for (let size = 0; size < MOST_BYTES && steps.length < MOST_STEPS;) {
-      const happened = kept.event(event)
+    event = Math.max(event, buffer.firstEvent)
+    for (let size = 0; size < MAX_SLICE_BYTES && entries.length < MAX_SLICE_ENTRIES;) {
+      const happened = buffer.event(event)
       if (happened && happened.at <= next) {
         event++
-        steps.push(happened)
-      } else if (next < kept.list.length) {
-        const bytes = kept.bytes(next)
-        steps.push({ index: next++, bytes })
+        entries.push(happened)
+      } else if (next < buffer.list.length) {
+        const bytes = buffer.bytes(next)
+        entries.push({ index: next++, bytes })
         size += bytes.length
       } else break
     }
-    if (steps.length > 0) yield steps
-    else if (kept.isEnded) return
-    else await kept.more()
+    if (entries.length > 0) yield entries
+    else if (buffer.isEnded) return
+    else await buffer.waitForMore()
     await setImmediate()
   }
 }

@@ -21,7 +21,7 @@ export async function forwardOptions(
   io: Io,
   example?: TapOptions['brokers'][number],
 ): Promise<TapOptions> {
-  const named = args.positionals.flatMap((text) => text.split(',')).map(brokerNamed)
+  const named = args.positionals.flatMap((text) => text.split(',')).map(parseBrokerAddress)
   if (example && named.length > 0) throw new UsageError('--example has a broker of its own')
   const brokers = example ? [example] : named
   if (brokers.length === 0)
@@ -46,7 +46,7 @@ export async function forwardOptions(
 }
 
 /** Reads `kafka-1:9092` and `[::1]:9092`. Like Kafka's clients, it skips a listener name such as `SASL_SSL://`. */
-export function brokerNamed(text: string): TapOptions['brokers'][number] {
+export function parseBrokerAddress(text: string): TapOptions['brokers'][number] {
   const address = text.trim().replace(/^[\w%.-]*:\/\//, '')
   const [, ipv6, name, digits] = /^(?:\[([\da-f:.]+)\]|([^\s:[\]]+)):(\d{1,5})$/i.exec(address) ?? []
   const port = Number(digits)

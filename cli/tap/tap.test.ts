@@ -133,8 +133,8 @@ describe('wirescope tap', () => {
 
   it('opens the browser at an address without the secret, and continues if no browser can be opened', async () => {
     const opened: string[] = []
-    const openAddress = (address: string): Promise<boolean> => Promise.resolve(opened.push(address) < 0)
-    const tap = await start([await aBroker(), '--open'], { openAddress })
+    const openUrl = (address: string): Promise<boolean> => Promise.resolve(opened.push(address) < 0)
+    const tap = await start([await aBroker(), '--open'], { openUrl: openUrl })
     const secret = tap.notes[1]!.split('secret=')[1]!
     expect((await tap.stop()).status).toBe(0)
     expect(opened).toHaveLength(1)
@@ -235,10 +235,10 @@ describe('what leaves a tap', () => {
         connections.get(number)!.bytes(list.isResponse(index), bytes)
       },
     })
-    conversation.kept.end()
+    conversation.buffer.end()
     expect(conversation.list.length).toBe(list.length)
     let text = ''
-    for await (const bytes of captureStream(conversation.kept)) text += Buffer.from(bytes).toString('latin1')
+    for await (const bytes of captureStream(conversation.buffer)) text += Buffer.from(bytes).toString('latin1')
     return text
   }
 
@@ -255,7 +255,7 @@ describe('what leaves a tap', () => {
     const frame = encodeFrame({ side: 'request', apiKey: 44, version: 1, header: { correlationId: 1 }, body })
     conversation.connected({ client: '127.0.0.1:1', broker: 'kafka-1:9092' }).bytes(false, frame)
     expect(Buffer.from(frame).toString('latin1')).toContain('hunter2')
-    expect(Buffer.from(conversation.kept.bytes(0)).toString('latin1')).not.toContain('hunter2')
-    expect(conversation.kept.bytes(0)).toHaveLength(frame.length)
+    expect(Buffer.from(conversation.buffer.bytes(0)).toString('latin1')).not.toContain('hunter2')
+    expect(conversation.buffer.bytes(0)).toHaveLength(frame.length)
   })
 })

@@ -14,14 +14,14 @@ import type { Io, OutputFile } from '../io.ts'
 import { openSchemas } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { UsageError } from '../usage-error.ts'
-import { captureStream, lostText } from './capture-stream.ts'
+import { captureStream, describeLostFrames } from './capture-stream.ts'
 import { openExample } from './example.ts'
-import { addressText } from '../broker/broker-link.ts'
+import { formatBrokerAddress } from '../broker/broker-link.ts'
 import { startTap } from './forward/tap.ts'
-import type { KeptFrames } from './kept-frames.ts'
+import type { FrameBuffer } from './kept-frames.ts'
 import { openTapPage, PAGE_OPTIONS } from './page/tap-page.ts'
 import type { Page } from '../server/page-server.ts'
-import { readKept } from './read-kept.ts'
+import { readBuffer } from './read-kept.ts'
 import { FORWARD_OPTIONS, forwardOptions } from './tap-options.ts'
 import { TappedConversation } from './tapped-conversation.ts'
 import { CERTIFICATE_HELP } from '../broker/tls-options.ts'
@@ -56,8 +56,8 @@ Examples:
   wirescope tap localhost:9092 --format pcapng | wireshark -k -i -
 `
 
-const KEEP = 256 * 2 ** 20
-const LEAST_KEEP = 2 ** 20
+const DEFAULT_BUFFER_BYTES = 256 * 2 ** 20
+const MIN_BUFFER_BYTES = 2 ** 20
 
 export const TAP: Command = {
   name: 'tap',
@@ -75,14 +75,14 @@ async function tap(args: Arguments, io: Io): Promise<number> {
   const supply = await openSchemas(args, io)
   const example = flagOption(args, 'example') ? await openExample(io) : undefined
   const options = await forwardOptions(args, io, example?.broker)
-  const keep = sizeOption(args, 'keep') ?? KEEP
-  if (keep < LEAST_KEEP) throw new UsageError('--keep must be at least 1MiB')
+  const keep = sizeOption(args, 'keep') ?? DEFAULT_BUFFER_BYTES
+  if (keep < MIN_BUFFER_BYTES) throw new UsageError('--keep must be at least 1MiB')
   const conversation = new TappedConversation({
     keep,
     showSecrets: flagOption(args, 'show-secrets'),
     note: (text) => io.note(text),
   })
-  const { kept } = conversation
+  const { buffer } = conversation
   const topicNames = [...(await readTopicNames(inputOptions(args), io))]
   for (const [id, topic] of topicNames) topicIndexOf(conversation.list).name(id, topic)
   await loadCodecs()
@@ -90,22 +90,22 @@ async function tap(args: Arguments, io: Io): Promise<number> {
   const forwarding = await startTap(options, conversation).catch((error: unknown) => {
     throw new UsageError((error as Error).message)
   })
-  const printed = whileOutputIsOpen(() => print(kept, writer, supply, io))
+  const printed = whileOutputIsOpen(() => print(buffer, writer, supply, io))
   const name = textOption(args, 'write')
   let recorded: Promise<void> | undefined
   const ending = new AbortController()
   let page: Page | undefined
   try {
-    const brokers = options.brokers.map(addressText)
+    const brokers = options.brokers.map(formatBrokerAddress)
     io.note(`Clients: ${forwarding.address}, in place of ${brokers.join(',')}`)
     page = await openTapPage(
       args,
       io,
-      { kept, tap: { address: forwarding.address, brokers, keep, topicNames } },
+      { buffer, tap: { address: forwarding.address, brokers, keep, topicNames } },
       supply.routes,
     )
     // Last, because it empties the file: a tap that cannot start leaves it as it was.
-    if (name !== undefined) recorded = record(kept, await io.create(name), io)
+    if (name !== undefined) recorded = record(buffer, await io.create(name), io)
     void example?.play(forwarding.address, ending.signal).then(
       () => io.note('The example has ended. The page keeps its frames; Ctrl+C stops the tap.'),
       () => undefined,
@@ -115,34 +115,34 @@ async function tap(args: Arguments, io: Io): Promise<number> {
     ending.abort()
     example?.close()
     await forwarding.close()
-    kept.end()
-    const late = setTimeout(() => io.note('Flushing the output. Press Ctrl+C again to quit now.'), 1000)
+    buffer.end()
+    const timer = setTimeout(() => io.note('Flushing the output. Press Ctrl+C again to quit now.'), 1000)
     await Promise.allSettled([printed, recorded])
-    clearTimeout(late)
+    clearTimeout(timer)
     await page?.close()
   }
   return EXIT.decoded
 }
 
 /** Prints what the tap sees, until it ends. */
-async function print(kept: KeptFrames, writer: ConversationWriter, supply: SchemaSupply, io: Io): Promise<void> {
+async function print(buffer: FrameBuffer, writer: ConversationWriter, supply: SchemaSupply, io: Io): Promise<void> {
   const printer = new Printer(writer, io)
-  const reader = new FactReader(kept.list)
-  for await (const steps of printer.follow(readKept(kept), true)) {
-    for (const step of steps)
-      if ('bytes' in step) {
+  const reader = new FactReader(buffer.list)
+  for await (const entries of printer.follow(readBuffer(buffer), true)) {
+    for (const entry of entries)
+      if ('bytes' in entry) {
         if (supply.registry) {
-          const frame = toRecordFrame(kept.list, step.index, step.bytes)
+          const frame = toRecordFrame(buffer.list, entry.index, entry.bytes)
           reader.learn(frame)
           await supply.fetchFor([frame], reader.topics)
         }
         // Frames can be dropped while the registry responds.
-        if (step.index >= kept.list.first) writer.take(step.index, step.bytes, [])
-        else io.note(lostText(1))
-      } else if ('lost' in step) {
+        if (entry.index >= buffer.list.first) writer.take(entry.index, entry.bytes, [])
+        else io.note(describeLostFrames(1))
+      } else if ('lost' in entry) {
         writer.skip()
-        io.note(lostText(step.lost))
-      } else if (step.closed) writer.close(step.closed)
+        io.note(describeLostFrames(entry.lost))
+      } else if (entry.closed) writer.close(entry.closed)
   }
   await printer.end()
   noteCoverage(io, undefined, writer.caveats, supply.caveats)
@@ -150,10 +150,10 @@ async function print(kept: KeptFrames, writer: ConversationWriter, supply: Schem
 }
 
 /** Writes what the tap sees into a file, until it ends. A full disk ends only the file. */
-async function record(kept: KeptFrames, file: OutputFile, io: Io): Promise<void> {
+async function record(buffer: FrameBuffer, file: OutputFile, io: Io): Promise<void> {
   try {
     try {
-      for await (const bytes of captureStream(kept)) await file.write(bytes)
+      for await (const bytes of captureStream(buffer)) await file.write(bytes)
     } finally {
       await file.close()
     }

@@ -1,7 +1,7 @@
 /** Splits the bytes that go through the tap into frames, masks their secrets, and buffers them. */
 import { FrameList, KafkaStream, maskFrame, type PeerClose } from '../../codec/index.ts'
 import { plainBytes } from '../io.ts'
-import { KeptFrames } from './kept-frames.ts'
+import { FrameBuffer } from './kept-frames.ts'
 import type { ConnectionWatcher, TappedConnection, TapWatcher } from './tap-watcher.ts'
 
 export interface ConversationOptions {
@@ -12,26 +12,26 @@ export interface ConversationOptions {
 }
 
 /** Further clients that do not speak Kafka are not reported. */
-const MOST_OTHERS = 100
+const MAX_FOREIGN_CLIENTS = 100
 
 export class TappedConversation implements TapWatcher {
   readonly list = new FrameList()
-  readonly kept: KeptFrames
+  readonly buffer: FrameBuffer
   readonly #options: ConversationOptions
   readonly #started = performance.now()
   /** Host and protocol of the clients that do not speak Kafka. They often reconnect, and are reported once. */
-  readonly #others = new Set<string>()
+  readonly #foreignClients = new Set<string>()
   #isFull = false
 
   constructor(options: ConversationOptions) {
     this.#options = options
-    this.kept = new KeptFrames(this.list, options.keep)
+    this.buffer = new FrameBuffer(this.list, options.keep)
     this.list.start = Date.now() * 1000
   }
 
   readonly connected = ({ client, broker }: TappedConnection): ConnectionWatcher => {
     const connection = this.list.connect([client, broker])
-    const stream = new KafkaStream(this.list, connection, this.#take)
+    const stream = new KafkaStream(this.list, connection, this.#addFrame)
     stream.begin(0)
     const origin = { time: 0, place: 0, mark: 0 }
     let isKafka = true
@@ -44,8 +44,8 @@ export class TappedConversation implements TapWatcher {
         if (connection.protocol === undefined) return
         isKafka = false
         const other = `${client.slice(0, client.lastIndexOf(':'))} ${connection.protocol}`
-        if (this.#others.has(other) || this.#others.size >= MOST_OTHERS) return
-        this.#others.add(other)
+        if (this.#foreignClients.has(other) || this.#foreignClients.size >= MAX_FOREIGN_CLIENTS) return
+        this.#foreignClients.add(other)
         this.remark(notKafka(client, connection.protocol))
       },
       closing: (by, reset) => {
@@ -53,23 +53,23 @@ export class TappedConversation implements TapWatcher {
       },
       closed: () => {
         stream.end(this.#now(), close)
-        this.kept.tell({ closed: connection })
+        this.buffer.addEvent({ closed: connection })
       },
     }
   }
 
   readonly remark = (text: string): void => {
     this.#options.note(text)
-    this.kept.tell({ remark: text })
+    this.buffer.addEvent({ remark: text })
   }
 
   /** Microseconds since the start of the list. */
   readonly #now = (time = performance.now()): number => (time - this.#started) * 1000
 
-  readonly #take = (index: number, bytes: Uint8Array): void => {
+  readonly #addFrame = (index: number, bytes: Uint8Array): void => {
     const { showSecrets, keep, note } = this.#options
-    this.kept.add(showSecrets ? bytes : maskFrame(this.list, index, bytes))
-    if (this.#isFull || this.kept.first === 0) return
+    this.buffer.add(showSecrets ? bytes : maskFrame(this.list, index, bytes))
+    if (this.#isFull || this.buffer.first === 0) return
     this.#isFull = true
     note(
       `The buffer is full: the page gets only the newest ${(keep / 2 ** 20).toFixed(0)} MiB of frames (--keep); older ones are dropped.`,

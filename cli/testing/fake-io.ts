@@ -34,7 +34,7 @@ export async function runWith(
     note: (text) => void notes.push(text),
     create: () => Promise.reject(new Error('No test writes a file unless it says where')),
     stopped: () => Promise.resolve(),
-    openAddress: () => Promise.resolve(false),
+    openUrl: () => Promise.resolve(false),
     site: '',
     outIsTerminal: false,
     env: {},

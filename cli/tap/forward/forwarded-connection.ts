@@ -2,9 +2,9 @@
 import type { Socket } from 'node:net'
 import { type Broker, type BrokerAddress, forwardedStreams } from '../../../codec/index.ts'
 import type { ConnectionWatcher, TapWatcher } from '../tap-watcher.ts'
-import { addressText } from '../../broker/broker-link.ts'
-import { type Direction, relay } from './relay.ts'
-import { reasonOf, type Remarks } from './remarks.ts'
+import { formatBrokerAddress } from '../../broker/broker-link.ts'
+import { type ByteTransform, relay } from './relay.ts'
+import { describeSocketError, type RemarkLog } from './remarks.ts'
 import type { TapOptions } from './tap.ts'
 
 export interface Forwarded {
@@ -14,7 +14,7 @@ export interface Forwarded {
   readonly name: string
   readonly options: TapOptions
   readonly watcher: TapWatcher
-  readonly remarks: Remarks
+  readonly remarks: RemarkLog
   /** The port of the tap that leads to a broker. */
   readonly portOf: (broker: Broker) => Promise<number>
 }
@@ -23,7 +23,7 @@ export function forward(connection: Forwarded): void {
   const { client, broker, options } = connection
   const watcher = watch(connection)
   const directions = options.transparent ? UNTOUCHED : rewriting(connection)
-  const watched = (isResponse: boolean, { push, end }: Direction): Direction => ({
+  const watched = (isResponse: boolean, { push, end }: ByteTransform): ByteTransform => ({
     push: (data) => {
       watcher.bytes(isResponse, data)
       return push(data)
@@ -45,15 +45,15 @@ export function forward(connection: Forwarded): void {
   }
   const { requests, responses } = directions
   relay(client, broker, { requests: watched(false, requests), responses: watched(true, responses) }, (error) =>
-    connection.remarks.say(
+    connection.remarks.report(
       'forwarding',
-      `A connection to ${connection.name} was closed after an internal error of the tap: ${reasonOf(error)}.`,
+      `A connection to ${connection.name} was closed after an internal error of the tap: ${describeSocketError(error)}.`,
     ),
   )
 }
 
-const AS_IT_CAME: Direction = { push: (data) => [data], end: () => [] }
-const UNTOUCHED = { requests: AS_IT_CAME, responses: AS_IT_CAME }
+const PASS_THROUGH: ByteTransform = { push: (data) => [data], end: () => [] }
+const UNTOUCHED = { requests: PASS_THROUGH, responses: PASS_THROUGH }
 
 /** Wraps the watcher, so that its errors do not break the connection. */
 function watch({ client, name, watcher, remarks }: Forwarded): Required<ConnectionWatcher> {
@@ -61,11 +61,11 @@ function watch({ client, name, watcher, remarks }: Forwarded): Required<Connecti
     try {
       return call()
     } catch (error) {
-      remarks.say('watcher', `Frames are forwarded but not shown: ${reasonOf(error)}.`)
+      remarks.report('watcher', `Frames are forwarded but not shown: ${describeSocketError(error)}.`)
       return undefined
     }
   }
-  const address = addressText({ host: client.remoteAddress ?? '', port: client.remotePort ?? 0 })
+  const address = formatBrokerAddress({ host: client.remoteAddress ?? '', port: client.remotePort ?? 0 })
   // Created at the first bytes, so that health checks are not listed.
   let own: ConnectionWatcher | undefined
   return {
@@ -86,13 +86,13 @@ function rewriting({ client, broker, name, options, remarks, portOf }: Forwarded
     try {
       return { host, port: await portOf(node) }
     } catch (error) {
-      const text = `There is no port for broker ${String(node.nodeId)}, so clients connect to ${addressText(node)} without the tap`
-      remarks.say(`node ${String(node.nodeId)}`, `${text}: ${reasonOf(error)}.`)
+      const text = `There is no port for broker ${String(node.nodeId)}, so clients connect to ${formatBrokerAddress(node)} without the tap`
+      remarks.report(`node ${String(node.nodeId)}`, `${text}: ${describeSocketError(error)}.`)
       return node
     }
   }
   const onUnread = (api: string, version: number): void =>
-    remarks.say(
+    remarks.report(
       `${name} ${api}`,
       `A response to ${api} v${String(version)} from ${name} could not be decoded and is forwarded unchanged. Clients may bypass the tap for the brokers that it advertises.`,
     )
@@ -106,7 +106,7 @@ function rewriting({ client, broker, name, options, remarks, portOf }: Forwarded
         isFirst = false
         if (!isRefusal) return responses.push(data)
         // Read as a size, the alert would be 352 MB, and some clients reserve memory for that.
-        remarks.say(`${name} TLS`, `${name} requires TLS: start the tap with --tls.`)
+        remarks.report(`${name} TLS`, `${name} requires TLS: start the tap with --tls.`)
         broker.destroy()
         return []
       },

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import type { Broker, BrokerAddress } from '../../../codec/index.ts'
 import type { Io } from '../../io.ts'
 import { stateFile } from '../state-file.ts'
-import { addressText } from '../../broker/broker-link.ts'
+import { formatBrokerAddress } from '../../broker/broker-link.ts'
 
 export interface KnownNode extends Broker {
   /** The port of the tap that leads to it. */
@@ -13,17 +13,17 @@ export interface KnownNode extends Broker {
 export interface NodeMemory {
   /** The nodes that the previous run knew. */
   readonly nodes: readonly KnownNode[]
-  readonly keep: (nodes: readonly KnownNode[]) => void
+  readonly save: (nodes: readonly KnownNode[]) => void
 }
 
 /** There is one file for each bootstrap port. It applies only if the bootstrap brokers are the same. */
 export function nodeMemory(env: Io['env'], port: number, brokers: readonly BrokerAddress[]): NodeMemory | undefined {
   const file = stateFile(env, `nodes-${String(port)}.json`)
   if (file === undefined) return undefined
-  const names = brokers.map(addressText).join()
+  const names = brokers.map(formatBrokerAddress).join()
   return {
     nodes: read(file, names),
-    keep: (nodes) => {
+    save: (nodes) => {
       try {
         writeFileSync(file, JSON.stringify({ brokers: names, nodes }), { mode: 0o600 })
       } catch {

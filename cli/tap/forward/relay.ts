@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net'
 
 /** Turns the bytes that one side sends into those that are forwarded. */
-export interface Direction {
+export interface ByteTransform {
   readonly push: (data: Buffer) => readonly Uint8Array[] | Promise<readonly Uint8Array[]>
   /** Returns what is still buffered when the side ends. */
   readonly end: () => readonly Uint8Array[]
@@ -12,7 +12,7 @@ export interface Direction {
 export function relay(
   client: Socket,
   broker: Socket,
-  directions: { readonly requests: Direction; readonly responses: Direction },
+  directions: { readonly requests: ByteTransform; readonly responses: ByteTransform },
   onError: (error: unknown) => void,
 ): void {
   pass(client, broker, directions.requests, onError)
@@ -20,7 +20,7 @@ export function relay(
 }
 
 /** Uses no Transform stream, which would double the time for small frames. */
-function pass(from: Socket, to: Socket, direction: Direction, onError: (error: unknown) => void): void {
+function pass(from: Socket, to: Socket, direction: ByteTransform, onError: (error: unknown) => void): void {
   /** A rewrite in progress. Reading pauses until it is done. */
   let work: Promise<void> | undefined
   let hasEnded = false
@@ -36,7 +36,7 @@ function pass(from: Socket, to: Socket, direction: Direction, onError: (error: u
     from.destroy()
     to.destroy()
   }
-  const take = (data: Buffer): void => {
+  const onData = (data: Buffer): void => {
     const parts = direction.push(data)
     if (!(parts instanceof Promise)) {
       send(parts)
@@ -60,7 +60,7 @@ function pass(from: Socket, to: Socket, direction: Direction, onError: (error: u
   }
   from.on('data', (data: Buffer) => {
     try {
-      take(data)
+      onData(data)
     } catch (error) {
       fail(error)
     }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { reasonOf } from './remarks.ts'
+import { describeSocketError } from './remarks.ts'
 
 it.each([
   // Java sends the first one also if it gets no certificate. The second name is that of newer versions of OpenSSL.
@@ -10,6 +10,6 @@ it.each([
   'ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED',
 ])('%s speaks of the certificate of --cert only if there is one', (code) => {
   const error = Object.assign(new Error('alert'), { code })
-  expect(reasonOf(error, {})).toBe('it requires a client certificate; see --cert and --key')
-  expect(reasonOf(error, { cert: 'a' })).toBe('it does not accept the certificate of --cert')
+  expect(describeSocketError(error, {})).toBe('it requires a client certificate; see --cert and --key')
+  expect(describeSocketError(error, { cert: 'a' })).toBe('it does not accept the certificate of --cert')
 })

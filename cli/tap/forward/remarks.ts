@@ -29,13 +29,13 @@ const TLS_REASONS: Readonly<Record<string, string>> = {
 }
 
 /** The TLS alerts about a client certificate. Java sends the same ones if there is no certificate. */
-const REFUSAL = /_ALERT_(?:.*CERTIFICATE|UNKNOWN_CA)/
+const CERTIFICATE_ALERT = /_ALERT_(?:.*CERTIFICATE|UNKNOWN_CA)/
 
 /** `tls` has the options of the connection, if it uses TLS. */
-export function reasonOf(error: unknown, tls?: TlsOptions): string {
+export function describeSocketError(error: unknown, tls?: TlsOptions): string {
   if (!(error instanceof Error)) return String(error)
   const { code = '', cert } = error as NodeJS.ErrnoException & { cert?: PeerCertificate }
-  if (tls && REFUSAL.test(code))
+  if (tls && CERTIFICATE_ALERT.test(code))
     return tls.cert === undefined
       ? 'it requires a client certificate; see --cert and --key'
       : 'it does not accept the certificate of --cert'
@@ -44,23 +44,23 @@ export function reasonOf(error: unknown, tls?: TlsOptions): string {
   return `${reason}${names}`
 }
 
-export class Remarks {
-  readonly #say: (text: string) => void
-  readonly #said = new Map<string, string>()
+export class RemarkLog {
+  readonly #report: (text: string) => void
+  readonly #lastTexts = new Map<string, string>()
 
-  constructor(say: (text: string) => void) {
-    this.#say = say
+  constructor(report: (text: string) => void) {
+    this.#report = report
   }
 
   /** Reports the text, unless it was the last one for this subject. */
-  say(matter: string, text: string): void {
-    if (this.#said.get(matter) === text) return
-    this.#said.set(matter, text)
-    this.#say(text)
+  report(subject: string, text: string): void {
+    if (this.#lastTexts.get(subject) === text) return
+    this.#lastTexts.set(subject, text)
+    this.#report(text)
   }
 
   /** Lets the subject's last text be reported again. */
-  forget(matter: string): void {
-    this.#said.delete(matter)
+  forget(subject: string): void {
+    this.#lastTexts.delete(subject)
   }
 }

@@ -10,27 +10,27 @@ import { once } from 'node:events'
 import type { AddressInfo, Server, Socket } from 'node:net'
 import type { Broker, BrokerAddress } from '../../../codec/index.ts'
 import type { TapWatcher } from '../tap-watcher.ts'
-import { addressText, arrivesAt, connectTo, SOCKET_OPTIONS, type TlsOptions } from '../../broker/broker-link.ts'
+import { formatBrokerAddress, arrivesAt, connectTo, SOCKET_OPTIONS, type TlsOptions } from '../../broker/broker-link.ts'
 import { forward } from './forwarded-connection.ts'
 import type { KnownNode, NodeMemory } from './node-memory.ts'
-import { reasonOf, Remarks } from './remarks.ts'
+import { describeSocketError, RemarkLog } from './remarks.ts'
 import { node } from '../../node-modules.ts'
 
-const LOWEST = 1024
-const PORTS = 65_536 - LOWEST
+const MIN_PORT = 1024
+const PORT_COUNT = 65_536 - MIN_PORT
 /** How many ports are tried for a broker before any free one is taken. */
-const TRIES = 20
+const MAX_PORT_ATTEMPTS = 20
 /** Node ids are mostly close together, so a large step seldom hits another broker's port. */
-const STEP = 1009
+const PORT_STEP = 1009
 
 /**
  * The ports to try for a broker, the same on every run. Node 0 gets the port after the bootstrap port, node 1 the next,
  * and so on.
  */
 const portsFor = (nodeId: number, first: number): number[] =>
-  Array.from({ length: TRIES }, (_, i) => {
-    const place = (first - LOWEST + 1 + nodeId + i * STEP) % PORTS
-    return LOWEST + (place < 0 ? place + PORTS : place)
+  Array.from({ length: MAX_PORT_ATTEMPTS }, (_, i) => {
+    const index = (first - MIN_PORT + 1 + nodeId + i * PORT_STEP) % PORT_COUNT
+    return MIN_PORT + (index < 0 ? index + PORT_COUNT : index)
   })
 
 /** Starts a server at a port; at any free one for 0. Rejects if that is not possible. */
@@ -53,10 +53,10 @@ async function listenAtOneOf(ports: readonly number[], listen: Listen): Promise<
  * How long a client is held if no broker can be reached. The tap has already accepted the connection, so the client
  * would not back off as it does after a refusal.
  */
-const PAUSE = 500
+const REJECT_DELAY_MS = 500
 
 /** How long a broker may take to accept before the next one is tried too. */
-const PATIENCE = 1000
+const NEXT_BROKER_DELAY_MS = 1000
 
 export interface TapOptions {
   /** The bootstrap brokers. Their responses name the others. */
@@ -89,7 +89,7 @@ interface Node {
 /** Rejects if the port is taken or the address cannot be used. */
 export async function startTap(options: TapOptions, watcher: TapWatcher): Promise<Tap> {
   const { brokers, listen, port = 0, tls, memory } = options
-  const remarks = new Remarks((text) => watcher.remark(text))
+  const remarks = new RemarkLog((text) => watcher.remark(text))
   const servers = new Set<Server>()
   const sockets = new Set<Socket>()
   const nodes = new Map<number, Node>()
@@ -106,13 +106,15 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
     const server = node.net.createServer(SOCKET_OPTIONS, (client) => accept(client, candidates()))
     await once(server.listen(at, listen), 'listening')
     if (isEnding) server.close()
-    server.on('error', (error) => remarks.say('clients', `A client could not connect: ${reasonOf(error)}.`))
+    server.on('error', (error) =>
+      remarks.report('clients', `A client could not connect: ${describeSocketError(error)}.`),
+    )
     servers.add(server)
     return server
   }
 
   function accept(client: Socket, candidates: readonly BrokerAddress[]): void {
-    keep(client)
+    track(client)
     const left = [...candidates]
     let tries = 0
     let isJoined = false
@@ -122,7 +124,7 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
       const address = left.shift()
       if (!address || isOver()) return
       tries++
-      const slow = setTimeout(() => void tryNext(), PATIENCE)
+      const slow = setTimeout(() => void tryNext(), NEXT_BROKER_DELAY_MS)
       const broker = await reach(address)
       clearTimeout(slow)
       tries--
@@ -130,29 +132,29 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
       else if (broker) {
         isJoined = true
         if (bootstrap.includes(address)) bootstrap = [address, ...bootstrap.filter((one) => one !== address)]
-        forward({ client, broker, name: addressText(address), options, watcher, remarks, portOf })
+        forward({ client, broker, name: formatBrokerAddress(address), options, watcher, remarks, portOf })
       } else if (left.length > 0) void tryNext()
-      else if (tries === 0) setTimeout(() => client.destroy(), PAUSE).unref()
+      else if (tries === 0) setTimeout(() => client.destroy(), REJECT_DELAY_MS).unref()
     }
     void tryNext()
   }
 
   /** A connection to a broker; undefined if there can be none. */
   async function reach(address: BrokerAddress): Promise<Socket | undefined> {
-    const name = addressText(address)
+    const name = formatBrokerAddress(address)
     try {
       if (await isOwn(address)) throw new Error('the tap itself listens there. Start it with another --port')
       if (isEnding) return undefined
-      const broker = await connectTo(address, tls, keep)
+      const broker = await connectTo(address, tls, track)
       remarks.forget(name)
       // With TLS 1.3, a broker refuses a client's certificate only after the handshake.
       broker.once('error', (error: NodeJS.ErrnoException) => {
         if (error.code?.startsWith('ERR_SSL') === true)
-          remarks.say(`${name} TLS`, `${name} has refused the connection: ${reasonOf(error, tls)}.`)
+          remarks.report(`${name} TLS`, `${name} has refused the connection: ${describeSocketError(error, tls)}.`)
       })
       return broker
     } catch (error) {
-      if (!isEnding) remarks.say(name, `Cannot connect to ${name}: ${reasonOf(error, tls)}.`)
+      if (!isEnding) remarks.report(name, `Cannot connect to ${name}: ${describeSocketError(error, tls)}.`)
       return undefined
     }
   }
@@ -163,7 +165,7 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
     return own !== undefined && (await arrivesAt(own.address, host))
   }
 
-  function keep(socket: Socket): void {
+  function track(socket: Socket): void {
     sockets.add(socket)
     // An error is always followed by 'close'.
     socket.on('error', () => undefined).on('close', () => sockets.delete(socket))
@@ -174,7 +176,7 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
     const ports = [...before, ...portsFor(nodeId, firstPort)]
     const node: Node = {
       address: { host, port },
-      port: listenAtOneOf(ports, (at) => open(at, () => [node.address])).then(numberOf),
+      port: listenAtOneOf(ports, (at) => open(at, () => [node.address])).then(listeningPort),
     }
     nodes.set(nodeId, node)
     // The next response that names the node tries again.
@@ -193,17 +195,19 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
     node.address = { host, port }
     named.add(nodeId)
     known.set(nodeId, { nodeId, host, port, at })
-    memory?.keep([...known.values()])
+    memory?.save([...known.values()])
     return at
   }
 
   const first = await open(port, () => bootstrap).catch((error: unknown) => {
-    throw new Error(`cannot listen on ${addressText({ host: listen, port })}: ${reasonOf(error)}`, { cause: error })
+    throw new Error(`cannot listen on ${formatBrokerAddress({ host: listen, port })}: ${describeSocketError(error)}`, {
+      cause: error,
+    })
   })
-  const firstPort = numberOf(first)
+  const firstPort = listeningPort(first)
   await Promise.allSettled(memory?.nodes.map((node) => openNode(node, [node.at]).port) ?? [])
   return {
-    address: addressText({ host: listen, port: firstPort }),
+    address: formatBrokerAddress({ host: listen, port: firstPort }),
     close: async () => {
       isEnding = true
       for (const socket of sockets) socket.destroy()
@@ -213,4 +217,4 @@ export async function startTap(options: TapOptions, watcher: TapWatcher): Promis
 }
 
 const addressOf = (server: Server): AddressInfo => server.address() as AddressInfo
-const numberOf = (server: Server): number => addressOf(server).port
+const listeningPort = (server: Server): number => addressOf(server).port

@@ -1,10 +1,10 @@
 /** Starts the page's server for `tap` or `serve`, prints its URL and opens the browser. */
 import type { Io } from '../../io.ts'
 import { UsageError } from '../../usage-error.ts'
-import { reasonOf } from '../forward/remarks.ts'
+import { describeSocketError } from '../forward/remarks.ts'
 import { servePage, type Page, type PageOptions } from '../../server/page-server.ts'
 
-interface OpenOptions extends Omit<PageOptions, 'site' | 'port'> {
+interface OpenPageOptions extends Omit<PageOptions, 'site' | 'port'> {
   /** The port that the user chose. It is an error if it is in use. */
   readonly port: number | undefined
   /** Tried first if the user chose none; then any free port. */
@@ -12,14 +12,17 @@ interface OpenOptions extends Omit<PageOptions, 'site' | 'port'> {
   readonly opensBrowser: boolean
 }
 
-export async function openPage(io: Io, { port, defaultPort, opensBrowser, ...options }: OpenOptions): Promise<Page> {
+export async function openPage(
+  io: Io,
+  { port, defaultPort, opensBrowser, ...options }: OpenPageOptions,
+): Promise<Page> {
   const listen = (on: number): Promise<Page> => servePage({ ...options, site: io.site, port: on })
   const page = await listen(port ?? defaultPort).catch((error: unknown) => {
     if (port === undefined) return listen(0)
-    throw new UsageError(`port ${port} cannot be used for the page: ${reasonOf(error)}`)
+    throw new UsageError(`port ${port} cannot be used for the page: ${describeSocketError(error)}`)
   })
-  io.note(`Page:    ${page.address}`)
-  if (opensBrowser && !(await io.openAddress(page.ticket())))
+  io.note(`Page:    ${page.url}`)
+  if (opensBrowser && !(await io.openUrl(page.createOneTimeUrl())))
     io.note('The browser could not be opened: open the URL yourself.')
   return page
 }

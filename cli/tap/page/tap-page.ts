@@ -6,7 +6,7 @@ import { flagOption, integerOption } from '../../arguments.ts'
 import type { Arguments } from '../../command.ts'
 import type { Io } from '../../io.ts'
 import { captureStream } from '../capture-stream.ts'
-import type { KeptFrames } from '../kept-frames.ts'
+import type { FrameBuffer } from '../kept-frames.ts'
 import { stateFile } from '../state-file.ts'
 import { openPage } from './open-page.ts'
 import { newSecret, type Page, type Routes } from '../../server/page-server.ts'
@@ -17,7 +17,7 @@ export const PAGE_OPTIONS = { open: { type: 'boolean' }, 'page-port': { type: 's
 const DEFAULT_PORT = 4181
 
 interface TapSource {
-  readonly kept: KeptFrames
+  readonly buffer: FrameBuffer
   /** What the page shows about the tap. */
   readonly tap: {
     readonly address: string
@@ -32,21 +32,21 @@ export async function openTapPage(args: Arguments, io: Io, source: TapSource, ro
     port: integerOption(args, 'page-port', 1, 65535),
     defaultPort: DEFAULT_PORT,
     opensBrowser: flagOption(args, 'open'),
-    secret: await keptSecret(io.env),
+    secret: await loadSecret(io.env),
     query: 'live',
     routes: { ...routes, ...tapRoutes(source) },
   })
 }
 
-export function tapRoutes({ kept, tap }: TapSource): Routes {
+export function tapRoutes({ buffer, tap }: TapSource): Routes {
   return {
     'GET /live/frames': (response) => {
-      const summary = { ...tap, dropped: kept.dropped, since: Math.round(kept.list.start / 1000) }
+      const summary = { ...tap, dropped: buffer.dropped, since: Math.round(buffer.list.start / 1000) }
       response.writeHead(200, { 'content-type': 'application/octet-stream', 'x-wirescope-tap': asciiJson(summary) })
-      return pipeline(Readable.from(captureStream(kept, true)), response)
+      return pipeline(Readable.from(captureStream(buffer, true)), response)
     },
     'POST /live/clear': (response) => {
-      kept.cleared = kept.list.length
+      buffer.cleared = buffer.list.length
       response.writeHead(204).end()
     },
   }
@@ -60,7 +60,7 @@ const asciiJson = (value: unknown): string =>
  * The token stays the same, so that an open page can reconnect after a restart. It is stored in a file that only this user can
  * read. If the file cannot be written, the token is new each time.
  */
-async function keptSecret(env: Io['env']): Promise<string> {
+async function loadSecret(env: Io['env']): Promise<string> {
   const secret = newSecret()
   const file = stateFile(env, 'page-secret')
   if (file === undefined) return secret
