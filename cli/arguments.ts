@@ -1,9 +1,17 @@
 /** Reads and checks arguments and options before any work begins. All functions throw UsageError. */
 import { parseArgs, type ParseArgsConfig } from 'node:util'
-import type { ApiInfo, Side } from '../codec/index.ts'
-import { getApi, listApis, SIDES } from '../codec/index.ts'
-import type { Arguments } from './command.ts'
-import { UsageError } from './usage-error.ts'
+import {
+  type ApiInfo,
+  getApi,
+  getMessage,
+  listApis,
+  listMessages,
+  messageOf,
+  type MessageSchema,
+  type Side,
+  SIDES,
+} from '../codec/index.ts'
+import { type Arguments, UsageError } from './command.ts'
 
 /** `-h` and `--help` are always allowed. */
 export function readArguments(args: readonly string[], options: NonNullable<ParseArgsConfig['options']>): Arguments {
@@ -97,4 +105,16 @@ function suggestion(name: string): string {
 export function checkVersion({ name, versions }: ApiInfo, version: number): void {
   if (version < versions.lo || version > versions.hi)
     throw new UsageError(`${name} has the versions ${versions.lo} to ${versions.hi}, not ${version}`)
+}
+
+/**
+ * The message with this name in any case, or the two messages of an API by its name or key. Throws UsageError if there
+ * is neither.
+ */
+export function findMessages(name: string, side?: Side): readonly MessageSchema[] {
+  const lower = name.toLowerCase()
+  const exact = listMessages().find((info) => info.name.toLowerCase() === lower)
+  if (exact) return [getMessage(exact.name)]
+  const { api, side: own = side } = findApi(name)
+  return (own === undefined ? SIDES : [own]).map((one) => messageOf(api, one))
 }

@@ -1,6 +1,9 @@
-/** The type of a `wirescope` command, and the exit statuses that all commands share. */
+/** The type of a `wirescope` command, and the exit statuses and usage error that all commands share. */
 import type { ParseArgsConfig } from 'node:util'
 import type { Io } from './io.ts'
+
+/** Thrown for wrong usage; the message says what is wrong. The exit status is 2. */
+export class UsageError extends Error {}
 
 /** Exit statuses of the process. */
 export const EXIT = { decoded: 0, broken: 1, usage: 2, outputClosed: 141 } as const

@@ -1,12 +1,16 @@
 /** `wirescope compare`: how two frames differ, field by field. */
 import {
   borrowSpec,
+  type CaveatCounts,
   compareOpened,
   decodeAs,
   describeMistake,
+  type Difference,
   DIFFERENCE_LABELS,
   formatDeparture,
+  type FrameSpec,
   InputError,
+  type Layout,
   meaningOf,
   openAllCompressed,
   openValues,
@@ -14,19 +18,14 @@ import {
   specWords,
   visibleJson,
   visibleText,
-  type CaveatCounts,
-  type Difference,
-  type FrameSpec,
-  type Layout,
 } from '../codec/index.ts'
 import { choiceOption, flagOption, integerOption } from './arguments.ts'
-import type { Arguments, Command } from './command.ts'
+import { type Arguments, type Command, UsageError } from './command.ts'
 import { countFrame, noteCoverage } from './coverage.ts'
 import { READ_HELP } from './decode/decode-help.ts'
 import { frameOptions, READ_OPTIONS, readFrames } from './decode/read-frames.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
-import { UsageError } from './usage-error.ts'
 
 const HELP = `Usage: wirescope compare [OPTIONS] A B
 

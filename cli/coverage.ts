@@ -1,7 +1,7 @@
 /** Says on standard error what the result of a command rests on. */
 import { type CaveatCounts, describeCoverage, measureCoverage } from '../codec/index.ts'
 import type { DiagnosedFrame } from './decode/decode-frames.ts'
-import { isRecognised } from './decode/findings.ts'
+import { isRecognised } from './decode/problem-lines.ts'
 import type { InputStatus } from './decode/read-frames.ts'
 import type { Io } from './io.ts'
 

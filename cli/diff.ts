@@ -1,13 +1,17 @@
 /** `wirescope diff`: what changed between two versions of an API or of a message. */
-import type { Change, MessageSchema, Side } from '../codec/index.ts'
-import { changesBetween, getApi, headerVersionOf, visibleJson } from '../codec/index.ts'
-import { choiceOption, sideOption, toInteger } from './arguments.ts'
-import type { Arguments, Command } from './command.ts'
-import { EXIT } from './command.ts'
+import {
+  type Change,
+  changesBetween,
+  getApi,
+  headerVersionOf,
+  type MessageSchema,
+  type Side,
+  visibleJson,
+} from '../codec/index.ts'
+import { choiceOption, findMessages, sideOption, toInteger } from './arguments.ts'
+import { type Arguments, type Command, EXIT, UsageError } from './command.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
-import { findMessages } from './messages-named.ts'
-import { UsageError } from './usage-error.ts'
 
 const HELP = `Usage: wirescope diff [OPTIONS] NAME VERSION VERSION
        wirescope diff [OPTIONS] NAME.VERSION NAME.VERSION

@@ -18,11 +18,10 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { readBytes } from '../codec/index.ts'
-import { EXIT } from './command.ts'
+import { EXIT, UsageError } from './command.ts'
 import { hexAdvice } from './arguments.ts'
 import { Interrupt, markIdle, openPipe } from './live-input.ts'
 import { node } from './node-modules.ts'
-import { UsageError } from './usage-error.ts'
 
 /** The commands that open a URL. They run without a shell, so nothing in a URL can be executed. */
 const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {

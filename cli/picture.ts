@@ -14,15 +14,14 @@ import {
 } from '../codec/index.ts'
 import { choiceOption, flagOption, integerOption, textOption } from './arguments.ts'
 import { painter } from './colours.ts'
-import { type Arguments, type Command, EXIT } from './command.ts'
+import { type Arguments, type Command, EXIT, UsageError } from './command.ts'
 import { countFrame, noteCoverage } from './coverage.ts'
 import { type DiagnosedFrame, statusOf } from './decode/decode-frames.ts'
 import { READ_HELP } from './decode/decode-help.ts'
-import { formatProblems, formatHeading, isRecognised } from './decode/findings.ts'
+import { formatHeading, formatProblems, isRecognised } from './decode/problem-lines.ts'
 import { frameOptions, READ_OPTIONS, type ReadFrames, readFrames } from './decode/read-frames.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
-import { UsageError } from './usage-error.ts'
 
 interface LayoutRow {
   readonly layout: Layout

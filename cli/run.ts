@@ -1,17 +1,15 @@
 /** Finds the requested command and runs it; reports wrong usage. */
-import { EncodeError, InputError, visibleText } from '../codec/index.ts'
 import packageJson from '../package.json' with { type: 'json' }
+import { EncodeError, InputError, visibleText } from '../codec/index.ts'
 import { flagOption, readArguments } from './arguments.ts'
-import type { Command } from './command.ts'
-import { EXIT } from './command.ts'
+import { type Command, EXIT, UsageError } from './command.ts'
 import { COMPARE } from './compare.ts'
 import { DECODE } from './decode/decode.ts'
 import { DIFF } from './diff.ts'
 import { ENCODE } from './encode/encode.ts'
 import { FRAMES } from './frames/frames.ts'
 import { generalHelp } from './help.ts'
-import type { Io } from './io.ts'
-import { OutputClosed } from './io.ts'
+import { type Io, OutputClosed } from './io.ts'
 import { outliveReader } from './closed-output.ts'
 import { PICTURE } from './picture.ts'
 import { RECORDS } from './records/records.ts'
@@ -20,7 +18,6 @@ import { SEND } from './send/send.ts'
 import { SERVE } from './serve/serve.ts'
 import { SUMMARY } from './summary.ts'
 import { TAP } from './tap/tap.ts'
-import { UsageError } from './usage-error.ts'
 import { VERSIONS } from './versions.ts'
 
 const COMMANDS: readonly Command[] = [

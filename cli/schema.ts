@@ -1,25 +1,25 @@
 /**
  * `wirescope schema`: the schema of a message as Kafka writes it, a sample of its JSON, or the list of all messages.
  */
-import type { FieldSchema, MessageSchema, VersionRange, Words } from '../codec/index.ts'
 import {
+  type FieldSchema,
   formatVersions,
   inRange,
   listApis,
   listMessages,
   loadWords,
+  type MessageSchema,
   sampleValue,
   schemaToJson,
   toKafkaJson,
+  type VersionRange,
   visibleJson,
+  type Words,
 } from '../codec/index.ts'
-import { choiceOption, flagOption, sideOption, textOption, toInteger } from './arguments.ts'
-import type { Arguments, Command } from './command.ts'
-import { EXIT } from './command.ts'
+import { choiceOption, findMessages, flagOption, sideOption, textOption, toInteger } from './arguments.ts'
+import { type Arguments, type Command, EXIT, UsageError } from './command.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
-import { findMessages } from './messages-named.ts'
-import { UsageError } from './usage-error.ts'
 
 const SAMPLES = ['example', 'smallest', 'defaults', 'nulls', 'populated'] as const
 

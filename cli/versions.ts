@@ -9,18 +9,17 @@ import {
   measureCoverage,
   NEGOTIATION_NOTE,
   plural,
+  type Release,
   visibleJson,
   visibleText,
-  type Release,
 } from '../codec/index.ts'
 import { choiceOption, textOption } from './arguments.ts'
-import { EXIT, type Arguments, type Command } from './command.ts'
+import { type Arguments, type Command, EXIT, UsageError } from './command.ts'
 import { noteCoverage } from './coverage.ts'
-import { KEYLOG_HELP, KEYLOG_OPTION } from './frames/tls-keys.ts'
+import { KEYLOG_HELP, KEYLOG_OPTION } from './frames/input-options.ts'
 import { columns } from './help.ts'
 import type { Io } from './io.ts'
 import { inspectInputs } from './summary.ts'
-import { UsageError } from './usage-error.ts'
 
 const HELP = `Usage: wirescope versions [OPTIONS] [FILE | FOLDER | -]...
 

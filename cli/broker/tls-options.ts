@@ -1,9 +1,8 @@
 /** The TLS options of `tap`, `send` and `serve`. All functions throw UsageError. */
 import { flagOption, textOption } from '../arguments.ts'
-import type { Arguments } from '../command.ts'
+import { type Arguments, UsageError } from '../command.ts'
 import { readSettingsFile } from '../input.ts'
 import type { Io } from '../io.ts'
-import { UsageError } from '../usage-error.ts'
 import type { TlsOptions } from './broker-link.ts'
 import { node } from '../node-modules.ts'
 

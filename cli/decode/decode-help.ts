@@ -1,5 +1,5 @@
 /** The help of `wirescope decode`, and the parts that other commands share. */
-import { KEYLOG_HELP } from '../frames/tls-keys.ts'
+import { KEYLOG_HELP } from '../frames/input-options.ts'
 import { TOPIC_NAME_HELP } from '../frames/topic-names.ts'
 import { columns } from '../help.ts'
 import { KNOWN_TOPICS, listInputForms } from '../../codec/index.ts'

@@ -1,38 +1,35 @@
 /** The input of `wirescope decode` and `wirescope picture`: the options that say how to read it, and its frames. */
-import type {
-  FindProgress,
-  Format,
-  FoundFrame,
-  FoundSection,
-  FrameSpec,
-  InputChunk,
-  InputForm,
-  ParsedInput,
-  Side,
-} from '../../codec/index.ts'
 import {
   decodeAs,
+  type FindProgress,
+  type Format,
   formatDamagedLine,
   formatNewline,
   formatOfStoredFile,
-  isInputProblem,
+  type FoundFrame,
+  type FoundSection,
+  type FrameSpec,
   hasOwnFormats,
+  type InputChunk,
+  type InputForm,
+  isInputProblem,
   KNOWN_TOPICS,
   listFormats,
   listInputForms,
+  type ParsedInput,
+  type Side,
   topicOfSegment,
 } from '../../codec/index.ts'
-import { findApi, checkVersion, choiceOption, integerOption, sideOption, sizeOption, textOption } from '../arguments.ts'
-import type { Arguments } from '../command.ts'
+import { checkVersion, choiceOption, findApi, integerOption, sideOption, sizeOption, textOption } from '../arguments.ts'
+import { type Arguments, UsageError } from '../command.ts'
 import type { Inputs } from '../frames/open-input.ts'
-import { inputOptions, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
+import { inputOptions, KEYLOG_OPTION, resolveInputs } from '../frames/input-options.ts'
 import { TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
 import type { Io } from '../io.ts'
 import { ProgressLine } from '../progress.ts'
 import { openSchemas, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
-import { UsageError } from '../usage-error.ts'
-import { type DiagnosedFrame, decodeFrames } from './decode-frames.ts'
+import { decodeFrames, type DiagnosedFrame } from './decode-frames.ts'
 import { inputNotes } from './input-notes.ts'
 import { openFrames } from './open-frames.ts'
 

@@ -14,7 +14,7 @@ import {
   messageOf,
 } from '../../codec/index.ts'
 import { findApi, checkVersion } from '../arguments.ts'
-import { UsageError } from '../usage-error.ts'
+import { UsageError } from '../command.ts'
 import type { BodyDocument } from './documents.ts'
 import { isObject } from './documents.ts'
 

@@ -14,7 +14,7 @@ import {
   withUsedLanes,
 } from '../../codec/index.ts'
 import type { Io } from '../io.ts'
-import { UsageError } from '../usage-error.ts'
+import { UsageError } from '../command.ts'
 
 /** Labels need the bytes of their frames, but which frames get an arrow is known only at the end. */
 const MAX_BUFFERED_BYTES = 256 << 20

@@ -3,7 +3,7 @@ import type { Decryption, FrameList, ReadOptions, SourceInput } from '../../code
 import { decompressFile, InputSequence, orderInputs, storedKind, topicIndexOf, visibleText } from '../../codec/index.ts'
 import type { Io } from '../io.ts'
 import type { ProgressLine } from '../progress.ts'
-import { UsageError } from '../usage-error.ts'
+import { UsageError } from '../command.ts'
 import { describeWrongNames } from './topic-names.ts'
 
 /** The first packet of a capture is within these bytes. */

@@ -2,7 +2,7 @@
 import { isTopicName, parseTopicDescriptions, parseTopicId, type TopicIndex, visibleText } from '../../codec/index.ts'
 import { readSettingsFile } from '../input.ts'
 import type { Io } from '../io.ts'
-import { UsageError } from '../usage-error.ts'
+import { UsageError } from '../command.ts'
 
 export const TOPIC_NAME_OPTIONS = {
   'topic-name': { type: 'string', multiple: true },

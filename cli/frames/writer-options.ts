@@ -1,15 +1,20 @@
 /** The options that say which exchanges are written, and how, for all commands that write some. */
-import { CONVERSATION_FORMATS, ConversationWriter, parseFilter } from '../../codec/index.ts'
-import type { Filter, FrameList, WriterOptions } from '../../codec/index.ts'
+import {
+  CONVERSATION_FORMATS,
+  ConversationWriter,
+  type Filter,
+  type FrameList,
+  parseFilter,
+  type WriterOptions,
+} from '../../codec/index.ts'
 import { choiceOption, flagOption, textOption } from '../arguments.ts'
 import { COLOUR_CHOICES, painter } from '../colours.ts'
-import type { Arguments } from '../command.ts'
+import { type Arguments, UsageError } from '../command.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
 import { NODE_DECOMPRESSORS } from '../node-engines.ts'
 import { SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
-import { UsageError } from '../usage-error.ts'
 import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from './topic-names.ts'
 
 export const WRITER_OPTIONS = {

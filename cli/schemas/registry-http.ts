@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { MAX_SCHEMA_BYTES, MAX_SCHEMA_FILES } from '../../codec/index.ts'
 import { toInteger } from '../arguments.ts'
 import type { Io } from '../io.ts'
-import { UsageError } from '../usage-error.ts'
+import { UsageError } from '../command.ts'
 
 const DEFAULT_TIMEOUT_MS = 5000
 /** Confluent's client also retries three times. */

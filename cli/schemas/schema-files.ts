@@ -10,7 +10,7 @@ import {
   toSkipReason,
 } from '../../codec/index.ts'
 import type { Io } from '../io.ts'
-import { UsageError } from '../usage-error.ts'
+import { UsageError } from '../command.ts'
 
 const MAX_FOLDER_DEPTH = 24
 const MAX_FOLDERS = 10_000

@@ -1,11 +1,10 @@
 /** The options with which `send` and `serve` reach a broker. All functions throw UsageError. */
 import { flagOption, integerOption, textOption } from '../arguments.ts'
-import type { Arguments } from '../command.ts'
+import { type Arguments, UsageError } from '../command.ts'
 import type { Io } from '../io.ts'
 import { formatBrokerAddress } from '../broker/broker-link.ts'
 import { parseBrokerAddress } from '../tap/tap-options.ts'
 import { CERTIFICATE_HELP, checkTlsFiles, readTlsOptions, TLS_OPTIONS } from '../broker/tls-options.ts'
-import { UsageError } from '../usage-error.ts'
 import { type CommandConfig, readCommandConfig } from './command-config.ts'
 import { type Credentials, MECHANISMS } from './sasl.ts'
 import type { SenderOptions } from './sender.ts'

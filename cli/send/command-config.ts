@@ -4,7 +4,7 @@ import { readSettingsFile } from '../input.ts'
 import type { Io } from '../io.ts'
 import type { TlsOptions } from '../broker/broker-link.ts'
 import { explainConversion } from '../broker/tls-options.ts'
-import { UsageError } from '../usage-error.ts'
+import { UsageError } from '../command.ts'
 import { node } from '../node-modules.ts'
 
 export interface CommandConfig {

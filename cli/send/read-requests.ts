@@ -3,7 +3,9 @@ import { Readable } from 'node:stream'
 import {
   decodeRequest,
   encodeFrame,
+  type FoundFrame,
   InputError,
+  type InputForm,
   isBroken,
   isInputProblem,
   parseInput,
@@ -12,19 +14,17 @@ import {
   textInBytes,
   toKafkaJson,
 } from '../../codec/index.ts'
-import type { FoundFrame, InputForm } from '../../codec/index.ts'
-import { findApi, fileArgument, textOption } from '../arguments.ts'
-import type { Arguments } from '../command.ts'
+import { fileArgument, findApi, textOption } from '../arguments.ts'
+import { type Arguments, UsageError } from '../command.ts'
 import { formOptions, readFrames } from '../decode/read-frames.ts'
 import { type BodyDocument, parseFrameHex, readJsonDocuments } from '../encode/documents.ts'
 import { encodeDocument, type EncodeOptions } from '../encode/encode-document.ts'
 import { readEncodeOptions } from '../encode/encode.ts'
 import type { Inputs } from '../frames/open-input.ts'
-import { inputOptions, resolveInputs } from '../frames/tls-keys.ts'
+import { inputOptions, resolveInputs } from '../frames/input-options.ts'
 import { openInput, readAtMost } from '../input.ts'
 import { type Io, plainBytes } from '../io.ts'
 import { ProgressLine } from '../progress.ts'
-import { UsageError } from '../usage-error.ts'
 
 /** All of it is checked before anything is sent, so it is in memory. */
 const MAX_INPUT_BYTES = 256 * 2 ** 20

@@ -8,7 +8,7 @@ import { SendError } from '../send/connection.ts'
 import { orError, Sender, type SenderOptions } from '../send/sender.ts'
 import { formatBrokerAddress } from '../broker/broker-link.ts'
 import type { RouteHandler, Routes } from '../server/page-server.ts'
-import { tapRoutes } from '../tap/page/tap-page.ts'
+import { tapRoutes } from '../tap/tap-page.ts'
 import { TappedConversation } from '../tap/tapped-conversation.ts'
 
 const MAX_CONVERSATION_BYTES = 256 * 2 ** 20

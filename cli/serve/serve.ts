@@ -5,9 +5,9 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { decompressedName, decompressFile, FrameList, peek } from '../../codec/index.ts'
 import { flagOption, integerOption } from '../arguments.ts'
-import { EXIT, type Arguments, type Command } from '../command.ts'
+import { type Arguments, type Command, EXIT, UsageError } from '../command.ts'
 import { type Inputs, listInputs } from '../frames/open-input.ts'
-import { inputOptions, KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/tls-keys.ts'
+import { inputOptions, KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/input-options.ts'
 import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
@@ -16,9 +16,14 @@ import { readWithSchemas } from '../schemas/read-with-schemas.ts'
 import { openSchemas, SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { BROKER_HELP, BROKER_OPTIONS, hasBrokerOptions, readBrokerOptions } from '../send/broker-options.ts'
-import { openPage } from '../tap/page/open-page.ts'
-import { newSecret, type Page, type PageOptions, type RouteHandler, type Routes } from '../server/page-server.ts'
-import { UsageError } from '../usage-error.ts'
+import {
+  newSecret,
+  openPage,
+  type Page,
+  type PageOptions,
+  type RouteHandler,
+  type Routes,
+} from '../server/page-server.ts'
 import { startBrokerSession } from './broker-session.ts'
 
 /** Browsers store documents and settings by port, so it stays the same. `npm start` has 4180 and the tap 4181. */

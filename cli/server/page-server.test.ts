@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { encodeFrame, FrameList, readConversation } from '../../codec/index.ts'
 import { TappedConversation } from '../tap/tapped-conversation.ts'
 import { hostsOf, newSecret, servePage, type Page } from './page-server.ts'
-import { tapRoutes } from '../tap/page/tap-page.ts'
+import { tapRoutes } from '../tap/tap-page.ts'
 
 const secret = newSecret()
 const conversation = new TappedConversation({ keep: 1 << 20, showSecrets: false, note: () => undefined })

@@ -8,6 +8,9 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { createFileHandler } from './static-server.mjs'
 import { node } from '../node-modules.ts'
+import type { Io } from '../io.ts'
+import { UsageError } from '../command.ts'
+import { describeSocketError } from '../tap/forward/remarks.ts'
 
 export type RouteHandler = (response: ServerResponse) => void | Promise<void>
 
@@ -126,4 +129,28 @@ function isFromPage({ headers }: IncomingMessage, host: string, secret: string):
     given.length === right.length &&
     node.crypto.timingSafeEqual(given, right)
   )
+}
+
+interface OpenPageOptions extends Omit<PageOptions, 'site' | 'port'> {
+  /** The port that the user chose. It is an error if it is in use. */
+  readonly port: number | undefined
+  /** Tried first if the user chose none; then any free port. */
+  readonly defaultPort: number
+  readonly opensBrowser: boolean
+}
+
+/** Starts the page's server for `tap` or `serve`, prints its URL and opens the browser. */
+export async function openPage(
+  io: Io,
+  { port, defaultPort, opensBrowser, ...options }: OpenPageOptions,
+): Promise<Page> {
+  const listen = (on: number): Promise<Page> => servePage({ ...options, site: io.site, port: on })
+  const page = await listen(port ?? defaultPort).catch((error: unknown) => {
+    if (port === undefined) return listen(0)
+    throw new UsageError(`port ${port} cannot be used for the page: ${describeSocketError(error)}`)
+  })
+  io.note(`Page:    ${page.url}`)
+  if (opensBrowser && !(await io.openUrl(page.createOneTimeUrl())))
+    io.note('The browser could not be opened: open the URL yourself.')
+  return page
 }

@@ -1,7 +1,6 @@
 /** Streams the tap's buffered and future frames as an endless pcapng capture. */
 import { ConversationWriter } from '../../codec/index.ts'
-import type { FrameBuffer } from './kept-frames.ts'
-import { readBuffer, type BufferEntry } from './read-kept.ts'
+import { type BufferEntry, type FrameBuffer, readBuffer } from './frame-buffer.ts'
 
 /** With `skipsCleared`, it leaves out the frames that were cleared in a page. */
 export async function* captureStream(buffer: FrameBuffer, skipsCleared = false): AsyncGenerator<Uint8Array> {

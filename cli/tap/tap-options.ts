@@ -1,8 +1,7 @@
 /** The options of `wirescope tap` that say where it listens, and how it reaches the brokers. All functions throw UsageError. */
 import { flagOption, integerOption, textOption } from '../arguments.ts'
-import type { Arguments } from '../command.ts'
+import { type Arguments, UsageError } from '../command.ts'
 import type { Io } from '../io.ts'
-import { UsageError } from '../usage-error.ts'
 import { nodeMemory } from './forward/node-memory.ts'
 import type { TapOptions } from './forward/tap.ts'
 import { checkTlsFiles, readTlsOptions, TLS_OPTIONS } from '../broker/tls-options.ts'

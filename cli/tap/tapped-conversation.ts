@@ -1,7 +1,7 @@
 /** Splits the bytes that go through the tap into frames, masks their secrets, and buffers them. */
 import { FrameList, KafkaStream, maskFrame, type PeerClose } from '../../codec/index.ts'
 import { plainBytes } from '../io.ts'
-import { FrameBuffer } from './kept-frames.ts'
+import { FrameBuffer } from './frame-buffer.ts'
 import type { ConnectionWatcher, TappedConnection, TapWatcher } from './tap-watcher.ts'
 
 export interface ConversationOptions {

@@ -279,7 +279,7 @@ describe('the port of a broker', () => {
     const memory = {
       // Nobody names the second one here, and the next tap still needs it.
       nodes: [{ nodeId: 1, ...other.address, at }, second],
-      keep: (nodes: readonly KnownNode[]) => void (kept = nodes),
+      save: (nodes: readonly KnownNode[]) => void (kept = nodes),
     }
     await tapTo([other.address], { memory })
     const asked = () => ask(`127.0.0.1:${String(at)}`, 'Metadata', { topics: [] })

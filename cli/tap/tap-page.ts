@@ -2,14 +2,13 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { flagOption, integerOption } from '../../arguments.ts'
-import type { Arguments } from '../../command.ts'
-import type { Io } from '../../io.ts'
-import { captureStream } from '../capture-stream.ts'
-import type { FrameBuffer } from '../kept-frames.ts'
-import { stateFile } from '../state-file.ts'
-import { openPage } from './open-page.ts'
-import { newSecret, type Page, type Routes } from '../../server/page-server.ts'
+import { flagOption, integerOption } from '../arguments.ts'
+import type { Arguments } from '../command.ts'
+import type { Io } from '../io.ts'
+import { captureStream } from './capture-stream.ts'
+import type { FrameBuffer } from './frame-buffer.ts'
+import { stateFile } from './state-file.ts'
+import { newSecret, openPage, type Page, type Routes } from '../server/page-server.ts'
 
 export const PAGE_OPTIONS = { open: { type: 'boolean' }, 'page-port': { type: 'string' } } as const
 

@@ -1,9 +1,8 @@
-/** The TLS keys of a command: `--keylog`, and key logs among its inputs. */
+/** Turns a command's arguments into its inputs: files, TLS key logs and the names of topic ids. */
 import { decompressFile, KeyLog, readKeys, storedKind, visibleText } from '../../codec/index.ts'
-import type { Arguments } from '../command.ts'
+import { type Arguments, UsageError } from '../command.ts'
 import type { Io } from '../io.ts'
 import { NODE_CRYPTO } from '../node-engines.ts'
-import { UsageError } from '../usage-error.ts'
 import { canReadTwice, type Inputs } from './open-input.ts'
 import { type GivenNames, readTopicNames } from './topic-names.ts'
 

@@ -2,8 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { FrameList } from '../../codec/index.ts'
 import { runs } from '../../codec/testdata/runs.ts'
-import { FrameBuffer } from './kept-frames.ts'
-import { readBuffer, type BufferEntry } from './read-kept.ts'
+import { type BufferEntry, FrameBuffer, readBuffer } from './frame-buffer.ts'
 
 const LIMIT = 64 << 10
 
