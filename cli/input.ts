@@ -1,5 +1,5 @@
 /** Connects the codec's file reader to files and standard input. */
-import { decompressFile, InputError, openContent, readBytes, textInBytes, type FileContent } from '../codec/index.ts'
+import { decompressFile, InputError, openContent, readAllBytes, textInBytes, type FileContent } from '../codec/index.ts'
 import { type Io, plainBytes } from './io.ts'
 import type { ProgressLine } from './progress.ts'
 
@@ -54,7 +54,7 @@ export async function readAtMost(
       yield plainBytes(chunk)
     }
   }
-  return readBytes(limited())
+  return readAllBytes(limited())
 }
 
 /** The text of a small file, such as properties or PEM, in any encoding. Undefined if it is binary. */

@@ -17,7 +17,7 @@ import { open as openFile, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { readBytes } from '../codec/index.ts'
+import { readAllBytes } from '../codec/index.ts'
 import { EXIT, UsageError } from './command.ts'
 import { hexAdvice } from './arguments.ts'
 import { Interrupt, markIdle, openPipe } from './live-input.ts'
@@ -124,7 +124,7 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     } else setTimeout(waitForReader, READER_TIMEOUT_MS, left).unref()
   }
   return {
-    read: (name) => readBytes(readable(open(name), name)),
+    read: (name) => readAllBytes(readable(open(name), name)),
     chunks: (name = '-', mayReuse = false) => {
       if (mayReuse && name !== '-' && isFile(name)) return readable(readIntoOneBuffer(name), name)
       const chunks = readable(open(name), name === '-' ? undefined : name)

@@ -34,9 +34,9 @@ export {
   detectCompression,
   InputError,
   openContent,
-  readBytes,
+  readAllBytes,
 } from './sources/read-file.ts'
-export type { FoundSection, Section } from './sources/text/sections.ts'
+export type { FoundSection, TextSection } from './sources/text/sections.ts'
 export {
   countSkippedLines,
   findDamagedLines,

@@ -70,7 +70,7 @@ async function* findInCapture(
         await new Promise((resolve) => sections.write(listed.drain(), resolve))
     }
   }
-  readInputs(inputs, list, io, { sink: listed.take, onClose: listed.close, progress, follow }).then(
+  readInputs(inputs, list, io, { sink: listed.add, onClose: listed.close, progress, follow }).then(
     () => sections.end(),
     (error: unknown) => sections.destroy(error as Error),
   )

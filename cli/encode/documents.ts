@@ -1,5 +1,5 @@
 /** Finds the messages to encode in a JSON text: bodies, frames in the JSON of `decode` or `frames`, entries of a request log. */
-import type { LoggedFrame, ParsedInput, Section, Side } from '../../codec/index.ts'
+import type { LoggedFrame, ParsedInput, TextSection, Side } from '../../codec/index.ts'
 import {
   countSkippedLines,
   encodeLogEntry,
@@ -50,7 +50,7 @@ export interface DocumentSection {
 export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGenerator<DocumentSection> {
   let isLog = false
   const parse = (
-    section: Section,
+    section: TextSection,
   ): ({ values: unknown[]; log?: ParsedInput } & Omit<DocumentSection, 'documents'>) | undefined => {
     const { text } = section.source
     const log = parseInput(text.includes('"requestHeader"') ? text : '', { form: 'request-log' })
@@ -72,7 +72,7 @@ export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGene
 }
 
 /** Undefined for the start of a single JSON text. */
-function parseValues({ source, line, isLast }: Section): unknown[] | undefined {
+function parseValues({ source, line, isLast }: TextSection): unknown[] | undefined {
   const lines = Array.from({ length: source.lineCount }, (_, i) => source.line(i).trim())
   const [first = '', second = ''] = lines.filter((text) => text !== '')
   if (line > 0 || (first.startsWith('{') && first.endsWith('}') && second.startsWith('{')))

@@ -3,7 +3,7 @@ import type { Exchange } from './filter/filter.ts'
 import type { FrameFacts } from './facts/frame-facts.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
-import { ShortLived } from '../conversation/remember.ts'
+import { ShortLivedMap } from '../conversation/remember.ts'
 import { ConversationNotes } from './notes.ts'
 
 /** The frames of an exchange. The first of them identifies it: a request, or a response whose request is not there. */
@@ -35,7 +35,7 @@ export class ExchangeTracker {
   readonly #list: FrameList
   readonly #onComplete: (exchange: Exchange) => void
   readonly #needsNotes: boolean
-  readonly #pending = new ShortLived<{ readonly facts: FrameFacts; readonly connection: number }>(false)
+  readonly #pending = new ShortLivedMap<{ readonly facts: FrameFacts; readonly connection: number }>(false)
   #pendingCount = 0
   readonly #pendingByConnection: number[] = []
   /** No request before this one is pending. */

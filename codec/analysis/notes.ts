@@ -3,7 +3,7 @@ import { API } from '../catalog/api-keys.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 
 import type { Gap } from '../conversation/kafka-stream.ts'
-import { remember } from '../conversation/remember.ts'
+import { setBounded } from '../conversation/remember.ts'
 import { formatCount } from '../bytes/quantities.ts'
 import type { FrameDetails } from './facts/frame-details.ts'
 import type { FrameFacts } from './facts/frame-facts.ts'
@@ -120,7 +120,7 @@ export class ConversationNotes {
       // By node id, because each listener of a broker has another address.
       if (before !== undefined && parseInt(before, 10) !== parseInt(broker, 10))
         this.#add(request, 'coordinator', `The coordinator of ${group} moved from broker ${before} to ${broker}`)
-      remember(this.#coordinators, key, broker)
+      setBounded(this.#coordinators, key, broker)
     }
   }
 

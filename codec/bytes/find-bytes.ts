@@ -14,27 +14,31 @@ export interface ByteMatch extends Range {
   readonly as: string
 }
 
-export const MOST_MATCHES = 10_000
+export const MAX_BYTE_MATCHES = 10_000
 
 /** The matches that `accepts` allows, by offset, longer ones first. Empty if the text has no such form. */
 export function findBytes(
   bytes: Uint8Array,
   text: string,
   form: SearchForm = 'any',
-  counts: (match: ByteMatch) => boolean = () => true,
+  accepts: (match: ByteMatch) => boolean = () => true,
 ): ByteMatch[] {
   const found: ByteMatch[] = []
   for (const { as, pattern } of patternsOf(text, form)) {
     let count = 0
-    for (let at = bytes.indexOf(pattern[0]!); at >= 0 && count < MOST_MATCHES; at = bytes.indexOf(pattern[0]!, at + 1))
+    for (
+      let at = bytes.indexOf(pattern[0]!);
+      at >= 0 && count < MAX_BYTE_MATCHES;
+      at = bytes.indexOf(pattern[0]!, at + 1)
+    )
       if (pattern.every((byte, i) => bytes[at + i] === byte)) {
         const match = { start: at, end: at + pattern.length, as }
-        if (!counts(match)) continue
+        if (!accepts(match)) continue
         found.push(match)
         count++
       }
   }
-  return found.sort((a, b) => a.start - b.start || b.end - a.end).slice(0, MOST_MATCHES)
+  return found.sort((a, b) => a.start - b.start || b.end - a.end).slice(0, MAX_BYTE_MATCHES)
 }
 
 interface Pattern {
@@ -63,7 +67,7 @@ function patternsOf(text: string, form: SearchForm): Pattern[] {
 }
 
 /** The integer types, with their widths in bits. */
-const WHOLE = [
+const INTEGER_TYPES = [
   ['int8', 8],
   ['int16', 16],
   ['int32', 32],
@@ -80,7 +84,7 @@ function numbersOf(text: string): (readonly [as: string, pattern: Uint8Array])[]
   if (/^[-+]?(\d+|0x[0-9a-f]+)$/i.test(text)) {
     const size = BigInt(text.replace(/^[-+]/, ''))
     const value = text.startsWith('-') ? -size : size
-    for (const [as, bits] of WHOLE) {
+    for (const [as, bits] of INTEGER_TYPES) {
       const half = 1n << BigInt(bits - 1)
       if (value < -half || value >= 2n * half) continue
       const bytes = written((writer) => writer.int64(BigInt.asIntN(64, value))).slice(8 - bits / 8)

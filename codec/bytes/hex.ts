@@ -14,17 +14,17 @@ export function hexDigits(value: number, digits = 4): string {
 
 /** Two digits for each byte; with a space as separator: `07 6f 72`. */
 export function hexEncode(bytes: Uint8Array, separator = ''): string {
-  if (bytes.length > MANY) return hexOfMany(bytes, utf8Encode(separator))
+  if (bytes.length > MAX_CONCATENATED_BYTES) return hexEncodeLong(bytes, utf8Encode(separator))
   let text = ''
   for (let i = 0; i < bytes.length; i++) text += (i > 0 ? separator : '') + PAIRS[bytes[i]!]!
   return text
 }
 
 /** Above this length, decoding a buffer of digits is faster than concatenating strings. */
-const MANY = 256
+const MAX_CONCATENATED_BYTES = 256
 const LETTERS = utf8Encode('0123456789abcdef')
 
-function hexOfMany(bytes: Uint8Array, separator: Uint8Array): string {
+function hexEncodeLong(bytes: Uint8Array, separator: Uint8Array): string {
   const letters = new Uint8Array(bytes.length * (2 + separator.length))
   let at = 0
   for (let i = 0; i < bytes.length; i++) {

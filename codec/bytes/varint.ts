@@ -11,9 +11,9 @@ export function uvarintSize(value: number): number {
 }
 
 /** The end of the varint at `at`; -1 if it is truncated, -2 if it is longer than `maxBytes`. */
-export function varintEnd(bytes: Uint8Array, at: number, end: number, most: number): number {
-  for (let i = at; i < end && i < at + most; i++) if (bytes[i]! < 0x80) return i + 1
-  return at + most <= end ? -2 : -1
+export function varintEnd(bytes: Uint8Array, at: number, end: number, maxBytes: number): number {
+  for (let i = at; i < end && i < at + maxBytes; i++) if (bytes[i]! < 0x80) return i + 1
+  return at + maxBytes <= end ? -2 : -1
 }
 
 /** The zigzag form of an int32, as an unsigned 32-bit number. */

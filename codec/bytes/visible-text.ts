@@ -26,11 +26,11 @@ const reveal = (text: string, escape: (character: string) => string, unsure = NO
         stretch.replace(PARTS, (part, hidden: string | undefined) => (hidden === undefined ? part : escape(hidden))),
       )
 
-const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' }
+const SHORT_ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' }
 
 const escapeOf = (character: string): string => {
   const code = character.codePointAt(0)!
-  return SHORT[character] ?? (code > 0xffff ? `\\u{${hexDigits(code)}}` : `\\u${hexDigits(code)}`)
+  return SHORT_ESCAPES[character] ?? (code > 0xffff ? `\\u{${hexDigits(code)}}` : `\\u${hexDigits(code)}`)
 }
 
 /** The text in one line, with escapes such as `\n`, `\u202e` and `\u{e0041}` for invisible characters. */
@@ -43,9 +43,9 @@ export const escapeControls = (text: string): string => text.replace(/[^\P{Cc}\t
  * The text in quotes, truncated to `maxLength` characters. A backslash is doubled as in JSON, so an escape differs from
  * the same letters in the text.
  */
-export function quotedText(text: string, most = Infinity): string {
-  const cut = text.length > most ? `${text.slice(0, most).replace(/[\ud800-\udbff]$/, '')}…` : text
-  return visibleText(JSON.stringify(cut))
+export function quotedText(text: string, maxLength = Infinity): string {
+  const shortened = text.length > maxLength ? `${text.slice(0, maxLength).replace(/[\ud800-\udbff]$/, '')}…` : text
+  return visibleText(JSON.stringify(shortened))
 }
 
 /** The value as JSON that parses to the same value; `indent` as for JSON.stringify. */

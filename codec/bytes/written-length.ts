@@ -2,20 +2,25 @@
 import { unzigzag32, uvarintAt, varintEnd } from './varint.ts'
 
 /** A length as one of these forms reads it, and the offset after it. */
-export interface Written {
+export interface WrittenNumber {
   readonly value: number
   readonly end: number
 }
 
-export type Form = 'int16' | 'int32' | 'int64' | 'int16le' | 'int32le' | 'uvarint' | 'varint'
+export type LengthForm = 'int16' | 'int32' | 'int64' | 'int16le' | 'int32le' | 'uvarint' | 'varint'
 
 /** The forms of lengths. One byte is an unsigned varint too. */
-export const FORMS: readonly Form[] = ['int16', 'int32', 'int16le', 'int32le', 'uvarint', 'varint']
+export const LENGTH_FORMS: readonly LengthForm[] = ['int16', 'int32', 'int16le', 'int32le', 'uvarint', 'varint']
 
-const WIDTHS: Partial<Record<Form, number>> = { int16: 2, int32: 4, int64: 8, int16le: 2, int32le: 4 }
+const WIDTHS: Partial<Record<LengthForm, number>> = { int16: 2, int32: 4, int64: 8, int16le: 2, int32le: 4 }
 
 /** The number at `at`; undefined where the bytes before `end` do not hold one. */
-export function writtenAt(bytes: Uint8Array, at: number, form: Form, end = bytes.length): Written | undefined {
+export function writtenAt(
+  bytes: Uint8Array,
+  at: number,
+  form: LengthForm,
+  end = bytes.length,
+): WrittenNumber | undefined {
   const width = WIDTHS[form]
   if (width === undefined) {
     const next = varintEnd(bytes, at, end, 5)
@@ -32,10 +37,10 @@ export function writtenAt(bytes: Uint8Array, at: number, form: Form, end = bytes
 }
 
 /** How a sentence names a form. */
-export const formWords = (form: Form, { value }: Written): string =>
-  form === 'uvarint' && value < 0x80 ? 'one byte' : WORDS[form]
+export const describeLengthForm = (form: LengthForm, { value }: WrittenNumber): string =>
+  form === 'uvarint' && value < 0x80 ? 'one byte' : FORM_NAMES[form]
 
-const WORDS: Readonly<Record<Form, string>> = {
+const FORM_NAMES: Readonly<Record<LengthForm, string>> = {
   int16: 'an int16',
   int32: 'an int32',
   int64: 'an int64',

@@ -45,8 +45,8 @@ export interface NewFrame {
   readonly mark: number
 }
 
-const WORDS = 10
-const BLOCK = 1 << 14
+const WORDS_PER_FRAME = 10
+const FRAMES_PER_BLOCK = 1 << 14
 
 // A frame is ten 32-bit words: 0 and 1 hold its time, 2 and 3 its `place` (both float64), and the others these fields.
 const SIZE = 4
@@ -72,13 +72,13 @@ interface Block {
 let dropped: Block | undefined
 
 function newBlock(): Block {
-  const floats = new Float64Array((BLOCK * WORDS) / 2)
+  const floats = new Float64Array((FRAMES_PER_BLOCK * WORDS_PER_FRAME) / 2)
   return { floats, words: new Int32Array(floats.buffer) }
 }
 
 function droppedBlock(): Block {
   const block = newBlock()
-  for (let at = 0; at < block.words.length; at += WORDS)
+  for (let at = 0; at < block.words.length; at += WORDS_PER_FRAME)
     block.words[at + API] = block.words[at + CORRELATION] = block.words[at + PARTNER] = -1
   return block
 }
@@ -145,18 +145,18 @@ export class FrameList {
    * and no partner, and a response that comes later does not find its request.
    */
   dropBefore(index: number): void {
-    const free = (this.#first / BLOCK) | 0
+    const free = (this.#first / FRAMES_PER_BLOCK) | 0
     this.#first = Math.max(this.#first, Math.min(index, this.#length))
-    for (let block = free; block < ((this.#first / BLOCK) | 0); block++)
+    for (let block = free; block < ((this.#first / FRAMES_PER_BLOCK) | 0); block++)
       this.#blocks[block] = dropped ??= droppedBlock()
   }
 
   /** Adds a frame and returns its index. */
   add(frame: NewFrame): number {
     const index = this.#length++
-    if (index % BLOCK === 0) this.#blocks.push(newBlock())
+    if (index % FRAMES_PER_BLOCK === 0) this.#blocks.push(newBlock())
     const { words, floats } = this.#blocks.at(-1)!
-    const at = (index % BLOCK) * WORDS
+    const at = (index % FRAMES_PER_BLOCK) * WORDS_PER_FRAME
     if (frame.time > this.endTime) this.endTime = frame.time
     floats[at / 2] = frame.time
     floats[at / 2 + 1] = frame.place
@@ -199,10 +199,10 @@ export class FrameList {
   }
 
   time(index: number): number {
-    return this.#blocks[(index / BLOCK) | 0]!.floats[this.#at(index) / 2]!
+    return this.#blocks[(index / FRAMES_PER_BLOCK) | 0]!.floats[this.#at(index) / 2]!
   }
   place(index: number): number {
-    return this.#blocks[(index / BLOCK) | 0]!.floats[this.#at(index) / 2 + 1]!
+    return this.#blocks[(index / FRAMES_PER_BLOCK) | 0]!.floats[this.#at(index) / 2 + 1]!
   }
   size(index: number): number {
     return this.#word(index, SIZE)
@@ -242,9 +242,9 @@ export class FrameList {
     return this.#words(index)[this.#at(index) + word]!
   }
   #words(index: number): Int32Array {
-    return this.#blocks[(index / BLOCK) | 0]!.words
+    return this.#blocks[(index / FRAMES_PER_BLOCK) | 0]!.words
   }
   #at(index: number): number {
-    return (index % BLOCK) * WORDS
+    return (index % FRAMES_PER_BLOCK) * WORDS_PER_FRAME
   }
 }

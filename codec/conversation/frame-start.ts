@@ -11,27 +11,27 @@ export const REQUEST_HEAD = 12
 /** The size and the correlation id. */
 export const RESPONSE_HEAD = 8
 /** A larger size means that these bytes are not the start of a frame. */
-export const MOST_BYTES = 1 << 30
+export const MAX_SIZE_PREFIX = 1 << 30
 /** Longer client ids are legal, but more likely a coincidence. */
-const MAX_CLIENT_ID = 1024
+const MAX_CLIENT_ID_LENGTH = 1024
 const FETCH = 1
 /** Versions above the newest known one that a request may have. */
-const NEWER_VERSIONS = 5
+const MAX_VERSIONS_AHEAD = 5
 
 /**
  * Whether the first two int32s can be a request's size and its API key and version. Any version of ApiVersions is
  * allowed.
  */
-export function isRequest(size: number, second: number): boolean {
-  const isSize = size >= REQUEST_HEAD - SIZE_LENGTH && size <= MOST_BYTES && !isTls(size)
-  const isFirst = second >> 16 === API.ApiVersions && second << 16 >= 0
-  return isSize && (isFirst || isNearVersion(second))
+export function isRequest(size: number, keyAndVersion: number): boolean {
+  const isSize = size >= REQUEST_HEAD - SIZE_LENGTH && size <= MAX_SIZE_PREFIX && !isTls(size)
+  const isFirst = keyAndVersion >> 16 === API.ApiVersions && keyAndVersion << 16 >= 0
+  return isSize && (isFirst || isNearVersion(keyAndVersion))
 }
 
-function isNearVersion(second: number): boolean {
-  const api = getApi(second >> 16)
-  const version = (second << 16) >> 16
-  return api !== undefined && version >= 0 && version <= api.versions.hi + NEWER_VERSIONS
+function isNearVersion(keyAndVersion: number): boolean {
+  const api = getApi(keyAndVersion >> 16)
+  const version = (keyAndVersion << 16) >> 16
+  return api !== undefined && version >= 0 && version <= api.versions.hi + MAX_VERSIONS_AHEAD
 }
 
 /**
@@ -42,10 +42,10 @@ function isNearVersion(second: number): boolean {
 export function isRequestStart(bytes: Uint8Array, at: number, end: number, isLikely: boolean): boolean {
   if (end - at < REQUEST_HEAD) return false
   const size = int32At(bytes, at)
-  const second = int32At(bytes, at + SIZE_LENGTH)
-  if (!isRequest(size, second)) return false
-  const apiKey = second >> 16
-  const version = (second << 16) >> 16
+  const keyAndVersion = int32At(bytes, at + SIZE_LENGTH)
+  if (!isRequest(size, keyAndVersion)) return false
+  const apiKey = keyAndVersion >> 16
+  const version = (keyAndVersion << 16) >> 16
   const { versions, requestHeaderVersion } = getApi(apiKey)!
   const whole = SIZE_LENGTH + size
   if (end - at >= REQUEST_HEAD + 2 && requestHeaderVersion(version) > 0) {
@@ -54,25 +54,25 @@ export function isRequestStart(bytes: Uint8Array, at: number, end: number, isLik
   }
   const fitsIn = (one: number): boolean => fits(bytes, at, end, whole, 'request', apiKey, one)
   // Far from all known versions, the numbers alone say nothing.
-  if (!isNearVersion(second)) return [versions.hi, versions.hi - 1].some(fitsIn)
+  if (!isNearVersion(keyAndVersion)) return [versions.hi, versions.hi - 1].some(fitsIn)
   return version > versions.hi ? isLikely : fitsIn(version)
 }
 
 /** `text`: printable and not empty. `possible`: null, empty, or not among the bytes at hand. */
-export type ClientIdLook = 'text' | 'possible' | 'invalid'
+export type ClientIdCheck = 'text' | 'possible' | 'invalid'
 
 /**
  * Checks the bytes where a request has its client id. That identifies a request with an unknown API or a malformed
  * body.
  */
-export function lookAtClientId(bytes: Uint8Array, at: number, end: number): ClientIdLook {
+export function checkClientId(bytes: Uint8Array, at: number, end: number): ClientIdCheck {
   const start = at + REQUEST_HEAD + 2
   if (at + SIZE_LENGTH > end) return 'possible'
   const room = at + SIZE_LENGTH + int32At(bytes, at) - start
-  if (room < 0 || room > MOST_BYTES) return 'invalid'
+  if (room < 0 || room > MAX_SIZE_PREFIX) return 'invalid'
   const length = start > end ? 0 : uint16At(bytes, start - 2)
   if (length === 0 || length === 0xffff) return 'possible'
-  if (length > room || length > MAX_CLIENT_ID) return 'invalid'
+  if (length > room || length > MAX_CLIENT_ID_LENGTH) return 'invalid'
   for (let i = start; i < Math.min(end, start + length); i++) if (bytes[i]! < 0x20) return 'invalid'
   return start + length > end ? 'possible' : 'text'
 }
@@ -81,19 +81,19 @@ export function lookAtClientId(bytes: Uint8Array, at: number, end: number): Clie
 export const isRequestHeader = (bytes: Uint8Array, at: number, end: number): boolean =>
   end - at >= REQUEST_HEAD &&
   isRequest(int32At(bytes, at), int32At(bytes, at + SIZE_LENGTH)) &&
-  lookAtClientId(bytes, at, end) === 'text'
+  checkClientId(bytes, at, end) === 'text'
 
 /** Whether these four bytes start a TLS record. */
 export const isTls = (first: number): boolean =>
   first >>> 24 >= 0x14 && first >>> 24 <= 0x17 && ((first >> 16) & 0xff) === 3
 
 /** The largest expected response in bytes: for Fetch, then for other APIs. */
-const LARGE = [1 << 26, 1 << 23] as const
+const MAX_RESPONSE_BYTES = [1 << 26, 1 << 23] as const
 
 /** Whether the response to a request of this API and version begins here, by its fields. */
 export function isResponseStart(bytes: Uint8Array, at: number, end: number, apiKey: number, version: number): boolean {
   const whole = SIZE_LENGTH + int32At(bytes, at)
-  if (whole < RESPONSE_HEAD || whole > LARGE[apiKey === FETCH ? 0 : 1]) return false
+  if (whole < RESPONSE_HEAD || whole > MAX_RESPONSE_BYTES[apiKey === FETCH ? 0 : 1]) return false
   const { versions } = getApi(apiKey) ?? {}
   if (!versions || version < versions.lo || version > versions.hi) return true
   // A broker that lacks the requested version of ApiVersions responds with v0.

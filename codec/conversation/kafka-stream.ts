@@ -26,8 +26,8 @@ import {
   isRequestStart,
   isResponseStart,
   isTls,
-  lookAtClientId,
-  MOST_BYTES,
+  checkClientId,
+  MAX_SIZE_PREFIX,
   REQUEST_HEAD,
   RESPONSE_HEAD,
   SIZE_LENGTH,
@@ -47,7 +47,7 @@ const SASL_HANDSHAKE = 17
 /** A connection that starts with something else is still Kafka if one of the client's next segments starts a request. */
 const MAX_RETRIES = 16
 /** A larger first frame of an unknown API is taken for another protocol. */
-const MAX_ODD_REQUEST = 1 << 20
+const MAX_UNKNOWN_REQUEST_BYTES = 1 << 20
 
 interface Frame extends FrameHead {
   readonly place: number
@@ -65,7 +65,7 @@ export class KafkaStream implements ByteStream {
   readonly #connection: Connection
   readonly #sink: FrameSink | undefined
   readonly #likelyClient: Peer | undefined
-  readonly #halves = [new PartialFrame(0), new PartialFrame(1)] as const
+  readonly #directions = [new PartialFrame(0), new PartialFrame(1)] as const
   /** Undefined once it is known to be Kafka. */
   #probation: Probation<EarlyFrame> | undefined = new Probation()
   /** Only a guess until the connection has its `client`. */
@@ -75,12 +75,12 @@ export class KafkaStream implements ByteStream {
   #tlsRecords = 0
   #hasServerData = false
   /** Bytes outside any listed frame: those that were captured, and those that were not. */
-  #unframed = 0
-  #missing = 0
+  #unframedBytes = 0
+  #missingBytes = 0
   readonly #pending = new PendingRequests<number>()
   /** Whether raw SASL tokens may follow, as after SaslHandshake v0 (KIP-43), and how many still await a response. */
   #hasTokens = false
-  #tokens = 0
+  #pendingTokens = 0
 
   /** `likelyClient` breaks the tie if bytes could be a request as well as a response. */
   constructor(list: FrameList, connection: Connection, sink?: FrameSink, likelyClient?: Peer) {
@@ -95,29 +95,29 @@ export class KafkaStream implements ByteStream {
   begin(client: Peer): void {
     if (!this.#probation) return
     this.#connection.client = this.#client = client
-    for (const half of this.#halves) half.isInStep = true
+    for (const half of this.#directions) half.isInSync = true
   }
 
   /** Consumes the next bytes of one side. They may be overwritten afterwards. */
   push(peer: Peer, data: Uint8Array, start: number, end: number, origin: Origin): void {
-    const half = this.#halves[peer]
-    this.#unframed += end - start
-    if (this.#probation && !this.#examine(half, data, start, end)) return
+    const half = this.#directions[peer]
+    this.#unframedBytes += end - start
+    if (this.#probation && !this.#inspectSegment(half, data, start, end)) return
     half.time = origin.time
     let first = start
-    if (half.isUnsure && half.length > 0 && this.#areFrames(peer, data, start, end)) this.#lose(half)
-    if (!half.isInStep) {
+    if (half.isTentative && half.length > 0 && this.#areFrames(peer, data, start, end)) this.#loseSync(half)
+    if (!half.isInSync) {
       first = this.#findFrame(peer, data, start, end)
-      half.isInStep = half.isUnsure = first >= 0
+      half.isInSync = half.isTentative = first >= 0
       if (first < 0 && this.#probation && peer === this.#client) this.#probation.hasJunk[peer] = true
     }
     /** The start of the current frame's bytes that are not buffered yet. */
-    let begun = first
-    for (let at = first; at < end && half.isInStep;) {
+    let unbuffered = first
+    for (let at = first; at < end && half.isInSync;) {
       if (half.length === 0) {
         half.place = origin.place
         half.mark = (origin.mark + at - start) | 0
-        if (this.#probation) this.#examineFrame(half, data, at, end)
+        if (this.#probation) this.#inspectFrame(half, data, at, end)
         if (this.#connection.clientId === undefined && peer === this.#connection.client)
           this.#connection.clientId = clientIdAt(data, at, end)
       } else if (origin.place < half.place) half.place = origin.place
@@ -130,21 +130,21 @@ export class KafkaStream implements ByteStream {
       }
       half.length += at - from
       if (half.headLength < half.headSize) continue
-      if (isHead && !this.#readHead(half)) this.#lose(half)
+      if (isHead && !this.#readHead(half)) this.#loseSync(half)
       else if (half.headLength === half.headSize && half.left === 0) {
-        if (half.isUnsure && !this.#isBorder(peer, data, at, end)) this.#lose(half)
+        if (half.isTentative && !this.#isBoundary(peer, data, at, end)) this.#loseSync(half)
         else {
-          this.#finish(half, origin.time, this.#sink || this.#probation ? data.subarray(begun, at) : NO_BYTES)
-          begun = at
+          this.#finish(half, origin.time, this.#sink || this.#probation ? data.subarray(unbuffered, at) : NO_BYTES)
+          unbuffered = at
         }
       }
     }
-    if (this.#sink && half.length > 0) (half.parts ??= []).push(data.slice(begun, end))
+    if (this.#sink && half.length > 0) (half.parts ??= []).push(data.slice(unbuffered, end))
   }
 
   /** Skips bytes of one side that were not captured. */
   miss(peer: Peer, length: number, time: number, isEstimate = false): void {
-    const half = this.#halves[peer]
+    const half = this.#directions[peer]
     if (half.size > 0 && half.headLength < half.headSize) {
       // The rest of the head is missing. The size still tells where the next frame begins.
       half.left += half.headSize - half.headLength
@@ -156,13 +156,13 @@ export class KafkaStream implements ByteStream {
       half.left -= inFrame
       if (half.left === 0) this.#finish(half, time)
     }
-    this.#missing += Math.max(0, length - inFrame)
-    if (length > inFrame || isEstimate) this.#lose(half)
+    this.#missingBytes += Math.max(0, length - inFrame)
+    if (length > inFrame || isEstimate) this.#loseSync(half)
   }
 
   /** Ends the stream. Incomplete frames are added too, with the time of their last bytes. */
   end(_time: number, close?: PeerClose): void {
-    for (const half of this.#halves) if (half.size > 0) this.#finish(half, half.time)
+    for (const half of this.#directions) if (half.size > 0) this.#finish(half, half.time)
     const hadFrames = (this.#probation?.frames.length ?? 0) > 0
     this.#judge()
     this.#countSkipped(hadFrames)
@@ -177,10 +177,10 @@ export class KafkaStream implements ByteStream {
     list.skip('tls-record', connection.tls?.failedRecords ?? 0, connection)
     if (connection.tls?.problem) list.skip('tls', 1, connection)
     else if (!this.#probation) {
-      list.skip('unframed-bytes', this.#unframed, connection)
-      list.skip('missing-bytes', this.#missing, connection)
-    } else if (this.#unframed === 0) {
-      if (connection.failure === undefined) list.skip(this.#missing > 0 ? 'no-frame' : 'no-data', 1, connection)
+      list.skip('unframed-bytes', this.#unframedBytes, connection)
+      list.skip('missing-bytes', this.#missingBytes, connection)
+    } else if (this.#unframedBytes === 0) {
+      if (connection.failure === undefined) list.skip(this.#missingBytes > 0 ? 'no-frame' : 'no-data', 1, connection)
     } else {
       if (this.#tlsRecords > 0) connection.protocol ??= 'tls'
       if (!this.#hasServerData) connection.isSilent = true
@@ -189,18 +189,18 @@ export class KafkaStream implements ByteStream {
         connection.protocol === undefined && (hasBrokerPort || (hadFrames && connection.client === undefined))
       list.skip(connection.protocol === 'tls' ? 'tls' : mayBeKafka ? 'no-frame' : 'not-kafka', 1, connection)
     }
-    this.#unframed = this.#missing = 0
+    this.#unframedBytes = this.#missingBytes = 0
   }
 
   /** Inspects a segment of a connection on probation. False if it belongs to another protocol. */
-  #examine(half: PartialFrame, data: Uint8Array, start: number, end: number): boolean {
+  #inspectSegment(half: PartialFrame, data: Uint8Array, start: number, end: number): boolean {
     const { protocol, client } = this.#connection
     this.#hasServerData ||= half.peer !== client
     const startsRequest = (): boolean => isRequestHeader(data, start, end) && isRequestStart(data, start, end, false)
     if (protocol === undefined) {
       // What came before only looked like the start of a frame.
       if (half.length > 0 && half.peer === (client ?? half.peer) && startsRequest()) half.reset()
-      if (!half.isInStep && end - start > SIZE_LENGTH && isTls(int32At(data, start)) && data[start + 2]! <= 3)
+      if (!half.isInSync && end - start > SIZE_LENGTH && isTls(int32At(data, start)) && data[start + 2]! <= 3)
         this.#tlsRecords++
       return true
     }
@@ -208,14 +208,14 @@ export class KafkaStream implements ByteStream {
     if (!startsRequest()) return false
     delete this.#connection.protocol
     this.#probation = undefined
-    for (const one of this.#halves) this.#lose(one)
+    for (const one of this.#directions) this.#loseSync(one)
     return true
   }
 
   /** Ends the probation if the frame that starts here is clearly a request. */
-  #examineFrame(half: PartialFrame, data: Uint8Array, at: number, end: number): void {
+  #inspectFrame(half: PartialFrame, data: Uint8Array, at: number, end: number): void {
     const { client } = this.#connection
-    half.clientId = lookAtClientId(data, at, end)
+    half.clientId = checkClientId(data, at, end)
     // Brokers send the head of a Fetch response on its own. With a small correlation id, it fits a Produce without a client id.
     const mayBeResponse = (): boolean =>
       int32At(data, at + SIZE_LENGTH) >> 16 === PRODUCE &&
@@ -250,18 +250,18 @@ export class KafkaStream implements ByteStream {
       if (frame.peer === client && frame.clientId === 'invalid') this.#hasTokens = true
       this.#add(frame, frame.time, frame.bytes)
     }
-    this.#tokens = 0
+    this.#pendingTokens = 0
   }
 
   #reject(protocol: 'tls' | 'other'): void {
     this.#connection.protocol = protocol
-    for (const half of this.#halves) this.#lose(half)
+    for (const half of this.#directions) this.#loseSync(half)
   }
 
   /** Drops the current frame. The start of the next one must then be searched for. */
-  #lose(half: PartialFrame): void {
+  #loseSync(half: PartialFrame): void {
     half.reset()
-    half.isInStep = false
+    half.isInSync = false
   }
 
   /** Reads the size, and later the rest of the head. False if this is not a frame. */
@@ -271,15 +271,15 @@ export class KafkaStream implements ByteStream {
     const size = half.first
     if (half.size > 0) {
       // Any four zeros, such as those of a TLS 1.2 nonce, read as Produce v0.
-      const isPlausible = size <= MAX_ODD_REQUEST || half.second !== 0 || half.clientId !== 'invalid'
+      const isPlausible = size <= MAX_UNKNOWN_REQUEST_BYTES || half.second !== 0 || half.clientId !== 'invalid'
       if (isFirstRequest && isPlausible && half.headLength === REQUEST_HEAD && isRequest(size, half.second))
         this.#accept(half.peer)
-      else if (isFirstRequest && size > MAX_ODD_REQUEST) this.#reject('other')
-      return half.isInStep
+      else if (isFirstRequest && size > MAX_UNKNOWN_REQUEST_BYTES) this.#reject('other')
+      return half.isInSync
     }
     // Only a token can be empty. A ClientHello can look like a very large request.
-    const minSize = this.#hasTokens || this.#tokens > 0 ? 0 : RESPONSE_HEAD - SIZE_LENGTH
-    if (size < minSize || size > MOST_BYTES || (isFirstRequest && isTls(size))) {
+    const minSize = this.#hasTokens || this.#pendingTokens > 0 ? 0 : RESPONSE_HEAD - SIZE_LENGTH
+    if (size < minSize || size > MAX_SIZE_PREFIX || (isFirstRequest && isTls(size))) {
       if (isFirstRequest) this.#reject(isTls(size) ? 'tls' : 'other')
       return false
     }
@@ -301,14 +301,14 @@ export class KafkaStream implements ByteStream {
       else if (probation.isFull) this.#judge()
     } else this.#add(half, time, bytes)
     half.reset()
-    half.isUnsure = false
+    half.isTentative = false
   }
 
   #add(frame: Frame, time: number, bytes: Uint8Array): void {
     const { size, headLength, second } = frame
     const isResponse = frame.peer !== this.#client
     const isToken = isResponse
-      ? this.#tokens > 0 && this.#pending.peek(second) === undefined
+      ? this.#pendingTokens > 0 && this.#pending.peek(second) === undefined
       : this.#hasTokens && (headLength < REQUEST_HEAD || !isRequest(size - SIZE_LENGTH, second))
     const hasHead = headLength >= (isResponse ? RESPONSE_HEAD : REQUEST_HEAD) && !isToken
     const apiKey = hasHead && !isResponse ? second >> 16 : -1
@@ -327,8 +327,8 @@ export class KafkaStream implements ByteStream {
       place: frame.place,
       mark: frame.mark,
     })
-    this.#unframed -= frame.length
-    if (isToken) this.#tokens += isResponse ? -1 : 1
+    this.#unframedBytes -= frame.length
+    if (isToken) this.#pendingTokens += isResponse ? -1 : 1
     else if (isResponse) {
       const request = this.#pending.take(correlationId)
       if (request !== undefined) this.#list.pair(request, index)
@@ -365,7 +365,7 @@ export class KafkaStream implements ByteStream {
   }
 
   /** Whether a frame can end here: the segment ends too, or the next frame starts. */
-  #isBorder(peer: Peer, data: Uint8Array, at: number, end: number): boolean {
+  #isBoundary(peer: Peer, data: Uint8Array, at: number, end: number): boolean {
     return end - at < REQUEST_HEAD || isRequestHeader(data, at, end) || this.#isKnownStart(peer, data, at, end)
   }
 
@@ -384,11 +384,11 @@ export class KafkaStream implements ByteStream {
     const { client } = this.#connection
     const size = SIZE_LENGTH + int32At(data, start)
     const isWhole = size === end - start
-    if (client !== undefined) return isWhole && (client !== peer || lookAtClientId(data, start, end) === 'text')
+    if (client !== undefined) return isWhole && (client !== peer || checkClientId(data, start, end) === 'text')
     const isLikely = (this.#likelyClient ?? peer) === peer
     const mayBeRequest =
       isRequestStart(data, start, end, isLikely) ||
-      (isLikely && size <= MAX_ODD_REQUEST && isRequestHeader(data, start, end))
+      (isLikely && size <= MAX_UNKNOWN_REQUEST_BYTES && isRequestHeader(data, start, end))
     if (mayBeRequest || isWhole) this.#client ??= mayBeRequest ? peer : otherPeer(peer)
     return mayBeRequest || isWhole
   }

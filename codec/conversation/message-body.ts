@@ -10,7 +10,7 @@ import { knownSecretsOf } from './frame-secrets.ts'
 import { specOf } from './frame-spec-of.ts'
 import { REQUEST_HEAD, RESPONSE_HEAD } from './frame-start.ts'
 import { hashOf } from './names.ts'
-import { remember } from './remember.ts'
+import { setBounded } from './remember.ts'
 
 export interface ListedFrame {
   readonly list: FrameList
@@ -19,7 +19,7 @@ export interface ListedFrame {
 }
 
 /** Secrets in error messages are masked, because findings quote these. */
-export function layoutOf({ list, index, bytes }: ListedFrame): Layout {
+export function decodeListedFrame({ list, index, bytes }: ListedFrame): Layout {
   const spec = specOf(list, index, bytes)
   const layout = decodePlain(bytes, spec)
   const secrets = knownSecretsOf(list)
@@ -45,12 +45,12 @@ export function bodyOf<Body>(frame: ListedFrame): Readonly<Partial<Body>> {
   const known = recentBodies.get(key)
   if (known && sameBytes(known.rest, rest)) return known.body as Partial<Body>
   const body = decodeBody<Body>({ list, index, bytes: new Uint8Array(bytes) })
-  remember(recentBodies, key, { rest: new Uint8Array(rest), body })
+  setBounded(recentBodies, key, { rest: new Uint8Array(rest), body })
   return body
 }
 
 function decodeBody<Body>(frame: ListedFrame): Partial<Body> {
-  const layout = layoutOf(frame)
+  const layout = decodeListedFrame(frame)
   const row = layout.row('body')
   const isReadable = row >= 0 && !layout.tape.problems.some(({ severity }) => isBroken(severity))
   return isReadable ? (structValue(layout.tape, row) as Partial<Body>) : {}

@@ -1,6 +1,6 @@
 /** The state of framing for one direction of a connection. */
 import type { Peer } from '../net/byte-stream.ts'
-import { type ClientIdLook, SIZE_LENGTH } from './frame-start.ts'
+import { type ClientIdCheck, SIZE_LENGTH } from './frame-start.ts'
 
 /** Bytes of a frame that were not captured. */
 export interface Gap {
@@ -12,9 +12,9 @@ export interface Gap {
 /** The unfinished frame of one side. It stays small, because every connection has two. */
 export class PartialFrame {
   /** Whether the frame boundaries are known. */
-  isInStep = false
+  isInSync = false
   /** Whether the frame was found by searching after a loss of sync, and is not confirmed yet. */
-  isUnsure = false
+  isTentative = false
   headLength = 0
   /** The expected length of the head, as far as it is known. `headLength` is how much of it was read. */
   headSize = SIZE_LENGTH
@@ -38,7 +38,7 @@ export class PartialFrame {
   gaps: Gap[] | undefined
   parts: Uint8Array[] | undefined
   /** Checked only while the connection is on probation. */
-  clientId: ClientIdLook = 'possible'
+  clientId: ClientIdCheck = 'possible'
 
   constructor(readonly peer: Peer) {}
 

@@ -5,7 +5,7 @@
  */
 import type { Peer } from '../net/byte-stream.ts'
 import { otherPeer } from '../net/byte-stream.ts'
-import { type ClientIdLook, isRequest, REQUEST_HEAD, SIZE_LENGTH } from './frame-start.ts'
+import { type ClientIdCheck, isRequest, REQUEST_HEAD, SIZE_LENGTH } from './frame-start.ts'
 
 /** A frame whose side may be unknown. */
 export interface FrameHead {
@@ -19,7 +19,7 @@ export interface FrameHead {
   readonly second: number
   /** The correlation id of a request. */
   readonly third: number
-  readonly clientId: ClientIdLook
+  readonly clientId: ClientIdCheck
 }
 
 /** This many frames are enough to judge a connection. */

@@ -1,25 +1,25 @@
 /**
  * Bounded maps and lists for the state of requests, clients and sessions, so that endless input needs limited memory.
  */
-const MOST = 10_000
+const MAX_ENTRIES = 10_000
 
 /** Adds to the map, and evicts its oldest entries when it is full. */
-export function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
+export function setBounded<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
   map.set(key, value)
-  if (map.size <= MOST) return
+  if (map.size <= MAX_ENTRIES) return
   // Several at once, because finding the first key passes over all that were deleted before it.
-  for (const oldest of map.keys()) if (map.delete(oldest) && map.size <= MOST * 0.9) return
+  for (const oldest of map.keys()) if (map.delete(oldest) && map.size <= MAX_ENTRIES * 0.9) return
 }
 
 /** Adds to the list, and evicts its oldest items when it is full. */
-export function append<Item>(items: Item[], item: Item): void {
-  if (items.push(item) > MOST) items.splice(0, MOST * 0.1)
+export function pushBounded<Item>(items: Item[], item: Item): void {
+  if (items.push(item) > MAX_ENTRIES) items.splice(0, MAX_ENTRIES * 0.1)
 }
 
 const SLOTS = 1 << 10
 
 /** A bounded map for entries that live briefly, by int32. A Map reallocates its table after every few deletions. */
-export class ShortLived<Value> {
+export class ShortLivedMap<Value> {
   readonly #keys = new Int32Array(SLOTS)
   readonly #values = new Array<Value | undefined>(SLOTS)
   /** Entries whose slot a newer one has taken. */
@@ -38,7 +38,7 @@ export class ShortLived<Value> {
     const other = this.#values[slot]
     if (this.#keys[slot] !== key) {
       if (this.#older.size > 0) this.#older.delete(key)
-      if (other !== undefined && this.isBounded) remember(this.#older, this.#keys[slot]!, other)
+      if (other !== undefined && this.isBounded) setBounded(this.#older, this.#keys[slot]!, other)
       else if (other !== undefined) this.#older.set(this.#keys[slot]!, other)
     }
     this.#keys[slot] = key

@@ -5,7 +5,7 @@ import { getApi, listApis } from '../catalog/apis.ts'
 import type { Side } from '../frame/header.ts'
 import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET } from '../records/value.ts'
 import { inRange } from '../schema/versions.ts'
-import { type Form, FORMS, writtenAt } from '../bytes/written-length.ts'
+import { type LengthForm, LENGTH_FORMS, writtenAt } from '../bytes/written-length.ts'
 import type { Format, FrameSpec } from '../frame/frame-spec.ts'
 import { hasHeader, headerStart } from '../frame/frame-spec.ts'
 import { allFormats } from '../frame/nested-formats.ts'
@@ -35,7 +35,12 @@ export function* requestSpecs(bytes: Uint8Array): Iterable<FrameSpec> {
 type ApiVersion = Pick<RequestStart, 'apiKey' | 'version'>
 
 /** A known API key and version. */
-function apiAt(bytes: Uint8Array, at: number, keyForm: Form = 'int16', versionForm = keyForm): ApiVersion | undefined {
+function apiAt(
+  bytes: Uint8Array,
+  at: number,
+  keyForm: LengthForm = 'int16',
+  versionForm = keyForm,
+): ApiVersion | undefined {
   const apiKey = writtenAt(bytes, at, keyForm)?.value ?? -1
   const version = writtenAt(bytes, at + 2, versionForm)?.value ?? -1
   return bytes.length >= at + 8 && inRange(getApi(apiKey)?.versions ?? null, version) ? { apiKey, version } : undefined
@@ -124,7 +129,7 @@ function isClientId(bytes: Uint8Array, start: number, length: number): boolean {
 
 /** Whether a client id at `at` has a length that is no int16. Only a complete id of a few characters proves that. */
 function hasIdInOtherForm(bytes: Uint8Array, at: number): boolean {
-  return FORMS.some((form) => {
+  return LENGTH_FORMS.some((form) => {
     const written = writtenAt(bytes, at, form)
     return [0, 1].some((plus) => {
       const length = (written?.value ?? 0) - plus

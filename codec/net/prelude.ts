@@ -26,7 +26,7 @@ interface Side {
   held: { readonly data: Uint8Array; readonly origin: Origin }[]
 }
 
-const MAX_MESSAGE = 16 << 10
+const MAX_MESSAGE_BYTES = 16 << 10
 const PROXY_V2 = '\r\n\r\n\0\r\nQUIT\n'
 const SOCKS_VERSION = 5
 const SOCKS_AUTH_VERSION = 1
@@ -79,10 +79,10 @@ export class PreludeStage implements ByteStream {
     while (at + side.skip < data.length) {
       at += side.skip
       side.skip = 0
-      const fresh = data.subarray(at, at + MAX_MESSAGE)
+      const fresh = data.subarray(at, at + MAX_MESSAGE_BYTES)
       const bytes = side.held.length === 0 ? fresh : concat([...side.held.map((one) => one.data), fresh])
       const match = this.#match(peer, side.state, bytes)
-      if (match === 'more' && bytes.length < MAX_MESSAGE) {
+      if (match === 'more' && bytes.length < MAX_MESSAGE_BYTES) {
         side.held.push({ data: fresh.slice(), origin: advanced(origin, at - start) })
         return data.length
       }

@@ -3,7 +3,7 @@ import { int32At, uint16At } from '../bytes/numbers.ts'
 import type { Peer } from './byte-stream.ts'
 
 /** One object is reused for all packets, because there are millions. */
-export interface Segment {
+export interface TcpSegment {
   /** Addresses as two numbers: an IPv4 address is the second, of an IPv6 address both are hashes. */
   fromHigh: number
   from: number
@@ -23,7 +23,7 @@ export interface Segment {
   ip: number
 }
 
-export const newSegment = (): Segment => ({
+export const newSegment = (): TcpSegment => ({
   fromHigh: 0,
   from: 0,
   toHigh: 0,
@@ -52,7 +52,7 @@ export const ipv6Addresses = (bytes: Uint8Array, ip: number): readonly [string, 
   bytes[ip]! >> 4 === 4 ? undefined : [`[${ipv6Text(bytes, ip + 8)}]`, `[${ipv6Text(bytes, ip + 24)}]`]
 
 /** An address of 4 or 16 bytes, written like those of packets. */
-export const addressText = (bytes: Uint8Array): string =>
+export const formatIpAddress = (bytes: Uint8Array): string =>
   bytes.length === 4 ? ipv4Text(int32At(bytes, 0)) : `[${ipv6Text(bytes, 0)}]`
 
 /** With `::` for the longest run of zeros, as RFC 5952 requires. */
@@ -74,7 +74,7 @@ export function hashIpv6(bytes: Uint8Array, at: number, seed: number): number {
 }
 
 /** The addresses and ports of a connection, as in a segment. */
-export type Peers = Pick<Segment, 'fromHigh' | 'from' | 'fromPort' | 'toHigh' | 'to' | 'toPort'>
+export type Peers = Pick<TcpSegment, 'fromHigh' | 'from' | 'fromPort' | 'toHigh' | 'to' | 'toPort'>
 
 function hashEndpoint(address: number, port: number): number {
   const hash = Math.imul(address, 0x9e3779b1) ^ port
@@ -82,10 +82,10 @@ function hashEndpoint(address: number, port: number): number {
 }
 
 /** A hash that is equal for both directions. It has 31 bits, which engines store without allocating. */
-export const keyOf = ({ fromHigh, from, toHigh, to, fromPort, toPort }: Peers): number =>
+export const hashConnection = ({ fromHigh, from, toHigh, to, fromPort, toPort }: Peers): number =>
   (hashEndpoint(from ^ fromHigh, fromPort) + hashEndpoint(to ^ toHigh, toPort)) >> 1
 
-export const isOf = (one: Peers, segment: Segment): boolean =>
+export const isSameConnection = (one: Peers, segment: TcpSegment): boolean =>
   (one.from === segment.from &&
     one.fromPort === segment.fromPort &&
     one.to === segment.to &&
@@ -99,7 +99,7 @@ export const isOf = (one: Peers, segment: Segment): boolean =>
     one.fromHigh === segment.toHigh &&
     one.toHigh === segment.fromHigh)
 
-export const peerOf = (one: Peers, segment: Segment): Peer =>
+export const peerOf = (one: Peers, segment: TcpSegment): Peer =>
   one.from === segment.from && one.fromPort === segment.fromPort && one.fromHigh === segment.fromHigh ? 0 : 1
 
 /** Most systems choose the ports of clients from here on. */

@@ -3,7 +3,7 @@
  * be verified, because network cards add them after the capture. So no single header is trusted to move the stream far.
  */
 import type { ByteStream, Origin, Peer } from './byte-stream.ts'
-import { ACK, type Segment } from './segment.ts'
+import { ACK, type TcpSegment } from './segment.ts'
 
 /** A segment that cannot be delivered yet. `mark` is its sequence number. */
 interface Held extends Origin {
@@ -76,7 +76,7 @@ export class TcpFlow {
   }
 
   /** Delivers a segment if it is next; otherwise holds a copy and returns false. */
-  add(bytes: Uint8Array, segment: Segment, origin: Origin, mustWait = false): boolean {
+  add(bytes: Uint8Array, segment: TcpSegment, origin: Origin, mustWait = false): boolean {
     const { start, end, missing, sequence } = segment
     origin.mark = sequence
     if (!mustWait && this.hasReached(sequence)) {

@@ -26,25 +26,25 @@ import {
   FIN,
   ipv4Text,
   ipv6Addresses,
-  isOf,
-  keyOf,
+  isSameConnection,
+  hashConnection,
   peerOf,
   type Peers,
   RST,
-  type Segment,
+  type TcpSegment,
   SYN,
 } from './segment.ts'
 import { distance, isNear, MAX_WINDOW, TcpFlow } from './tcp-flow.ts'
 
 /** How long to wait for bytes that were acknowledged but not seen, and for data in flight after a reset. */
-export const REORDER_TIMEOUT = 1_000_000
+export const REORDER_TIMEOUT_US = 1_000_000
 /** With more bytes after a gap, the gap is final. */
-const MAX_HELD = 4 << 20
+const MAX_HELD_BYTES = 4 << 20
 /** The same limit in segments, which bounds the time to insert one. */
 const MAX_HELD_SEGMENTS = 4096
 
 /** The state of a connection until it ends. */
-interface Open {
+interface OpenState {
   readonly stream: ByteStream
   readonly flows: readonly [TcpFlow, TcpFlow]
   /** The side that sent the SYN, once any part of the handshake was seen. */
@@ -60,7 +60,7 @@ export class TcpConnection implements Connection, Peers {
   protocol?: 'tls' | 'other'
   clientId?: string
   failure?: 'refused' | 'unanswered' | undefined
-  open: Open | undefined
+  open: OpenState | undefined
   /** The sequence number of the client's first byte, if the capture has the handshake. */
   first: number | undefined
   /** The sequence numbers at which the two directions ended. */
@@ -139,7 +139,7 @@ export class TcpReassembler {
   }
 
   /** Consumes a segment in `bytes`. `origin` has the time and position of its packet. */
-  take(bytes: Uint8Array, segment: Segment, origin: Origin): void {
+  take(bytes: Uint8Array, segment: TcpSegment, origin: Origin): void {
     const { time } = origin
     if (this.#resets.length > 0) this.#expireResets(time)
     const connection = (this.#recent = this.#connectionOf(bytes, segment, time))
@@ -202,8 +202,8 @@ export class TcpReassembler {
   #expireResets(now: number): void {
     const resets = this.#resets
     // In batches, so that a port scan takes linear time.
-    if (now - resets[0]!.time <= 2 * REORDER_TIMEOUT) return
-    const recent = resets.findIndex(({ time }) => now - time <= REORDER_TIMEOUT)
+    if (now - resets[0]!.time <= 2 * REORDER_TIMEOUT_US) return
+    const recent = resets.findIndex(({ time }) => now - time <= REORDER_TIMEOUT_US)
     for (const { connection, time } of resets.splice(0, recent < 0 ? resets.length : recent))
       this.#close(connection, time)
   }
@@ -211,7 +211,7 @@ export class TcpReassembler {
   #close(connection: TcpConnection, time: number): void {
     const { open } = connection
     if (!open) return
-    for (let flow = longestHeld(open); flow; flow = longestHeld(open)) skipGap(open, flow, time)
+    for (let flow = flowWithOldestHeld(open); flow; flow = flowWithOldestHeld(open)) skipGap(open, flow, time)
     for (const flow of open.flows) flow.skipToEnd(time)
     this.#options.onStray?.(connection, open.flows[0].strayBytes + open.flows[1].strayBytes)
     open.stream.end(time, open.close)
@@ -221,11 +221,11 @@ export class TcpReassembler {
     this.#options.onClose?.(connection)
   }
 
-  #connectionOf(bytes: Uint8Array, segment: Segment, time: number): TcpConnection {
+  #connectionOf(bytes: Uint8Array, segment: TcpSegment, time: number): TcpConnection {
     let found = this.#recent
-    if (!found || !isOf(found, segment)) {
-      found = this.#byKey.get(keyOf(segment))
-      while (found && !isOf(found, segment)) found = found.before
+    if (!found || !isSameConnection(found, segment)) {
+      found = this.#byKey.get(hashConnection(segment))
+      while (found && !isSameConnection(found, segment)) found = found.before
     }
     // No SYN continues a stream, so that flag is damaged.
     if ((segment.flags & SYN) !== 0 && found?.open?.isEstablished === true)
@@ -235,14 +235,14 @@ export class TcpReassembler {
     return this.#open(bytes, segment, time)
   }
 
-  #open(bytes: Uint8Array, segment: Segment, time: number): TcpConnection {
+  #open(bytes: Uint8Array, segment: TcpSegment, time: number): TcpConnection {
     const { connections, hosts, openStream } = this.#options
     let addresses = ipv6Addresses(bytes, segment.ip)
     if (hosts && hosts.size > 0) {
       const [from, to] = addresses ?? [ipv4Text(segment.from), ipv4Text(segment.to)]
       addresses = [hosts.get(from) ?? from, hosts.get(to) ?? to]
     }
-    const key = keyOf(segment)
+    const key = hashConnection(segment)
     const connection = new TcpConnection(connections.length, time, segment, addresses, this.#byKey.get(key))
     if ((segment.flags & (SYN | ACK)) === SYN) connection.failure = 'unanswered'
     connections.push(connection)
@@ -260,11 +260,11 @@ export class TcpReassembler {
 }
 
 /** The payload of a reset is a diagnostic text, not data (RFC 1122). */
-export const payloadLength = ({ start, end, missing, flags }: Segment): number =>
+export const payloadLength = ({ start, end, missing, flags }: TcpSegment): number =>
   (flags & RST) === 0 ? end + missing - start : 0
 
 /** Whether a segment belongs to a new connection between the same ports. */
-function reusesPorts(connection: TcpConnection, segment: Segment): boolean {
+function reusesPorts(connection: TcpConnection, segment: TcpSegment): boolean {
   const { open, failure } = connection
   if ((segment.flags & (SYN | ACK)) === SYN) {
     const first = connection.first ?? open?.flows[peerOf(connection, segment)].next
@@ -283,21 +283,21 @@ const releaseOne = (flow: TcpFlow, other: TcpFlow): boolean =>
   !isAhead(other, flow.held?.[0]!.acknowledged) && flow.release()
 
 /** Delivers the held segments that no longer wait for anything. */
-function release({ flows: [first, second] }: Open): void {
+function release({ flows: [first, second] }: OpenState): void {
   while (releaseOne(first, second) || releaseOne(second, first));
 }
 
 /** Skips the gap before the first held segment if its bytes cannot be expected any more. */
-function expireGap(open: Open, flow: TcpFlow, time: number): void {
+function expireGap(open: OpenState, flow: TcpFlow, time: number): void {
   const { held, heldBytes, acknowledged, next } = flow
   const first = held![0]!
   const isAcknowledged = acknowledged !== undefined && distance(first.mark, acknowledged) > 0
-  const isLate = time - first.time > REORDER_TIMEOUT
+  const isLate = time - first.time > REORDER_TIMEOUT_US
   const isOver = next === undefined ? isAcknowledged || isLate : isLate && (isAcknowledged || first.mark === next)
-  if (isOver || heldBytes > MAX_HELD || held!.length > MAX_HELD_SEGMENTS) skipGap(open, flow, time)
+  if (isOver || heldBytes > MAX_HELD_BYTES || held!.length > MAX_HELD_SEGMENTS) skipGap(open, flow, time)
 }
 
-function skipGap(open: Open, flow: TcpFlow, time: number): void {
+function skipGap(open: OpenState, flow: TcpFlow, time: number): void {
   const first = flow.held![0]!
   if (!flow.dropStray()) {
     flow.skipTo(first.mark, time)
@@ -307,7 +307,7 @@ function skipGap(open: Open, flow: TcpFlow, time: number): void {
 }
 
 /** The direction whose first held segment was captured first. */
-function longestHeld({ flows: [first, second] }: Open): TcpFlow | undefined {
+function flowWithOldestHeld({ flows: [first, second] }: OpenState): TcpFlow | undefined {
   if (!first.held) return second.held && second
   const [a, b] = [first.held[0]!, second.held?.[0]]
   return b && (b.time - a.time || b.place - a.place) < 0 ? second : first

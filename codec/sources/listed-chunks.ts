@@ -20,7 +20,7 @@ export class ListedChunks {
 
   constructor(readonly list: FrameList) {}
 
-  readonly take: FrameSink = (index, bytes, gaps) => {
+  readonly add: FrameSink = (index, bytes, gaps) => {
     const { list } = this
     const kind = list.kind(index)
     if (kind === 'printed-record' || kind === 'other-bytes') {

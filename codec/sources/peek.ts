@@ -10,7 +10,7 @@ export interface Peeked {
 /** `isEnough` can end the wait while live input is idle. */
 export async function peek(
   input: AsyncIterable<Uint8Array>,
-  least: number,
+  minLength: number,
   isEnough?: (head: Uint8Array) => boolean,
 ): Promise<Peeked> {
   const iterator = plain(input)[Symbol.asyncIterator]()
@@ -20,7 +20,7 @@ export async function peek(
     // The first chunk is not copied unless a second one is needed.
     head = head.length === 0 ? next.value : concat([head, next.value])
     isIdle = next.value.length === 0 && isEnough?.(head) === true
-    if (isIdle || head.length >= least) break
+    if (isIdle || head.length >= minLength) break
     head = head.slice()
   }
   async function* chunks(): AsyncGenerator<Uint8Array> {

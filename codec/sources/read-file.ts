@@ -49,7 +49,7 @@ async function* decompressAtOnce(codec: StreamCodec, chunks: Chunks): AsyncGener
   const output = new Output(MAX_BYTES)
   let damage: StreamError | undefined
   try {
-    codec.decompress(await readBytes(chunks), output, 2, {})
+    codec.decompress(await readAllBytes(chunks), output, 2, {})
   } catch (error) {
     if (error instanceof RangeError) throw new InputError('The file does not fit in memory. Decompress it first.')
     if (!(error instanceof StreamError) || error.code === 'over-limit') throw error
@@ -60,7 +60,7 @@ async function* decompressAtOnce(codec: StreamCodec, chunks: Chunks): AsyncGener
 }
 
 /** All bytes at once. Throws InputError. */
-export async function readBytes(chunks: Chunks): Promise<Uint8Array> {
+export async function readAllBytes(chunks: Chunks): Promise<Uint8Array> {
   const parts: Uint8Array[] = []
   let length = 0
   for await (const chunk of chunks) {

@@ -30,7 +30,7 @@ export async function readKeys(
       return 'pcapng'
     }
     if (captureForm(head) || !isKeyLog(textInBytes(head.subarray(0, HEAD_BYTES)) ?? '')) return 'other'
-    const text = await readText({ name, chunks })
+    const text = await readKeyLogText({ name, chunks })
     if (!KEY_LOG_LINE.test(text)) onRemark(`${name} has no secrets yet. They are logged during each TLS handshake.`)
     const malformed = keys.addLines(text)
     if (malformed > 0) onRemark(`${name}: skipped ${formatCount(malformed, 'malformed line')} of the key log.`)
@@ -40,7 +40,7 @@ export async function readKeys(
   }
 }
 
-async function readText({ name, chunks }: SourceInput): Promise<string> {
+async function readKeyLogText({ name, chunks }: SourceInput): Promise<string> {
   let text = ''
   for await (const part of (await openContent(chunks)).text ?? [])
     if ((text += part).length > MAX_KEY_LOG_LENGTH)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readRecords } from './read-records.ts'
+import { readFileRecords } from './read-records.ts'
 
 /** A record here is its length in four bytes, and so many more. */
 const lengthAt = (bytes: Uint8Array, at: number): number =>
@@ -22,7 +22,7 @@ it('reads each record as soon as it is whole, because the next bytes of live tra
         expect(read).toBe(ends.filter((one) => one <= at + size).length)
       }
     }
-    await readRecords(
+    await readFileRecords(
       { name: '', chunks: chunks() },
       (bytes, at, until) => {
         if (at + 4 > until || at + lengthAt(bytes, at) > until) return at

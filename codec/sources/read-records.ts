@@ -6,17 +6,17 @@ import type { ReadOptions, SourceInput } from './source.ts'
  * Reads the record at `at` and returns where the next one begins, or `at` if it does not end before `end`. `place` is the
  * record's offset in the input. With `isLast` there are no more bytes, and a part of a record can be read.
  */
-export type RecordReader = (bytes: Uint8Array, at: number, end: number, place: number, isLast: boolean) => number
+export type FileRecordReader = (bytes: Uint8Array, at: number, end: number, place: number, isLast: boolean) => number
 
 /** How much of a new chunk is first joined to the rest of the previous one. Most records end within it. */
-const SEAM = 1 << 16
+const SEAM_BYTES = 1 << 16
 
 /** Up to this length, what is left of a chunk is read again with each new one. The packets of live traffic are shorter. */
-const SHORT = 1 << 18
+const MAX_SHORT_REST_BYTES = 1 << 18
 
 const NOTHING = new Uint8Array(0)
 
-export async function readRecords(input: SourceInput, read: RecordReader, options: ReadOptions): Promise<void> {
+export async function readFileRecords(input: SourceInput, read: FileRecordReader, options: ReadOptions): Promise<void> {
   /** Bytes that were read, without `rest`. */
   let place = 0
   let rest: Uint8Array = NOTHING
@@ -37,7 +37,7 @@ export async function readRecords(input: SourceInput, read: RecordReader, option
     let bytes = chunk
     let at = 0
     if (rest.length > 0) {
-      const seam = concat([rest, chunk.subarray(0, SEAM)])
+      const seam = concat([rest, chunk.subarray(0, SEAM_BYTES)])
       at = readUntil(seam, 0, rest.length)
       if (at >= rest.length) {
         place += rest.length
@@ -58,7 +58,7 @@ export async function readRecords(input: SourceInput, read: RecordReader, option
   for await (const chunk of input.chunks) {
     options.signal?.throwIfAborted()
     waitingLength += chunk.length
-    if (rest.length > SHORT && waitingLength < rest.length) {
+    if (rest.length > MAX_SHORT_REST_BYTES && waitingLength < rest.length) {
       waiting.push(chunk.slice())
       continue
     }

@@ -2,7 +2,7 @@
 import type { Connection, FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink, Gap, Origin } from '../conversation/kafka-stream.ts'
 import type { StopSignal } from '../diagnose/find/found-frame.ts'
-import type { Segment } from '../net/segment.ts'
+import type { TcpSegment } from '../net/segment.ts'
 import type { KeyLog } from '../net/tls/key-log.ts'
 import type { Decryption } from '../net/tls/tls-stage.ts'
 
@@ -17,7 +17,7 @@ export interface SourceInput {
 
 /** Receives the TCP segments of a capture in order. */
 export interface SegmentTaker {
-  readonly take: (bytes: Uint8Array, segment: Segment, origin: Origin) => void
+  readonly take: (bytes: Uint8Array, segment: TcpSegment, origin: Origin) => void
   /** No more segments come. */
   readonly end: (time: number) => void
 }
@@ -52,7 +52,7 @@ export interface ReadOptions {
   readonly onSecrets?: () => void
 }
 
-export interface Source {
+export interface FrameSource {
   /** `pcap`. */
   readonly name: string
   /** Whether an input with this name begins like one of this source. */
@@ -80,7 +80,7 @@ export interface PacketSink {
   readonly nameHost: (bytes: Uint8Array, addressLength: number) => void
 }
 
-export interface PacketFormat extends Omit<Source, 'read'> {
+export interface PacketFormat extends Omit<FrameSource, 'read'> {
   readonly readPackets: (
     input: SourceInput,
     list: FrameList,
@@ -90,7 +90,7 @@ export interface PacketFormat extends Omit<Source, 'read'> {
 }
 
 /** A source that can give the bytes of a frame again. */
-export interface FileSource extends Source, Partial<Pick<PacketFormat, 'readPackets'>> {
+export interface FileSource extends FrameSource, Partial<Pick<PacketFormat, 'readPackets'>> {
   /** Whether `reread` needs the frames in memory, because the file does not hold them as bytes. */
   readonly buffersFrames?: boolean
   /** `frames` are near each other, and in the order of their places. */

@@ -5,23 +5,23 @@ import { CaptureReader } from './capture/capture.ts'
 import { PCAP } from './capture/pcap.ts'
 import { PCAPNG } from './capture/pcapng.ts'
 import { LOG, STORED_FILE } from './log/log.ts'
-import { TEXT } from './text/text.ts'
+import { TEXT_SOURCE } from './text/text.ts'
 import { peek, type Peeked } from './peek.ts'
 import { decompressFile } from './read-file.ts'
-import type { FileSource, ReadOptions, Source, SourceInput } from './source.ts'
+import type { FileSource, ReadOptions, FrameSource, SourceInput } from './source.ts'
 
 /** How many bytes are needed to recognise a source. */
-const HEAD = 24
+const HEAD_BYTES = 24
 
-export const SOURCES: readonly FileSource[] = [PCAP, PCAPNG, LOG, STORED_FILE, TEXT]
+export const SOURCES: readonly FileSource[] = [PCAP, PCAPNG, LOG, STORED_FILE, TEXT_SOURCE]
 
 /** What an input is, by its first bytes and its name. */
 export const sourceOf = (head: Uint8Array, name: string): FileSource =>
-  SOURCES.find((source) => source.accepts(head, name)) ?? TEXT
+  SOURCES.find((source) => source.accepts(head, name)) ?? TEXT_SOURCE
 
 /** The source of an input, and all of its bytes. */
 export async function detectSource(input: SourceInput): Promise<Peeked & { source: FileSource }> {
-  const { head, chunks } = await peek(input.chunks, HEAD)
+  const { head, chunks } = await peek(input.chunks, HEAD_BYTES)
   return { source: sourceOf(head, input.name), head, chunks }
 }
 
@@ -45,7 +45,7 @@ export class InputSequence {
   async read(input: SourceInput, onStart?: (source: FileSource, offset: number) => ReadOptions): Promise<FileSource> {
     const { source, head, chunks } = await detectSource(input)
     const reporters = this.#reporters(input)
-    if (source === TEXT && head.length === 0) {
+    if (source === TEXT_SOURCE && head.length === 0) {
       this.#list.skip('empty-file')
       this.#options.onRemark?.(`${input.name === '-' ? 'The input' : input.name} is empty.`)
       return source
@@ -94,7 +94,7 @@ export async function readConversation(
   input: SourceInput,
   list: FrameList,
   options: ReadOptions = {},
-): Promise<Source> {
+): Promise<FrameSource> {
   // Filters search compressed batches, and cannot wait for their codecs.
   await loadCodecs()
   const sequence = new InputSequence(list, options)

@@ -6,11 +6,11 @@ import type { Decryption } from '../net/tls/tls-stage.ts'
 import type { FileHead, FileSource, ReadOptions, StoredInput, StoredPart } from './source.ts'
 import { InputSequence } from './sources.ts'
 import { FrameLister } from './text/frame-lister.ts'
-import { TEXT } from './text/text.ts'
+import { TEXT_SOURCE } from './text/text.ts'
 
 export type { StoredInput }
 
-interface Part extends StoredPart {
+interface IndexedPart extends StoredPart {
   readonly source: FileSource
   /** The connections and frames from here on are in it, up to those of the next part. */
   readonly firstConnection: number
@@ -18,11 +18,11 @@ interface Part extends StoredPart {
 }
 
 /** Frames that are farther apart in a file are read separately. */
-const NEAR = 1 << 18
+const MAX_RUN_GAP_BYTES = 1 << 18
 
 export class StoredConversation {
   readonly list = new FrameList()
-  readonly #parts: Part[] = []
+  readonly #parts: IndexedPart[] = []
 
   /** Lists the frames of one more input, which can still grow. A text has no sink: its frames are buffered. */
   add(input: StoredInput, options: Omit<ReadOptions, 'segments'> = {}): Promise<void> {
@@ -49,15 +49,15 @@ export class StoredConversation {
 
   /** Lists all frames that were found already, as those of a paste, under the same indexes. */
   addFrames(frames: readonly Omit<FoundFrame, 'layout'>[]): void {
-    const { buffered } = this.#addPart(TEXT)
+    const { buffered } = this.#addPart(TEXT_SOURCE)
     const sink: FrameSink = (index, bytes, gaps) => void buffered.set(index, { bytes, gaps })
     const lister = new FrameLister(this.list, { sink }, true)
     for (const [chunk, frame] of frames.entries()) lister.add({ ...frame, chunk })
   }
 
-  #addPart(source: FileSource, tls?: Decryption): Part {
+  #addPart(source: FileSource, tls?: Decryption): IndexedPart {
     const { length, connections } = this.list
-    const part: Part = {
+    const part: IndexedPart = {
       source,
       tls,
       files: [],
@@ -123,14 +123,14 @@ export class StoredConversation {
       const isNear =
         last !== undefined &&
         this.#partOf(last) === this.#partOf(frame) &&
-        list.place(frame) - list.place(last) - list.size(last) < NEAR
+        list.place(frame) - list.place(last) - list.size(last) < MAX_RUN_GAP_BYTES
       if (!isNear) await readRun()
       run.push(frame)
     }
     await readRun()
   }
 
-  #partOf(frame: number): Part {
+  #partOf(frame: number): IndexedPart {
     const connection = this.list.connection(frame)
     return this.#parts.findLast(({ firstConnection }) => firstConnection <= connection)!
   }

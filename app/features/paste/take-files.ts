@@ -9,7 +9,7 @@ import {
   KEY_LOG_LINE,
   openContent,
   plural,
-  readBytes,
+  readAllBytes,
   storedKind,
   textInBytes,
 } from '../../../codec/index.ts'
@@ -100,7 +100,7 @@ async function openOrPaste(
     let all = ''
     for await (const part of text) all += part
     setText(all, true)
-  } else if (file.size <= maxAsText) setText(hexText(await readBytes(chunks)), true)
+  } else if (file.size <= maxAsText) setText(hexText(await readAllBytes(chunks)), true)
   else setFile(file)
   return true
 }

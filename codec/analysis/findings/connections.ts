@@ -2,9 +2,9 @@
 import { MAX_FRAME_BYTES } from '../../layout/problem.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
-import { layoutOf } from '../../conversation/message-body.ts'
+import { decodeListedFrame } from '../../conversation/message-body.ts'
 import { findField, pathOf } from '../../layout/find-field.ts'
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import { type Advertised, advertisedIn, mayBeAt, normaliseAddress } from '../model/brokers.ts'
 import { SYN_TIMEOUT } from '../model/outages.ts'
 import { HANDSHAKE_APIS, type Session } from '../model/parties.ts'
@@ -25,7 +25,7 @@ interface Advertisement extends Advertised {
 }
 
 function hostPath(frame: SeenFrame, node: number): string | undefined {
-  const layout = layoutOf(frame)
+  const layout = decodeListedFrame(frame)
   return pathOf(
     layout,
     findField(layout, /^NodeId$/, (value) => value === node),
@@ -41,7 +41,7 @@ export const advertisedListenerUnreachable: Rule = ({ list, model: { parties }, 
     advertisedIn(frame.facts).map((one) => {
       const key = `${String(frame.apiKey)} ${one.address}`
       if (!advertisements.has(key))
-        remember(advertisements, key, { ...one, path: hostPath(frame, one.node), frames: [] })
+        setBounded(advertisements, key, { ...one, path: hostPath(frame, one.node), frames: [] })
       return advertisements.get(key)!
     })
   const respondedAfter = (time: number, isAt: (address: string) => boolean): boolean =>
@@ -82,7 +82,7 @@ export const advertisedListenerUnreachable: Rule = ({ list, model: { parties }, 
   return {
     request({ apiKey, session }) {
       const isLookup = apiKey === API.Metadata || apiKey === API.FindCoordinator || HANDSHAKE_APIS.includes(apiKey)
-      if (!isLookup && !accounted.has(session.client)) remember(accounted, session.client, true)
+      if (!isLookup && !accounted.has(session.client)) setBounded(accounted, session.client, true)
     },
     response(frame) {
       const { facts, session, index } = frame
@@ -111,7 +111,7 @@ export const advertisedListenerUnreachable: Rule = ({ list, model: { parties }, 
       const session = parties.sessionOf(list.connection(index))
       const likely = normaliseAddress(address) === normaliseAddress(attempt.broker) ? '' : 'likely '
       const result = `${likely ? attempt.broker : 'it'} ${reason === 'refused' ? 'refuses connections' : 'does not respond'}`
-      remember(accounted, session.client, true)
+      setBounded(accounted, session.client, true)
       const verdict = {
         severity: 'error',
         outcome: 'failed',

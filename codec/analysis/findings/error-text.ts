@@ -2,7 +2,7 @@
 import { quotedText } from '../../bytes/visible-text.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
-import { layoutOf, type ListedFrame } from '../../conversation/message-body.ts'
+import { decodeListedFrame, type ListedFrame } from '../../conversation/message-body.ts'
 import { findField, pathOf } from '../../layout/find-field.ts'
 import type { Client } from '../model/parties.ts'
 import { adviseFor } from './settings.ts'
@@ -14,7 +14,7 @@ export function locateError(
   frame: ListedFrame,
   code: number,
 ): { readonly path: string | undefined; readonly quote: string } {
-  const layout = layoutOf(frame)
+  const layout = decodeListedFrame(frame)
   const row = findField(layout, /errorcode$/i, (value) => value === code)
   const parent = row < 0 ? 0 : layout.parent(row)
   // In a Produce response, the message of the first bad record comes before that of the partition, and says more.

@@ -1,6 +1,6 @@
 /** Error codes and retries that no other rule explains. Their severity comes from what follows. */
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
-import { append } from '../../conversation/remember.ts'
+import { pushBounded } from '../../conversation/remember.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
 import type { Failure } from '../model/failures.ts'
@@ -91,9 +91,9 @@ export const errorResponse: Rule = ({ list, model, report }) => {
       const { failures, rejected } = collect(party, key)
       const fresh = model.failures.latest.filter((one) => (one.code ?? code) === code)
       for (const { failure } of fresh)
-        if (failure.attempts === 1 || !failures.includes(failure)) append(failures, failure)
+        if (failure.attempts === 1 || !failures.includes(failure)) pushBounded(failures, failure)
       if (!isRetriable(code) && !RESENT.includes(code))
-        for (const write of asked?.writes ?? []) if (write.error?.code === code) append(rejected, write)
+        for (const write of asked?.writes ?? []) if (write.error?.code === code) pushBounded(rejected, write)
       return report(frame, key, () => {
         const { path, quote } = locateError(frame, code)
         return {
@@ -169,7 +169,7 @@ export const retries: Rule = ({ list, model, report }) => {
       const error = cause === 'no response' ? undefined : cause
       const own = resends.get(party) ?? []
       resends.set(party, own)
-      for (const { resend } of asked?.writes ?? []) if (resend?.attempts.length === 2) append(own, resend)
+      for (const { resend } of asked?.writes ?? []) if (resend?.attempts.length === 2) pushBounded(own, resend)
       report(frame, `${apiKey} ${error?.name ?? ''}`, () => ({
         path: isProduce ? 'body.TopicData[0].PartitionData[0].Records' : undefined,
         judge(frames) {

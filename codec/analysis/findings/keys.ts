@@ -3,7 +3,7 @@ import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { quotedText } from '../../bytes/visible-text.ts'
-import { layoutOf } from '../../conversation/message-body.ts'
+import { decodeListedFrame } from '../../conversation/message-body.ts'
 import { hashOf } from '../../conversation/names.ts'
 import { isSecretTopic } from '../../nested/secrets/secret-records.ts'
 import { partitionKey } from '../../nested/values/partitioners.ts'
@@ -36,7 +36,7 @@ function formatKey(key: Uint8Array): string {
 export const keyInTwoPartitions: Rule = ({ notes, report }) => {
   const keys = new Map<number, SeenKey>()
   const draft = (frame: SeenFrame, { offset, set }: OpenedBatch, record: number, first: SeenKey): Draft => {
-    const layout = layoutOf(frame)
+    const layout = decodeListedFrame(frame)
     const topic = notes.topicOf(set.topic)
     const isOneClient =
       first.session.client === frame.session.client && first.session.software === frame.session.software

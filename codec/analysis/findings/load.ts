@@ -1,6 +1,6 @@
 /** Clients that waste the brokers' resources. */
 import { API, apiName } from '../../catalog/api-keys.ts'
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import { formatCount, formatDuration, formatNumber } from '../../bytes/quantities.ts'
 import { countDeclared } from '../facts/frame-facts.ts'
 import { fieldPath } from '../model/observed.ts'
@@ -34,7 +34,7 @@ export const smallBatches: Rule = ({ list, notes, report }) => {
       if (batches === 0 || !list.hasTimes || notes.retryCause) return
       const { client, party } = frame.session
       const sums = clients.get(client) ?? { requests: 0, batches: 0, records: 0, quick: 0, time: -Infinity, busy: 0 }
-      if (sums.requests++ === 0) remember(clients, client, sums)
+      if (sums.requests++ === 0) setBounded(clients, client, sums)
       const isSmall =
         countDeclared(facts) <= MAX_RECORDS_PER_BATCH * batches && list.size(index) < MAX_SMALL_BYTES * batches
       allRequests++
@@ -81,7 +81,7 @@ export const producerChurn: Rule = ({ list, model }) => {
   const starts = new Map<Client, Record<'ids' | 'connections', Samples<number>>>()
   const producing = new WeakSet<object>()
   const startsOf = (client: Client) => {
-    if (!starts.has(client)) remember(starts, client, { ids: new Samples(), connections: new Samples() })
+    if (!starts.has(client)) setBounded(starts, client, { ids: new Samples(), connections: new Samples() })
     return starts.get(client)!
   }
   return {
@@ -201,7 +201,7 @@ export const busyPolling: Rule = ({ list }) => {
       if (!asked || countDeclared(facts) > 0 || facts.errors.length > 0 || asked.replicaId >= 0) return
       // A response with only a marker, or with news of the high watermark, comes early too.
       if (time - list.time(request) >= NO_WAIT || (asked.facts.maxWait * 1000 >= NO_WAIT && asked.minBytes > 0)) return
-      if (!polls.has(party)) remember(polls, party, { flood: new Flood(), maxWait: 0 })
+      if (!polls.has(party)) setBounded(polls, party, { flood: new Flood(), maxWait: 0 })
       polls.get(party)!.flood.add(request, time, MIN_POLL_RATE)
       polls.get(party)!.maxWait = asked.facts.maxWait
     },
@@ -241,7 +241,7 @@ export const requestStorm: Rule = () => {
   return {
     apis: Object.keys(STORM_ADVICE).map(Number),
     request({ session: { party }, apiKey, index, time }) {
-      if (!floods.has(party)) remember(floods, party, new Map())
+      if (!floods.has(party)) setBounded(floods, party, new Map())
       const own = floods.get(party)!
       if (!own.has(apiKey)) own.set(apiKey, new Flood())
       own.get(apiKey)!.add(index, time, MIN_STORM_RATE)

@@ -1,6 +1,6 @@
 /** Producers that lose records, store them twice, are fenced, or send them to the wrong broker. */
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import { formatCount, formatDuration, formatNames } from '../../bytes/quantities.ts'
 import { countDeclared } from '../facts/frame-facts.ts'
 import type { Failure } from '../model/failures.ts'
@@ -240,7 +240,7 @@ export const staleLeader: Rule = ({ list, model, report }) => {
       for (const row of details.rows) {
         const { topic, leader } = model.partitions.of(row)
         if (row.leader !== leader.value) topics.delete((stale = topic))
-        else if (topic !== stale && topics.get(topic) !== index) remember(topics, topic, index)
+        else if (topic !== stale && topics.get(topic) !== index) setBounded(topics, topic, index)
       }
     },
     error(frame, { code }) {

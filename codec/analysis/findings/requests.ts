@@ -2,7 +2,7 @@
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { layoutOf } from '../../conversation/message-body.ts'
+import { decodeListedFrame } from '../../conversation/message-body.ts'
 import { formatDuration } from '../../bytes/quantities.ts'
 import { formatProblem } from '../../layout/format-problem.ts'
 import { isBroken } from '../../layout/problem.ts'
@@ -27,7 +27,7 @@ export const malformedFrame: Rule = ({ list, model: { parties }, listenerOf, rep
     const title = `${titleOf(list, index)} ${isResponse ? 'response' : 'request'}`
     if (!isResponse) lastMalformed.set(session, index)
     report(frame, title, () => {
-      const problem = layoutOf(frame).problems.find(({ severity }) => isBroken(severity))
+      const problem = decodeListedFrame(frame).problems.find(({ severity }) => isBroken(severity))
       const what = `${session.client} ${isResponse ? 'received' : 'sent'} a malformed ${title}.${problem ? ` ${formatProblem(problem).replace(/\. .*/, '.')}` : ''}`
       return {
         path: problem?.path,

@@ -1,5 +1,5 @@
 /** TLS handshakes that fail. Up to TLS 1.2 the alert is readable; in TLS 1.3 it mostly is not. */
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import { capitalise, formatCount, formatNames } from '../../bytes/quantities.ts'
 import type { TlsFailure } from '../../net/byte-stream.ts'
 import type { Session } from '../model/parties.ts'
@@ -92,7 +92,7 @@ export const tlsFailed: Rule = ({ list, model, listenerOf, report }) => {
       const { tls, closed, isSilent } = session.connection
       const failure = tls?.failure
       const pair = `${session.host} ${session.broker}`
-      if (tls && !failure && isSilent !== true) remember(served, pair, true)
+      if (tls && !failure && isSilent !== true) setBounded(served, pair, true)
       if (!failure) return
       session.isExplained = true
       const key = [session.host, failure.by, failure.alert].join()

@@ -1,7 +1,7 @@
 /** Which node is behind each listener, and which clients are nodes themselves. Controllers count as brokers. */
 import { API } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
-import { append, remember } from '../../conversation/remember.ts'
+import { pushBounded, setBounded } from '../../conversation/remember.ts'
 import { hostOf, portOf } from '../../net/byte-stream.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { Listener } from './parties.ts'
@@ -91,7 +91,7 @@ export class Brokers {
     const { apiKey, details, session } = frame
     if (apiKey === API.Fetch && details.replicaId >= 0) {
       session.party.node = details.replicaId
-      if (!this.#followers.has(details.replicaId)) remember(this.#followers, details.replicaId, session.host)
+      if (!this.#followers.has(details.replicaId)) setBounded(this.#followers, details.replicaId, session.host)
     }
 
     if (!NODE_APIS.has(apiKey)) return
@@ -153,21 +153,21 @@ export class Brokers {
   #advertise(node: number, endpoints: readonly Endpoint[], by: Listener): void {
     if (node < 0) return
     for (const { host, port } of endpoints)
-      remember(this.#advertised, normaliseAddress(`${host}:${port}`), { node, by })
+      setBounded(this.#advertised, normaliseAddress(`${host}:${port}`), { node, by })
   }
 
   #takeBrokers({ session: { listener }, facts, apiKey, details, time }: SeenFrame): void {
     const all = advertisedIn(facts)
-    for (const { node, address } of all) remember(this.#advertised, normaliseAddress(address), { node, by: listener })
+    for (const { node, address } of all) setBounded(this.#advertised, normaliseAddress(address), { node, by: listener })
     if (apiKey !== API.Metadata) return
     this.#lastFacts.set(listener, facts)
     listener.clusterId = details.clusterId ?? listener.clusterId
     this.#firstClusterId ??= listener.clusterId
     const nodes = new Set(all.map(({ node }) => node))
-    for (const node of nodes) remember(this.everListed, node, true)
+    for (const node of nodes) setBounded(this.everListed, node, true)
     for (const node of this.#listed.get(listener.clusterId) ?? [])
-      if (!nodes.has(node)) append(this.delistings, { node, time, listed: this.lastMetadata })
-    remember(this.#listed, listener.clusterId, [...nodes])
+      if (!nodes.has(node)) pushBounded(this.delistings, { node, time, listed: this.lastMetadata })
+    setBounded(this.#listed, listener.clusterId, [...nodes])
     const candidates = all.length === 1 ? all : all.filter(({ address }) => mayBeAt(address, listener.address))
     if (candidates.length === 1) listener.node ??= candidates[0]!.node
   }

@@ -1,5 +1,5 @@
 /** Error codes, and whether a later success has repaired them. */
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import type { TopicIndex } from '../facts/topic-index.ts'
 import type { Client } from './parties.ts'
 import type { Partition, Partitions } from './partitions.ts'
@@ -48,7 +48,7 @@ export class Failures {
     const fail = (subject: FailureSubject, code?: number): void => {
       const start = frame.request < 0 ? time : frame.list.time(frame.request)
       const failure = open.get(subject) ?? { subject, start, end: time, attempts: 0, repairedAt: undefined }
-      if (failure.attempts++ === 0) remember(open, subject, failure)
+      if (failure.attempts++ === 0) setBounded(open, subject, failure)
       else if (start - failure.end > MAX_BACKOFF) failure.start += start - failure.end
       failure.end = time
       this.latest.push({ failure, code })

@@ -2,7 +2,7 @@
 import type { FactReader } from '../facts/fact-reader.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { remember, ShortLived } from '../../conversation/remember.ts'
+import { setBounded, ShortLivedMap } from '../../conversation/remember.ts'
 
 interface Session {
   /** The partitions of each topic, by the numbers of the reader. */
@@ -35,7 +35,7 @@ export class FetchSessions {
   /** By broker and session. */
   readonly #sessions = new Map<string, Session>()
   /** What was asked for when no session had a number yet, by request. */
-  readonly #new = new ShortLived<Session>()
+  readonly #new = new ShortLivedMap<Session>()
   readonly #wholeFacts = new WeakMap<FrameFacts, Map<string, FrameFacts>>()
 
   constructor(list: FrameList, reader: FactReader) {
@@ -53,7 +53,7 @@ export class FetchSessions {
       this.#new.delete(request)
       if (!begun) return this.#answered(this.#sessions.get(name), facts)
       if (sessionId === 0) return facts
-      remember(this.#sessions, name, begun)
+      setBounded(this.#sessions, name, begun)
       begun.openOffsets = facts.openOffsets
       this.event = { sessionId, isEnd: false }
       return facts
@@ -121,7 +121,8 @@ export class FetchSessions {
     const key = [...topics.keys()].join()
     const byTopics = this.#wholeFacts.get(facts) ?? new Map<string, FrameFacts>()
     this.#wholeFacts.set(facts, byTopics)
-    if (!byTopics.has(key)) remember(byTopics, key, { ...facts, topics: [...topics.keys()].map(this.#reader.topicOf) })
+    if (!byTopics.has(key))
+      setBounded(byTopics, key, { ...facts, topics: [...topics.keys()].map(this.#reader.topicOf) })
     return byTopics.get(key)!
   }
 }

@@ -1,7 +1,7 @@
 /** Follows groups through the classic protocol, and through the heartbeats of consumer (KIP-848), share and streams groups. */
 import { API, ERROR } from '../../catalog/api-keys.ts'
 import { bodyOf, type GroupHeartbeat } from '../../conversation/message-body.ts'
-import { append, remember } from '../../conversation/remember.ts'
+import { pushBounded, setBounded } from '../../conversation/remember.ts'
 import {
   assignedByIds,
   type AssignedTopic,
@@ -58,7 +58,7 @@ export class Groups {
     const { apiKey, facts, session } = frame
     const [name = ''] = facts.groups
     const group = this.all.get(name) ?? new Group(name)
-    if (!this.all.has(name)) remember(this.all, name, group)
+    if (!this.all.has(name)) setBounded(this.all, name, group)
     session.party.group = name
     group.protocol = session.party.groupProtocol = GROUP_PROTOCOLS[apiKey]!
     const body: Fields = (frame.asked!.body = bodyOf<GroupFields>(frame))
@@ -211,8 +211,8 @@ export class Groups {
 function memberOf(group: Group, id: string): Member {
   let member = group.current.get(id)
   if (member) return member
-  remember(group.current, id, (member = new Member(id)))
-  append(group.members, member)
+  setBounded(group.current, id, (member = new Member(id)))
+  pushBounded(group.members, member)
   return member
 }
 

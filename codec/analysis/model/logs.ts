@@ -2,7 +2,7 @@
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { specOf } from '../../conversation/frame-spec-of.ts'
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { listBatches, listRecords, type PlainRecord } from '../../records/walk-records.ts'
 import { PartitionRow } from '../facts/partition-rows.ts'
@@ -46,7 +46,7 @@ export class Logs {
     index.add({ offset, span: records, records, mask: -1, kind, producerId, frame: frame.index, start })
     if (kind === 'data') return
     const undecided = this.#undecided.get(producerId) ?? []
-    if (undecided.length === 0) remember(this.#undecided, producerId, undecided)
+    if (undecided.length === 0) setBounded(this.#undecided, producerId, undecided)
     if (undecided.length < MAX_UNDECIDED) undecided.push({ index, offset })
   }
 

@@ -4,7 +4,7 @@ import { API, ERROR } from '../../catalog/api-keys.ts'
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
 
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import { endpointsOf, hostOf } from '../../net/byte-stream.ts'
 import { normaliseAddress } from './brokers.ts'
 import { mix } from './retries.ts'
@@ -248,12 +248,12 @@ export class Parties {
     if (!this.#softwareByHash.has(bodyHash)) {
       const body = bodyOf<Record<'clientSoftwareName' | 'clientSoftwareVersion', string>>(frame)
       const { clientSoftwareName: name = '', clientSoftwareVersion: version = '' } = body
-      remember(this.#softwareByHash, bodyHash, name === '' ? undefined : { name, version })
+      setBounded(this.#softwareByHash, bodyHash, name === '' ? undefined : { name, version })
     }
     const software = (frame.session.software ??= this.#softwareByHash.get(bodyHash))
     if (!software) return
     frame.session.party.software = software
     const { clientId = '' } = frame.facts
-    if (!this.software.has(clientId)) remember(this.software, clientId, software)
+    if (!this.software.has(clientId)) setBounded(this.software, clientId, software)
   }
 }

@@ -1,6 +1,6 @@
 /** The partitions of a conversation: their leaders, replicas and offsets, as last seen. */
 import { API, ERROR } from '../../catalog/api-keys.ts'
-import { append } from '../../conversation/remember.ts'
+import { pushBounded } from '../../conversation/remember.ts'
 import type { FactReader } from '../facts/fact-reader.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
 import { METADATA_TOPIC } from '../facts/topic-index.ts'
@@ -205,7 +205,7 @@ export class Partitions {
     const source = { frame: frame.index, field, place: row.place }
     const hasResigned = resigned !== undefined && resigned === from
     const change = { partition, from: from ?? NO_LEADER, to, time: frame.time, source, confirmed, hasResigned }
-    if (partition.topic.name !== METADATA_TOPIC) append(this.leaderChanges, change)
+    if (partition.topic.name !== METADATA_TOPIC) pushBounded(this.leaderChanges, change)
     this.announced.push(change)
   }
 

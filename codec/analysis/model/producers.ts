@@ -1,6 +1,6 @@
 /** Idempotent producers: their epochs, and for each partition the sequences sent and acknowledged (KIP-98). */
 import { bodyOf } from '../../conversation/message-body.ts'
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
 import { Observed } from './observed.ts'
 import type { Partition } from './partitions.ts'
@@ -77,7 +77,7 @@ export class Producers {
 
   #take(frame: SeenFrame, id: number, epoch: number, idField: string, epochField: string, row?: Write): Producer {
     let producer = this.all.get(id)
-    if (!producer) remember(this.all, id, (producer = new Producer()))
+    if (!producer) setBounded(this.all, id, (producer = new Producer()))
     producer.id.set(id, frame, idField, row)
     producer.transactionalId ??= frame.asked?.facts.groups[0]
     if (epoch <= (producer.epoch.value ?? -1)) return producer

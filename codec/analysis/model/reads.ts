@@ -1,6 +1,6 @@
 /** Follows fetches and commits: where each consumer and follower is, and what it read again, skipped or waited for. */
 import { API, ERROR } from '../../catalog/api-keys.ts'
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { groupIndexOf, type PartitionRow } from '../facts/partition-rows.ts'
 import { Lags } from './lags.ts'
@@ -176,7 +176,7 @@ export class Reads {
   }
 
   #pendingOf(id: string): Map<Progress, number> {
-    if (!this.#pendingCommits.has(id)) remember(this.#pendingCommits, id, new Map())
+    if (!this.#pendingCommits.has(id)) setBounded(this.#pendingCommits, id, new Map())
     return this.#pendingCommits.get(id)!
   }
 

@@ -3,7 +3,7 @@ import { API } from '../../catalog/api-keys.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { bodyOf, type GroupHeartbeat } from '../../conversation/message-body.ts'
-import { remember, ShortLived } from '../../conversation/remember.ts'
+import { setBounded, ShortLivedMap } from '../../conversation/remember.ts'
 
 export interface Rebalance {
   readonly group: string
@@ -39,7 +39,7 @@ export class Rebalances {
   readonly #groups = new Map<string, Group>()
   readonly #byFirst = new Map<number, Rebalance>()
   /** The group of each request that waits for its answer. */
-  readonly #asked = new ShortLived<Group>()
+  readonly #asked = new ShortLivedMap<Group>()
 
   constructor(list: FrameList) {
     this.#list = list
@@ -79,7 +79,7 @@ export class Rebalances {
 
   #groupNamed(name: string): Group {
     const group = this.#groups.get(name) ?? { name, joining: 0, syncing: 0, left: undefined }
-    remember(this.#groups, name, group)
+    setBounded(this.#groups, name, group)
     return group
   }
 

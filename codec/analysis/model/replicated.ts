@@ -3,7 +3,7 @@
  * changes of leaders. These values are apart from those that clients see, which findings judge.
  */
 import { uint16At } from '../../bytes/numbers.ts'
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import { valueOf } from '../../frame/value-of.ts'
 import { isBroken } from '../../layout/problem.ts'
 import { topicFormats } from '../../nested/field-formats.ts'
@@ -104,7 +104,7 @@ export class Replicated {
     const state = STATES[fields?.transactionStatus ?? -1]
     if (id === undefined || !fields || !state) return undefined
     const logged = this.transactions.get(id) ?? new LoggedTransaction(id)
-    remember(this.transactions, id, logged)
+    setBounded(this.transactions, id, logged)
     logged.state.set(state, frame, field, row)
     logged.producerId.set(Number(fields.producerId), frame, field, row)
     logged.epoch.set(fields.producerEpoch, frame, field, row)

@@ -2,7 +2,7 @@
 import { API } from '../../catalog/api-keys.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { remember, ShortLived } from '../../conversation/remember.ts'
+import { setBounded, ShortLivedMap } from '../../conversation/remember.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
 import { usualError } from '../usual-errors.ts'
 import type { SeenFrame } from './seen-frame.ts'
@@ -35,7 +35,7 @@ export function isAbandoned(list: FrameList, earlier: number, request: number): 
 
 export class Retries {
   /** By the id of a request: the newest one without a response, and the errors of those that failed. */
-  readonly #open = new ShortLived<number>()
+  readonly #open = new ShortLivedMap<number>()
   readonly #failed = new Map<number, FrameError>()
 
   /** If the request is a retry, returns what the earlier attempt got. */
@@ -53,6 +53,6 @@ export class Retries {
     const id = asked?.id
     if (id === undefined) return
     if (this.#open.get(id) === request) this.#open.delete(id)
-    if (errors[0] && usualError(apiKey, errors[0].code) === undefined) remember(this.#failed, id, errors[0])
+    if (errors[0] && usualError(apiKey, errors[0].code) === undefined) setBounded(this.#failed, id, errors[0])
   }
 }

@@ -1,7 +1,7 @@
 /** Transactional producers: who holds each transactional id, with which epoch, and the state of its transaction (KIP-98, KIP-890). */
 import { API } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import { Observed } from './observed.ts'
 import type { Session } from './parties.ts'
 import type { Partition } from './partitions.ts'
@@ -109,7 +109,7 @@ export class Transactions {
 
   #named(id: string): Transaction {
     let transaction = this.all.get(id)
-    if (!transaction) remember(this.all, id, (transaction = new Transaction(id)))
+    if (!transaction) setBounded(this.all, id, (transaction = new Transaction(id)))
     return transaction
   }
 
@@ -119,7 +119,7 @@ export class Transactions {
       begin(frame, transaction, 'Responses')
       transaction.session = frame.session
       if (transaction.producerId.infer(producerId, frame, 'Responses'))
-        remember(this.byProducerId, producerId, transaction)
+        setBounded(this.byProducerId, producerId, transaction)
       transaction.epoch.infer(epoch, frame, 'Responses')
       const known = transaction.partitions.value ?? []
       if (known.length < MAX_PARTITIONS && !known.includes(partition))
@@ -134,7 +134,7 @@ export class Transactions {
     if (producerId >= 0n) {
       transaction.producerId.set(Number(producerId), frame, 'ProducerId')
       transaction.epoch.set(producerEpoch, frame, 'ProducerEpoch')
-      remember(this.byProducerId, Number(producerId), transaction)
+      setBounded(this.byProducerId, Number(producerId), transaction)
     }
     if (frame.apiKey === API.InitProducerId) {
       transaction.timeoutMs = transactionTimeoutMs

@@ -1,7 +1,7 @@
 /** Requests that a broker took long to serve, beyond the time that they allowed it to wait. */
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { append } from '../../conversation/remember.ts'
+import { pushBounded } from '../../conversation/remember.ts'
 import type { Parties, Session } from './parties.ts'
 import type { Asked, SeenFrame } from './seen-frame.ts'
 
@@ -49,7 +49,7 @@ export class Waits {
     // A response that lacks a packet has the time at which its connection ended.
     if (!this.list.isComplete(index)) return
     const wait = this.#measure(session, request, asked, time, true)
-    if (wait) append(this.#answered, wait)
+    if (wait) pushBounded(this.#answered, wait)
   }
 
   /** Also the requests that are still waiting, or were when their connection ended. */

@@ -1,6 +1,6 @@
 /** Follows each produced batch through its attempts. An attempt is stored, rejected, or its outcome is unknown. */
 import { ERROR } from '../../catalog/api-keys.ts'
-import { append, ShortLived } from '../../conversation/remember.ts'
+import { pushBounded, ShortLivedMap } from '../../conversation/remember.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { hashFirstRecord } from '../facts/count-records.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
@@ -71,9 +71,9 @@ export class Writes {
   /** The latest ones. */
   readonly resends: Resend[] = []
   /** By id: the newest attempts that are not stored. */
-  readonly #unsettled = new ShortLived<Write>()
+  readonly #unsettled = new ShortLivedMap<Write>()
   /** The same by CRC, which a broker keeps unless it sets the timestamps or changes the codec. */
-  readonly #byCrc = new ShortLived<Write>()
+  readonly #byCrc = new ShortLivedMap<Write>()
   readonly #batches = new BatchCursor()
 
   constructor(private readonly partitions: Partitions) {}
@@ -153,7 +153,7 @@ export class Writes {
   #link(earlier: Write, write: Write): void {
     if (!earlier.resend) {
       earlier.resend = { attempts: [earlier], unaccounted: NaN, storedAt: undefined }
-      append(this.resends, earlier.resend)
+      pushBounded(this.resends, earlier.resend)
     }
     const { attempts } = (write.resend = earlier.resend)
     attempts[Math.min(attempts.length, MAX_ATTEMPTS)] = write

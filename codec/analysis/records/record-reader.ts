@@ -18,7 +18,7 @@ import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Caveat } from '../../conversation/coverage.ts'
 import { lacksSize, partitionOfFile, specOf } from '../../conversation/frame-spec-of.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 import { errorName } from '../facts/frame-facts.ts'
 import { TopicIndex } from '../facts/topic-index.ts'
 import { isOutcomeUnknown } from '../model/writes.ts'
@@ -205,7 +205,7 @@ export class RecordReader {
   #createContext(place: BatchPlace, isControl: boolean, isAborted: boolean, errorCode: number): BatchContext {
     const { frame, start, name, id, partition, caveats } = place
     const framedParts = this.#framedParts.get(name ?? id) ?? new Set()
-    remember(this.#framedParts, name ?? id, framedParts)
+    setBounded(this.#framedParts, name ?? id, framedParts)
     return {
       frame,
       start,

@@ -5,7 +5,7 @@ import { decompressContent, type Decompressors } from '../../records/decompress.
 import { BATCH_HEADER } from '../../records/value.ts'
 import type { RecordSet } from '../facts/frame-details.ts'
 import { Ints } from '../../conversation/ints.ts'
-import { remember } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/remember.ts'
 
 export interface RecordLoad {
   /** As `ConversationNotes.topicOf` takes it. */
@@ -129,7 +129,7 @@ export class RecordLoads {
     const codec = codecOf(attributes)
     const key = `${codec ?? ''} ${source}`
     const sample = this.#samples.get(key) ?? { batches: 0, bytes: 0, uncompressedBytes: 0 }
-    if (sample.batches === 0) remember(this.#samples, key, sample)
+    if (sample.batches === 0) setBounded(this.#samples, key, sample)
     const isWanted = sample.batches++ % SAMPLE_EVERY === 0 || this.#decompressed < MAX_EXACT_BYTES
     const result =
       codec && isWanted

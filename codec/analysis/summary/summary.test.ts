@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { encodeRecords, formatSummary, outcomeOf, summarise } from '../../index.ts'
 import { type Body, Scene } from '../../testdata/scene.ts'
-import { ShortLived } from '../../conversation/remember.ts'
+import { ShortLivedMap } from '../../conversation/remember.ts'
 import { Latencies } from './traffic.ts'
 
 /** One connection. */
@@ -141,7 +141,7 @@ it.each([
 it('keeps pending entries like a Map, also where keys share a slot', () => {
   const keys = [0, 1024, -1024, 5, 2053]
   const property = fc.property(fc.array(fc.tuple(fc.constantFrom(...keys), fc.boolean())), (steps) => {
-    const maps = [new ShortLived<number>(), new Map<number, number>()] as const
+    const maps = [new ShortLivedMap<number>(), new Map<number, number>()] as const
     for (const [i, [key, isSet]] of steps.entries())
       for (const map of maps)
         if (isSet) map.set(key, i)

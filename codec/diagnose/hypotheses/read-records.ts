@@ -4,7 +4,7 @@ import { isUtf8, utf8Decode } from '../../bytes/utf8.ts'
 import { unzigzag64, uvarintBytes, uvarlongAt, varintEnd, zigzag32 } from '../../bytes/varint.ts'
 import type { RecordHeader, RecordValue } from '../../records/value.ts'
 import type { Meter } from '../meter.ts'
-import type { Form, Written } from '../../bytes/written-length.ts'
+import type { LengthForm, WrittenNumber } from '../../bytes/written-length.ts'
 import { writtenAt } from '../../bytes/written-length.ts'
 
 /** The numbers in a record, by the names of their rows. */
@@ -22,12 +22,12 @@ export type RecordNumber =
 export interface Dialect {
   readonly numbers: readonly RecordNumber[]
   /** `absent`: not written at all. `any`: a record length of another value than the record has. */
-  readonly form: Form | 'absent' | 'any'
+  readonly form: LengthForm | 'absent' | 'any'
   readonly plus: number
 }
 
 /** A number that was written in the dialect's form instead of a zigzag varint. */
-export interface MisencodedNumber extends Written {
+export interface MisencodedNumber extends WrittenNumber {
   readonly name: RecordNumber
   /** Its path in the batch. */
   readonly path: string
@@ -157,7 +157,7 @@ class DialectReader {
     return value
   }
 
-  #note(name: RecordNumber, written: Written, offset: number, right: number): void {
+  #note(name: RecordNumber, written: WrittenNumber, offset: number, right: number): void {
     const path = `records[${this.index}].${name.replace('headers', `headers[${this.#header}]`)}`
     this.#odd.push({ ...written, name, path, offset, right })
   }

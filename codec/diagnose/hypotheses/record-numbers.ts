@@ -12,7 +12,7 @@ import { severeProblems } from '../grave.ts'
 import type { FixAttempt, Probe } from '../probe.ts'
 import type { Site } from '../sites.ts'
 import { sitesOf } from '../sites.ts'
-import { FORMS, formWords, writtenAt } from '../../bytes/written-length.ts'
+import { LENGTH_FORMS, describeLengthForm, writtenAt } from '../../bytes/written-length.ts'
 import { resolvedSpec } from './header.ts'
 import type { Dialect, MisencodedNumber, DialectRecords, RecordNumber, RecordsPart } from './read-records.ts'
 import { readRecordsInDialect, readValidPrefix } from './read-records.ts'
@@ -43,8 +43,8 @@ const DIALECTS: readonly Dialect[] = [
   ...NUMBER_SETS.flatMap((numbers) => {
     const hasDelta = numbers.some((name) => DELTAS.includes(name))
     return [
-      ...(hasDelta ? ([...FORMS, 'int64'] as const) : FORMS).map((form) => ({ numbers, form, plus: 0 })),
-      ...(hasDelta ? [] : FORMS).map((form) => ({ numbers, form, plus: 1 })),
+      ...(hasDelta ? ([...LENGTH_FORMS, 'int64'] as const) : LENGTH_FORMS).map((form) => ({ numbers, form, plus: 0 })),
+      ...(hasDelta ? [] : LENGTH_FORMS).map((form) => ({ numbers, form, plus: 1 })),
     ].filter(({ form, plus }) => form !== 'varint' || plus === 1)
   }),
   { numbers: ['headerCount'], form: 'absent', plus: 0 },
@@ -148,7 +148,7 @@ function describeMistake(
   if (form === 'absent') return { code: 'header-count-missing', at, facts: { hex } }
   if (form === 'uvarint' && numbers === ALL_NUMBERS)
     return { code: 'zigzag-forgotten', at, facts: { found: value, right: value * 2 } }
-  const written = form === 'uvarint' ? 'an unsigned varint' : formWords(form, first)
+  const written = form === 'uvarint' ? 'an unsigned varint' : describeLengthForm(form, first)
   const all = [...new Set(odd.map(({ name }) => name))].join(', ')
   return { code: 'record-number', at, facts: { number: right, written, plus, hex, all } }
 }

@@ -8,7 +8,7 @@ import { hasSize, isFrame } from '../../frame/frame-spec.ts'
 import type { Cause } from '../diagnosis.ts'
 import { severeProblems } from '../grave.ts'
 import { hasSwappedSize, requestAt } from '../possible-specs.ts'
-import { FORMS, formWords, writtenAt } from '../../bytes/written-length.ts'
+import { LENGTH_FORMS, describeLengthForm, writtenAt } from '../../bytes/written-length.ts'
 import { resolvedSpec } from './header.ts'
 
 const SIZE = { offset: 0, end: 4, path: 'size' }
@@ -103,11 +103,11 @@ export function oddSizeOf(bytes: Uint8Array): OddSize | undefined {
   if (hasSizeTwice(bytes)) return { width: 8 }
   if (bytes.length >= 12 && int32At(bytes, 0) === 0 && int32At(bytes, 4) === bytes.length - 8)
     return { width: 8, written: 'an int64' }
-  for (const form of FORMS) {
+  for (const form of LENGTH_FORMS) {
     const written = form.startsWith('int32') ? undefined : writtenAt(bytes, 0, form)
     const over = written ? written.value - (bytes.length - written.end) : -1
     if (!written || (over !== 0 && over !== 1) || requestAt(bytes, written.end)?.hasClientId !== true) continue
-    return { width: written.end, written: `${formWords(form, written)}${over === 1 ? ', plus one' : ''}` }
+    return { width: written.end, written: `${describeLengthForm(form, written)}${over === 1 ? ', plus one' : ''}` }
   }
   return undefined
 }

@@ -1,6 +1,6 @@
 /** A SASL message with only a size before it, as clients and brokers send it after SaslHandshake v0 (KIP-43). */
 import { utf8Decode } from '../../bytes/utf8.ts'
-import { FORMS, writtenAt } from '../../bytes/written-length.ts'
+import { LENGTH_FORMS, writtenAt } from '../../bytes/written-length.ts'
 import type { NodeShape } from '../../layout/shape.ts'
 import type { NestedFormat } from '../nested-format.ts'
 import { byRegion, isPlainText, note } from '../row-helpers.ts'
@@ -40,7 +40,7 @@ const hasEmptyResponse = (bytes: Uint8Array): boolean =>
  * Only after an int16 may the message be truncated, because a single byte could be anything.
  */
 function oddWidth(bytes: Uint8Array): number | undefined {
-  for (const form of FORMS) {
+  for (const form of LENGTH_FORMS) {
     const written = form === 'int32' ? undefined : writtenAt(bytes, 0, form)
     if (!written) continue
     const message = bytes.subarray(written.end)

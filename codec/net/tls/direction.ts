@@ -1,6 +1,6 @@
 /** One direction of a TLS connection: decrypts its records, and writes plaintext and gaps to the next stage. */
 import type { ByteStream, Origin, Peer } from '../byte-stream.ts'
-import type { DirectionKeys, Handshake, Role } from './handshake.ts'
+import type { DirectionKeys, Handshake, TlsRole } from './handshake.ts'
 import type { RecordIndex } from './record-index.ts'
 import { MIN_RECORD_LENGTH, type Plaintext, type RecordKey, type TlsCrypto } from './record-key.ts'
 import {
@@ -67,7 +67,7 @@ class RecordOpener {
 
 interface DirectionContext {
   readonly peer: Peer
-  readonly role: Role
+  readonly role: TlsRole
   readonly handshake: Handshake
   readonly crypto: TlsCrypto | undefined
   readonly index: RecordIndex | undefined
@@ -78,7 +78,7 @@ interface DirectionContext {
 
 const KEY_UPDATE_LENGTH = 5
 
-export class Direction implements RecordSink {
+export class TlsDirection implements RecordSink {
   readonly splitter = new RecordSplitter(this)
   keys: DirectionKeys | undefined
   isEncrypted = false

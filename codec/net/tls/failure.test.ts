@@ -16,7 +16,7 @@ it.each([
   ['a capture that ends in the handshake', [-900, 58], undefined, undefined],
 ] as const)('recognises %s', (_, records, closedBy, expected) => {
   const detector = new FailureDetector()
-  for (const size of records) detector.takeEncrypted(size < 0 ? 'broker' : 'client', Math.abs(size))
+  for (const size of records) detector.addEncrypted(size < 0 ? 'broker' : 'client', Math.abs(size))
   expect(detector.judge(true, closedBy)).toEqual(expected)
   expect(detector.judge(false, closedBy)).toBeUndefined()
 })

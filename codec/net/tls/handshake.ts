@@ -23,10 +23,10 @@ const CBC_SUITES = [
 ] as const
 /** In both hellos, it follows the version and the random. */
 const SESSION_ID_OFFSET = 34
-const MAX_MESSAGE = 1 << 17
+const MAX_MESSAGE_BYTES = 1 << 17
 const NO_BYTES: Uint8Array = new Uint8Array(0)
 
-export type Role = 'CLIENT' | 'SERVER'
+export type TlsRole = 'CLIENT' | 'SERVER'
 
 export interface DirectionKeys {
   readonly application: RecordKey
@@ -37,7 +37,7 @@ export interface DirectionKeys {
 export class Handshake {
   readonly #keys: KeyLog
   /** The start of each side's next message; undefined after a gap. */
-  readonly #partial: Record<Role, Uint8Array | undefined> = { CLIENT: NO_BYTES, SERVER: NO_BYTES }
+  readonly #partial: Record<TlsRole, Uint8Array | undefined> = { CLIENT: NO_BYTES, SERVER: NO_BYTES }
   /** These four are hex, and empty while unknown. */
   #clientRandom = ''
   #serverRandom = ''
@@ -58,13 +58,13 @@ export class Handshake {
   }
 
   /** Consumes the content of a record. Messages can span records. */
-  push(role: Role, fragment: Uint8Array): void {
+  push(role: TlsRole, fragment: Uint8Array): void {
     const partial = this.#partial[role]
     if (!partial) return
     let bytes = concat([partial, fragment])
     while (bytes.length >= 4) {
       const end = 4 + (int32At(bytes, 0) & 0xffffff)
-      if (end > MAX_MESSAGE) return this.lose(role)
+      if (end > MAX_MESSAGE_BYTES) return this.lose(role)
       if (end > bytes.length) break
       this.#readMessage(bytes[0]!, bytes.subarray(4, end))
       bytes = bytes.subarray(end)
@@ -73,13 +73,13 @@ export class Handshake {
   }
 
   /** A hello can span packets, but what the keys depend on is in its first bytes. */
-  lose(role: Role): void {
+  lose(role: TlsRole): void {
     const partial = this.#partial[role]
     if (partial?.[0] === CLIENT_HELLO || partial?.[0] === SERVER_HELLO) this.#readHello(partial[0], partial.subarray(4))
     this.#partial[role] = undefined
   }
 
-  deriveKeys(role: Role, crypto: TlsCrypto): DirectionKeys | undefined {
+  deriveKeys(role: TlsRole, crypto: TlsCrypto): DirectionKeys | undefined {
     const suite = this.#suite
     if (!suite || !this.hasHellos) return undefined
     if (this.version === '1.3') return this.#deriveTls13Keys(role, crypto, suite)
@@ -90,7 +90,7 @@ export class Handshake {
     return { application: deriveTls12Key(crypto, suite, master, randoms, role === 'CLIENT') }
   }
 
-  #deriveTls13Keys(role: Role, crypto: TlsCrypto, suite: Suite): DirectionKeys | undefined {
+  #deriveTls13Keys(role: TlsRole, crypto: TlsCrypto, suite: Suite): DirectionKeys | undefined {
     const client = this.#keys.find('CLIENT_TRAFFIC_SECRET_0', this.#clientRandom)
     const server = this.#keys.find('SERVER_TRAFFIC_SECRET_0', this.#clientRandom)
     // One direction alone would look like a broker that never responds.

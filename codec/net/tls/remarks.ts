@@ -1,7 +1,7 @@
 /** Says which connections stay encrypted and why, and which have records that failed authentication. */
 import type { Connection, TlsProblem } from '../byte-stream.ts'
 
-const MAX_NAMED = 3
+const MAX_NAMED_CONNECTIONS = 3
 
 const REASONS: Readonly<Record<Exclude<TlsProblem, 'unsupported'>, string>> = {
   'no-key': 'the key log has no key for the session. Use the log of this client or of the broker, from the same run',
@@ -49,7 +49,7 @@ function listStreams(connections: readonly Connection[]): string {
     else ranges.push([index, index])
   }
   const numbers = ranges.map((range) => (range[0] === range[1] ? String(range[0]) : range.join('-')))
-  const names = connections.slice(0, MAX_NAMED).map((one) => one.names.join(' and '))
-  if (connections.length > MAX_NAMED) names.push('…')
+  const names = connections.slice(0, MAX_NAMED_CONNECTIONS).map((one) => one.names.join(' and '))
+  if (connections.length > MAX_NAMED_CONNECTIONS) names.push('…')
   return `Stream${connections.length === 1 ? '' : 's'} ${numbers.join(', ')} (${names.join('; ')}).`
 }

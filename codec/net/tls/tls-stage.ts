@@ -11,7 +11,7 @@ import {
   type TlsFailure,
   type TlsProblem,
 } from '../byte-stream.ts'
-import { Direction } from './direction.ts'
+import { TlsDirection } from './direction.ts'
 import { CLIENT_HELLO, Handshake, SERVER_HELLO } from './handshake.ts'
 import type { KeyLog } from './key-log.ts'
 import { RecordIndex } from './record-index.ts'
@@ -36,12 +36,12 @@ export class FailureDetector {
   #isServed = false
   #hasBrokerRecord = false
 
-  takeAlert(by: Side, alert: number | undefined): void {
+  addAlert(by: Side, alert: number | undefined): void {
     if (alert !== undefined && alert !== CLOSE_NOTIFY && alert !== USER_CANCELED)
       this.#readable ??= { by, alert, hasAlert: true }
   }
 
-  takeEncrypted(by: Side, length: number): void {
+  addEncrypted(by: Side, length: number): void {
     if (isAlertSize(length)) this.#firstAlert ??= by
     else if (by === 'client') {
       // An empty Certificate message is as small as an alert, but Finished follows it.
@@ -148,7 +148,7 @@ export class TlsStage implements ByteStream {
 
 class Session {
   readonly #handshake: Handshake
-  readonly #directions: readonly Direction[]
+  readonly #directions: readonly TlsDirection[]
   readonly #failure = new FailureDetector()
   #hasServerData = false
   #firstAlert: PeerClose | undefined
@@ -164,13 +164,13 @@ class Session {
     const handshake = (this.#handshake = new Handshake(keys))
     const onAlert = (peer: Peer, time: number, alert: number | undefined): void => {
       this.#firstAlert ??= { peer, time, reset: false }
-      if (!this.#directions.some((one) => one.hasPlaintext)) this.#failure.takeAlert(this.#sideOf(peer), alert)
+      if (!this.#directions.some((one) => one.hasPlaintext)) this.#failure.addAlert(this.#sideOf(peer), alert)
     }
-    const onEncrypted = (peer: Peer, length: number): void => this.#failure.takeEncrypted(this.#sideOf(peer), length)
+    const onEncrypted = (peer: Peer, length: number): void => this.#failure.addEncrypted(this.#sideOf(peer), length)
     if (crypto) indexes?.set(connection, [new RecordIndex(), new RecordIndex()])
     this.#directions = PEERS.map((peer) => {
       const role = peer === client ? 'CLIENT' : 'SERVER'
-      return new Direction({
+      return new TlsDirection({
         peer,
         role,
         handshake,
@@ -215,7 +215,7 @@ class Session {
   }
 
   #findProblem(): TlsProblem | undefined {
-    const either = (test: (direction: Direction) => boolean): boolean => this.#directions.some(test)
+    const either = (test: (direction: TlsDirection) => boolean): boolean => this.#directions.some(test)
     if (either((one) => one.hasPlaintext)) return undefined
     if (this.#handshake.unsupported !== undefined) return 'unsupported'
     if (this.lateStart && !this.#handshake.hasHellos) return this.lateStart

@@ -5,8 +5,8 @@ import { CaptureReader } from './capture.ts'
 import { FrameCollector } from './frame-collector.ts'
 
 /** The first chunk is small, because most frames end in it. */
-const MIN_CHUNK = 1 << 16
-const MAX_CHUNK = 1 << 20
+const MIN_CHUNK_BYTES = 1 << 16
+const MAX_CHUNK_BYTES = 1 << 20
 
 export const captureSource = (format: PacketFormat): FileSource => ({
   ...format,
@@ -45,7 +45,11 @@ async function* readFrom(
   collector: FrameCollector,
 ): AsyncGenerator<Uint8Array> {
   yield head
-  for (let at = start, length = MIN_CHUNK; at < size && !collector.isDone; length = Math.min(MAX_CHUNK, length * 2)) {
+  for (
+    let at = start, length = MIN_CHUNK_BYTES;
+    at < size && !collector.isDone;
+    length = Math.min(MAX_CHUNK_BYTES, length * 2)
+  ) {
     const end = Math.min(size, at + length)
     yield await read(at, end)
     at = end

@@ -6,7 +6,7 @@ import type { InputPacket } from '../../input/parsed-input.ts'
 import type { ByteStream } from '../../net/byte-stream.ts'
 import { PacketParser } from '../../net/packet.ts'
 import { PreludeStage } from '../../net/prelude.ts'
-import { addressText, clientByPorts } from '../../net/segment.ts'
+import { formatIpAddress, clientByPorts } from '../../net/segment.ts'
 import { type TcpConnection, TcpReassembler } from '../../net/tcp.ts'
 import { KeyLog } from '../../net/tls/key-log.ts'
 import { describeEncrypted } from '../../net/tls/remarks.ts'
@@ -14,7 +14,7 @@ import { TlsStage } from '../../net/tls/tls-stage.ts'
 import type { PacketSink, ReadOptions, SegmentTaker } from '../source.ts'
 
 /** How far a rotated file can start before the previous one ends, in microseconds: CPUs deliver packets out of order. */
-const MAX_OVERLAP = 100_000
+const MAX_OVERLAP_US = 100_000
 /** The link type of Wireshark's "Export PDUs to File". */
 const EXPORTED_PDUS = 252
 
@@ -31,7 +31,7 @@ export class CaptureReader implements PacketSink {
   /** The names of hosts by their addresses, as far as the capture has them. */
   readonly #hosts = new Map<string, string>()
   /** The number of connections from earlier inputs. */
-  readonly #before: number
+  readonly #firstConnection: number
   #fileOffset = 0
   #fileStart: number | undefined
   #isFirstOfFile = false
@@ -41,7 +41,7 @@ export class CaptureReader implements PacketSink {
     this.#options = options
     this.keys = new KeyLog(options.tls?.keys)
     this.hasStart = list.start !== 0
-    this.#before = list.connections.length
+    this.#firstConnection = list.connections.length
     this.#tcp = options.segments ?? this.#newReassembler()
   }
 
@@ -53,7 +53,7 @@ export class CaptureReader implements PacketSink {
 
   nameHost(bytes: Uint8Array, addressLength: number): void {
     const [name = ''] = utf8Decode(bytes.subarray(addressLength)).split('\0')
-    if (/^[\w.-]{1,255}$/.test(name)) this.#hosts.set(addressText(bytes.subarray(0, addressLength)), name)
+    if (/^[\w.-]{1,255}$/.test(name)) this.#hosts.set(formatIpAddress(bytes.subarray(0, addressLength)), name)
   }
 
   take(
@@ -80,7 +80,7 @@ export class CaptureReader implements PacketSink {
   /** Files that overlap in time are separate captures. Joined, one would be dropped as a retransmission of the other. */
   #joinFile(time: number): void {
     const last = this.#origin.time
-    if (this.#fileStart !== undefined && time < last && (time <= this.#fileStart || last - time > MAX_OVERLAP)) {
+    if (this.#fileStart !== undefined && time < last && (time <= this.#fileStart || last - time > MAX_OVERLAP_US)) {
       this.#tcp.end(last)
       this.#tcp = this.#newReassembler()
     }
@@ -115,8 +115,8 @@ export class CaptureReader implements PacketSink {
     this.#list.skip('fragment', this.#parser.fragments.unused)
     const { onRemark } = this.#options
     for (const link of this.#unknownLinks) onRemark?.(describeUnknownLink(link))
-    const connections = this.#list.connections.slice(this.#before)
-    for (const text of failedConnections(connections)) onRemark?.(text)
+    const connections = this.#list.connections.slice(this.#firstConnection)
+    for (const text of describeFailedConnections(connections)) onRemark?.(text)
     for (const text of describeEncrypted(connections, !this.keys.isEmpty)) onRemark?.(text)
   }
 }
@@ -162,17 +162,17 @@ function describeUnknownLink(link: number): string {
   return `Packets of link type ${String(link)} were skipped: ${reason}.`
 }
 
-const MOST_TARGETS = 5
+const MAX_NAMED_TARGETS = 5
 
 /** One sentence for each address that clients could not reach. */
-function failedConnections(connections: readonly Connection[]): string[] {
+function describeFailedConnections(connections: readonly Connection[]): string[] {
   const attempts = new Map<string, number>()
   for (const { failure, names } of connections.filter((one) => one.failure !== undefined)) {
     const text = `${names[1]} ${failure === 'refused' ? 'refused the connection' : 'did not respond'}`
     attempts.set(text, (attempts.get(text) ?? 0) + 1)
   }
   const lines = [...attempts]
-  const others = lines.splice(MOST_TARGETS).reduce((sum, [, count]) => sum + count, 0)
+  const others = lines.splice(MAX_NAMED_TARGETS).reduce((sum, [, count]) => sum + count, 0)
   if (others > 0) lines.push(['Other addresses could not be reached', others])
   return lines.map(([text, count]) => `${text}: ${count === 1 ? '1 attempt' : `${String(count)} attempts`}.`)
 }

@@ -3,9 +3,9 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { FrameSink, Gap } from '../../conversation/kafka-stream.ts'
 import { type Origin, otherPeer, type Peer } from '../../net/byte-stream.ts'
-import { isOf, keyOf, peerOf, type Segment, SYN } from '../../net/segment.ts'
+import { isSameConnection, hashConnection, peerOf, type TcpSegment, SYN } from '../../net/segment.ts'
 import { distance, TcpFlow } from '../../net/tcp-flow.ts'
-import { payloadLength, REORDER_TIMEOUT, type TcpConnection } from '../../net/tcp.ts'
+import { payloadLength, REORDER_TIMEOUT_US, type TcpConnection } from '../../net/tcp.ts'
 import type { RecordIndex } from '../../net/tls/record-index.ts'
 import type { Decryption } from '../../net/tls/tls-stage.ts'
 import type { SegmentTaker } from '../source.ts'
@@ -97,10 +97,10 @@ export class FrameCollector implements SegmentTaker {
   constructor(list: FrameList, frames: readonly number[], tls?: Decryption) {
     this.#list = list
     this.#frames = frames.map((index) => new WantedFrame(list, index, tls))
-    this.#lastTime = frames.reduce((last, frame) => Math.max(last, list.time(frame)), -Infinity) + REORDER_TIMEOUT
+    this.#lastTime = frames.reduce((last, frame) => Math.max(last, list.time(frame)), -Infinity) + REORDER_TIMEOUT_US
   }
 
-  take(bytes: Uint8Array, segment: Segment, origin: Origin): void {
+  take(bytes: Uint8Array, segment: TcpSegment, origin: Origin): void {
     if (payloadLength(segment) > 0) this.#collect(bytes, segment, origin)
     // Keep searching for a frame that was complete the first time, even if the clock has jumped.
     if (origin.time > this.#lastTime)
@@ -122,16 +122,16 @@ export class FrameCollector implements SegmentTaker {
     }
   }
 
-  #collect(bytes: Uint8Array, segment: Segment, origin: Origin): void {
+  #collect(bytes: Uint8Array, segment: TcpSegment, origin: Origin): void {
     this.#activate(origin.place)
-    const active = this.#active.get(keyOf(segment))
+    const active = this.#active.get(hashConnection(segment))
     if (!active) return
     // As in the reassembler, a SYN in the middle of a stream is a damaged flag.
     if ((segment.flags & SYN) !== 0 && ![...active].some(({ flow }) => flow.next === segment.sequence))
       segment.sequence = (segment.sequence + 1) | 0
     for (const frame of active) {
       const { connection, flow } = frame
-      if (!isOf(connection, segment) || peerOf(connection, segment) !== flow.peer) continue
+      if (!isSameConnection(connection, segment) || peerOf(connection, segment) !== flow.peer) continue
       if (distance(flow.next!, segment.sequence) >= frame.left) continue
       flow.add(bytes, segment, origin)
       while (flow.release());
@@ -146,7 +146,7 @@ export class FrameCollector implements SegmentTaker {
     for (; this.#started < this.#frames.length; this.#started++) {
       const frame = this.#frames[this.#started]!
       if (this.#list.place(frame.index) > place) return
-      const key = keyOf(frame.connection)
+      const key = hashConnection(frame.connection)
       this.#active.set(key, (this.#active.get(key) ?? new Set<WantedFrame>()).add(frame))
     }
   }

@@ -1,7 +1,7 @@
 /** Reads pcapng files: blocks with a length at both ends. Interfaces and byte order can change within a file. */
 import { utf8Decode } from '../../bytes/utf8.ts'
-import { findRecord, type Look } from '../find-record.ts'
-import { readRecords } from '../read-records.ts'
+import { findRecord, type RecordCheck } from '../find-record.ts'
+import { readFileRecords } from '../read-records.ts'
 import type { FileSource, PacketFormat } from '../source.ts'
 import { captureForm } from './capture-form.ts'
 import { captureSource, damagedAt, truncatedAt } from './capture-source.ts'
@@ -23,10 +23,10 @@ const OFFSET_OPTION = 14
 const IPV4_NAME = 1
 const IPV6_NAME = 2
 /** A longer block means that the file is damaged. When searching after damage, only shorter ones are waited for. */
-const MOST_BYTES = 16 << 20
-const MOST_FOUND = 1 << 19
+const MAX_BLOCK_BYTES = 16 << 20
+const MAX_SEARCHED_BLOCK_BYTES = 1 << 19
 /** Type, length, and the length again at the end. */
-const FRAME = 12
+const BLOCK_OVERHEAD = 12
 
 interface Interface {
   readonly link: number
@@ -38,7 +38,7 @@ interface Interface {
 }
 
 /** For packets whose interface was in a damaged part. */
-const UNKNOWN: Interface = { link: 1, snapLength: 0, unit: 1e-6, offset: 0 }
+const UNKNOWN_INTERFACE: Interface = { link: 1, snapLength: 0, unit: 1e-6, offset: 0 }
 
 const FORMAT: PacketFormat = {
   name: 'pcapng',
@@ -66,23 +66,23 @@ const FORMAT: PacketFormat = {
       isLittleEndian = !wasLittleEndian
       if (uint32(bytes, at + 8) !== BYTE_ORDER) isLittleEndian = wasLittleEndian
     }
-    const look = (bytes: Uint8Array, at: number, end: number): Look => {
-      if (at + FRAME > end) return 'start'
+    const checkBlock = (bytes: Uint8Array, at: number, end: number): RecordCheck => {
+      if (at + BLOCK_OVERHEAD > end) return 'start'
       readOrder(bytes, at)
       const length = uint32(bytes, at + 4)
-      if (length < FRAME || length % 4 !== 0 || length > MOST_BYTES) return 'nothing'
+      if (length < BLOCK_OVERHEAD || length % 4 !== 0 || length > MAX_BLOCK_BYTES) return 'nothing'
       if (at + length > end) return 'start'
       return uint32(bytes, at + length - 4) === length ? 'record' : 'nothing'
     }
     const findBlock = (bytes: Uint8Array, from: number, end: number, isLast: boolean): number => {
-      const lookAt = (at: number): Look => {
-        if (at + FRAME > end) return 'start'
+      const checkCandidate = (at: number): RecordCheck => {
+        if (at + BLOCK_OVERHEAD > end) return 'start'
         const isKnown = [SECTION, INTERFACE, OLD_PACKET, SIMPLE_PACKET, PACKET, SECRETS].includes(uint32(bytes, at))
-        const found = isKnown ? look(bytes, at, end) : 'nothing'
-        return found === 'start' && uint32(bytes, at + 4) > MOST_FOUND ? 'nothing' : found
+        const found = isKnown ? checkBlock(bytes, at, end) : 'nothing'
+        return found === 'start' && uint32(bytes, at + 4) > MAX_SEARCHED_BLOCK_BYTES ? 'nothing' : found
       }
-      const found = findRecord(lookAt, from, end, isLast)
-      isLost = found === end || lookAt(found) !== 'record'
+      const found = findRecord(checkCandidate, from, end, isLast)
+      isLost = found === end || checkCandidate(found) !== 'record'
       return found
     }
     const isStillLost = (): boolean => isLost
@@ -127,16 +127,16 @@ const FORMAT: PacketFormat = {
       return isWhole ? high * 2 ** 32 + low + offset * 1e6 - list.start : (now - first) * 1e6
     }
 
-    await readRecords(
+    await readFileRecords(
       input,
       (bytes, at, end, place, isLast) => {
-        if (end - at < FRAME && isLast && !isLost) options.onDamage?.(truncatedAt(place, 'block'))
-        if (end - at < FRAME) return at
+        if (end - at < BLOCK_OVERHEAD && isLast && !isLost) options.onDamage?.(truncatedAt(place, 'block'))
+        if (end - at < BLOCK_OVERHEAD) return at
         if (isLost) {
           const next = findBlock(bytes, at, end, isLast)
           if (next > at || isStillLost()) return next
         }
-        const found = look(bytes, at, end)
+        const found = checkBlock(bytes, at, end)
         if (found === 'start' && !isLast) return at
         if (found !== 'record') {
           const next = findBlock(bytes, at + 1, end, isLast)
@@ -156,7 +156,7 @@ const FORMAT: PacketFormat = {
         else if (type === SECRETS) readSecrets(bytes, at, limit - 4)
         else if (type === NAMES) readNames(bytes, at, limit - 4)
         else if (type === PACKET || type === OLD_PACKET) {
-          const one = interfaces[type === PACKET ? uint32(bytes, at + 8) : uint16(bytes, at + 8)] ?? UNKNOWN
+          const one = interfaces[type === PACKET ? uint32(bytes, at + 8) : uint16(bytes, at + 8)] ?? UNKNOWN_INTERFACE
           time = timeOf(one, uint32(bytes, at + 12), uint32(bytes, at + 16))
           const start = at + 28
           const length = uint32(bytes, at + 20)

@@ -10,7 +10,7 @@ import { COMMENT_OPTION } from './pcapng.ts'
 const PUSH = 8
 const TCP = 6
 /** The largest TCP payload in an IPv4 packet. */
-const MOST_PAYLOAD = 65_495
+const MAX_PAYLOAD_BYTES = 65_495
 const NO_BYTES = new Uint8Array(0)
 
 /** The type of a block with the names of hosts. */
@@ -76,7 +76,7 @@ export class PcapngWriter {
     let at = 0
     for (const gap of [...gaps, { at: bytes.length, length: 0 }])
       for (let left = gap.at - at + gap.length; left > 0;) {
-        const length = Math.min(left, MOST_PAYLOAD)
+        const length = Math.min(left, MAX_PAYLOAD_BYTES)
         const end = Math.min(at + length, gap.at)
         packets.push(packet(from, to, PUSH | ACK, stamp, bytes.subarray(at, end), length))
         at = end
@@ -90,8 +90,8 @@ export class PcapngWriter {
     const stamp = this.#openedAt(time)
     const { client, broker } = this.#connect(connection)
     this.#open.delete(connection.index)
-    const asked = packet(client, broker, SYN, stamp)
-    return connection.failure === 'refused' ? concat([asked, packet(broker, client, RST | ACK, stamp)]) : asked
+    const syn = packet(client, broker, SYN, stamp)
+    return connection.failure === 'refused' ? concat([syn, packet(broker, client, RST | ACK, stamp)]) : syn
   }
 
   /**

@@ -6,7 +6,7 @@ import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET, MESSAGE_HEAD } from '../../re
 /** Bytes up to the magic, which say where an entry ends. */
 export const ENTRY_HEAD = MAGIC_OFFSET + 1
 /** A larger size means that the bytes are damaged. Brokers accept 1 MiB, unless they are configured for more. */
-const MOST_BYTES = 1 << 27
+const MAX_ENTRY_BYTES = 1 << 27
 /** The entries of both formats have a key and a value, or their lengths. */
 const MESSAGE_LENGTHS = 8
 
@@ -15,8 +15,8 @@ export function entrySize(bytes: Uint8Array, at: number, end: number): number {
   if (end - at < ENTRY_HEAD) return 0
   const magic = bytes[at + MAGIC_OFFSET]!
   const size = LOG_OVERHEAD + int32At(bytes, at + BATCH_OFFSETS.length)
-  const least = magic === 2 ? BATCH_HEADER : (MESSAGE_HEAD[magic] ?? Infinity) + MESSAGE_LENGTHS
-  return size >= least && size <= MOST_BYTES ? size : -1
+  const minSize = magic === 2 ? BATCH_HEADER : (MESSAGE_HEAD[magic] ?? Infinity) + MESSAGE_LENGTHS
+  return size >= minSize && size <= MAX_ENTRY_BYTES ? size : -1
 }
 
 /** A quick check whether an entry can start at an arbitrary offset. It has few false positives. */

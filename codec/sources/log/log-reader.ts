@@ -1,6 +1,6 @@
 /** Finds the batches and messages of a log segment, also after damage, and adds them to the list. */
 import type { Connection, FrameList, NewFrame } from '../../conversation/frame-list.ts'
-import type { RecordReader } from '../read-records.ts'
+import type { FileRecordReader } from '../read-records.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
 import type { ReadOptions } from '../source.ts'
 import { ENTRY_HEAD, entrySize, mayBegin, timestampOf } from './entry.ts'
@@ -9,7 +9,7 @@ import { ENTRY_HEAD, entrySize, mayBegin, timestampOf } from './entry.ts'
  * Checksums of damaged or false entries waste time. Their bytes are charged to a credit that grows with the bytes
  * searched, so that even a hostile file takes linear time.
  */
-const CREDIT = 1 << 27
+const INITIAL_CREDIT = 1 << 27
 const CREDIT_PER_BYTE = 16
 
 /** An entry with a wrong checksum or without its end. It is added when it is known whether another one begins inside it. */
@@ -30,7 +30,7 @@ export class LogReader {
   /** Whether only zeros came since then. */
   #isBlank = false
   #doubtful: Doubtful | undefined
-  #credit = CREDIT
+  #credit = INITIAL_CREDIT
 
   constructor(list: FrameList, connection: Connection, options: ReadOptions) {
     this.#list = list
@@ -38,7 +38,7 @@ export class LogReader {
     this.#options = options
   }
 
-  readonly read: RecordReader = (bytes, at, end, place, isLast) => {
+  readonly read: FileRecordReader = (bytes, at, end, place, isLast) => {
     const isExpected = place === this.#next
     if (isExpected) this.#addDoubtful(place)
     const size = entrySize(bytes, at, end)
@@ -46,7 +46,7 @@ export class LogReader {
     const stop = at + size
     if (size > 0) {
       if (stop > end && !isLast) return at
-      if (stop <= end && this.#isRight(bytes, at, stop)) {
+      if (stop <= end && this.#isValid(bytes, at, stop)) {
         this.#leaveDamage(place)
         const frame = this.#frame(bytes, at, stop, place, size)
         this.#add(frame, this.#options.sink && bytes.slice(at, stop))
@@ -69,21 +69,21 @@ export class LogReader {
 
   /** Ends the file, which has `size` bytes. */
   end(size: number): void {
-    const isCut = this.#next > size && this.#doubtful?.frame.place === this.#damage
+    const isTruncated = this.#next > size && this.#doubtful?.frame.place === this.#damage
     this.#addDoubtful(size)
     if (this.#damage < 0 || this.#isBlank) return
     this.#options.onDamage?.(
-      isCut
+      isTruncated
         ? `The file is truncated: it ends inside the batch that begins at offset ${String(this.#damage)}.`
         : `The file is damaged from offset ${String(this.#damage)} to its end.`,
     )
   }
 
-  #isRight(bytes: Uint8Array, at: number, end: number): boolean {
+  #isValid(bytes: Uint8Array, at: number, end: number): boolean {
     if (end - at > this.#credit) return false
-    const isRight = hasRightChecksum(bytes, at, end)
-    if (!isRight) this.#credit -= end - at
-    return isRight
+    const isValid = hasRightChecksum(bytes, at, end)
+    if (!isValid) this.#credit -= end - at
+    return isValid
   }
 
   /** The next offset at which an entry may start, or from which too few bytes are left to decide. */

@@ -3,14 +3,14 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { BATCH_HEADER, MAGIC_OFFSET } from '../../records/value.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
-import { readRecords } from '../read-records.ts'
+import { readFileRecords } from '../read-records.ts'
 import type { FileSource } from '../source.ts'
 import { entrySize, mayBegin } from './entry.ts'
 import { LogReader } from './log-reader.ts'
-import { shortName, storedKind } from './stored-files.ts'
+import { folderAndFileName, storedKind } from './stored-files.ts'
 
 /** How far to search for a batch when detecting a log. */
-const SEARCHED = 1 << 20
+const MAX_SEARCHED_BYTES = 1 << 20
 
 /** Neighbouring batches are read together: in a browser, each read takes a fraction of a millisecond. */
 const MAX_REREAD_BYTES = 1 << 22
@@ -40,7 +40,7 @@ export const LOG: FileSource = {
     return kind === undefined ? beginsWithBatch(head) || hasBatch(head) : kind === 'record-batch'
   },
   async read(input, list, options) {
-    const reader = new LogReader(list, list.connect([shortName(input.name), '']), options)
+    const reader = new LogReader(list, list.connect([folderAndFileName(input.name), '']), options)
     let size = 0
     async function* counted(): AsyncGenerator<Uint8Array> {
       for await (const chunk of input.chunks) {
@@ -48,7 +48,7 @@ export const LOG: FileSource = {
         yield chunk
       }
     }
-    await readRecords({ ...input, chunks: counted() }, reader.read, options)
+    await readFileRecords({ ...input, chunks: counted() }, reader.read, options)
     reader.end(size)
   },
 }
@@ -59,7 +59,7 @@ export const STORED_FILE: FileSource = {
   reread,
   accepts: (_, name) => storedKind(name) !== undefined,
   async read(input, list, options) {
-    const connection = list.connect([shortName(input.name), '']).index
+    const connection = list.connect([folderAndFileName(input.name), '']).index
     const chunks: Uint8Array[] = []
     let size = 0
     for await (const chunk of input.chunks) {
@@ -90,10 +90,10 @@ const isBatchHeader = (head: Uint8Array): boolean =>
 
 /** Whether a whole batch is in these bytes and they are not frames, which can have batches too. */
 function hasBatch(head: Uint8Array): boolean {
-  const end = Math.min(head.length, SEARCHED)
+  const end = Math.min(head.length, MAX_SEARCHED_BYTES)
   const frame = end < 8 ? -1 : int32At(head, 0)
-  if (frame === head.length - 4 || (frame > 0 && frame < SEARCHED * 16)) return false
-  for (let at = 0, checked = 0; at < end && checked < SEARCHED * 16; at++) {
+  if (frame === head.length - 4 || (frame > 0 && frame < MAX_SEARCHED_BYTES * 16)) return false
+  for (let at = 0, checked = 0; at < end && checked < MAX_SEARCHED_BYTES * 16; at++) {
     if (!mayBegin(head, at, end)) continue
     const stop = at + entrySize(head, at, end)
     if (stop > end) continue

@@ -21,7 +21,7 @@ const KINDS: readonly (readonly [RegExp, FrameKind])[] = (
 ).map(([name, kind]) => [new RegExp(`^${name}${ENDING}`), kind])
 
 /** The folder and the name of a file, which can be a path of any system. */
-export const shortName = (path: string): string => path.split(/[/\\]/).filter(Boolean).slice(-2).join('/')
+export const folderAndFileName = (path: string): string => path.split(/[/\\]/).filter(Boolean).slice(-2).join('/')
 
 const baseName = (path: string): string => path.split(/[/\\]/).at(-1)!
 
@@ -38,7 +38,7 @@ export function formatOfStoredFile(path: string): Format | undefined {
 
 /** The topic of a segment, from the name of its folder. */
 export const topicOfSegment = (path: string): string | undefined =>
-  storedKind(path) === 'record-batch' ? topicOfFile(shortName(path)) : undefined
+  storedKind(path) === 'record-batch' ? topicOfFile(folderAndFileName(path)) : undefined
 
 /**
  * The files that a broker stores, of all these paths: by folder, then the segments by offset, each followed by its indexes.

@@ -5,9 +5,9 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { FrameList } from '../../conversation/frame-list.ts'
 import { parseInput, type ParsedInput } from '../../input/parse-input.ts'
-import { decompressFile, openContent, readBytes } from '../read-file.ts'
+import { decompressFile, openContent, readAllBytes } from '../read-file.ts'
 import { findFramesInFile, readSections } from './sections.ts'
-import { readText } from './text.ts'
+import { readTextFrames } from './text.ts'
 
 const LOG = readFileSync(new URL('../../testdata/files/request-log-line.txt', import.meta.url), 'utf8').trim()
 
@@ -18,7 +18,7 @@ async function* inChunks(bytes: Uint8Array, size: number): AsyncGenerator<Uint8A
 async function read(lines: readonly string[], sectionLength: number, remarks: string[] = []): Promise<FrameList> {
   const list = new FrameList()
   const input = { name: '', chunks: inChunks(Buffer.from(lines.join('\r\n')), 1000) }
-  await readText(input, list, { onRemark: (text) => remarks.push(text) }, sectionLength)
+  await readTextFrames(input, list, { onRemark: (text) => remarks.push(text) }, sectionLength)
   return list
 }
 
@@ -161,6 +161,6 @@ it('decompresses gzip members wherever the chunks end', async () => {
   const file = Buffer.concat([gzipSync('one '), gzipSync(''), gzipSync('two')])
   for (let size = 1; size <= file.length; size++)
     expect(
-      Buffer.from(await readBytes(decompressFile(inChunks(file, size), (note) => expect.fail(note)))).toString(),
+      Buffer.from(await readAllBytes(decompressFile(inChunks(file, size), (note) => expect.fail(note)))).toString(),
     ).toBe('one two')
 })

@@ -5,7 +5,7 @@ import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } f
 import { ENTRY_FORMS, SectionParser } from '../../input/section-parser.ts'
 import { skipSpace, SourceText } from '../../input/source.ts'
 import { TOOL_FORMS } from '../../input/tools/shapes.ts'
-import { type FileContent, InputError, readBytes } from '../read-file.ts'
+import { type FileContent, InputError, readAllBytes } from '../read-file.ts'
 
 /** Lengths are in characters. */
 const SECTION_LENGTH = 1 << 20
@@ -13,7 +13,7 @@ const SECTION_LENGTH = 1 << 20
 const MAX_RETRY_LENGTH = 1 << 23
 const MAX_SECTION_LENGTH = 1 << 27
 
-export interface Section {
+export interface TextSection {
   readonly source: SourceText
   /** The lines and characters before it. */
   readonly line: number
@@ -24,7 +24,7 @@ export interface Section {
 /** `parse` returns undefined if a section other than the last cannot be read without what follows. Throws InputError. */
 export async function* readSections<Parsed>(
   texts: AsyncIterable<string>,
-  parse: (section: Section) => Parsed | undefined,
+  parse: (section: TextSection) => Parsed | undefined,
   length = SECTION_LENGTH,
   trim = (lines: string) => lines.length,
 ): AsyncGenerator<Parsed> {
@@ -87,12 +87,12 @@ export async function* findFramesInFile(
 ): AsyncGenerator<FoundSection, undefined> {
   const finder = new FrameFinder(options)
   if (!text) {
-    const found = await finder.find(recogniseInput(await readBytes(chunks), options.form ?? 'binary'))
+    const found = await finder.find(recogniseInput(await readAllBytes(chunks), options.form ?? 'binary'))
     yield { ...found, isLast: true, skippedLines: 0, damagedLines: [] }
     return
   }
   const parser = new SectionParser((lines, form) => recogniseInput(lines, options.form ?? form))
-  const parse = (section: Section): readonly [Section, ParsedInput | InputProblem] | undefined => {
+  const parse = (section: TextSection): readonly [TextSection, ParsedInput | InputProblem] | undefined => {
     const { source, isLast } = section
     options.onProgress?.({ stage: 'text', done: section.offset, total: section.offset + source.text.length })
     const input = parser.parse(source, isLast)
@@ -106,7 +106,7 @@ export async function* findFramesInFile(
   }
 }
 
-function shiftPositions(input: ParsedInput | InputProblem, { line, offset }: Section): ParsedInput | InputProblem {
+function shiftPositions(input: ParsedInput | InputProblem, { line, offset }: TextSection): ParsedInput | InputProblem {
   if (offset === 0) return input
   if (isInputProblem(input)) return { ...input, line: input.line + line, offset: input.offset + offset }
   const documents = input.documents?.map((entry) => ({ ...entry, line: entry.line + line }))

@@ -9,7 +9,7 @@ import { FrameLister } from './frame-lister.ts'
 import { findFramesInFile, formatDamagedLine } from './sections.ts'
 
 /** The last source of the table: it accepts what no other does. */
-export const TEXT: FileSource = {
+export const TEXT_SOURCE: FileSource = {
   name: 'text',
   buffersFrames: true,
   reread({ buffered }, _, frames, sink) {
@@ -18,7 +18,7 @@ export const TEXT: FileSource = {
   accepts: () => true,
   async read(input, list, options) {
     try {
-      await readText(input, list, options)
+      await readTextFrames(input, list, options)
     } catch (error) {
       if (!(error instanceof InputError)) throw error
       list.skip('refused-file')
@@ -30,7 +30,7 @@ export const TEXT: FileSource = {
 /** Progress is reported after this many frames, and after each chunk. */
 const PROGRESS_FRAMES = 1024
 
-export async function readText(
+export async function readTextFrames(
   input: SourceInput,
   list: FrameList,
   options: ReadOptions,
