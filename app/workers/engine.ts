@@ -16,7 +16,7 @@ import {
   loadSchemas,
   spliced,
   textHasSecrets,
-  TextLines,
+  SourceText,
   type FoundFrame as FrameWithRows,
   type FrameSpec,
   type InputForm,
@@ -63,7 +63,7 @@ export async function readText(
     // The frames have the bytes.
     answer: { ...answer, chunks: answer.chunks.map(({ bytes: _, ...chunk }) => chunk) },
     frames,
-    skippedLines: typeof input === 'string' ? countSkippedLines(new TextLines(input), answer) : 0,
+    skippedLines: typeof input === 'string' ? countSkippedLines(new SourceText(input), answer) : 0,
     refused: refused
       .map(({ line, reason }) => `Line ${String(line)}: ${reason}`)
       .concat(

@@ -25,7 +25,7 @@ it.each<[string, string, string[]]>([
   expect(find(hex, text)).toEqual(expected)
 })
 
-it('reads the search text only as it is asked to', () => {
+it('reads the search text only in the chosen form', () => {
   expect(find('31 30 10 0a', '10')).toEqual(['0-2 text', '2-3 hex', '3-4 int8 or unsigned varint'])
   expect(find('31 30 10 0a', '10', 'hex')).toEqual(['2-3 hex'])
   expect(find('31 30 10 0a', '10', 'number')).toEqual(['3-4 int8 or unsigned varint'])

@@ -20,7 +20,7 @@ it('every kind of frame has a format that exists', () => {
   }
 })
 
-it('a response is read as the answer of its request', () => {
+it('a response is read as the response to its request', () => {
   const list = new FrameList()
   list.connect()
   list.pair(list.add({ ...FRAME, apiKey: 3, version: 12 }), list.add({ ...FRAME, isResponse: true }))

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { encodeFrame, FrameList, KafkaStream, type Side } from '../index.ts'
 
-it('recognises TLS by its greeting, whose length can look like an API and a version', () => {
+it('recognises TLS by its ClientHello, whose length can look like an API and a version', () => {
   const wrong: number[] = []
   for (let length = 40; length < 2000; length++) {
     // A record with a ClientHello: type, version, length; the type of the message, its length and version.
@@ -17,7 +17,7 @@ it('recognises TLS by its greeting, whose length can look like an API and a vers
   expect(wrong).toEqual([])
 })
 
-it('knows a client by its first question, whatever version it has', () => {
+it('knows a client by its first request, whatever version it has', () => {
   const frame = encodeFrame({ side: 'request', apiKey: 18, version: 0, header: { clientId: 'new' }, body: {} })
   for (const version of [0, 5, 11, 99, 32767]) {
     new DataView(frame.buffer, frame.byteOffset).setInt16(6, version)
@@ -52,7 +52,7 @@ it('finds the request of each response, however many wait', () => {
   expect(ids.filter((id) => list.partner(id) !== ids.length + id)).toEqual([])
 })
 
-it('knows a login that is sent before the answer to SaslHandshake v0', () => {
+it('knows a login that is sent before the response to SaslHandshake v0', () => {
   const token = (text: string): Uint8Array => Uint8Array.of(0, 0, 0, text.length, ...Buffer.from(text))
   const list = conversation(
     [frameOf('request', 17, 0, 1, { mechanism: 'PLAIN' }), token('\0user\0password'), frameOf('request', 18, 0, 2)],
@@ -110,11 +110,11 @@ it('looks at each place only once for the next frame', () => {
   expect(list.length).toBe(2)
 })
 
-it('does not take ZooKeeper for Kafka, whose answers have rising numbers too', () => {
+it('does not take ZooKeeper for Kafka, whose responses have rising numbers too', () => {
   const list = new FrameList()
   const stream = new KafkaStream(list, list.connect())
   for (let id = 1; id < 20; id++) {
-    // Size, number, operation 4 (getData), path, watch; the answer has its transaction and an error code.
+    // Size, number, operation 4 (getData), path, watch; the response has its transaction and an error code.
     const ask = Buffer.from([0, 0, 0, 15, 0, 0, 7, id, 0, 0, 0, 4, 0, 0, 0, 2, 0x2f, 0x61, 0])
     const answer = Buffer.from([0, 0, 0, 16, 0, 0, 7, id, 0, 0, 0, 0, 0, 0, 0, 9, 0, 0, 0, 0])
     for (const [peer, bytes] of [ask, answer].entries())

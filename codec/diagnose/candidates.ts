@@ -82,7 +82,7 @@ const API_PRIORS: Readonly<Record<number, number>> = {
 /** How the first four bytes, read as a size, compare with the number of bytes after them. */
 export type SizeMatch =
   | 'whole' // as many bytes follow
-  | 'cut' // fewer bytes follow, but enough to recognise the frame
+  | 'truncated' // fewer bytes follow, but enough to recognise the frame
   | 'near' // nearly as many follow: it counts itself, or a few bytes were lost or added on the way
   | 'none' // hardly a size
 
@@ -100,7 +100,7 @@ export function matchSize(bytes: Uint8Array): SizeMatch {
   if (Math.abs(size - rest) <= MAX_SIZE_ERROR) return 'near'
   const named = requestAt(bytes, 4)
   const minRest = named?.hasClientId === true && named.apiKey > 0 ? 0 : size * MIN_FRAME_FRACTION
-  return size > rest && size <= MAX_FRAME_BYTES && rest >= minRest ? 'cut' : 'none'
+  return size > rest && size <= MAX_FRAME_BYTES && rest >= minRest ? 'truncated' : 'none'
 }
 
 interface Context {

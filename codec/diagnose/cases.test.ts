@@ -91,7 +91,7 @@ describe.each(
 describe.each(all.flatMap((file) => (file.expect.fixedHex ? [[file.id, file, file.expect.fixedHex] as const] : [])))(
   'the case %s',
   (_, file, fixed) => {
-    it('is mended by the first explanation', () => {
+    it('is repaired by the first explanation', () => {
       const [best] = diagnosed(file).explanations
       expect(hexEncode(spliced(bytesOf(file.expect.hex ?? ''), best?.fix?.changes ?? []))).toBe(fixed)
     })

@@ -48,7 +48,7 @@ export type ExplanationCode =
   | 'header-little-endian'
   | 'little-endian-length'
   | 'little-endian-everywhere'
-  | 'error-35-v0' // an unsupported version is answered with a body of version 0
+  | 'error-35-v0' // an unsupported version gets a response with a v0 body
   | 'error-35-cut' // only the error code was written
   | 'records-length'
   | 'batch-length'

@@ -41,7 +41,7 @@ const oneOf = <T>(all: readonly T[]): T => all[below(all.length)]!
 
 const CLIENTS = ['shop', 'rdkafka', 'producer-1', 'consumer-billing-3', 'adminclient-2']
 
-/** A frame with believable values. */
+/** A frame with example values. */
 function anySample(side: Side = oneOf(['request', 'response'])): Sample {
   const api = oneOf(listApis())
   const { lo, hi } = api.versions
@@ -86,9 +86,9 @@ const KINDS: readonly {
   readonly make: (sample: Sample) => Uint8Array | undefined
 }[] = [
   { name: 'whole frames', most: 0, make: ({ bytes }) => bytes },
-  { name: 'frames cut anywhere', most: 9, make: ({ bytes }) => bytes.subarray(0, 12 + below(bytes.length - 12)) },
+  { name: 'frames truncated anywhere', most: 9, make: ({ bytes }) => bytes.subarray(0, 12 + below(bytes.length - 12)) },
   {
-    name: 'requests cut behind their client id',
+    name: 'requests truncated after their client id',
     side: 'request',
     most: 0,
     make: ({ bytes }) => {
@@ -154,7 +154,7 @@ describe('without context', () => {
 })
 
 describe('a length in another form', () => {
-  it('is mended by one of the first three explanations in at least 95 of 100 frames', () => {
+  it('is repaired by one of the first three explanations in at least 95 of 100 frames', () => {
     const missed: string[] = []
     let tried = 0
     while (tried < INPUTS) {
@@ -172,7 +172,7 @@ describe('a length in another form', () => {
       if (!fixed.includes(hexEncode(bytes))) missed.push(`${side} ${apiKey} v${version} ${site.path()} ${site.kind}`)
     }
     lines.push(
-      `${String(Math.round(1000 - (missed.length * 1000) / tried)).padStart(5)}           mended: frames with one length in another form`,
+      `${String(Math.round(1000 - (missed.length * 1000) / tried)).padStart(5)}           repaired: frames with one length in another form`,
     )
     expect(missed.length / tried, missed.join('\n')).toBeLessThanOrEqual(0.05)
   })

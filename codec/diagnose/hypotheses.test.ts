@@ -271,7 +271,7 @@ function frameWith(records: Uint8Array): Uint8Array {
   })
 }
 
-it('a tag buffer in the header of an ApiVersions response is named wherever the frame is cut', () => {
+it('a tag buffer in the header of an ApiVersions response is named wherever the frame is truncated', () => {
   const apiKeys = [0, 1, 3, 18].map((apiKey) => ({ apiKey, minVersion: 0, maxVersion: 4 + apiKey }))
   const value: FrameValue = {
     side: 'response',

@@ -42,17 +42,17 @@ describe('a request', () => {
 })
 
 describe('a response', () => {
-  it('is what its request asked for, in the same chunk or in another, whatever the order', () => {
-    const asked = [
+  it('is what its request names, in the same chunk or in another, whatever the order', () => {
+    const apis = [
       ['Metadata', 12, 1],
       ['ApiVersions', 3, 2],
       ['Fetch', 11, 3],
     ] as const
-    const requests = asked.map(([name, version, id]) => frameOf('request', name, version, id))
-    const responses = asked.map(([name, version, id]) => frameOf('response', name, version, id)).reverse()
+    const requests = apis.map(([name, version, id]) => frameOf('request', name, version, id))
+    const responses = apis.map(([name, version, id]) => frameOf('response', name, version, id)).reverse()
     const expected = [
-      ...asked.map(([name, version]) => ['request', getApi(name)?.apiKey, version]),
-      ...asked.toReversed().map(([name, version]) => ['response', getApi(name)?.apiKey, version]),
+      ...apis.map(([name, version]) => ['request', getApi(name)?.apiKey, version]),
+      ...apis.toReversed().map(([name, version]) => ['response', getApi(name)?.apiKey, version]),
     ]
     for (const chunks of [
       [{ bytes: joined(...requests, ...responses) }],
@@ -113,11 +113,11 @@ describe('a login with SaslHandshake v0', () => {
     const anyToken = fc.uint8Array({ maxLength: 60 })
     fc.assert(
       fc.property(anyToken, anyToken, (first, second) => {
-        const [asked, answered] = [sized(first), sized(second)]
-        const oneSide = identifyFrames([{ bytes: joined(handshake, asked, answered, request) }])
+        const [clientToken, answered] = [sized(first), sized(second)]
+        const oneSide = identifyFrames([{ bytes: joined(handshake, clientToken, answered, request) }])
         expect(oneSide).toMatchObject([{ apiKey: 17 }, TOKEN, TOKEN, { side: 'request', apiKey: 3 }])
         const both = identifyFrames([
-          { bytes: joined(handshake, asked, request), direction: 'client' },
+          { bytes: joined(handshake, clientToken, request), direction: 'client' },
           { bytes: joined(answer, answered, response), direction: 'server' },
         ])
         expect(both).toMatchObject([{ apiKey: 17 }, TOKEN, { apiKey: 3 }, { apiKey: 17 }, TOKEN, { apiKey: 3 }])
@@ -126,7 +126,7 @@ describe('a login with SaslHandshake v0', () => {
     )
   })
 
-  it('goes on with its answer, also where that has the correlation id of another request', () => {
+  it('goes on with its response, also where that has the correlation id of another request', () => {
     const other = joined(answer.subarray(0, 4), Uint8Array.of(0, 0, 0, 9), answer.subarray(8))
     const [, found] = identifyFrames([{ bytes: joined(handshake, other) }])
     expect(found).toMatchObject({ side: 'response', apiKey: 17 })
@@ -152,7 +152,7 @@ describe('a choice by hand', () => {
 
 describe('pieces', () => {
   const request = frameOf('request', 'Metadata', 12, 1)
-  it('that are cut off are still recognised as frames', () => {
+  it('that are truncated are still recognised as frames', () => {
     const found = identifyFrames([{ bytes: joined(request, request.subarray(0, request.length - 5)) }])
     expect(found.map(({ start, end }) => [start, end])).toEqual([
       [0, request.length],
@@ -190,7 +190,7 @@ describe('a long response', async () => {
 })
 
 describe('a structure that begins like a size', () => {
-  it('is distinguished from a frame that is cut off, because it reads to its end', () => {
+  it('is distinguished from a frame that is truncated, because it reads to its end', () => {
     // The version 3 of OffsetCommitValue and the zeros of its offset look like the size of a Produce request.
     const [found, ...more] = identifyFrames([{ bytes: bytesOf('0003000000000000002a0000000500000000018bcfe56800') }])
     expect(found).toMatchObject({ format: 'reading:OffsetCommitValue', sure: true })

@@ -11,7 +11,7 @@ import { openSpecs } from './possible-specs.ts'
 
 const frames = messageVectors().flatMap(({ frame }) => (frame === undefined ? [] : [bytesOf(frame)]))
 
-/** Bytes as Kafka wrote them, cut anywhere, with some of them changed. */
+/** Bytes as Kafka wrote them, truncated anywhere, with some of them changed. */
 const broken = fc
   .tuple(
     fc.constantFrom(...frames),

@@ -33,7 +33,7 @@ const anyRequest = anyFrameSubject
   })
 
 describe('a request by itself', () => {
-  it('is recognised wherever it is cut after the first letters of its client id', () => {
+  it('is recognised wherever it is truncated after the first letters of its client id', () => {
     fc.assert(
       fc.property(anyRequest, fc.double({ min: 0, max: 1, noNaN: true }), ({ apiKey, version, bytes }, place) => {
         const end = 17 + Math.floor(place * (bytes.length - 17))
@@ -45,7 +45,7 @@ describe('a request by itself', () => {
     )
   })
 
-  it('is recognised where it is cut so that it looks like the first message of PostgreSQL', () => {
+  it('is recognised where it is truncated so that it looks like the first message of PostgreSQL', () => {
     const bytes = Uint8Array.of(0, 0, 0, 17, 0, 3, 0, 0, 0, 0, 0, 7, 0, 3, 97, 97, 45)
     expect(identifyFrames([{ bytes }])).toMatchObject([{ side: 'request', apiKey: 3, version: 0, sure: true }])
   })
@@ -74,7 +74,7 @@ describe('a request with one more size before it', () => {
         expect(layout.value(layout.row('size'))).toBe(bytes.length - 4)
         expect(explanations.map(({ code }) => code)).toEqual(['size-twice'])
         expect(severity).toBe('error')
-        // Also where somebody says that it is a request.
+        // Also where the user says that it is a request.
         expect(diagnose(twice, { format: 'size+header+body', side: 'request' }).spec).toMatchObject({ apiKey, version })
       }),
       { numRuns: runs(60) },
@@ -108,7 +108,7 @@ describe('a request with its size in another form', () => {
 })
 
 describe('a request without its last bytes', () => {
-  it('is cut off, and the mistake is in no other field', () => {
+  it('is truncated, and the mistake is in no other field', () => {
     fc.assert(
       fc.property(anyRequest, fc.integer({ min: 1, max: 8 }), ({ idEnd, bytes }, lost) => {
         fc.pre(idEnd < bytes.length)
@@ -190,7 +190,7 @@ describe('SASL messages after SaslHandshake v0', () => {
     expect(tokens.length).toBeGreaterThan(10)
     for (const { hex } of tokens) {
       const bytes = bytesOf(hex)
-      // The server's answer to a password is empty.
+      // The server's response to a password is empty.
       if (bytes.length === 4) continue
       expect(identifyFrames([{ bytes }]), hex).toMatchObject([{ format: 'reading:sasl-frame', sure: true }])
     }
@@ -255,7 +255,7 @@ describe('a response with text in a bytes field', () => {
   })
 })
 
-describe('the answer of a mock broker to a version that it does not know', () => {
+describe('the response of a mock broker to a version that it does not know', () => {
   it('is a guess at ApiVersions, not another API that its few bytes fit by chance', () => {
     // Error 35, then a count in one byte and the rest as in version 2: no version of ApiVersions reads it to the end.
     const { spec, sure, explanations } = diagnose(bytesOf('000000110000000100230100120000000200000000'))

@@ -13,11 +13,11 @@ export type RemarkCode =
   | 'correlation-id' // a response with another correlation id than the request before it
   | 'size-missing' // a frame that begins with its header
   | 'null-records' // a Fetch response whose records are null
-  | 'refused' // an ApiVersions response that refuses the version asked for
+  | 'refused' // an ApiVersions response that refuses the requested version
   | 'refused-as-asked' // the same with a body of the version that was refused
   | 'no-answer' // a Produce request that no response follows
   | 'offset-range' // a batch of a producer whose offsets do not agree with its number of records
-  | 'nothing-whole' // a cut batch with no whole one before it
+  | 'nothing-whole' // a truncated batch with no whole one before it
   | 'tag-order' // tagged fields not in ascending order
   | 'many-elements' // an array that is longer than Kafka 4.4 accepts
   | 'many-tags' // the same for tagged fields

@@ -12,7 +12,7 @@ import { identifyFrames } from './identify.ts'
 const ID = 'go-client'
 const TAGS = 14 + ID.length
 
-/** A request of each API with header v2 that clients send, at its newest version and with believable values. */
+/** A request of each API with header v2 that clients send, at its newest version and with example values. */
 const requests = listApis()
   .filter(({ listeners }) => listeners.includes('broker'))
   .filter(({ requestHeaderVersion, versions }) => requestHeaderVersion(versions.hi) === 2)
@@ -32,7 +32,7 @@ it.each<[string, Splice]>([
     const fixes = diagnose(bytes).explanations.map(({ fix }) => hexEncode(spliced(bytes, fix?.changes ?? [])))
     return !fixes.slice(0, 3).includes(hexEncode(right))
   })
-  // Some bodies also read to their end with the mistake: then they seem to be cut off.
+  // Some bodies also read to their end with the mistake: then they seem to be truncated.
   expect(missed.length / requests.length, missed.map((frame) => hexEncode(frame)).join('\n')).toBeLessThan(0.1)
 })
 

@@ -33,7 +33,7 @@ describe('a size that is no size', () => {
     ['\u0016\u0003\u0001\u0002', 'a TLS record (handshake, TLS 1.0)'],
     ['\u0015\u0003\u0003\u0000', 'a TLS record (alert, TLS 1.2)'],
     ['hey~', 'the text "hey~"'],
-  ])('is told by its four bytes: %j', (characters, meaning) => {
+  ])('is recognised by its four bytes: %j', (characters, meaning) => {
     const size = Buffer.from(characters, 'latin1').readInt32BE()
     expect(sentencesOn(`Invalid receive (size = ${size} larger than 104857600)`)).toContain(meaning)
   })

@@ -60,7 +60,7 @@ describe('strings', () => {
     expect(read('b"\\x00\\x00\\x00\\x0f\\\n     \\x00\\x12"')).toBe('0000000f0012')
   })
 
-  it('keep what was cut when they were printed as a hole', () => {
+  it('keep what was truncated when they were printed as a hole', () => {
     expect(read("b'\\x00\\x00\\x00\\x0f\\x00\\x12'...")).toBe('0000000f0012 6+?')
     expect(read("b'\\x00\\x00\\x00\\x0f\\x00\\x12'... (13 more bytes)")).toBe('0000000f0012 6+13')
   })
@@ -81,7 +81,7 @@ describe('dumps', () => {
   ]
   const digits = (row: string): string => row.slice(10, 58).replaceAll(' ', '')
 
-  it('keep rows that were cut as a hole wherever they were', () => {
+  it('keep rows that were truncated as a hole wherever they were', () => {
     for (const cut of [1, 2]) {
       const rest = ROWS.filter((_, i) => i !== cut)
       const text = ROWS.map((row, i) => (i === cut ? '...' : row)).join('\n')

@@ -72,7 +72,7 @@ describe('hexadecimal', () => {
 })
 
 describe('dumps', () => {
-  it('fill starred lines, and keep lines that were cut as holes', () => {
+  it('fill starred lines, and keep lines that were truncated as holes', () => {
     const row = '00000000: 0000 0000 0000 0000 0000 0000 0000 0000  ................'
     const end = '00000030: 0102                                     ..'
     expect(hexOf(parsed(`${row}\n*\n${end}`))).toBe(`${'00'.repeat(48)}0102`)

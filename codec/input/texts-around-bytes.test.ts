@@ -108,7 +108,7 @@ it('a size before the rest of its frame is joined with it, whatever it is writte
       // A key and a version, as at the start of a request.
       bytes.set([0, 18, 0, 3], 4)
       const text = before(bytes.length - 4) + base64Encode(bytes.subarray(4))
-      // Base64 without digits can also be a name. Then there are no bytes, and the answer is a problem.
+      // Base64 without digits can also be a name. Then there are no bytes, and the result is a problem.
       if (isInputProblem(parseInput(text))) return
       expect(read(text).chunks).toEqual([hexEncode(bytes)])
     }),

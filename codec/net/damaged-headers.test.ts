@@ -114,7 +114,7 @@ it('counts a segment that is 2^31 away', async () => {
   expect([list.read.responses, list.skipped]).toEqual([1, { 'missing-bytes': 10, 'stray-bytes': 10 }])
 })
 
-it('believes the client about two SYN-ACKs, in either order', async () => {
+it('trusts the client about two SYN-ACKs, in either order', async () => {
   const { list } = await readSteps(fixture('two-syn-acks.pcap'))
   expect([list.read.responses, list.skipped]).toEqual([2, {}])
   const segments = connect()

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { readFileRecords } from './read-records.ts'
 
-/** A record here is its length in four bytes, and so many more. */
+/** A record here is its length in four bytes, and that many more. */
 const lengthAt = (bytes: Uint8Array, at: number): number =>
   4 + new DataView(bytes.buffer, bytes.byteOffset).getUint32(at)
 

@@ -14,7 +14,7 @@ const stored = (name: string, bytes: Uint8Array): StoredInput => ({
   chunks: () => chunksOf(bytes, 1 << 20),
 })
 
-/** Frames by their index, as hexadecimal with the missing parts. A gap at the end is not told by all. */
+/** Frames by their index, as hexadecimal with the missing parts. A gap at the end is not reported by all sources. */
 function collect(): { readonly sink: FrameSink; readonly frames: Map<number, string> } {
   const frames = new Map<number, string>()
   const sink: FrameSink = (index, bytes, gaps) => {

@@ -128,7 +128,7 @@ describe('records in which a writer put numbers into another form', () => {
     TOGETHER.flatMap((numbers) =>
       Object.entries(FORMS).map(([form, odd]) => ({ form, numbers, odd, names: numbers.join(', ') })),
     ),
-  )('are mended: $names as $form', ({ numbers, odd }) => {
+  )('are repaired: $names as $form', ({ numbers, odd }) => {
     expectMended(numbers, odd)
   })
 
@@ -136,15 +136,15 @@ describe('records in which a writer put numbers into another form', () => {
     (['offsetDelta', 'timestampDelta'] as const).flatMap((name) =>
       Object.entries(DELTA_FORMS).map(([form, odd]) => ({ name, form, odd })),
     ),
-  )('are mended: $name as $form', ({ name, odd }) => {
+  )('are repaired: $name as $form', ({ name, odd }) => {
     expectMended([name], odd)
   })
 
-  it('are mended if they have no header count', () => {
+  it('are repaired if they have no header count', () => {
     expectMended(['headerCount'], () => new Uint8Array(0))
   })
 
-  it('are mended if their length counts itself', () => {
+  it('are repaired if their length counts itself', () => {
     expectMended(['length'], (value) => varint(value + varint(value).length))
   })
 
@@ -159,7 +159,7 @@ describe('records in which a writer put numbers into another form', () => {
     )
   })
 
-  it('are mended if only the last one of very many is wrong', () => {
+  it('are repaired if only the last one of very many is wrong', () => {
     const records = Array.from({ length: 4000 }, (_, i) => ({
       key: utf8Encode(`order-${i}`),
       value: utf8Encode('new'),

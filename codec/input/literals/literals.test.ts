@@ -117,7 +117,7 @@ describe('a literal', () => {
     ['[0, 21, 255, 7, ... 9 more items]', 'decimal-list | 0015ff07 4+9'],
     ['[0, 21, 255, 7, ...]', 'decimal-list | 0015ff07 4+?'],
     ['Uint8Array(13) [ 0, 21, 255, 7, … and 9 more bytes ]', 'javascript-literal | 0015ff07 4+9'],
-  ])('keeps what was cut as a hole: %s', (text, bytes) => {
+  ])('keeps what was truncated as a hole: %s', (text, bytes) => {
     expect(read(text)).toBe(bytes)
   })
 })

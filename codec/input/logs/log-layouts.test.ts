@@ -143,7 +143,7 @@ const ENTITIES: Partial<Record<string, string>> = { "'": '&#39;', '"': '&quot;',
 const CHANGES: Record<string, (text: string) => string> = {
   'wrapped by a mail program': (text) => wrapped(text, 72),
   'wrapped and indented': (text) => wrapped(text, 90).replaceAll('\n', '\r\n    '),
-  'wrapped in a quoted answer': (text) => wrapped(text, 60).replace(/^/gm, '> '),
+  'wrapped in a quoted reply': (text) => wrapped(text, 60).replace(/^/gm, '> '),
   'wrapped between sentences': (text) => `This is in the log:\n\n${wrapped(text, 72)}\n\nand then it closes.`,
   'broken by a terminal': (text) => text.replace(/.{80}/g, '$&\n'),
   'broken by a terminal, without spaces at the ends': (text) => text.replace(/.{61}/g, '$&\n').replace(/ +\n/g, '\n'),

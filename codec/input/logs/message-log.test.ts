@@ -79,7 +79,7 @@ describe('a line of the Java client', () => {
 /** Text that looks like what Kafka prints around a string. */
 const MISLEADING = ["'", ', ', ')', ']', "', ", "')", 'name=', ', topicId=', "driver's"]
 
-/** With misleading text in some strings. In arrays, strings have no quotes: then commas and brackets in them cannot be told from those of the array. */
+/** With misleading text in some strings. In arrays, strings have no quotes: then commas and brackets in them cannot be distinguished from those of the array. */
 function printable(value: Value, text: string, inArray = false): Value {
   const isUuid = typeof value === 'string' && /^[\w-]{22}$/.test(value)
   if (typeof value === 'string' && !inArray) return value.length % 2 === 0 && !isUuid ? text : value
@@ -140,10 +140,10 @@ it('names the comma in an array of strings without quotes, because it may be par
   )
 })
 
-describe('a line that was cut', () => {
+describe('a line that was truncated', () => {
   const { input } = caseFiles('text-cases').find(({ id }) => id === 'java-log-line-cut-short')!
 
-  it('gives the fields before the cut, without a size, and the rest is missing', async () => {
+  it('gives the fields before the truncation, without a size, and the rest is missing', async () => {
     const [chunk] = parsed(input).chunks
     expect(chunk!.holes).toEqual([{ at: 0, length: 4 }, { at: chunk!.bytes.length }])
     const { frames } = await findFrames(input)
@@ -156,7 +156,7 @@ describe('a line that was cut', () => {
     }
   })
 
-  it('gives only what is before the cut, wherever that is', () => {
+  it('gives only what is before the truncation, wherever that is', () => {
     const start = input.indexOf('CreateTopicsRequestData(') + 'CreateTopicsRequestData('.length
     const whole = parsed(input).chunks[0]!.bytes
     for (let end = start; end < input.length - 3; end++) {

@@ -67,7 +67,7 @@ describe('dumped packets', () => {
     expect(shown(chunksOf(text.map(dump).join('')))).toEqual([['aabbccddeeff11', 'client', { at: 6, length: 10 }]])
   })
 
-  it('say how much the capture cut off', () => {
+  it('say how much the capture truncated', () => {
     const whole = packet({ ...toBroker, sequence: 1, payload: '00000004aabbccdd' })
     expect(shown(chunksOf(dump(whole.slice(0, -6))))).toEqual([['00000004aa', 'client', { at: 5, length: 3 }]])
   })

@@ -44,7 +44,7 @@ describe('a text of hexadecimal', () => {
     ['00 15 ab .. 13 bytes omitted', '3+13'],
     ['00 15 ab ... truncated', '3+?'],
     ['00 15 ab\n*', '3+?'],
-  ])('%j was cut', (text, hole) => {
+  ])('%j was truncated', (text, hole) => {
     expect(read(text)).toBe(`hex | 0015ab ${hole}`)
   })
 

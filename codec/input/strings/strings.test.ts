@@ -102,7 +102,7 @@ describe('string literals', () => {
     ])
   })
 
-  it('may be cut at the end of the text or of a line', () => {
+  it('may be truncated at the end of the text or of a line', () => {
     expect(read('"\\x00\\x01\\x02')).toBe('quoted-string | 000102 3+?')
     expect(read('"\\x00\\x01\nnext line')).toBe('quoted-string | 0001 2+?')
   })

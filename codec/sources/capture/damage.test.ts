@@ -77,7 +77,7 @@ describe.each(Object.entries(FORMS))('a damaged file: %s', (_, write) => {
     )
   })
 
-  it('has the frames before the place where it is cut', async () => {
+  it('has the frames before the truncation', async () => {
     await fc.assert(
       fc.asyncProperty(fc.nat(file.length - 1), anyChunk, async (length, chunk) => {
         const touched = length < places[0]! ? [] : untouched(length, Infinity)

@@ -116,7 +116,7 @@ describe('packets of a network', () => {
   })
 
   it('have the same frames where the network card divides them', async () => {
-    // Without the length, the padding of short Ethernet frames cannot be told from data.
+    // Without the length, the padding of short Ethernet frames cannot be distinguished from data.
     const { frames } = await readFrames(pcapFile(packets({ link: 101, isOffloaded: true }), { link: 101 }))
     expect(frames).toEqual(source)
   })

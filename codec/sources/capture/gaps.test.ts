@@ -62,7 +62,7 @@ describe('where packets are missing', () => {
     expect(lost).toBeLessThanOrEqual(count / 200)
   })
 
-  it('finds the frames that are shorter than what the capture kept of each packet', async () => {
+  it('finds the frames that are shorter than what the capture holds of each packet', async () => {
     for (const { segments, known } of sources)
       for (const snapLength of [96, 128, 256, 600]) {
         const kept = snapLength - 66
