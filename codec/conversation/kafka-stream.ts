@@ -146,7 +146,7 @@ export class KafkaStream implements ByteStream {
   miss(peer: Peer, length: number, time: number, isEstimate = false): void {
     const half = this.#directions[peer]
     if (half.size > 0 && half.headLength < half.headSize) {
-      // The rest of the head is missing. The size still tells where the next frame begins.
+      // The rest of the head is missing. The size still gives the start of the next frame.
       half.left += half.headSize - half.headLength
       half.headSize = half.headLength
     }

@@ -53,7 +53,7 @@ export interface Candidate {
   readonly clean: boolean
   /** The evidence for it, roughly in bits. */
   readonly score: number
-  /** Whether it would be clean if the size were right, or if the end were there. */
+  /** Whether it would be clean if the size were right, or if the frame were not truncated. */
   readonly nearly?: true
   /** Whether the bytes name the API and version themselves, in a request header with a client id. */
   readonly named?: true
@@ -222,7 +222,7 @@ const CLEAN_BONUS = 14
 export const rankOf = ({ clean, score }: Candidate): number => score + (clean ? CLEAN_BONUS : 0)
 export const byRank = (a: Candidate, b: Candidate): number => rankOf(b) - rankOf(a)
 
-/** Score that a record or value needs where the first bytes are also a correct frame size. */
+/** The score that a record or value needs if the first bytes are also a valid frame size. */
 const MIN_SCORE_WITH_VALID_SIZE = -10
 
 /** How much higher than the next score the best one must be to be sure. */
@@ -336,8 +336,8 @@ const MIN_HEADER_SCORE = 10
 const STRONG_EVIDENCE = 40
 
 /**
- * The request that a header names. A broken or missing body says nothing against a header with a client id, but a version
- * that is not known needs a body that fits a known one.
+ * The candidate for the request that a header names. A broken or missing body does not count against a header with a
+ * client id, but an unknown version needs a body that fits a known one.
  */
 function fromHeader(context: Context, spec: FrameSpec): Candidate[] {
   const { bytes, meter, sizeMatch } = context
@@ -364,7 +364,7 @@ function fromHeader(context: Context, spec: FrameSpec): Candidate[] {
   const nearest = isKnown ? layout : ofKnownVersion(context, spec)
   if (!nearest && !mayBeNewer(spec)) return []
   const shown = evidence(nearest ?? layout) - BROKEN_BODY_PENALTY
-  // Small correlation ids of responses look like API 0, so there the body must be that of the request.
+  // A response with a small correlation id looks like a header of API 0, so for that API the body must fit too.
   const fromApiKey = spec.apiKey !== 0 || (truncated && shown > STRONG_EVIDENCE)
   const score = (fromApiKey ? Math.max(MIN_HEADER_SCORE, shown) : shown) + priorOf(context, spec)
   const named = fromApiKey && hasSize(spec) && sizeMatch !== 'none'

@@ -8,11 +8,9 @@ import { hasSize } from '../frame/frame-spec.ts'
 /** A longer change is reported as the range that differs. */
 const MAX_VERBATIM_CHANGE_BYTES = 16
 
-/** The bytes of an int32. */
 export const int32Bytes = (value: number): Uint8Array =>
   Uint8Array.of((value >>> 24) & 0xff, (value >>> 16) & 0xff, (value >>> 8) & 0xff, value & 0xff)
 
-/** The bytes of an int16. */
 export const int16Bytes = (value: number): Uint8Array => Uint8Array.of((value >>> 8) & 0xff, value & 0xff)
 
 /** Adds a change of the size prefix, if the format has one and it would be wrong after the other changes. */
@@ -36,7 +34,7 @@ export function fixOf(bytes: Uint8Array, fixed: Uint8Array, changes: readonly Sp
   return { start, end: bytes.length - tail, bytes: fixed.slice(start, fixed.length - tail), changes }
 }
 
-/** The changes that do both: `first` to some bytes, and `second` to the result, which gives `fixed`. */
+/** Combines two rounds of changes into one. `second` applies to the result of `first`, and gives `fixed`. */
 export function composeChanges(first: readonly Splice[], second: readonly Splice[], fixed: Uint8Array): Splice[] {
   const growthOf = ({ start, end, bytes }: Splice): number => bytes.length - (end - start)
   let shift = 0

@@ -84,7 +84,7 @@ function withDoubts(
   explanations: readonly Explanation[],
 ): readonly Explanation[] {
   const [best, ...others] = explanations
-  // A frame that only lacks its end needs no other cause than its size. Without a size, a fix must explain more.
+  // A truncated frame needs no other explanation than its size. Without a size, a fix must beat truncation.
   const gainsNothing = mayBeTruncated && best?.fix && best.score < plausibility(layout, true) - TRUNCATION_PENALTY
   if (isCutOff || gainsNothing)
     return explanations.map((one) => (one.code.startsWith('size-') ? one : { ...one, doubt: 'cut' as const }))
@@ -126,9 +126,8 @@ const ALL_HYPOTHESES: readonly Hypothesis[] = [
 ]
 
 /**
- * What the bytes of one frame (or record set, or value) are, what is wrong with them and what explains it.
- * Never throws on bytes; throws RangeError for a format that does not exist. `known`: what they were
- * recognised as, with their rows, and how often they may be read to explain a mistake.
+ * Diagnoses one frame, record set or value. Never throws on bytes; throws RangeError for a format that does not exist.
+ * `known` has the result of an earlier recognition, its layout, and the decode budget.
  */
 export function diagnose(
   given: Uint8Array,

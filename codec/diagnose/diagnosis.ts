@@ -112,7 +112,7 @@ export interface Explanation extends FrameSpec {
   readonly score: number
 }
 
-/** Where a strict read from left to right ends. */
+/** Where a strict left-to-right decoder stops. */
 export interface Break {
   readonly offset: number
   readonly path: string
@@ -145,7 +145,7 @@ export interface Diagnosis {
   readonly spec: FrameSpec
   /** Whether `spec` was chosen by the caller or is certain from the bytes; otherwise it is the best guess. */
   readonly sure: boolean
-  /** The highest severity; `none` where there is nothing to say. */
+  /** The highest severity, or `none` without any problem or remark. */
   readonly severity: Severity | 'none'
   readonly problems: readonly Problem[]
   readonly breaksAt?: Break
@@ -156,7 +156,7 @@ export interface Diagnosis {
   readonly consequences?: readonly number[]
   /** Best first. */
   readonly explanations: readonly Explanation[]
-  /** What is allowed, but worth knowing. */
+  /** Things that are allowed, but worth knowing. */
   readonly remarks: readonly Remark[]
   readonly foreign?: Foreign
   /** The cost of the diagnosis: steps and reads of everything that was tried. */

@@ -119,7 +119,7 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
 const startsRequest = (bytes: Uint8Array): boolean =>
   int32At(bytes, 0) === bytes.length - 4 && requestAt(bytes, 4)?.hasClientId === true
 
-/** One step of the work: its cost, and the frame if it found one. */
+/** One step of `identify`: its cost, and the frame if it found one. */
 export interface IdentifyStep {
   /** As in `Layout.steps`. */
   readonly steps: number
@@ -270,7 +270,7 @@ function mayBeChance(rival: Candidate, { apiKey }: FrameSpec): boolean {
 const senderOf = ({ connection, direction }: Pick<ChunkPart, 'connection' | 'direction'>): string =>
   `${String(connection)} ${String(direction)}`
 
-/** A part as the SASL message that it must be after SaslHandshake v0; undefined if the login is over. */
+/** Reads a part as the raw SASL token that follows SaslHandshake v0; undefined if the login is over. */
 function tokenIn({ bytes, sized }: ChunkPart): Recognised | undefined {
   if (requestAt(bytes, 4)?.hasClientId === true || isHandshakeResponse(bytes)) return undefined
   const hasSize = sized || (bytes.length >= 4 && int32At(bytes, 0) === bytes.length - 4)
@@ -323,7 +323,7 @@ function sideOf({ connection, direction }: ChunkPart, clients: ReadonlySet<strin
   return isClient ? 'request' : 'response'
 }
 
-/** A response that begins with zeros can be read as a request of API 0, but then with a score below this. */
+/** A response that begins with zeros can decode as a Produce request, but with a score below this. */
 const WEAK_SCORE = 40
 
 /** A clean request, or the response to a known request; undefined where the bytes must be compared with all APIs. */

@@ -1,4 +1,4 @@
-/** Limits the cost of a diagnosis: how often bytes are read, and how many bytes in all. */
+/** Limits the cost of a diagnosis: how many times the bytes are decoded ("reads"), and how many bytes in all. */
 import type { Layout } from '../layout/layout.ts'
 
 export interface Budget {
@@ -59,7 +59,7 @@ export class Meter {
     this.#bytes += steps
   }
 
-  /** Adds the cost of a part of the work to the result; `use` also takes it from what is left. */
+  /** Adds a part's cost to the totals. `use` also charges it to the remaining budget. */
   add({ steps, tried }: Pick<Meter, 'steps' | 'tried'>): void {
     this.steps += steps
     this.tried += tried

@@ -56,11 +56,11 @@ export const hasSwappedSize = (bytes: Uint8Array): boolean =>
   int32At(bytes, 0) !== bytes.length - 4 &&
   [0, 4].includes(bytes.length - writtenAt(bytes, 0, 'int32le')!.value)
 
-/** What a request header says. */
+/** The API and version in a request header. */
 export interface RequestStart {
   readonly apiKey: number
   readonly version: number
-  /** Whether its client id is readable text, of which the end can be missing. */
+  /** Whether its client id is readable text, even if truncated. */
   readonly hasClientId: boolean
 }
 
@@ -86,7 +86,7 @@ export function requestAt(bytes: Uint8Array, at: number): RequestStart | undefin
   const length = ((bytes[at + 8]! << 24) >> 16) | bytes[at + 9]!
   const hasClientId = isClientId(bytes, start, length) || (isKnown && apiKey > 0 && hasIdInOtherForm(bytes, at + 8))
   if (hasClientId) return { apiKey, version, hasClientId }
-  // Text after a length that cannot be right is a client id all the same.
+  // Readable text after an impossible length still counts as a client id.
   const hasId =
     (length >= -1 && length <= bytes.length - start) || (apiKey > 0 && isClientId(bytes, start, MIN_CLIENT_ID_LENGTH))
   return isKnown && hasId ? { apiKey, version, hasClientId } : undefined
@@ -193,9 +193,9 @@ function startsMetadata(bytes: Uint8Array): boolean {
   return bytes.length >= at + 3 && (bytes[0] === 1 || at > 0) && bytes[at + 1]! < 64 && bytes[at + 2]! < 8
 }
 
-/** A part of a frame, and who sends it. */
+/** Which part of a frame the bytes are, and which side sends it. */
 export type FormatAndSide = readonly [Format, Side]
-/** The parts that have a size, and those that do not. */
+/** The formats to try with a size prefix, and below those without one. */
 export const SIZED_FORMATS: readonly FormatAndSide[] = [['size+header+body', 'response']]
 export const BARE_FORMATS: readonly FormatAndSide[] = [
   ['header+body', 'response'],

@@ -60,7 +60,8 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, aroun
   const candidates = value ? withValue(bytes, others, value) : others
   const [best] = candidates
   const odd = chosen.apiKey === undefined ? oddSizeOf(bytes) : undefined
-  // A frame that reads to its end is right, but then its correlation id may also be a second size. A client id shows that it is.
+  // A frame that decodes cleanly can still have a second size where its correlation id seems to be. A client id after
+  // it proves that.
   if (odd && (requestAt(bytes, odd.width)?.hasClientId === true || !(best?.clean && hasSize(best.spec)))) {
     const inner = candidatesFor(withRightSize(bytes, odd), { ...chosen, format: 'size+header+body' }, meter, seen)
     const [inside] = inner
@@ -103,7 +104,7 @@ const VALID_SIZE_PENALTY = 30
 function withValue(bytes: Uint8Array, others: readonly Candidate[], value: Candidate): readonly Candidate[] {
   if ((others[0]?.named && value.score <= PROVEN_VALUE) || (sizeIsRight(bytes) && value.score < 0)) return others
   const ranked = sizeIsRight(bytes) ? { ...value, score: value.score - VALID_SIZE_PENALTY } : value
-  // Plain JSON, text and Protobuf say less about the same bytes.
+  // Plain JSON, text and Protobuf are less specific readings of the same bytes.
   const isLesser = ({ spec }: Candidate): boolean => value.score > 0 && PLAIN_FORMATS.test(spec.format)
   return [ranked, ...others.filter((other) => !isLesser(other))].sort(byRank)
 }

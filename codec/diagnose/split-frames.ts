@@ -26,8 +26,8 @@ export interface FramePiece {
 const MIN_FRAME_SIZE = 4
 
 /**
- * Covers all bytes; one piece if there are no frames in them. `previousRequest` is a request that came before these bytes, and `value`
- * their reading as a key or value.
+ * The pieces cover all bytes; there is just one if they hold no frames. `previousRequest` came before these bytes, and
+ * `value` is their reading as a key or value.
  */
 export function splitFrames(
   bytes: Uint8Array,
@@ -123,7 +123,7 @@ function isValue(
   if (!value || value.score < 0) return false
   const first = bytes.subarray(0, pieces[0]!.end)
   if (knownSpec(first, {}, previousRequest) || isOfUnknownApi(first)) return false
-  // Sizes hardly lead to each other by chance.
+  // Sizes rarely chain up by chance.
   if (pieces.length > 1 && pieces.at(-1)!.end === bytes.length && value.score < PROVEN_VALUE) return false
   const [best] = candidatesFor(first, { format: 'size+header+body' }, new Meter())
   return !best || rankOf(value) > rankOf(best)

@@ -1,4 +1,6 @@
-/** Tries explanations one by one: one is kept only if the bytes, with or without its fix, decode cleanly to the last byte. */
+/**
+ * Verifies attempts: one becomes an explanation only if the bytes, with or without its fix, decode cleanly to the end.
+ */
 import { spliced } from '../bytes/byte-arrays.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { getApi } from '../catalog/apis.ts'
@@ -56,7 +58,7 @@ const SIZE_AGREES_BONUS = 6
 /** The largest number of explanations with the same code. */
 const MAX_PER_CODE = 4
 const MAX_EXPLANATIONS = 16
-/** Explanations that are further behind the best one are not worth reading. The first three get more room. */
+/** Explanations further behind the best score are dropped. The first three get a wider margin. */
 const MAX_BEHIND = 15
 const MAX_PAIR_BEHIND = 7
 

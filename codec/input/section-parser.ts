@@ -19,7 +19,7 @@ type Parsed = ParsedInput | InputProblem
 export const ENTRY_FORMS: readonly InputForm[] = ['request-log', 'frame-lines', 'message-log', ...TOOL_FORMS]
 /** Forms that can have a frame on each line. */
 const LINE_FORMS = /^(?:hex|hex-in-text|base64|base64url|escapes|node-buffer.*|.*-(?:list|literal|string))$/
-/** The characters at the end of a section in which a dump is looked for first. */
+/** How many characters at the end of a section are searched first for a dump. */
 const TAIL_LENGTH = 1 << 14
 /** The rows of a long dump that are left to the next section, which infers the style from them. */
 const MIN_ROWS = 8

@@ -17,7 +17,7 @@ const MAX_SHORT_REST_BYTES = 1 << 18
 const NOTHING = new Uint8Array(0)
 
 export async function readFileRecords(input: SourceInput, read: FileRecordReader, options: ReadOptions): Promise<void> {
-  /** Bytes that were read, without `rest`. */
+  /** The input offset of `rest`, the bytes that are not consumed yet. */
   let place = 0
   let rest: Uint8Array = NOTHING
   /** Chunks are collected until they exceed a long rest, so that a long record is not copied once per chunk. */

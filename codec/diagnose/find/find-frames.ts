@@ -315,7 +315,7 @@ async function* framesOfLog(
     // An entry of a request log holds both frames.
     if (logged[index - 1]?.entry === entry) partner = first + index - 1
     else if (frame.format === undefined && logged[index + 1]?.entry !== entry) {
-      // Where connections are mixed, the API tells their frames apart.
+      // Without a connection name, the API helps to separate the frames of different connections.
       const key = connection ? (correlationId ?? 0) : `${String(frame.apiKey)} ${String(correlationId)}`
       const pending = loggedRequests.of(connection?.id)
       if (side === 'request') pending.add(key, { index: first + index, apiKey: frame.apiKey, version: frame.version })

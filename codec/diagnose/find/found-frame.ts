@@ -98,7 +98,7 @@ export interface FindOptions {
   readonly spans?: boolean
   /** Schemas help to distinguish a record key or value from a frame. */
   readonly schemas?: Schemas | undefined
-  /** What is known of every frame. */
+  /** A format, API or version that applies to every frame. */
   readonly spec?: Partial<FrameSpec>
   /** Stops the work: the pending promise rejects with the signal's reason. */
   readonly signal?: StopSignal

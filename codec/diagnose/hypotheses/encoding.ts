@@ -12,11 +12,11 @@ import { correctionsOf, searchRepairs } from '../repair/search.ts'
 import type { Correction } from '../repair/walk.ts'
 import { resolvedSpec } from './header.ts'
 
-/** The best repairs, which the decoder then verifies and scores. */
+/** This many of the best repairs are verified and scored by the decoder. */
 const MAX_VERIFIED = 12
 /** In fewer bytes nearly any mistake fits. */
 const MIN_BYTES = 8
-/** Missing fields and other integer widths cost more. Without a right size, they cannot be told from truncation. */
+/** Missing fields and other integer widths cost more. Without a correct size, they look the same as truncation. */
 const MAX_UNSIZED_COST = 17
 
 export function* wrongEncoding(probe: Probe): Iterable<FixAttempt> {
@@ -60,7 +60,7 @@ function toSplice(bytes: Uint8Array, { slot, start, end, value, written, mistake
   return { start, end, bytes: int64.slice(8 - width) }
 }
 
-/** One mistake, by the first of its corrections. */
+/** Describes one mistake by the first of its corrections. */
 function describe(bytes: Uint8Array, spec: FrameSpec, group: readonly Correction[]): Cause {
   const first = group[0]!
   const { slot, start, end, value, written } = first

@@ -40,7 +40,7 @@ export interface DialectRecords {
   readonly records: readonly RecordValue[]
   /** At least one. */
   readonly odd: readonly MisencodedNumber[]
-  /** How much in the records is unusual. Several dialects can fit the same bytes. */
+  /** The number of suspicious values. It decides between dialects that fit the same bytes. */
   readonly doubts: number
 }
 
@@ -59,7 +59,7 @@ const MINUS_ONE = 0xffffffff
 /** How much of a key or value is checked for control characters. */
 const MAX_SCANNED_BYTES = 64
 
-/** Ends the read where the bytes do not fit. */
+/** Thrown to abandon a record that does not fit. */
 const DOES_NOT_FIT = new Error('unfit')
 
 /** The records before the first suspicious one. They are the same in every dialect, so they are read once. */

@@ -44,7 +44,7 @@ export class DumpRow {
   }
 }
 
-/** Words that may be before an address, such as log prefixes. */
+/** How many words, such as a log prefix, may precede an address. */
 const MAX_PREFIX_WORDS = 12
 const MAX_CELLS_PER_ROW = 520
 const BAR = 0x7c

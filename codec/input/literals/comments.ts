@@ -8,7 +8,7 @@ import { endOfBlockComment, Tokens } from './tokens.ts'
 /** A quote that opens a string, or the mark of a comment. `#x0f` and `%0f` are bytes. */
 const MARK =
   /(?<=(?:^|\W)[bBuU$]?)["'`]|\/\*|(?<=^|[\s,;[{("']|\b(?:0x)?[\da-f]{1,3})\/\/|(?<=^|[\s,[{("'])(?:#(?!x[\da-f]{1,2}\b)|%(?![\da-f]{2})|--\s|<-|←)|(?<=\s);(?=.{0,80}[g-z])/gi
-/** What a line of a literal ends with. After other text, `#` and the like are ordinary characters. */
+/** How code ends before a comment. After other text, `#` and the like are ordinary characters. */
 const END_OF_CODE = /(?:^|[,;[\]{}()<>+=\\"'`/]|\d\w*|\b[\da-f]{2,})$/i
 
 const MAIL_SIGNATURE = '-- '

@@ -27,7 +27,7 @@ const LANGUAGES: readonly { readonly form: InputForm; readonly before: RegExp; r
   { form: 'c-array', before: /\b(?:char|BYTE|byte|u8|s8|u_?char|g?u?int8(?:_t)?)\b[^;{}()]{0,80}$/, bracket: '{' },
 ]
 
-/** How much text before a bracket is looked at. */
+/** How much text before a bracket is checked. */
 const MAX_LOOK_BEHIND = 120
 
 /** The form of the literal whose bracket is at an offset, or undefined. */

@@ -37,7 +37,7 @@ export const readBase64: FormReader = (source, forced) => {
 /** `payload:`, `payload=` and `print(`: their letters are not base64. */
 const LABEL = /^(?:[A-Za-z]?[a-z]{1,40}[:=]|(?!AA)\w{1,40}[.("'`])$/
 
-/** A typing error has digits on both sides; other characters are around the digits. */
+/** A typo has base64 digits on both sides; other characters surround the base64. */
 const isInside = (text: string, at: number): boolean =>
   base64Value(text.charCodeAt(at - 1)) >= 0 && base64Value(text.charCodeAt(at + 1)) >= 0
 
