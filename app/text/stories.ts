@@ -6,6 +6,7 @@ export interface StoryInfo {
   readonly title: string
   readonly question: string
   readonly topic: string
+  readonly keywords: readonly string[]
   readonly variants: readonly VariantInfo[]
 }
 

@@ -43,11 +43,12 @@ const termsOf = (text: string): string[] =>
 /** What search, the table of contents and links to steps need. */
 export const indexStories = (): Promise<StoryInfo[]> =>
   Promise.all(
-    STORIES.map(async ({ id, title, question, topic, variants }) => ({
+    STORIES.map(async ({ id, title, question, topic, keywords, variants }) => ({
       id,
       title,
       question,
       topic,
+      keywords,
       variants: await Promise.all(
         variants.map(async (variant, i) => ({
           id: variant.id,

@@ -243,15 +243,16 @@ function bytesFor(query: string): Ranked[] {
 const TAUGHT: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
   readonly terms: string
   readonly behind: number
+  readonly keywords?: readonly string[]
 })[] = [
   ...[STORY, ...LESSONS].map(({ id, title, about }) => {
     const href = id === undefined ? CONNECTION_HREF : lessonHref(id)
     return { name: title, about, href, terms: 'tutorial lesson learn', behind: 0 }
   }),
-  ...STORIES.flatMap(({ id, question, topic, variants }) =>
+  ...STORIES.flatMap(({ id, question, topic, keywords, variants }) =>
     variants.map(({ title, href, terms: own }) => {
-      const terms = `story stories learn ${id} ${topic} ${question} ${own}`
-      return { name: title, about: question, href, terms, behind: 1 }
+      const terms = `story stories learn ${id} ${topic} ${question} ${keywords.join(' ')} ${own}`
+      return { name: title, about: question, href, terms, keywords: keywords.map(squeezed), behind: 1 }
     }),
   ),
   ...STORY_STEPS.map(({ title, story, number, href, explains, terms }) => {
@@ -260,7 +261,9 @@ const TAUGHT: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
 ]
 
 const lessonsAbout = (query: string): Ranked[] =>
-  TAUGHT.flatMap(({ terms, behind, ...lesson }): Ranked[] => {
+  TAUGHT.flatMap(({ terms, behind, keywords = [], ...lesson }): Ranked[] => {
+    if (keywords.some((word) => [word, `${word}s`].includes(squeezed(query))))
+      return [{ kind: 'lesson', ...lesson, letters: [], rank: 0 }]
     const fit = query.trim().length < 3 ? undefined : rankOf(query, lesson.name, terms)
     return fit ? [{ kind: 'lesson', ...lesson, ...fit, rank: fit.rank + behind }] : []
   })

@@ -40,6 +40,18 @@ test('the search finds every story by its question, and every step by its title'
 })
 
 test.each([
+  ['rebalance', 'group'],
+  ['High watermark', 'replication'],
+  ['isr', 'replication'],
+  ['exactly-once', 'transaction'],
+  ['zombies', 'transaction'],
+  ['leader election', 'kraft'],
+])('a search for %s lists the story %s among the first results', async (query, id) => {
+  const first = searchAll(query, await loadIndex()).slice(0, 5)
+  expect(first.map(({ href }) => href)).toContain(`learn/${id}/`)
+})
+
+test.each([
   ['reference/apis/SyncGroup/', 'SyncGroup'],
   ['reference/errors/', 'REBALANCE_IN_PROGRESS'],
 ])('%s links to the step that explains %s', async (path, name) => {

@@ -39,6 +39,8 @@ export interface Story {
   readonly question: string
   /** In Kafka's terms, for the table of contents and the search. */
   readonly topic: string
+  /** What it is the best answer to: a search for one of these lists it before fields and settings. */
+  readonly keywords: readonly string[]
   /** The first is at `learn/ID/`, the others at `learn/ID/VARIANT/`. */
   readonly variants: readonly [Variant, ...Variant[]]
 }

@@ -12,8 +12,9 @@ const PRODUCER = {
   'max.block.ms': 'How long send() and the transaction calls may block, such as for metadata or buffer space.',
   'max.in.flight.requests.per.connection': 'How many requests a producer sends before it waits for a response.',
   'max.request.size': 'The producer keeps a Produce request to about this many bytes.',
-  'partitioner.class': 'Replaces the choice of a record’s partition, by default a hash of its key.',
-  retries: 'How often a batch is sent again after a retriable error, within delivery.timeout.ms.',
+  'partitioner.class':
+    'Replaces the choice of a record’s partition: by default a hash of its key, or without a key one partition for a batch at a time.',
+  retries: 'How many times a batch is sent again after a retriable error, within delivery.timeout.ms.',
 }
 
 const CONSUMER = {
@@ -53,7 +54,8 @@ const ADMIN = {
 const TOPIC = {
   'cleanup.policy': 'With delete, old segments are removed. With compact, the last record of each key stays.',
   'delete.retention.ms': 'How long compaction keeps tombstones, and markers whose transaction has no records left.',
-  'max.compaction.lag.ms': 'The longest time that a record stays ineligible for compaction.',
+  'max.compaction.lag.ms':
+    'The longest time that a record stays ineligible for compaction. It can start a new segment before segment.ms.',
   'max.message.bytes': 'The largest record batch that the topic accepts, after compression.',
   'message.timestamp.after.max.ms': 'How far a record’s timestamp may be ahead of the broker’s clock.',
   'message.timestamp.before.max.ms': 'How far a record’s timestamp may be behind the broker’s clock.',
@@ -99,13 +101,14 @@ const BROKER = {
   'group.consumer.heartbeat.interval.ms': 'The interval that ConsumerGroupHeartbeat responses give to members.',
   'group.consumer.max.size': 'The most members that a group of the consumer protocol may have.',
   'group.consumer.session.timeout.ms': 'Replaces the client’s session.timeout.ms under the consumer protocol.',
-  'group.coordinator.rebalance.protocols': 'The group protocols that the coordinator accepts.',
+  'group.coordinator.rebalance.protocols':
+    'The group protocols that the coordinator accepts. Deprecated in favour of group.version, share.version and streams.version.',
   'group.initial.rebalance.delay.ms': 'How long the coordinator waits for more members of an empty classic group.',
   'group.max.session.timeout.ms': 'The largest session timeout that JoinGroup accepts.',
   'group.max.size': 'The most members that a classic group may have.',
   'group.min.session.timeout.ms': 'The smallest session timeout that JoinGroup accepts.',
   'group.share.assignors': 'The assignor that the coordinator uses for share groups.',
-  'group.share.delivery.count.limit': 'How often a record is delivered to a share group before it is archived.',
+  'group.share.delivery.count.limit': 'How many times a record is delivered to a share group before it is archived.',
   'group.share.max.share.sessions': 'The most share sessions that a broker holds.',
   'group.share.max.size': 'The most members that a share group may have.',
   'group.share.record.lock.duration.ms': 'How long a member holds an acquired record before it can be delivered again.',
@@ -122,7 +125,8 @@ const BROKER = {
   'message.max.bytes': 'The default of a topic’s max.message.bytes. In librdkafka, the largest request that it sends.',
   'node.id': 'The id of a broker or controller, unique in the cluster.',
   'offset.metadata.max.bytes': 'The longest metadata that OffsetCommit accepts with an offset.',
-  'offsets.retention.minutes': 'How long committed offsets are kept after their group becomes empty.',
+  'offsets.retention.minutes':
+    'How long committed offsets are kept after their group becomes empty. Without a subscription to the topic, it counts from the last commit.',
   'offsets.topic.replication.factor': 'The replicas of __consumer_offsets. With fewer brokers, it cannot be created.',
   'principal.builder.class': 'The class that turns an authenticated connection into a principal for ACLs.',
   'process.roles': 'Whether a KRaft node is a broker, a controller or both.',

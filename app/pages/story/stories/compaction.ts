@@ -78,13 +78,13 @@ const compaction: Variant = {
       id: 'tombstone',
       title: 'The tombstone has a deadline',
       note: 'The delete horizon passes',
-      text: 'The cleaner kept the tombstone, so that a reader who already knows pear learns of its deletion. It set a flag in the batch’s attributes, and replaced `baseTimestamp` with a deadline, the delete horizon; the records’ time deltas turned negative to make up for it. After that deadline, a record for {later.records.key} closes the next segment.',
+      text: 'The cleaner kept the tombstone, so that a reader who already knows pear learns of its deletion. It also gave the batch a deadline, the delete horizon, and stores it in `baseTimestamp`; the records’ times count from there, so their deltas are now negative. After that deadline, a record for {later.records.key} closes the next segment.',
       arrows: { later: { request: 'Produce', withResponse: true } },
       bytes: [
         {
           of: 'after.response',
           fields: ['body.Responses[0].Partitions[0].Records.batch[0].attributes', 'baseTimestamp'],
-          context: ['records[2].timestampDelta', 'records[2].key'],
+          context: ['records[2].timestampDelta'],
         },
       ],
     },
@@ -128,5 +128,6 @@ export default {
   title: 'A log is compacted',
   question: 'What does the cleaner leave of a batch?',
   topic: 'Log compaction and tombstones',
+  keywords: ['compaction', 'log compaction', 'log cleaner', 'tombstone'],
   variants: [compaction],
 } satisfies Story

@@ -320,5 +320,6 @@ export default {
   title: 'A second consumer joins',
   question: 'What happens when a second consumer joins?',
   topic: 'Consumer groups and their rebalance protocols',
+  keywords: ['rebalance', 'consumer group', 'assignor', 'generation'],
   variants: [eager, cooperative, kip848],
 } satisfies Story

@@ -69,7 +69,7 @@ const kraft: Variant = {
     {
       id: 'pre-vote',
       title: 'A voter asks whether it could win',
-      text: '{preVote.from} sends the others a [Vote](/api/Vote/) request with `PreVote` set, still in epoch {preVote.ReplicaEpoch}. This trial binds nobody, and keeps a node with a bad connection from unseating a healthy leader. {preVote.to} is the first to agree, and with the asker’s own vote that makes two of three.',
+      text: '{preVote.from} sends the others a [Vote](/api/Vote/) request with `PreVote` set, still in epoch {preVote.ReplicaEpoch}. This trial makes it a prospective candidate, binds nobody, and keeps a node with a bad connection from unseating a healthy leader. {preVote.to} is the first to agree, and with the asker’s own vote that makes two of three.',
       arrows: {
         preVoted: { response: 'Vote', where: GRANTED, partner: { PreVote: true }, label: 'granted' },
         preVote: { requestOf: 'preVoted' },
@@ -96,7 +96,7 @@ const kraft: Variant = {
     {
       id: 'begin',
       title: 'The new leader announces itself',
-      text: '{begin.from} tells the voters with [BeginQuorumEpoch](/api/BeginQuorumEpoch/), and opens its epoch with a record in the log. Nobody tells the broker. It tries the voters with Fetch until one of them is the leader or names it.',
+      text: 'Since it voted, {begin.to} has been unattached: in the new epoch, but without a leader. {begin.from} tells the voters that it has won with [BeginQuorumEpoch](/api/BeginQuorumEpoch/), and opens its epoch with a control record in the log. Nobody tells the broker, which tries the voters with Fetch until one of them is the leader or names it.',
       arrows: {
         begin: { request: 'BeginQuorumEpoch', from: '{vote.from}', notTo: '{resign.from}', withResponse: true },
         found: { response: 'Fetch', from: '{vote.from}', to: BROKER, where: { recordCount: 1 } },
@@ -106,8 +106,9 @@ const kraft: Variant = {
     },
     {
       id: 'create',
+      state: [],
       title: 'A client asks for a topic',
-      text: 'The operator sends [CreateTopics](/api/CreateTopics/) to the broker, which may not decide this itself. It wraps the request in an [Envelope](/api/Envelope/), with the client’s identity, and forwards it to the active controller.',
+      text: 'The operator sends [CreateTopics](/api/CreateTopics/) to the broker, which cannot decide this itself. It wraps the request in an [Envelope](/api/Envelope/), with the client’s identity, and forwards it to the active controller.',
       arrows: {
         create: { request: 'CreateTopics' },
         envelope: { request: 'Envelope', where: { Name: 'orders' }, partner: { ErrorCode: 0 } },
@@ -118,7 +119,7 @@ const kraft: Variant = {
     {
       id: 'records',
       title: 'The decision becomes two records',
-      text: 'The controller appends a TopicRecord with the name and a new id, and a PartitionRecord that puts the partition on broker {copied.value.Leader}. The waiting fetches return both. The broker does not act on them yet, because they lie beyond the high watermark, {observed.HighWatermark}: the end of what a majority has stored.',
+      text: 'The controller appends a TopicRecord with the name and a new id, and a PartitionRecord that puts the partition on broker {copied.value.Leader}. The waiting fetches return both, but the broker does not act on them yet: they lie beyond the high watermark, {observed.HighWatermark}, which is the end of what a majority has stored.',
       arrows: {
         copied: { response: 'Fetch', to: '{begin.to}', ...TOPIC_RECORDS },
         observed: { response: 'Fetch', to: BROKER, ...TOPIC_RECORDS },
@@ -129,7 +130,7 @@ const kraft: Variant = {
     {
       id: 'majority',
       title: 'A majority has the records',
-      text: '{stored.from} stores the records and fetches from offset {stored.FetchOffset}, which tells the leader that it has them. With the leader, two of three voters now do. The records are committed, although {resign.from} is gone.',
+      text: '{stored.from} stores the records and fetches from offset {stored.FetchOffset}, which tells the leader that it has them. With the leader, two of three voters now do. The records are committed, which means final, without waiting for {resign.from}.',
       arrows: {
         stored: {
           request: 'Fetch',
@@ -157,6 +158,7 @@ const kraft: Variant = {
     },
     {
       id: 'describe',
+      state: [],
       title: 'The broker knows the topic',
       text: 'Asked about {known.response.Name}, the broker responds from its own copy of the log, without asking a controller. Every broker applies the log at its own pace. So just after a topic is created, one of them may still respond with [UNKNOWN_TOPIC_OR_PARTITION](errors/#UNKNOWN_TOPIC_OR_PARTITION).',
       arrows: { known: { request: 'DescribeTopicPartitions', withResponse: 'LeaderId `{known.response.LeaderId}`' } },
@@ -185,5 +187,6 @@ export default {
   title: 'A controller is elected',
   question: 'How is a controller elected, and how does a new topic reach the brokers?',
   topic: 'KRaft: the quorum and the metadata log',
+  keywords: ['KRaft', 'Raft', 'controller', 'quorum', 'election', 'leader election', 'metadata log'],
   variants: [kraft],
 } satisfies Story

@@ -27,9 +27,9 @@ const leaderChange: Variant = {
     {
       id: 'metadata',
       title: 'A client asks who leads',
-      text: 'Any broker responds to [Metadata](/api/Metadata/) with the brokers’ addresses and each partition’s leader, here broker {metadata.response.LeaderId}. With it comes the leader epoch, {metadata.response.LeaderEpoch}, a counter that rises with every change of leader. The client caches all this.',
+      text: 'Any broker responds to [Metadata](/api/Metadata/) with the brokers’ addresses and each partition’s leader, here broker {metadata.response.LeaderId}. With it comes the leader epoch, {metadata.response.LeaderEpoch}, a counter that rises with every change of leader. The client caches all this, along with the ISR: the in-sync replicas, whose copies are up to date enough to take over.',
       arrows: { metadata: { request: 'Metadata', from: 'checkout', partner: { Name: 'orders' }, withResponse: true } },
-      bytes: [{ of: 'metadata.response', fields: ['LeaderId', 'LeaderEpoch'], context: ['Name', 'ReplicaNodes'] }],
+      bytes: [{ of: 'metadata.response', fields: ['LeaderId', 'LeaderEpoch'], context: ['IsrNodes'] }],
       explains: ['Metadata'],
     },
     {
@@ -125,5 +125,6 @@ export default {
   title: 'The leader changes',
   question: 'How does a client find the new leader?',
   topic: 'Partition leaders and leader epochs',
+  keywords: ['leader election', 'leader epoch', 'failover'],
   variants: [leaderChange],
 } satisfies Story

@@ -26,7 +26,7 @@ const replication: Variant = {
     {
       id: 'followers',
       title: 'Followers copy by fetching',
-      text: 'The leader pushes nothing: each follower sends it [Fetch](/api/Fetch/) requests as a consumer does, and names itself in `ReplicaId`. An offset is the position of a record in the partition, and `FetchOffset` is the first one that the follower lacks. The partition is empty, so both ask for offset {pull2.FetchOffset} and get no records.',
+      text: 'The leader pushes nothing: each follower sends it [Fetch](/api/Fetch/) requests as a consumer does, and names itself in `ReplicaId`. An offset is the position of a record in the partition, and `FetchOffset` is the first one that the follower lacks. That is its log end offset, the end of its copy: {pull2.FetchOffset} for both, since the partition is empty.',
       arrows: {
         pull2: { request: 'Fetch', from: 'Broker 2', partner: { HighWatermark: 0 }, withResponse: true },
         pull3: { request: 'Fetch', from: 'Broker 3', partner: { HighWatermark: 0 }, withResponse: true },
@@ -36,10 +36,9 @@ const replication: Variant = {
     {
       id: 'isr',
       title: 'Three replicas are in sync',
-      text: 'The replicas that keep up with the leader are the in-sync replicas, or ISR, and [Metadata](/api/Metadata/) lists brokers {metadata.response.IsrNodes:list}. If the leader fails, its successor is chosen from them, so a record is safe once they all have it. If they are fewer than `min.insync.replicas`, the leader refuses writes that ask for this safety.',
+      text: 'The replicas that keep up with the leader are the in-sync replicas, or ISR, and [Metadata](/api/Metadata/) lists brokers {metadata.response.IsrNodes:list}. If the leader fails, its successor is chosen from them, so a record is safe once they all have it. The epoch counts such changes of leader, and stays 0 here.',
       arrows: { metadata: { request: 'Metadata', from: 'shipping', withResponse: true } },
-      bytes: [{ of: 'metadata.response', fields: ['IsrNodes'], context: ['LeaderId', 'ReplicaNodes'] }],
-      explains: ['NOT_ENOUGH_REPLICAS'],
+      bytes: [{ of: 'metadata.response', fields: ['IsrNodes'], context: ['LeaderId'] }],
     },
     {
       id: 'long-poll',
@@ -56,9 +55,9 @@ const replication: Variant = {
     {
       id: 'produce',
       title: 'The producer asks for all replicas',
-      text: 'checkout sends {write.records.value} in a [Produce](/api/Produce/) request. `Acks` is {write.Acks}, which is how `acks=all` is written on the wire. The leader appends the record to its own log, but does not respond yet.',
+      text: 'checkout sends {write.records.value} in a [Produce](/api/Produce/) request. `Acks` is {write.Acks}, which is how `acks=all` is written on the wire. The leader appends the record to its own log, but does not respond yet, so nothing on the wire shows the record’s offset until the next step.',
       arrows: { write: { request: 'Produce', where: FIRST } },
-      bytes: [{ of: 'write', fields: ['Acks'], context: ['TimeoutMs', 'records.value'] }],
+      bytes: [{ of: 'write', fields: ['Acks'], context: ['records.value'] }],
       explains: ['Produce'],
     },
     {
@@ -78,10 +77,10 @@ const replication: Variant = {
     {
       id: 'last-follower',
       title: 'The slowest follower sets the pace',
-      text: '{ack3.from} fetches from offset {ack3.FetchOffset} too. Now every in-sync replica has the record, and the leader raises the high watermark, as its next responses will show. A follower that had stalled for good would hold up every write until the leader dropped it from the ISR.',
+      text: '{ack3.from} fetches from offset {ack3.FetchOffset} too. Now every in-sync replica has the record, and the leader raises the high watermark, as its next responses will show. A follower that had stalled for good would hold up every write until it was dropped from the ISR; with fewer than `min.insync.replicas` left, such writes are refused.',
       arrows: { ack3: { request: 'Fetch', from: 'Broker 3', where: { FetchOffset: 1 } } },
       bytes: [{ of: 'ack3', fields: ['FetchOffset'], context: ['ReplicaId'] }],
-      explains: ['slow-replication'],
+      explains: ['slow-replication', 'NOT_ENOUGH_REPLICAS'],
     },
     {
       id: 'high-watermark',
@@ -140,5 +139,6 @@ export default {
   title: 'A record is replicated',
   question: 'What does acks=all wait for?',
   topic: 'Replication, the ISR and the high watermark',
+  keywords: ['replication', 'high watermark', 'ISR', 'in-sync replicas', 'replica', 'follower', 'durability'],
   variants: [replication],
 } satisfies Story

@@ -57,6 +57,7 @@ const idempotent: Variant = {
   steps: [
     {
       id: 'producer-id',
+      state: ['producer:checkout'],
       title: 'The producer gets an id',
       text: 'Before its first record, checkout sends [InitProducerId](/api/InitProducerId/) and becomes producer {init.response.ProducerId}. The id belongs to this running producer, not to a connection, so it survives a reconnect. It comes with an epoch, a counter that rises if the producer ever has to restart its numbering.',
       arrows: {
@@ -68,6 +69,7 @@ const idempotent: Variant = {
     },
     {
       id: 'sequence',
+      state: ['producer:checkout'],
       title: 'It numbers its records',
       text: 'A [Produce](/api/Produce/) request carries records in a batch, here just {send.records.value}. The producer counts the records that it sends to each partition. The batch has the producer’s id and epoch, and the sequence number of its first record: {send.baseSequence}.',
       arrows: SEND,
@@ -106,6 +108,7 @@ const idempotent: Variant = {
     },
     {
       id: 'read',
+      state: ['partition:orders-0'],
       title: 'The consumer reads each order once',
       text: 'shipping fetches the partition from its beginning and gets {read.response.records.value:list}. Three Produce requests reached the broker, and it stored two records.',
       arrows: READ,
@@ -201,5 +204,6 @@ export default {
   title: 'A response is lost',
   question: 'Why is a retried record stored once?',
   topic: 'Retries and the idempotent producer',
+  keywords: ['retry', 'retries', 'idempotence', 'idempotent producer', 'duplicate', 'sequence number', 'exactly once'],
   variants: [idempotent, duplicate],
 } satisfies Story

@@ -204,5 +204,6 @@ export default {
   title: 'A client logs in',
   question: 'What crosses the wire in PLAIN and SCRAM?',
   topic: 'Authentication with SASL',
+  keywords: ['SASL', 'authentication', 'login'],
   variants: [plain, scram],
 } satisfies Story

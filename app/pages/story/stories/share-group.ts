@@ -15,7 +15,7 @@ const shareGroup: Variant = {
     ['{jobs.to}', 'leads emails'],
     ['{join.to}', 'coordinator'],
   ],
-  state: ['share:mailers', 'partition:emails-0'],
+  state: ['share:mailers'],
   cells: 'value',
   omit: ['emails-0', 'epoch', 'sequence', 'Acks', 'ShareSessionEpoch'],
   intro: [
@@ -25,6 +25,7 @@ const shareGroup: Variant = {
   steps: [
     {
       id: 'jobs',
+      state: ['partition:emails-0'],
       title: 'Three jobs arrive',
       text: 'signup writes {jobs.recordCount:word} addresses to the topic emails, in one batch. They get offsets 0 to 2, their positions in the partition. Nothing about the topic is special: the queue exists only in how it is read.',
       arrows: { jobs: { request: 'Produce', withResponse: true } },
@@ -32,6 +33,7 @@ const shareGroup: Variant = {
     },
     {
       id: 'join',
+      state: ['partition:emails-0'],
       title: 'The first worker joins',
       text: 'A member sends [ShareGroupHeartbeat](/api/ShareGroupHeartbeat/) regularly to the group’s coordinator, the broker that keeps the list of members. One of the responses assigns partition {join.response.Partitions:list} to mailer-1. That permits it to read, but reserves no record for it.',
       arrows: {
@@ -50,6 +52,7 @@ const shareGroup: Variant = {
     },
     {
       id: 'second-worker',
+      state: ['share:mailers', 'partition:emails-0'],
       title: 'A second worker gets the same partition',
       text: 'mailer-2 joins and is assigned partition {joinToo.response.Partitions:list} as well, while mailer-1 keeps it. Meanwhile a fourth job arrives, at offset {fourth.response.BaseOffset}.',
       arrows: {
@@ -82,7 +85,7 @@ const shareGroup: Variant = {
     {
       id: 'state',
       title: 'The broker saves each record’s state',
-      text: 'Before it responds, the broker saves the outcome with [WriteShareGroupState](/api/WriteShareGroupState/), so that it survives a crash. The accepted record is now acknowledged and the rejected one archived, and neither will be delivered again. The released one is available again.',
+      text: 'Before it responds, the broker sends the outcome in [WriteShareGroupState](/api/WriteShareGroupState/) to the share coordinator, the broker that stores it in case of a crash. The accepted record is now acknowledged and the rejected one archived, and neither will be delivered again. The released one is available again.',
       arrows: {
         save: { request: 'WriteShareGroupState', label: 'offsets `0` to `2`', withResponse: true },
         saved: { responseTo: 'verdicts' },
@@ -95,12 +98,12 @@ const shareGroup: Variant = {
       title: 'The released record is delivered again',
       text: 'The next ShareFetch of mailer-2 acquires offset {again.response.AcquiredRecords.FirstOffset}, with delivery count {again.response.DeliveryCount}. The response contains all {again.response.recordCount:word} records, because the broker sends the batch as it is stored. `AcquiredRecords` says which of them count, and the client library skips the others.',
       arrows: { again: { request: 'ShareFetch', from: 'mailer-2', partner: { DeliveryCount: 2 }, withResponse: true } },
-      bytes: [{ of: 'again.response', fields: [...ACQUIRED, 'DeliveryCount'], context: ['records.value'] }],
+      bytes: [{ of: 'again.response', fields: [...ACQUIRED, 'DeliveryCount'], context: ['recordCount'] }],
     },
     {
       id: 'done',
       title: 'The second attempt succeeds',
-      text: 'mailer-2 accepts the record, and all four jobs are settled. The records stay in the partition, where other groups can still read them. Only this group’s state has changed.',
+      text: 'mailer-2 accepts the record, and all four jobs are settled. The group’s start offset, before which everything is settled, can now move past them, although no message here shows that yet. The records stay in the partition, where other groups can still read them.',
       arrows: {
         done: { request: 'ShareAcknowledge', from: 'mailer-2', withResponse: true },
         saveAgain: { request: 'WriteShareGroupState', label: 'offset `{done.FirstOffset}`', withResponse: true },
@@ -121,7 +124,10 @@ const shareGroup: Variant = {
       ],
       ['share.auto.offset.reset', 'On the group: where it starts. The default is `latest`; here it is `earliest`.'],
       ['group.share.record.lock.duration.ms', 'On the broker: how long a lock lasts. The default is 30 seconds.'],
-      ['group.share.delivery.count.limit', 'On the broker: how often a record is delivered. The default is 5.'],
+      [
+        'group.share.delivery.count.limit',
+        'On the broker: how many times a record is delivered at most. The default is 5.',
+      ],
     ],
   },
 }
@@ -131,5 +137,6 @@ export default {
   title: 'Workers share a partition',
   question: 'How is a record acquired, released and delivered again?',
   topic: 'Share groups, Kafka’s queues',
+  keywords: ['share group', 'queue', 'redelivery'],
   variants: [shareGroup],
 } satisfies Story

@@ -27,7 +27,7 @@ const transaction: Variant = {
       id: 'init',
       state: TRANSACTION,
       title: 'The producer registers its name',
-      text: 'A transactional producer has a name that outlives its process, the transactional id: here “{init.TransactionalId}”. One of the brokers, the servers of the cluster, is its coordinator and tracks its transactions. [InitProducerId](/api/InitProducerId/) returns a producer id and epoch {init.response.ProducerEpoch}, a counter that will tell current writes from outdated ones.',
+      text: 'A transactional producer has a name that outlives its process, the transactional id: here “{init.TransactionalId}”. One broker of the cluster is its coordinator and tracks its transactions. [InitProducerId](/api/InitProducerId/) returns a producer id and epoch {init.response.ProducerEpoch}, a counter that will tell current writes from outdated ones.',
       arrows: { init: { request: 'InitProducerId', from: 'teller-1', partner: { ErrorCode: 0 }, withResponse: true } },
       bytes: [
         { of: 'init', fields: ['TransactionalId'], context: ['TransactionTimeoutMs'] },
@@ -84,7 +84,7 @@ const transaction: Variant = {
     {
       id: 'abort',
       title: 'The second transaction aborts',
-      text: 'teller-1 writes “{mistake.records.value}”, then changes its mind and sends EndTxn with `Committed` false. Nothing is erased. The record stays at offset {mistake.response.BaseOffset}, and an abort marker follows it.',
+      text: 'teller-1 writes “{mistake.records.value}”, then changes its mind and sends EndTxn with `Committed` false. Nothing is erased. The record stays at offset {mistake.response.BaseOffset}, and WriteTxnMarkers asks for an abort marker after it.',
       arrows: {
         mistake: { request: 'Produce', partner: { ErrorCode: 0 }, withResponse: true },
         abort: { request: 'EndTxn', where: { Committed: false }, partner: { ErrorCode: 0 }, withResponse: true },
@@ -178,5 +178,6 @@ export default {
   title: 'A transaction commits or aborts',
   question: 'Why does a consumer wait, and why do offsets skip?',
   topic: 'Transactions, markers and fencing',
+  keywords: ['transaction', 'exactly once', 'zombie', 'fencing', 'last stable offset', 'LSO'],
   variants: [transaction],
 } satisfies Story
