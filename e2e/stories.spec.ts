@@ -99,6 +99,25 @@ test('the contents lead to a story, whose steps have URLs', { tag: '@main' }, as
   await expect(heading(page)).toContainText(titles[0]!)
 })
 
+test('a value of the state opens its field, and a cell its record', async ({ page }) => {
+  await open(page, 'learn/replication/#high-watermark')
+  await page.getByRole('button', { name: /^high watermark 1, was 0/ }).click()
+  await expect(page).toHaveURL(/api\/Fetch\/.*side=response.*at=[^&]*HighWatermark/)
+  await expect(page.getByText('"order-1001"').first()).toBeVisible()
+  await page.goBack()
+  await page.getByRole('button', { name: /^Offset 0: order-1001/ }).click()
+  await expect(page).toHaveURL(/at=[^&]*batch/)
+  await expect(page.getByText('"order-1001"').first()).toBeVisible()
+})
+
+test('a finding in a capture leads to the step that explains it', async ({ page }) => {
+  await page.goto('./?capture=story-transaction')
+  const finding = page.getByRole('listitem').filter({ hasText: 'producer-fenced' })
+  await finding.getByRole('link', { name: 'See it in a story.' }).click()
+  await expect(page).toHaveURL(/learn\/transaction\/#fenced$/)
+  await expect(heading(page)).toContainText('The old producer is fenced')
+})
+
 test('a presentation has a URL, and Escape ends it', async ({ page }) => {
   const { path, anchors } = VARIANTS[0]!
   await open(page, path)
@@ -126,6 +145,13 @@ for (const [from, to, anchor] of [
 
 test.describe('without JavaScript', () => {
   freshTest.use({ javaScriptEnabled: false })
+  freshTest('on a phone, a story lists its arrows and nothing scrolls sideways', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 })
+    await page.goto(VARIANTS[0]!.path)
+    await expect(page.getByRole('list', { name: 'Arrows of this step' }).first()).toBeVisible()
+    await expect(page.getByRole('region', { name: 'Sequence diagram' })).toBeHidden()
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
+  })
   freshTest('every story is complete, and the contents link to each variant', async ({ page }) => {
     await page.goto('learn/')
     for (const { path } of VARIANTS) await expect(page.locator(`a[href="${path}"]`).first()).toBeVisible()

@@ -18,13 +18,14 @@ export function isWhole(frame: Source): frame is WholeFrame {
   return headerVersion === undefined || headerVersion === headerVersionOf(api, side, version)
 }
 
-/** Goes to the page of the API with the frame on its side, and the partner of the same API and version on the other. */
-export function openExchange(frame: WholeFrame, partner?: Source): void {
+/** Goes to the page of the API with the frame on its side, and the partner of the same API and version on the other. `path` is selected. */
+export function openExchange(frame: WholeFrame, partner?: Source, path?: string): void {
   const { side, apiKey, version } = frame.spec
   const fits = partner && isWhole(partner) && fitsBeside(frame, partner)
   // A URL that names a side shows only that one, even if both frames are small.
   const query = `?v=${String(version)}${fits && side === 'request' ? '' : `&side=${side}`}`
-  navigate(apiHref(getApi(apiKey)?.name ?? String(apiKey), query), {
+  const at = path === undefined ? '' : `&at=${encodeURIComponent(path)}`
+  navigate(apiHref(getApi(apiKey)?.name ?? String(apiKey), query + at), {
     ...(fits && { [partner.spec.side]: partner }),
     [side]: frame,
   })

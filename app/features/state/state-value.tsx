@@ -5,7 +5,7 @@ import type { BatchPlace, Known, Source } from '../../../codec/index.ts'
 /** Opens a frame at a field, or at a record. */
 export type ShowSource = (frame: number, path?: string, record?: BatchPlace) => void
 
-/** Without it, as in a story, values are not links. */
+/** Without it, as in prerendered HTML, values are not links. */
 export const ShowContext = createContext<ShowSource | undefined>(undefined)
 
 interface LinkProps {

@@ -11,13 +11,15 @@ import {
 } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { Prose } from '../../features/article/prose.tsx'
+import { isWhole, openExchange } from '../../features/share/open-exchange.ts'
 import { OpenLink } from '../../features/share/open-link.tsx'
 import { lessonHref } from '../../routing/router.ts'
+import type { ShowSource } from '../../features/state/state-value.tsx'
 import { StateSectionView } from '../../features/state/state-view.tsx'
 import { listDescribedSettings } from '../../text/reference/settings.ts'
 import { STORIES, type StoryInfo, type VariantInfo } from '../../text/stories.ts'
 import { Excerpt } from '../../viewer/fields/figure.tsx'
-import type { ResolvedFrame, ResolvedStep, ResolvedVariant } from './resolved.ts'
+import type { RecordedFrame, ResolvedFrame, ResolvedStep, ResolvedVariant } from './resolved.ts'
 import type { LinkTo } from './use-stepping.ts'
 
 interface Shown {
@@ -103,6 +105,22 @@ export const StepPanel = ({ step: { id, title, text, rows, state, frames }, numb
   </Panel>
 )
 
+const sourceOf = ({ base64, spec, formats }: RecordedFrame) => ({
+  bytes: base64Decode(base64)!,
+  spec,
+  formats: new Map(formats),
+})
+
+/** Opens the frame that a value of the state comes from, at its field. */
+export const showSourceIn =
+  ({ sources }: ResolvedVariant): ShowSource =>
+  (frame, path, place) => {
+    const stored = sources[frame]
+    const source = stored && sourceOf(stored)
+    if (source && isWhole(source))
+      openExchange(source, undefined, place ? stored.records[place.batchStart]?.[place.index] : path)
+  }
+
 const partsAt = (layout: Layout, paths: readonly string[]) =>
   paths.map((path) => layout.row(path)).flatMap((row) => frameParts(layout, layout.node(row), true))
 
@@ -110,7 +128,7 @@ const partsAt = (layout: Layout, paths: readonly string[]) =>
 function FrameBytes({ frame }: { readonly frame: ResolvedFrame }) {
   const [selected, setSelected] = useState<string>()
   const { source, ...excerpt } = useMemo(() => {
-    const source = { bytes: base64Decode(frame.base64)!, spec: frame.spec, formats: new Map(frame.formats) }
+    const source = sourceOf(frame)
     const document = createByteDocument({ id: 'figure', ...source })
     const { layout } = document.store.getState()
     const points = partsAt(layout, frame.fields)

@@ -2,15 +2,24 @@
 import type { FrameSpec, Lane, SequenceRow, StateSection } from '../../../codec/index.ts'
 import type { Ending } from './story.ts'
 
-export interface ResolvedFrame {
-  /** `SyncGroup request`. */
-  readonly title: string
-  /** `from shipping-1`. */
-  readonly party: string
+export interface RecordedFrame {
   readonly base64: string
   readonly spec: FrameSpec
   /** Nested formats by path, for the records of Kafka's own topics. */
   readonly formats: readonly (readonly [path: string, format: string])[]
+}
+
+/** A frame that a value or a cell of the state comes from. */
+export interface StateSource extends RecordedFrame {
+  /** The paths of the cells' records, by `batchStart` and then by `index`. */
+  readonly records: Readonly<Record<number, Readonly<Record<number, string>>>>
+}
+
+export interface ResolvedFrame extends RecordedFrame {
+  /** `SyncGroup request`. */
+  readonly title: string
+  /** `from shipping-1`. */
+  readonly party: string
   /** The paths to outline, and those that are only shown. */
   readonly fields: readonly string[]
   readonly context: readonly string[]
@@ -31,5 +40,7 @@ export interface ResolvedVariant {
   readonly lanes: readonly Lane[]
   readonly intro: readonly string[]
   readonly steps: readonly ResolvedStep[]
+  /** By frame number. */
+  readonly sources: Readonly<Record<number, StateSource>>
   readonly ending: Ending
 }

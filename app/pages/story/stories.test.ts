@@ -1,9 +1,11 @@
 /** What holds for every story. stories/claims.test.ts pins what their texts say. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { errorName, getApi } from '../../../codec/index.ts'
+import { errorName, getApi, rowText } from '../../../codec/index.ts'
 import { resolveStory, STORIES } from '../../../scripts/stories/load-stories.ts'
 import { STORY_IDS } from '../../text/story-ids.ts'
+import { placeLabel, spreadLanes } from '../../viewer/sequence/geometry.ts'
+import { shortenRows } from './story-diagram.tsx'
 
 /** It names the code of every finding. */
 const FINDINGS = readFileSync('docs/findings.md', 'utf8')
@@ -30,6 +32,14 @@ describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id
         texts.push(title, text)
       }
       expect(texts.filter((text) => /[{}]|undefined|NaN/.test(text))).toEqual([])
+    })
+
+    it.each([791, 890])('hides no held bar behind a label at %i px', async (width) => {
+      const { steps, lanes } = await resolveStory(name)
+      const rows = shortenRows(steps).flat()
+      const geometry = spreadLanes(lanes, rows, width)
+      const hiding = rows.filter((row) => row.kind !== 'fold' && placeLabel(row, geometry).hiddenBars > 0)
+      expect(hiding.map((row) => row.kind !== 'fold' && rowText(row, lanes))).toEqual([])
     })
 
     it('explains only APIs, errors and findings that exist', () => {

@@ -35,7 +35,7 @@ function withoutPartition(label: Label | undefined): Label | undefined {
 }
 
 /** Labels need not name the only partition of a story, nor a response the API of the request directly above it. */
-function shortenRows(steps: ResolvedVariant['steps']): SequenceRow[][] {
+export function shortenRows(steps: ResolvedVariant['steps']): SequenceRow[][] {
   const labels = steps.flatMap(({ rows }) =>
     rows.flatMap((row) => (row.kind === 'fold' ? [] : [row.request, row.response])),
   )

@@ -2,13 +2,14 @@
  * A story: its diagram beside one panel at a time. All panels are always in the HTML, and story.css chooses among them, so that
  * the whole story reads without JavaScript and on paper.
  */
-import { useEffect, useRef } from 'react'
+import { useEffect, useMemo, useRef } from 'react'
 import { storyCaptureHref } from '../../features/conversation/samples.ts'
+import { ShowContext } from '../../features/state/state-value.tsx'
 import type { StoryInfo, VariantInfo } from '../../text/stories.ts'
 import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { announce } from '../../ui/messages.ts'
-import { EndPanel, IntroPanel, StepPanel } from './panels.tsx'
+import { EndPanel, IntroPanel, showSourceIn, StepPanel } from './panels.tsx'
 import type { ResolvedVariant } from './resolved.ts'
 import { StoryDiagram } from './story-diagram.tsx'
 import { type LinkTo, useStepping } from './use-stepping.ts'
@@ -37,6 +38,8 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
   useEffect(() => {
     document.title = [steps[at - 1]?.title, info.title, 'Wirescope'].filter(Boolean).join(' · ')
   }, [steps, at, info])
+  // Without JavaScript, the values are no buttons.
+  const showSource = useMemo(() => (isTakenOver ? showSourceIn(variant) : undefined), [isTakenOver, variant])
   const captureHref = storyCaptureHref(recording)
   const classes = ['story-page', isTakenOver && 'is-live', isPresenting && 'is-presenting']
   return (
@@ -64,9 +67,11 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
       <Stepper {...{ at, titles, linkTo }} />
       <div ref={side} className="story-side" role="region" aria-label="Story" tabIndex={0}>
         <IntroPanel {...{ story, variant, linkTo }} isCurrent={at === 0} />
-        {steps.map((step, i) => (
-          <StepPanel key={step.id} {...{ step, lanes }} number={i + 1} isCurrent={at === i + 1} />
-        ))}
+        <ShowContext value={showSource}>
+          {steps.map((step, i) => (
+            <StepPanel key={step.id} {...{ step, lanes }} number={i + 1} isCurrent={at === i + 1} />
+          ))}
+        </ShowContext>
         <EndPanel {...{ story, info, variant, captureHref }} isCurrent={at > steps.length} />
       </div>
       <StoryDiagram {...{ variant, at, go, linkTo, captureHref }} />

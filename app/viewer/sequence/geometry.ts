@@ -44,6 +44,12 @@ const FULL_LABEL_WIDTH = 440
 const LABEL_MARGIN = 16
 const END_MARGIN = 14
 const LETTER_WIDTH = 6.4
+/** How far an arrow from a lane to itself reaches out. */
+export const LOOP = 22
+const BAR_CLEARANCE = 6
+/** As bad as a label that is this many pixels out of place. */
+const HIDDEN_BAR_COST = 600
+const GAP_MOVES = [96, 48, 24, 8]
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0)
 
@@ -89,7 +95,7 @@ export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
 }
 
 /** An estimate in pixels, because the build has no fonts to measure. */
-export function labelWidthOf({ title, request, response }: ArrowRow): number {
+function labelWidthOf({ title, request, response }: ArrowRow): number {
   const code = [request, response].flatMap((label) => label?.parts.filter(({ kind }) => kind !== 'text') ?? [])
   const letters = code.reduce((count, { text }) => count + text.length, 0)
   return 7 * (title.length + letters) + 5.7 * ((labelText(request) + labelText(response)).length - letters) + 14
@@ -108,8 +114,7 @@ export function spreadLanes(lanes: readonly Lane[], rows: readonly SequenceRow[]
   }
   const least = Math.min(BROKER_PITCH + 20, (end - start) / (needs.length || 1))
   const spare = (end - start - least * needs.length) / (sum(needs) - least * needs.length || 1)
-  const gaps = needs.map((need) => least + (need - least) * spare)
-  return {
+  const geometryOf = (gaps: readonly number[]): Geometry => ({
     width: room,
     rowHeight: 30,
     headHeight: 50,
@@ -122,7 +127,53 @@ export function spreadLanes(lanes: readonly Lane[], rows: readonly SequenceRow[]
     labelEnd: room - END_MARGIN,
     isCrowded: true,
     isSpread: true,
+  })
+  const arrows = rows.filter((row) => row.kind !== 'fold')
+  const costOf = (gaps: readonly number[]): number => {
+    const geometry = geometryOf(gaps)
+    return sum(arrows.map((row) => placeLabel(row, geometry).cost))
   }
+  const gaps = needs.map((need) => least + (need - least) * spare)
+  return geometryOf(improveGaps(gaps, Math.min(least, BROKER_PITCH), costOf))
+}
+
+/** Moves room from one gap to another for as long as that lowers the cost. */
+function improveGaps(gaps: readonly number[], minGap: number, costOf: (gaps: readonly number[]) => number) {
+  const moves = GAP_MOVES.flatMap((by) => gaps.flatMap((_, from) => gaps.map((__, to) => ({ by, from, to }))))
+  let best = { gaps, cost: costOf(gaps) }
+  for (let before; before !== best;) {
+    before = best
+    for (const { by, from, to } of moves) {
+      if (from === to || best.gaps[from]! - by < minGap) continue
+      const moved = best.gaps.map((gap, i) => gap + (i === to ? by : i === from ? -by : 0))
+      const cost = costOf(moved)
+      if (cost < best.cost) best = { gaps: moved, cost }
+    }
+  }
+  return best.gaps
+}
+
+/** Among spread lanes, a label begins at the left end of its arrow. It moves aside rather than hide a bar or leave the picture. */
+export function placeLabel(row: ArrowRow, { x, barPitch, labelStart, labelEnd }: Geometry) {
+  const [left, right] = [x[Math.min(row.from, row.to)]!, x[Math.max(row.from, row.to)]!]
+  const width = labelWidthOf(row)
+  // A bar that starts in this row starts at the arrow, below the label.
+  const bars = row.bars.flatMap(({ lane, slot, part }) => (part === 'start' ? [] : x[lane]! + slot * barPitch))
+  const own = row.bars.flatMap(({ lane, slot }) => (x[lane] === left ? slot : []))
+  const wanted = left + LABEL_MARGIN + Math.max(0, ...own) * barPitch
+  const starts = [wanted, ...bars.flatMap((bar) => [bar + BAR_CLEARANCE, bar - BAR_CLEARANCE - width])]
+  if (left === right) starts.push(left - LOOP - BAR_CLEARANCE - width)
+  const places = starts.map((one) => {
+    const start = Math.round(Math.max(labelStart, Math.min(one, labelEnd - width)))
+    const hiddenBars = bars.filter((bar) => start - barPitch / 2 < bar && bar < start + width).length
+    // A label that is beside its arrow would be read as that of another.
+    const isAstray =
+      left < right && Math.min(right, start + width) - Math.max(left, start) < Math.min(width, right - left) / 2
+    const overhang = Math.max(0, left - start) + Math.max(0, start + width - right)
+    const cost = (hiddenBars + (isAstray ? 2 : 0)) * HIDDEN_BAR_COST + Math.abs(start - wanted) + overhang
+    return { start, hiddenBars, cost }
+  })
+  return places.reduce((best, one) => (one.cost < best.cost ? one : best))
 }
 
 function measureNarrow(lanes: readonly Lane[], room: number): Geometry {

@@ -11,7 +11,7 @@ import {
   type Lane,
   type SequenceRow,
 } from '../../../codec/index.ts'
-import { type Geometry, labelWidthOf } from './geometry.ts'
+import { type Geometry, LOOP, placeLabel } from './geometry.ts'
 import './sequence.css'
 
 interface RowPictureProps {
@@ -26,8 +26,6 @@ interface RowPictureProps {
 const ARROW_BOTTOM = 8
 const BAR_GAP = 2
 const TIP = 8
-const LOOP = 22
-const MAX_SHIFT = 110
 
 /** Seconds, to the millisecond while that fits. */
 export const stepTime = (micros: number): string => (micros / 1e6).toFixed(micros < 1e9 ? 3 : micros < 1e11 ? 1 : 0)
@@ -150,7 +148,7 @@ function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
   const leftmost = isLoop ? Math.min(start, x[from]!) - LOOP : Math.min(start, end)
   const isAmongBrokers = lanes[from]!.kind === 'broker' && lanes[to]!.kind === 'broker'
   const title = arrowTitle(row)
-  const labelStart = isSpread ? startOnArrow(row, geometry) : geometry.labelStart
+  const labelStart = isSpread ? placeLabel(row, geometry).start : geometry.labelStart
   const labelWidth = (isLoop && !isNarrow && !isSpread ? Math.min(labelEnd, leftmost - 6) : labelEnd) - labelStart
   return (
     <g
@@ -193,19 +191,6 @@ function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
       </foreignObject>
     </g>
   )
-}
-
-/** After the bars of the arrow's left lane, or further left if the label would not fit. */
-function startOnArrow(row: ArrowRow, { x, barPitch, labelStart, labelEnd }: Geometry): number {
-  const left = Math.min(row.from, row.to)
-  const slots = Math.max(0, ...row.bars.map(({ lane, slot }) => (lane === left ? slot : 0)))
-  const [start, width] = [x[left]! + 16 + slots * barPitch, labelWidthOf(row)]
-  const nextBar = Math.min(...row.bars.map(({ lane }) => (lane > left ? x[lane]! - 6 : Infinity)))
-  // Rather over an idle lane than over a bar, if it then stays near its arrow.
-  if (start + width > nextBar && nextBar - width >= Math.max(labelStart, start - MAX_SHIFT))
-    return Math.round(nextBar - width)
-  if (start + width <= labelEnd) return start
-  return Math.round(Math.max(labelStart, row.from === row.to ? x[left]! - LOOP - 10 - width : labelEnd - width))
 }
 
 function Words({ label }: { readonly label: Label | undefined }) {

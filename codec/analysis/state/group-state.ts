@@ -60,7 +60,11 @@ export function describeGroup(
   const members = present.flatMap((member) =>
     shown.has(member) ? describeMember(model, step, group!, member, present) : [],
   )
-  const topics = listTopics(model, members)
+  const topics = listTopics(
+    model,
+    members,
+    [...shown].map((member) => member.assignment.at(step.last)?.value),
+  )
   const slots = topics
     .slice(0, MAX_TOPICS)
     .filter((topic) => topic.partitions <= MAX_SLOTS)
@@ -124,12 +128,16 @@ const withEagerRevokes = (group: Group, { assignment, status }: Member): Timelin
   },
 })
 
-function listTopics({ topics }: ClusterModel, members: readonly MemberView[]): GroupView['topics'] {
+/** `assigned` keeps the topics in view during an eager rebalance, in which nobody owns anything. */
+function listTopics(
+  { topics }: ClusterModel,
+  members: readonly MemberView[],
+  assigned: readonly (readonly AssignedTopic[] | undefined)[],
+): GroupView['topics'] {
   const counts = new Map<string, number>()
-  for (const { assignment, owned } of members)
-    for (const { topic, partitions } of [assignment?.value, assignment?.before, owned?.value].flatMap(
-      (one) => one ?? [],
-    ))
-      counts.set(topic, Math.max(counts.get(topic) ?? topics.partitionCounts.get(topic) ?? 0, partitions.at(-1)! + 1))
+  const seen = members.flatMap(({ assignment, owned }) => [assignment?.value, assignment?.before, owned?.value])
+  const named = assigned.flatMap((all) => all ?? []).map((one) => ({ ...one, topic: topics.nameOf(one.topic) }))
+  for (const { topic, partitions } of [...seen.flatMap((one) => one ?? []), ...named])
+    counts.set(topic, Math.max(counts.get(topic) ?? topics.partitionCounts.get(topic) ?? 0, partitions.at(-1)! + 1))
   return [...counts].map(([name, partitions]) => ({ name, partitions })).sort((a, b) => (a.name < b.name ? -1 : 1))
 }

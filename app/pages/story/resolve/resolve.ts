@@ -1,17 +1,19 @@
 /** Resolves a variant of a story against its recording. It runs in the build and in tests; no browser loads it. */
 import {
   base64Encode,
+  type BatchPlace,
   isFirst,
   type Label,
   type LabelPart,
   type Lane,
+  type Layout,
   sectionAfter,
   type SequenceRow,
   specOf,
   type StateSection,
   type StripCell,
 } from '../../../../codec/index.ts'
-import type { ResolvedFrame, ResolvedStep, ResolvedVariant } from '../resolved.ts'
+import type { RecordedFrame, ResolvedFrame, ResolvedStep, ResolvedVariant, StateSource } from '../resolved.ts'
 import type { BytesQuery, Variant } from '../story.ts'
 import { ArrowFinder, type FoundArrow } from './find-arrows.ts'
 import { plainValue, type RecordedArrow, type Recording } from './recording.ts'
@@ -61,6 +63,10 @@ export function resolveVariant(variant: Variant, recording: Recording): Resolved
     lanes,
     intro: variant.intro.map(fill),
     steps,
+    sources: findSources(
+      steps.flatMap(({ state }) => state),
+      recording,
+    ),
     ending: { text: text.map(fill), settings: settings.map(([name, effect]) => [name, fill(effect)] as const) },
   }))
 }
@@ -171,12 +177,44 @@ function findBytes({ of, fields, context = [] }: BytesQuery, finder: ArrowFinder
   return {
     title: `${row.title} ${row.kind}`,
     party: row.kind === 'request' ? `from ${arrow.from}` : `to ${arrow.to}`,
-    base64: base64Encode(layout.bytes),
-    spec: specOf(recording.analysis.list, frame, layout.bytes),
-    formats: [...(layout.subject.formats ?? [])],
+    ...storeFrame(recording, frame),
     fields: fields.flatMap(pathsOf),
     context: context.flatMap(pathsOf),
   }
+}
+
+function storeFrame(recording: Recording, frame: number): RecordedFrame {
+  const { bytes, subject } = recording.layoutOf(frame)
+  return {
+    base64: base64Encode(bytes),
+    spec: specOf(recording.analysis.list, frame, bytes),
+    formats: [...(subject.formats ?? [])],
+  }
+}
+
+/** The path of a record, or of its batch if the place names no record. */
+function pathOfPlace(layout: Layout, { batchStart, index }: BatchPlace): string | undefined {
+  const batch = layout.lineage(layout.at(batchStart)).find((row) => layout.shape(row).role === 'batch')
+  return batch === undefined ? undefined : layout.path(batch) + (index < 0 ? '' : `.records[${index}]`)
+}
+
+/** Each kind of section nests its values differently, but all name their `frame`. */
+function findSources(sections: readonly StateSection[], recording: Recording): ResolvedVariant['sources'] {
+  const sources: Record<number, StateSource> = {}
+  const visit = (value: unknown): void => {
+    if (typeof value !== 'object' || value === null) return
+    Object.values(value).forEach(visit)
+    const { frame = -1, batchStart, index = -1 } = value as Partial<BatchPlace>
+    if (frame < 0) return
+    const source = (sources[frame] ??= { ...storeFrame(recording, frame), records: {} })
+    if (batchStart === undefined) return
+    const path = pathOfPlace(recording.layoutOf(frame), { frame, batchStart, index })
+    if (path === undefined) return
+    const records = { ...source.records, [batchStart]: { ...source.records[batchStart], [index]: path } }
+    sources[frame] = { ...source, records }
+  }
+  visit(sections)
+  return sources
 }
 
 function withCellLabels(section: StateSection, recording: Recording, form: Variant['cells']): StateSection {
@@ -185,9 +223,8 @@ function withCellLabels(section: StateSection, recording: Recording, form: Varia
     const { place, kind, first, end } = cell
     if (!place || end - first > 1 || !['data', 'committed', 'aborted', 'open', 'undecided'].includes(kind)) return cell
     const layout = recording.layoutOf(place.frame)
-    const batch = layout.lineage(layout.at(place.batchStart)).find((row) => layout.shape(row).role === 'batch')
-    if (batch === undefined) return cell
-    const record = `${layout.path(batch)}.records[${Math.max(0, place.index)}]`
+    const record = pathOfPlace(layout, { ...place, index: Math.max(0, place.index) })
+    if (record === undefined) return cell
     const [key, value] = ['key', 'value'].map((name) => {
       const row = layout.row(`${record}.${name}`)
       return row < 0 ? undefined : (plainValue(layout, row) as string | null | undefined)
