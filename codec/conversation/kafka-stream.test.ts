@@ -115,9 +115,9 @@ it('does not take ZooKeeper for Kafka, whose responses have rising numbers too',
   const stream = new KafkaStream(list, list.connect())
   for (let id = 1; id < 20; id++) {
     // Size, number, operation 4 (getData), path, watch; the response has its transaction and an error code.
-    const ask = Buffer.from([0, 0, 0, 15, 0, 0, 7, id, 0, 0, 0, 4, 0, 0, 0, 2, 0x2f, 0x61, 0])
-    const answer = Buffer.from([0, 0, 0, 16, 0, 0, 7, id, 0, 0, 0, 0, 0, 0, 0, 9, 0, 0, 0, 0])
-    for (const [peer, bytes] of [ask, answer].entries())
+    const request = Buffer.from([0, 0, 0, 15, 0, 0, 7, id, 0, 0, 0, 4, 0, 0, 0, 2, 0x2f, 0x61, 0])
+    const response = Buffer.from([0, 0, 0, 16, 0, 0, 7, id, 0, 0, 0, 0, 0, 0, 0, 9, 0, 0, 0, 0])
+    for (const [peer, bytes] of [request, response].entries())
       stream.push(peer as 0 | 1, bytes, 0, bytes.length, { time: id, place: 0, mark: 0 })
   }
   stream.end(20)

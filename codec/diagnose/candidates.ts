@@ -342,10 +342,10 @@ const STRONG_EVIDENCE = 40
 function fromHeader(context: Context, spec: FrameSpec): Candidate[] {
   const { bytes, meter, sizeMatch } = context
   const layout = meter.count(decodePlain(bytes, spec))
-  const signed = requestAt(bytes, headerStart(spec))?.hasClientId === true
-  if (decodesCleanly(layout)) return [{ ...scoreLayout(context, spec, layout), ...(signed && { named: true }) }]
+  const hasClientId = requestAt(bytes, headerStart(spec))?.hasClientId === true
+  if (decodesCleanly(layout)) return [{ ...scoreLayout(context, spec, layout), ...(hasClientId && { named: true }) }]
   const truncated = hasSize(spec) && sizeMatch !== 'whole' && isOnlyTruncated(layout, int32At(bytes, 0))
-  if (!signed) {
+  if (!hasClientId) {
     const { score } = scoreLayout(context, spec, layout, truncated)
     // In a frame of the right size, a valid header outweighs one invalid field, also without a client id.
     const isValid = hasSize(spec) && sizeMatch === 'whole' && (requestAt(bytes, 4)?.apiKey ?? 0) > 0

@@ -80,13 +80,13 @@ const TRUNCATION_PENALTY = 9
  * Marks the explanations that are uncertain, so that their text and the root cause say so. They are sorted best first.
  */
 function withDoubts(
-  { isTruncated: isCutOff, mayBeTruncated, layout }: Probe,
+  { isTruncated, mayBeTruncated, layout }: Probe,
   explanations: readonly Explanation[],
 ): readonly Explanation[] {
   const [best, ...others] = explanations
   // A truncated frame needs no other explanation than its size. Without a size, a fix must beat truncation.
   const gainsNothing = mayBeTruncated && best?.fix && best.score < plausibility(layout, true) - TRUNCATION_PENALTY
-  if (isCutOff || gainsNothing)
+  if (isTruncated || gainsNothing)
     return explanations.map((one) => (one.code.startsWith('size-') ? one : { ...one, doubt: 'cut' as const }))
   return best && others.some((other) => isRival(other, best)) ? [{ ...best, doubt: 'others' }, ...others] : explanations
 }
@@ -139,7 +139,7 @@ export function diagnose(
   const found = known && sameSpec(known.spec, chosen) ? known : recogniseFirstFrame(bytes, chosen, meter)
   const { sure, candidates, foreign } = found
   const first = meter.count(known && sameSpec(found.spec, known.spec) ? known.layout : decodePlain(bytes, found.spec))
-  const { spec, layout: plain } = behindOddSize(found.spec, first, meter)
+  const { spec, layout: plain } = skipOddSize(found.spec, first, meter)
   const probe = new Probe(bytes, spec, plain, meter)
   const hasNoFrame = foreign !== undefined || spec.format === UNRECOGNISED_FORMAT
   const lacksSize = spec.format === 'header+body' && (chosen.lacksSize ?? (!chosen.format && spec.side === 'request'))
@@ -167,7 +167,7 @@ export function diagnose(
 }
 
 /** Even with a format chosen by the user, the size may be no int32. Then the frame after that size is decoded. */
-function behindOddSize(spec: FrameSpec, layout: Layout, meter: Meter): { spec: FrameSpec; layout: Layout } {
+function skipOddSize(spec: FrameSpec, layout: Layout, meter: Meter): { spec: FrameSpec; layout: Layout } {
   const asIs = { spec, layout }
   const odd = hasSize(spec) && spec.sizeWidth === undefined ? oddSizeOf(layout.bytes) : undefined
   if (!odd || (decodesCleanly(layout) && requestAt(layout.bytes, odd.width)?.hasClientId !== true)) return asIs

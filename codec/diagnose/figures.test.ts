@@ -82,24 +82,28 @@ const KINDS: readonly {
   readonly name: string
   readonly side?: Side
   /** Most inputs of 1,000 that may be wrong and certain. */
-  readonly most: number
+  readonly maxWrongPerMille: number
   readonly make: (sample: Sample) => Uint8Array | undefined
 }[] = [
-  { name: 'whole frames', most: 0, make: ({ bytes }) => bytes },
-  { name: 'frames truncated anywhere', most: 9, make: ({ bytes }) => bytes.subarray(0, 12 + below(bytes.length - 12)) },
+  { name: 'whole frames', maxWrongPerMille: 0, make: ({ bytes }) => bytes },
+  {
+    name: 'frames truncated anywhere',
+    maxWrongPerMille: 9,
+    make: ({ bytes }) => bytes.subarray(0, 12 + below(bytes.length - 12)),
+  },
   {
     name: 'requests truncated after their client id',
     side: 'request',
-    most: 0,
+    maxWrongPerMille: 0,
     make: ({ bytes }) => {
-      const least = 14 + bytes[13]!
-      return bytes.length > least ? bytes.subarray(0, least + below(bytes.length - least)) : undefined
+      const minLength = 14 + bytes[13]!
+      return bytes.length > minLength ? bytes.subarray(0, minLength + below(bytes.length - minLength)) : undefined
     },
   },
   {
     name: 'requests with one length in another form',
     side: 'request',
-    most: 0,
+    maxWrongPerMille: 0,
     make: (sample) => {
       const places = sitesOf(decodePlain(sample.bytes, { format: 'size+header+body', side: 'request' }))
       const lengths = places.filter(({ kind, offset, end }) => LENGTHS.has(kind) && end > offset)
@@ -109,20 +113,20 @@ const KINDS: readonly {
   {
     name: 'requests with a broken header',
     side: 'request',
-    most: 9,
+    maxWrongPerMille: 9,
     make: ({ bytes }) => sized(spliced(bytes, [oneOf(HEADER_MISTAKES)(bytes)]).subarray(4)),
   },
   {
     name: 'requests with their size in another form',
     side: 'request',
-    most: 0,
+    maxWrongPerMille: 0,
     make: ({ bytes }) => {
       const size = bytes.length - 4
       return concat([oneOf([int16Bytes(size), uvarintBytes(size), uvarintBytes(size + 1)]), bytes.subarray(4)])
     },
   },
-  { name: 'frames with one more size', most: 0, make: ({ bytes }) => sized(bytes) },
-  { name: 'frames without their size', most: 9, make: ({ bytes }) => bytes.subarray(4) },
+  { name: 'frames with one more size', maxWrongPerMille: 0, make: ({ bytes }) => sized(bytes) },
+  { name: 'frames without their size', maxWrongPerMille: 9, make: ({ bytes }) => bytes.subarray(4) },
 ]
 
 const lines: string[] = []
@@ -149,7 +153,7 @@ describe('without context', () => {
     const done = counts.right + counts.guess + counts.certain
     const share = (count: number): string => String(Math.round((count * 1000) / done)).padStart(5)
     lines.push(`${share(counts.right)}${share(counts.guess)}${share(counts.certain)}  ${name}`)
-    expect((counts.certain * 1000) / done, wrong.join('\n')).toBeLessThanOrEqual(kind.most)
+    expect((counts.certain * 1000) / done, wrong.join('\n')).toBeLessThanOrEqual(kind.maxWrongPerMille)
   })
 })
 

@@ -98,7 +98,7 @@ describe('a response', () => {
 
 describe('a login with SaslHandshake v0', () => {
   const handshake = encodeFrame({ side: 'request', apiKey: 17, version: 0, body: { mechanism: 'AWS_MSK_IAM' } })
-  const answer = encodeFrame({
+  const handshakeResponse = encodeFrame({
     side: 'response',
     apiKey: 17,
     version: 0,
@@ -113,12 +113,12 @@ describe('a login with SaslHandshake v0', () => {
     const anyToken = fc.uint8Array({ maxLength: 60 })
     fc.assert(
       fc.property(anyToken, anyToken, (first, second) => {
-        const [clientToken, answered] = [sized(first), sized(second)]
-        const oneSide = identifyFrames([{ bytes: joined(handshake, clientToken, answered, request) }])
+        const [clientToken, serverToken] = [sized(first), sized(second)]
+        const oneSide = identifyFrames([{ bytes: joined(handshake, clientToken, serverToken, request) }])
         expect(oneSide).toMatchObject([{ apiKey: 17 }, TOKEN, TOKEN, { side: 'request', apiKey: 3 }])
         const both = identifyFrames([
           { bytes: joined(handshake, clientToken, request), direction: 'client' },
-          { bytes: joined(answer, answered, response), direction: 'server' },
+          { bytes: joined(handshakeResponse, serverToken, response), direction: 'server' },
         ])
         expect(both).toMatchObject([{ apiKey: 17 }, TOKEN, { apiKey: 3 }, { apiKey: 17 }, TOKEN, { apiKey: 3 }])
       }),
@@ -127,7 +127,7 @@ describe('a login with SaslHandshake v0', () => {
   })
 
   it('goes on with its response, also where that has the correlation id of another request', () => {
-    const other = joined(answer.subarray(0, 4), Uint8Array.of(0, 0, 0, 9), answer.subarray(8))
+    const other = joined(handshakeResponse.subarray(0, 4), Uint8Array.of(0, 0, 0, 9), handshakeResponse.subarray(8))
     const [, found] = identifyFrames([{ bytes: joined(handshake, other) }])
     expect(found).toMatchObject({ side: 'response', apiKey: 17 })
   })

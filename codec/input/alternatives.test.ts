@@ -6,9 +6,9 @@ import { isInputProblem, parseInput } from './parse-input.ts'
 import type { InputForm } from './parsed-input.ts'
 
 const bytesAs = (text: string, form?: InputForm): string => {
-  const answer = parseInput(text, form === undefined ? {} : { form })
-  if (isInputProblem(answer)) return answer.problem
-  return answer.chunks.length === 0 ? answer.form : answer.chunks.map(({ bytes }) => hexEncode(bytes)).join(' ')
+  const result = parseInput(text, form === undefined ? {} : { form })
+  if (isInputProblem(result)) return result.problem
+  return result.chunks.length === 0 ? result.form : result.chunks.map(({ bytes }) => hexEncode(bytes)).join(' ')
 }
 
 describe('other forms', () => {

@@ -10,8 +10,8 @@ const files = [...caseFiles(), ...caseFiles('text-cases')]
 it.each(files.map((file) => [file.id, file] as const))(
   'finds the bytes of the case %s',
   (_, { input, expect: { hex } }) => {
-    const answer = parseInput(input)
-    const found = isInputProblem(answer) ? [] : answer.chunks.map(({ bytes }) => hexEncode(bytes))
+    const result = parseInput(input)
+    const found = isInputProblem(result) ? [] : result.chunks.map(({ bytes }) => hexEncode(bytes))
     expect(found.join('')).toBe(hex ?? '')
   },
 )

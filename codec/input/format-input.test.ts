@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { formatInputProblem, formatUnderstood, isInputProblem, listInputForms, parseInput } from './parse-input.ts'
 
 const sentencesOn = (text: string): string => {
-  const answer = parseInput(text)
-  if (isInputProblem(answer)) return formatInputProblem(answer)
-  return answer.understood === undefined ? answer.form : formatUnderstood(answer.understood).join(' ')
+  const result = parseInput(text)
+  if (isInputProblem(result)) return formatInputProblem(result)
+  return result.understood === undefined ? result.form : formatUnderstood(result.understood).join(' ')
 }
 
 describe('the sentence on a text that cannot be read', () => {

@@ -7,9 +7,9 @@ import { isInputProblem, parseInput } from './parse-input.ts'
 const HELLO = '0000000f0012000000000001000568656c6c6f'
 
 const read = (text: string, form?: InputForm): string => {
-  const answer = parseInput(text, form === undefined ? {} : { form })
-  if (isInputProblem(answer)) return `${answer.problem} ${answer.line}:${answer.column} ${answer.token}`
-  return answer.chunks
+  const result = parseInput(text, form === undefined ? {} : { form })
+  if (isInputProblem(result)) return `${result.problem} ${result.line}:${result.column} ${result.token}`
+  return result.chunks
     .map(({ bytes, holes }) => [hexEncode(bytes), ...holes.map(({ at, length }) => `${at}+${length ?? '?'}`)].join(' '))
     .join(' | ')
 }

@@ -7,8 +7,8 @@ import { isInputProblem, parseInput } from './parse-input.ts'
 const samples = [...formSamples(), ...inputSamples()].filter(({ frames }) => frames.length > 0)
 
 const bytesIn = (text: string): string => {
-  const answer = parseInput(text)
-  return isInputProblem(answer) ? answer.problem : answer.chunks.map(({ bytes }) => hexEncode(bytes)).join('')
+  const result = parseInput(text)
+  return isInputProblem(result) ? result.problem : result.chunks.map(({ bytes }) => hexEncode(bytes)).join('')
 }
 
 describe('the bytes of a text stay the same', () => {

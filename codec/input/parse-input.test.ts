@@ -6,18 +6,18 @@ import { formatInputProblem, formatUnderstood, isInputProblem, listInputForms, p
 import type { InputForm, InputProblem, ParsedInput } from './parsed-input.ts'
 
 function parsed(text: string, form?: InputForm): ParsedInput {
-  const answer = parseInput(text, form === undefined ? {} : { form })
-  if (isInputProblem(answer)) throw new Error(formatInputProblem(answer))
-  return answer
+  const result = parseInput(text, form === undefined ? {} : { form })
+  if (isInputProblem(result)) throw new Error(formatInputProblem(result))
+  return result
 }
 
 function problem(text: string, form?: InputForm): InputProblem {
-  const answer = parseInput(text, form === undefined ? {} : { form })
-  if (!isInputProblem(answer)) throw new Error(`read as ${answer.form}`)
-  return answer
+  const result = parseInput(text, form === undefined ? {} : { form })
+  if (!isInputProblem(result)) throw new Error(`read as ${result.form}`)
+  return result
 }
 
-const hexOf = (answer: ParsedInput): string => answer.chunks.map(({ bytes }) => hexEncode(bytes)).join('|')
+const hexOf = (result: ParsedInput): string => result.chunks.map(({ bytes }) => hexEncode(bytes)).join('|')
 
 describe('hexadecimal', () => {
   it('is preferred to base64, which is named as the other form', () => {
@@ -51,9 +51,9 @@ describe('hexadecimal', () => {
   })
 
   it('is found in log lines, whole frames apart and with their sides', () => {
-    const answer = parsed('12:00:01 request 0000000400120003 sent\n12:00:02 response 000000060000000100230000 read')
-    expect(hexOf(answer)).toBe('0000000400120003|000000060000000100230000')
-    expect(answer.chunks.map(({ direction }) => direction)).toEqual(['client', 'server'])
+    const result = parsed('12:00:01 request 0000000400120003 sent\n12:00:02 response 000000060000000100230000 read')
+    expect(hexOf(result)).toBe('0000000400120003|000000060000000100230000')
+    expect(result.chunks.map(({ direction }) => direction)).toEqual(['client', 'server'])
   })
 
   it('keeps what an ellipsis replaces as a hole', () => {
@@ -109,8 +109,8 @@ describe('literals', () => {
     'hex without zeros': ['[0, 0, b, 6b]', '00000b6b', 'hex-list'],
   }
   it.each(Object.entries(cases))('%s', (_, [text, hex, form]) => {
-    const answer = parsed(text)
-    expect([hexOf(answer), answer.form]).toEqual([hex, form])
+    const result = parsed(text)
+    expect([hexOf(result), result.form]).toEqual([hex, form])
   })
 
   it('give the sides that Wireshark names in its arrays and in YAML', () => {
@@ -137,8 +137,8 @@ describe('logs', () => {
   it('give request and response of a broker as documents, with exact integers', () => {
     const line =
       '[2026-02-03] DEBUG Completed request:{"isForwarded":false,"requestHeader":{"requestApiKey":1},"request":{"a":9007199254740993},"response":{"b":[]},"connection":"x"} (kafka.request.logger)'
-    const answer = parsed(line)
-    expect(answer).toMatchObject({
+    const result = parsed(line)
+    expect(result).toMatchObject({
       form: 'request-log',
       chunks: [],
       document: {
@@ -208,7 +208,7 @@ describe('work', () => {
       '00 .. ',
     ]),
   )('is in proportion to the text: %j', (part) => {
-    const answer = parseInput(part.repeat(300_000))
-    expect(isInputProblem(answer) ? answer.alternatives : answer.alternatives).toEqual([])
+    const result = parseInput(part.repeat(300_000))
+    expect(isInputProblem(result) ? result.alternatives : result.alternatives).toEqual([])
   })
 })

@@ -42,9 +42,9 @@ describe('a skipped part', () => {
   ])('is where its words are in a text %s', (_, change) => {
     for (const sample of [...formSamples(), ...inputSamples()]) {
       const pasted = change(sample.text)
-      const answer = parseInput(pasted)
-      if (isInputProblem(answer)) continue
-      for (const { start, end, line, column, text } of answer.skipped) {
+      const result = parseInput(pasted)
+      if (isInputProblem(result)) continue
+      for (const { start, end, line, column, text } of result.skipped) {
         const there = pasted.slice(start, end).replace(MARKS, '')
         expect(there.slice(0, 400)).toBe(text)
         expect(line).toBe(lineOf(pasted, start))
@@ -54,8 +54,8 @@ describe('a skipped part', () => {
   })
 
   it('is one with its neighbours of the same kind', () => {
-    const answer = parseInput('char a[] = {0, 1, // one\n // two\n 2 /* three */, 3};')
-    expect(isInputProblem(answer) || answer.skipped.map(({ text, why }) => [text, why])).toEqual([
+    const result = parseInput('char a[] = {0, 1, // one\n // two\n 2 /* three */, 3};')
+    expect(isInputProblem(result) || result.skipped.map(({ text, why }) => [text, why])).toEqual([
       ['char a[] =', 'code'],
       ['// one\n // two', 'comment'],
       ['/* three */', 'comment'],

@@ -32,11 +32,11 @@ describe('bytes in quotation marks, behind a label and before other words', () =
         const text = write(bytes)
         // A last line of only letters can also be a word, unless a quotation mark follows.
         fc.pre(!/\n[A-Za-z]?[a-z]+$/.test(text) || /\S["'`”’“»]/.test(around.quotes))
-        const answer = parseInput(inside(text, around))
+        const result = parseInput(inside(text, around))
         // A question mark directly behind a digit may be a digit that nobody could read: then it is the problem.
-        if (isInputProblem(answer)) return expect(answer.token).toBe(around.behind)
-        expect(answer.chunks.map((chunk) => hexEncode(chunk.bytes)).join('')).toBe(hexEncode(bytes))
-        const skipped = answer.skipped.map(({ text }) => text).join(' ')
+        if (isInputProblem(result)) return expect(result.token).toBe(around.behind)
+        expect(result.chunks.map((chunk) => hexEncode(chunk.bytes)).join('')).toBe(hexEncode(bytes))
+        const skipped = result.skipped.map(({ text }) => text).join(' ')
         for (const word of wordsIn(around.before + around.behind)) expect(skipped).toContain(word)
       }),
       { numRuns: runs(200) },
@@ -47,9 +47,9 @@ describe('bytes in quotation marks, behind a label and before other words', () =
     const samples = [...formSamples(), ...inputSamples()].filter(({ frames }) => frames.length > 0)
     fc.assert(
       fc.property(fc.constantFrom(...samples), AROUND, ({ text, frames }, around) => {
-        const answer = parseInput(inside(text, around))
-        if (isInputProblem(answer) || answer.chunks.some(({ holes }) => holes.length > 0)) return
-        expect(answer.chunks.map(({ bytes }) => hexEncode(bytes)).join('')).toBe(frames.join(''))
+        const result = parseInput(inside(text, around))
+        if (isInputProblem(result) || result.chunks.some(({ holes }) => holes.length > 0)) return
+        expect(result.chunks.map(({ bytes }) => hexEncode(bytes)).join('')).toBe(frames.join(''))
       }),
       { numRuns: runs(4000) },
     )
@@ -63,10 +63,10 @@ it('lines of digits in marks keep a short last line, and the words behind are na
     fc.property(FRAME, fc.constantFrom(8, 16, 20), separators, marks, (bytes, width, separator, [open, close]) => {
       const lines = hexEncode(bytes, ' ').match(new RegExp(`.{1,${3 * width}}`, 'g')) ?? []
       const shown = lines.map((line) => line.trim().replaceAll(' ', separator)).join('\n')
-      const answer = parseInput(`see ${open!}${shown}${close!} ok?`)
-      if (isInputProblem(answer)) throw new Error(`${answer.problem} at ${answer.offset}`)
-      expect(answer.chunks.map((chunk) => hexEncode(chunk.bytes))).toEqual([hexEncode(bytes)])
-      expect(answer.skipped.map(({ text }) => text).join(' ')).toMatch(/see.*ok\?/s)
+      const result = parseInput(`see ${open!}${shown}${close!} ok?`)
+      if (isInputProblem(result)) throw new Error(`${result.problem} at ${result.offset}`)
+      expect(result.chunks.map((chunk) => hexEncode(chunk.bytes))).toEqual([hexEncode(bytes)])
+      expect(result.skipped.map(({ text }) => text).join(' ')).toMatch(/see.*ok\?/s)
     }),
     { numRuns: runs(400) },
   )
@@ -104,8 +104,8 @@ describe('bytes in several lines are all found', () => {
   ])('%s', (_, change) => {
     fc.assert(
       fc.property(FRAME, fc.constantFrom(...writers), (bytes, write) => {
-        const answer = parseInput(change(write(bytes)))
-        const found = isInputProblem(answer) ? [] : answer.chunks
+        const result = parseInput(change(write(bytes)))
+        const found = isInputProblem(result) ? [] : result.chunks
         expect(found.map((chunk) => hexEncode(chunk.bytes)).join('')).toBe(hexEncode(bytes))
       }),
       { numRuns: runs(400) },
@@ -119,8 +119,8 @@ it('reads the cells of od -An -c in quotation marks', () => {
       // The size of these frames leaves one byte behind them. If it is a space, its cell looks like white space.
       fc.pre(bytes.at(-1) !== 0x20)
       const cells = odWithoutAddresses(bytes, ['c']).slice(0, -1)
-      const answer = parseInput(`${open!}${cells}${end}${close!}`)
-      expect(isInputProblem(answer) ? answer : answer.chunks.map((chunk) => hexEncode(chunk.bytes))).toEqual([
+      const result = parseInput(`${open!}${cells}${end}${close!}`)
+      expect(isInputProblem(result) ? result : result.chunks.map((chunk) => hexEncode(chunk.bytes))).toEqual([
         hexEncode(bytes),
       ])
     }),
@@ -138,8 +138,8 @@ it('joins a size in quotation marks with the bytes that it counts', () => {
         const whole = Uint8Array.from(frame)
         whole[3] = frame.length - 4
         const size = `${open!}${hexEncode(whole.subarray(0, 4), ' ')}${close!}`
-        const answer = parseInput(`The size is ${size} and this follows:\n${WRITERS[form]!(whole.subarray(4))}`)
-        expect(isInputProblem(answer) ? answer : answer.chunks.map(({ bytes }) => hexEncode(bytes))).toEqual([
+        const result = parseInput(`The size is ${size} and this follows:\n${WRITERS[form]!(whole.subarray(4))}`)
+        expect(isInputProblem(result) ? result : result.chunks.map(({ bytes }) => hexEncode(bytes))).toEqual([
           hexEncode(whole),
         ])
       },

@@ -7,14 +7,14 @@ import { runs } from '../testdata/runs.ts'
 import { isInputProblem, listInputForms, parseInput } from './parse-input.ts'
 import type { InputForm, ParsedInput } from './parsed-input.ts'
 
-const bytesOf = (answer: ParsedInput): string => answer.chunks.map(({ bytes }) => hexEncode(bytes)).join('')
+const bytesOf = (result: ParsedInput): string => result.chunks.map(({ bytes }) => hexEncode(bytes)).join('')
 
 describe('bytes written in a form', () => {
   it.each(Object.entries(WRITERS))('come back: %s', (_, write) => {
     fc.assert(
       fc.property(FRAME, (bytes) => {
-        const answer = parseInput(write(bytes))
-        expect(isInputProblem(answer) ? answer : bytesOf(answer)).toEqual(hexEncode(bytes))
+        const result = parseInput(write(bytes))
+        expect(isInputProblem(result) ? result : bytesOf(result)).toEqual(hexEncode(bytes))
       }),
       { numRuns: runs(60) },
     )
@@ -70,14 +70,14 @@ describe('any text', () => {
   it('has a result, and the skipped parts are within the text', () => {
     fc.assert(
       fc.property(TEXT, fc.option(fc.constantFrom<InputForm>(...FORMS), { nil: undefined }), (text, form) => {
-        const answer = parseInput(text, form === undefined ? {} : { form })
-        if (isInputProblem(answer)) {
-          expect(answer.offset).toBeLessThanOrEqual(text.length)
-          expect(Math.min(answer.line, answer.column)).toBeGreaterThanOrEqual(1)
+        const result = parseInput(text, form === undefined ? {} : { form })
+        if (isInputProblem(result)) {
+          expect(result.offset).toBeLessThanOrEqual(text.length)
+          expect(Math.min(result.line, result.column)).toBeGreaterThanOrEqual(1)
           return
         }
-        for (const { start, end } of answer.skipped) expect(0 <= start && start < end && end <= text.length).toBe(true)
-        for (const { bytes, holes } of answer.chunks)
+        for (const { start, end } of result.skipped) expect(0 <= start && start < end && end <= text.length).toBe(true)
+        for (const { bytes, holes } of result.chunks)
           for (const { at } of holes) expect(at).toBeLessThanOrEqual(bytes.length)
       }),
       { numRuns: runs(3000) },

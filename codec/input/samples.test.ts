@@ -6,9 +6,9 @@ import { formatInputProblem, isInputProblem, parseInput } from './parse-input.ts
 import type { ParsedInput } from './parsed-input.ts'
 
 function parsed(text: string): ParsedInput {
-  const answer = parseInput(text)
-  if (isInputProblem(answer)) throw new Error(formatInputProblem(answer))
-  return answer
+  const result = parseInput(text)
+  if (isInputProblem(result)) throw new Error(formatInputProblem(result))
+  return result
 }
 
 const hexOf = ({ chunks }: ParsedInput): string[] => chunks.map(({ bytes }) => hexEncode(bytes))
@@ -69,23 +69,23 @@ describe('what people pasted', () => {
 
   it('points at the digit without a partner', () => {
     const { text } = inputSamples().find(({ name }) => name === 'odd-number-of-digits')!
-    const answer = parseInput(text)
-    expect(answer).toMatchObject({ problem: 'odd-digits', offset: 32, column: 33, token: '6', actual: 33 })
-    expect(isInputProblem(answer) && formatInputProblem(answer)).toContain('odd number of hex digits (33)')
+    const result = parseInput(text)
+    expect(result).toMatchObject({ problem: 'odd-digits', offset: 32, column: 33, token: '6', actual: 33 })
+    expect(isInputProblem(result) && formatInputProblem(result)).toContain('odd number of hex digits (33)')
   })
 
   it('recognises kafka-dump-log output as text without bytes', () => {
-    const answer = parsed(inputSamples().find(({ name }) => name === 'dump-log-text-has-no-bytes')!.text)
-    expect(answer).toMatchObject({ form: 'text', chunks: [], understood: { kind: 'kafka-dump-log' } })
-    expect(answer.understood!.facts).toContainEqual({ name: 'crc', value: '326836132', line: 1 })
+    const result = parsed(inputSamples().find(({ name }) => name === 'dump-log-text-has-no-bytes')!.text)
+    expect(result).toMatchObject({ form: 'text', chunks: [], understood: { kind: 'kafka-dump-log' } })
+    expect(result.understood!.facts).toContainEqual({ name: 'crc', value: '326836132', line: 1 })
   })
 
   it('leaves out the log lines around a dump, and finds the side in them', () => {
-    const answer = parsed(inputSamples().find(({ name }) => name === 'cc-dtp-request-ok')!.text)
-    expect(answer.skipped.map(({ text, why }) => [text, why])).toEqual([
+    const result = parsed(inputSamples().find(({ name }) => name === 'cc-dtp-request-ok')!.text)
+    expect(result.skipped.map(({ text, why }) => [text, why])).toEqual([
       ['Received request:', 'words-around-a-dump'],
       ['parsing...', 'words-around-a-dump'],
     ])
-    expect(answer.chunks[0]!.direction).toBe('client')
+    expect(result.chunks[0]!.direction).toBe('client')
   })
 })

@@ -11,11 +11,11 @@ import { isInputProblem, parseInput } from './parse-input.ts'
 const WHOLE = FRAME.map((bytes) => Uint8Array.from([0, 0, 0, bytes.length - 4, ...bytes.subarray(4)]))
 
 function read(text: string): { chunks: string[]; skipped: string } {
-  const answer = parseInput(text)
-  if (isInputProblem(answer)) throw new Error(`${answer.problem} at ${answer.offset}`)
+  const result = parseInput(text)
+  if (isInputProblem(result)) throw new Error(`${result.problem} at ${result.offset}`)
   return {
-    chunks: answer.chunks.map(({ bytes }) => hexEncode(bytes)),
-    skipped: answer.skipped.map(({ text }) => text).join(' '),
+    chunks: result.chunks.map(({ bytes }) => hexEncode(bytes)),
+    skipped: result.skipped.map(({ text }) => text).join(' '),
   }
 }
 

@@ -3,10 +3,10 @@ import { concat } from '../bytes/byte-arrays.ts'
 import type { ReadOptions, SourceInput } from './source.ts'
 
 /**
- * Reads the record at `at` and returns where the next one begins, or `at` if it does not end before `end`. `place` is the
+ * Reads the record at `at` and returns where the next one begins, or `at` if it does not end before `end`. `offset` is the
  * record's offset in the input. With `isLast` there are no more bytes, and a part of a record can be read.
  */
-export type FileRecordReader = (bytes: Uint8Array, at: number, end: number, place: number, isLast: boolean) => number
+export type FileRecordReader = (bytes: Uint8Array, at: number, end: number, offset: number, isLast: boolean) => number
 
 /** How much of a new chunk is first joined to the rest of the previous one. Most records end within it. */
 const SEAM_BYTES = 1 << 16
@@ -18,7 +18,7 @@ const NOTHING = new Uint8Array(0)
 
 export async function readFileRecords(input: SourceInput, read: FileRecordReader, options: ReadOptions): Promise<void> {
   /** The input offset of `rest`, the bytes that are not consumed yet. */
-  let place = 0
+  let offset = 0
   let rest: Uint8Array = NOTHING
   /** Chunks are collected until they exceed a long rest, so that a long record is not copied once per chunk. */
   let waiting: Uint8Array[] = []
@@ -29,7 +29,7 @@ export async function readFileRecords(input: SourceInput, read: FileRecordReader
     let at = from
     for (let next = -1; at < until && next !== at && (isLast || !keys?.mustLoad);) {
       next = at
-      at = read(bytes, at, bytes.length, place + at, isLast)
+      at = read(bytes, at, bytes.length, offset + at, isLast)
     }
     return at
   }
@@ -40,14 +40,14 @@ export async function readFileRecords(input: SourceInput, read: FileRecordReader
       const seam = concat([rest, chunk.subarray(0, SEAM_BYTES)])
       at = readUntil(seam, 0, rest.length)
       if (at >= rest.length) {
-        place += rest.length
+        offset += rest.length
         at -= rest.length
       } else bytes = concat([rest, chunk])
     }
     at = readUntil(bytes, at, bytes.length)
-    place += at
+    offset += at
     rest = bytes.slice(at)
-    options.onProgress?.(place)
+    options.onProgress?.(offset)
   }
   const readWithKeys = async (chunk: Uint8Array): Promise<void> => {
     readChunk(chunk)

@@ -116,8 +116,8 @@ describe('a value inside a frame', () => {
       const wrong = await around(type, marked(type, version, mark))
       for (const [i, value] of wrong.entries()) {
         const bytes = encodeFrame(value)
-        const { side, apiKey, version: asked } = value
-        const found = diagnose(bytes, { format: 'size+header+body', side, apiKey, version: asked })
+        const { side, apiKey, version: requested } = value
+        const found = diagnose(bytes, { format: 'size+header+body', side, apiKey, version: requested })
         const [best] = found.explanations
         if (found.problems.length === 0) continue
         expect(found.severity).toBe('warning')
@@ -127,7 +127,9 @@ describe('a value inside a frame', () => {
         if (best!.facts.right === version)
           expect(hexEncode(spliced(bytes, best!.fix!.changes))).toBe(hexEncode(encodeFrame(right[i]!)))
         else
-          expect(diagnose(spliced(bytes, best!.fix!.changes), { side, apiKey, version: asked }).severity).toBe('none')
+          expect(diagnose(spliced(bytes, best!.fix!.changes), { side, apiKey, version: requested }).severity).toBe(
+            'none',
+          )
       }
     }
   })

@@ -47,7 +47,7 @@ export function searchRepairs(
   if (limits.maxMistakes > 1 && !isExplained) search.tryPairs()
   return {
     walks: search.complete.sort((a, b) => netScore(b) - netScore(a) || b.corrections!.start - a.corrections!.start),
-    steps: search.subject.steps,
+    steps: search.context.steps,
   }
 }
 
@@ -65,7 +65,7 @@ class Search {
   readonly #leads: Lead[] = []
 
   constructor(
-    readonly subject: WalkContext,
+    readonly context: WalkContext,
     readonly first: GrammarSlot,
     readonly limits: SearchLimits,
   ) {}
@@ -76,7 +76,7 @@ class Search {
       if (start.cost <= MAX_PAIRED_COST) this.#leads.push({ start, end })
     }
     for (const mistake of SYSTEMATIC)
-      if (this.subject.steps < this.limits.maxSteps / 2 && mistake.cost <= this.limits.maxCost)
+      if (this.context.steps < this.limits.maxSteps / 2 && mistake.cost <= this.limits.maxCost)
         tryLead(this.#begin([mistake]))
     this.#branch(this.#begin([]), Infinity, this.limits.maxCost, tryLead)
   }
@@ -95,18 +95,18 @@ class Search {
   }
 
   get #hasSteps(): boolean {
-    return this.subject.steps < this.limits.maxSteps
+    return this.context.steps < this.limits.maxSteps
   }
 
   #begin(systematic: readonly EncoderMistake[]): Walk {
     const cost = systematic.reduce((sum, mistake) => sum + mistake.cost, 0)
-    return new Walk(this.subject, systematic, this.first, headerStart(this.subject.spec), cost)
+    return new Walk(this.context, systematic, this.first, headerStart(this.context.spec), cost)
   }
 
   #run(walk: Walk): Walk {
     if (walk.finish() && walk.systematic.every((mistake) => isShownBy(walk, mistake))) {
       this.complete.push(walk)
-      this.subject.maxPenalty = Math.min(this.subject.maxPenalty, walk.penalty + PENALTY_MARGIN)
+      this.context.maxPenalty = Math.min(this.context.maxPenalty, walk.penalty + PENALTY_MARGIN)
     }
     return walk
   }
@@ -129,8 +129,8 @@ class Search {
  * Whether the walk really shows a systematic mistake; in a single slot it would be a local one. Integers decode in
  * either byte order, so they count only together with the size, a length or the API.
  */
-function isShownBy({ corrections, context: subject }: Walk, mistake: EncoderMistake): boolean {
-  let structural = Number(mistake.code.includes('little-endian') && hasSwappedSize(subject.bytes))
+function isShownBy({ corrections, context }: Walk, mistake: EncoderMistake): boolean {
+  let structural = Number(mistake.code.includes('little-endian') && hasSwappedSize(context.bytes))
   let values = 0
   for (let one = corrections; one; one = one.previous) {
     if (one.mistake !== mistake) continue

@@ -8,8 +8,8 @@ import { runs } from '../../testdata/runs.ts'
 import { isInputProblem, parseInput } from '../parse-input.ts'
 
 const bytesIn = (text: string): string => {
-  const answer = parseInput(text)
-  return isInputProblem(answer) ? answer.problem : answer.chunks.map(({ bytes }) => hexEncode(bytes)).join(' | ')
+  const result = parseInput(text)
+  return isInputProblem(result) ? result.problem : result.chunks.map(({ bytes }) => hexEncode(bytes)).join(' | ')
 }
 
 /** Text that looks like cells of hexadecimal digits, and other bytes. */
@@ -79,9 +79,9 @@ describe('od -An', () => {
   ])('-t %s -t %s gives bytes of any kind once', (...types) => {
     fc.assert(
       fc.property(CONTENT, (bytes) => {
-        const answer = parseInput(odWithoutAddresses(bytes, types))
-        expect(answer).toMatchObject({ chunks: [{ bytes }] })
-        expect(answer).toHaveProperty('skipped.0.why', 'words-around-a-dump')
+        const result = parseInput(odWithoutAddresses(bytes, types))
+        expect(result).toMatchObject({ chunks: [{ bytes }] })
+        expect(result).toHaveProperty('skipped.0.why', 'words-around-a-dump')
       }),
       { numRuns: runs(200) },
     )

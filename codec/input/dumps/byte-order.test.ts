@@ -19,9 +19,9 @@ function od(bytes: Uint8Array, unit: number, order: 'big' | 'little'): string {
 }
 
 const read = (text: string, form?: InputForm) => {
-  const answer = parseInput(text, form && { form })
-  if (isInputProblem(answer)) throw new Error(answer.problem)
-  return { form: answer.form, hex: hexEncode(answer.chunks[0]!.bytes), alternatives: answer.alternatives }
+  const result = parseInput(text, form && { form })
+  if (isInputProblem(result)) throw new Error(result.problem)
+  return { form: result.form, hex: hexEncode(result.chunks[0]!.bytes), alternatives: result.alternatives }
 }
 
 /** A ListGroups request with a client id of this length. */

@@ -8,9 +8,9 @@ import { isInputProblem, parseInput } from '../parse-input.ts'
 import type { InputForm } from '../parsed-input.ts'
 
 const read = (text: string): string => {
-  const answer = parseInput(text)
-  if (isInputProblem(answer)) return answer.problem
-  return answer.chunks
+  const result = parseInput(text)
+  if (isInputProblem(result)) return result.problem
+  return result.chunks
     .map(({ bytes, holes }) => [hexEncode(bytes), ...holes.map(({ at, length }) => `${at}+${length ?? '?'}`)].join(' '))
     .join(' | ')
 }
@@ -168,8 +168,8 @@ describe('the form of a dump', () => {
     ['od-octal', '000000150012'],
     ['od-decimal', '000000190016'],
   ])('that was chosen decides what its digits mean: %s', (form, hex) => {
-    const answer = parseInput('0000000 000 000 000 025 000 022\n0000006', { form })
-    expect(isInputProblem(answer) || answer.chunks.map(({ bytes }) => hexEncode(bytes))).toEqual([hex])
+    const result = parseInput('0000000 000 000 000 025 000 022\n0000006', { form })
+    expect(isInputProblem(result) || result.chunks.map(({ bytes }) => hexEncode(bytes))).toEqual([hex])
   })
 })
 

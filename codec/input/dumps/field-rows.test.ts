@@ -16,9 +16,9 @@ import {
 import { someOf } from '../../testdata/runs.ts'
 
 const read = (text: string): string => {
-  const answer = parseInput(text)
-  if (isInputProblem(answer)) return answer.problem
-  return answer.chunks
+  const result = parseInput(text)
+  if (isInputProblem(result)) return result.problem
+  return result.chunks
     .map(({ bytes, holes }) => [hexEncode(bytes), ...holes.map(({ at, length }) => `${at}+${length}`)].join(' '))
     .join(' | ')
 }

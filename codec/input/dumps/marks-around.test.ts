@@ -45,8 +45,8 @@ function frame(length: number): Uint8Array {
 }
 
 const read = (text: string): string => {
-  const answer = parseInput(text)
-  return isInputProblem(answer) ? answer.problem : answer.chunks.map(({ bytes }) => hexEncode(bytes)).join(' | ')
+  const result = parseInput(text)
+  return isInputProblem(result) ? result.problem : result.chunks.map(({ bytes }) => hexEncode(bytes)).join(' | ')
 }
 
 describe('a dump with marks around it', () => {

@@ -5,17 +5,17 @@ import { isInputProblem, parseInput } from '../parse-input.ts'
 import type { InputForm, ParsedInput } from '../parsed-input.ts'
 
 const parsed = (text: string): ParsedInput => {
-  const answer = parseInput(text)
-  if (isInputProblem(answer)) throw new Error(answer.problem)
-  return answer
+  const result = parseInput(text)
+  if (isInputProblem(result)) throw new Error(result.problem)
+  return result
 }
 const read = (text: string, form?: InputForm): string => {
-  const answer = parseInput(text, form === undefined ? {} : { form })
-  if (isInputProblem(answer)) return `${answer.problem} ${answer.line}:${answer.column} ${answer.token}`
-  const chunks = answer.chunks.map(({ bytes, holes }) =>
+  const result = parseInput(text, form === undefined ? {} : { form })
+  if (isInputProblem(result)) return `${result.problem} ${result.line}:${result.column} ${result.token}`
+  const chunks = result.chunks.map(({ bytes, holes }) =>
     [hexEncode(bytes), ...holes.map(({ at, length }) => `${at}+${length ?? '?'}`)].join(' '),
   )
-  return [answer.form, ...chunks].join(' | ')
+  return [result.form, ...chunks].join(' | ')
 }
 
 describe('a Buffer as Node prints it', () => {

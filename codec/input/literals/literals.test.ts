@@ -7,12 +7,12 @@ import { isInputProblem, parseInput } from '../parse-input.ts'
 
 /** The bytes of each chunk, with its holes and the form; for a problem: what it is and where. */
 const read = (text: string): string => {
-  const answer = parseInput(text)
-  if (isInputProblem(answer)) return `${answer.problem} ${answer.line}:${answer.column} ${answer.token}`
-  const chunks = answer.chunks.map(({ bytes, holes }) =>
+  const result = parseInput(text)
+  if (isInputProblem(result)) return `${result.problem} ${result.line}:${result.column} ${result.token}`
+  const chunks = result.chunks.map(({ bytes, holes }) =>
     [hexEncode(bytes), ...holes.map(({ at, length }) => `${at}+${length ?? '?'}`)].join(' '),
   )
-  return [answer.form, ...chunks].join(' | ')
+  return [result.form, ...chunks].join(' | ')
 }
 
 describe('a number in a list', () => {
@@ -104,8 +104,8 @@ describe('a literal', () => {
     const text =
       'int main() {\n  char a[] = {0, 1};\n  char b[25] = {2, 3}; // two\n  int n = 300;\n  return send(a, n);\n}'
     expect(read(text)).toBe('c-array | 0001 | 0203')
-    const answer = parseInput(text)
-    expect(isInputProblem(answer) || answer.skipped.map(({ line, why }) => [line, why])).toEqual([
+    const result = parseInput(text)
+    expect(isInputProblem(result) || result.skipped.map(({ line, why }) => [line, why])).toEqual([
       [1, 'code'],
       [3, 'code'],
       [3, 'comment'],

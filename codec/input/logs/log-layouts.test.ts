@@ -52,9 +52,9 @@ const frameOf = ({ apiKey, version, body }: Logged): string =>
 
 /** The frames without holes, or the problem. */
 function framesIn(text: string): readonly string[] {
-  const answer = parseInput(text)
-  if (isInputProblem(answer)) return [answer.problem]
-  return answer.chunks.map(({ bytes, holes }) => hexEncode(bytes) + (holes.length > 0 ? ' and holes' : ''))
+  const result = parseInput(text)
+  if (isInputProblem(result)) return [result.problem]
+  return result.chunks.map(({ bytes, holes }) => hexEncode(bytes) + (holes.length > 0 ? ' and holes' : ''))
 }
 
 const LAYOUTS = [
@@ -102,8 +102,8 @@ describe('a log line of the Java client', () => {
 
 describe('a token that the client does not print', () => {
   const chunkOf = (text: string) => {
-    const answer = parseInput(text)
-    return isInputProblem(answer) ? undefined : answer.chunks[0]
+    const result = parseInput(text)
+    return isInputProblem(result) ? undefined : result.chunks[0]
   }
   const header = (name: string) =>
     `request with header RequestHeader(apiKey=${name}, apiVersion=2, clientId=ops, correlationId=1, headerVersion=2)`

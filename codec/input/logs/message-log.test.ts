@@ -13,9 +13,9 @@ import { runs } from '../../testdata/runs.ts'
 import type { InputChunk, ParsedInput } from '../parsed-input.ts'
 
 function parsed(text: string): ParsedInput {
-  const answer = parseInput(text)
-  if (isInputProblem(answer)) throw new Error(answer.problem)
-  return answer
+  const result = parseInput(text)
+  if (isInputProblem(result)) throw new Error(result.problem)
+  return result
 }
 
 /** The frame as hex, with what the holes leave out taken from the whole frame. */

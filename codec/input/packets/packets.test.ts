@@ -32,9 +32,9 @@ function dump(hex: string): string {
 }
 
 function chunksOf(text: string): readonly InputChunk[] {
-  const answer = parseInput(text)
-  if (isInputProblem(answer)) throw new Error(answer.problem)
-  return answer.chunks
+  const result = parseInput(text)
+  if (isInputProblem(result)) throw new Error(result.problem)
+  return result.chunks
 }
 
 const shown = (chunks: readonly InputChunk[]): unknown[] =>

@@ -5,16 +5,16 @@ import { isInputProblem, parseInput } from '../parse-input.ts'
 import type { InputForm } from '../parsed-input.ts'
 
 const read = (text: string, form?: InputForm): string => {
-  const answer = parseInput(text, form === undefined ? {} : { form })
-  if (isInputProblem(answer)) return `${answer.problem} ${answer.line}:${answer.column} ${answer.token}`
-  const chunks = answer.chunks.map(({ bytes, holes }) =>
+  const result = parseInput(text, form === undefined ? {} : { form })
+  if (isInputProblem(result)) return `${result.problem} ${result.line}:${result.column} ${result.token}`
+  const chunks = result.chunks.map(({ bytes, holes }) =>
     [hexEncode(bytes), ...holes.map(({ at, length }) => `${at}+${length ?? '?'}`)].join(' '),
   )
-  return [answer.form, ...chunks].join(' | ')
+  return [result.form, ...chunks].join(' | ')
 }
 const skippedIn = (text: string): unknown[] => {
-  const answer = parseInput(text)
-  return isInputProblem(answer) ? [answer.problem] : answer.skipped.map(({ text, why }) => [text, why])
+  const result = parseInput(text)
+  return isInputProblem(result) ? [result.problem] : result.skipped.map(({ text, why }) => [text, why])
 }
 
 describe('a text of hexadecimal', () => {

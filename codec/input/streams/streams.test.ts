@@ -8,9 +8,9 @@ import { isInputProblem, parseInput } from '../parse-input.ts'
 import type { InputForm, InputProblem, ParsedInput } from '../parsed-input.ts'
 
 const parsed = (text: string, form?: InputForm): ParsedInput => {
-  const answer = parseInput(text, form === undefined ? {} : { form })
-  if (isInputProblem(answer)) throw new Error(answer.problem)
-  return answer
+  const result = parseInput(text, form === undefined ? {} : { form })
+  if (isInputProblem(result)) throw new Error(result.problem)
+  return result
 }
 const turnsIn = (text: string): unknown[] =>
   parsed(text).chunks.map(({ bytes, direction, holes }) => [direction, hexEncode(bytes), ...holes])

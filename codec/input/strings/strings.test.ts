@@ -5,12 +5,12 @@ import { isInputProblem, parseInput } from '../parse-input.ts'
 import type { InputForm } from '../parsed-input.ts'
 
 const read = (text: string, form?: InputForm): string => {
-  const answer = parseInput(text, form === undefined ? {} : { form })
-  if (isInputProblem(answer)) return `${answer.problem} ${answer.line}:${answer.column} ${answer.token}`
-  const chunks = answer.chunks.map(({ bytes, holes }) =>
+  const result = parseInput(text, form === undefined ? {} : { form })
+  if (isInputProblem(result)) return `${result.problem} ${result.line}:${result.column} ${result.token}`
+  const chunks = result.chunks.map(({ bytes, holes }) =>
     [hexEncode(bytes), ...holes.map(({ at, length }) => `${at}+${length ?? '?'}`)].join(' '),
   )
-  return [answer.form, ...chunks].join(' | ')
+  return [result.form, ...chunks].join(' | ')
 }
 
 describe('an escape', () => {
@@ -94,8 +94,8 @@ describe('string literals', () => {
   it('are several where words are between them, and others are not bytes', () => {
     const text = 'send("topic"); write("\\x00a"); don\'t write("\\x00b") # "c"'
     expect(read(text)).toBe('quoted-string | 0061 | 0062')
-    const answer = parseInput(text)
-    expect(isInputProblem(answer) || answer.skipped.map(({ text, why }) => [text, why])).toEqual([
+    const result = parseInput(text)
+    expect(isInputProblem(result) || result.skipped.map(({ text, why }) => [text, why])).toEqual([
       ['send("topic"); write(', 'code'],
       ["); don't write(", 'code'],
       ['# "c"', 'comment'],

@@ -4,8 +4,8 @@ import { isInputProblem, parseInput } from '../parse-input.ts'
 import type { InputFact, InputForm } from '../parsed-input.ts'
 
 const factsIn = (text: string, form?: InputForm): readonly InputFact[] | string => {
-  const answer = parseInput(text, form === undefined ? {} : { form })
-  return isInputProblem(answer) ? answer.problem : (answer.understood?.facts ?? answer.form)
+  const result = parseInput(text, form === undefined ? {} : { form })
+  return isInputProblem(result) ? result.problem : (result.understood?.facts ?? result.form)
 }
 
 describe('the output of kafka-dump-log', () => {

@@ -65,10 +65,10 @@ describe('where packets are missing', () => {
   it('finds the frames that are shorter than what the capture holds of each packet', async () => {
     for (const { segments, known } of sources)
       for (const snapLength of [96, 128, 256, 600]) {
-        const kept = snapLength - 66
+        const captured = snapLength - 66
         const frames = await read(segments, snapLength)
-        const cut = segments.filter(({ payload }) => payload.length > kept)
-        expect(notFound(frames, known, (frame) => !cut.some(frame.isIn))).toEqual([])
+        const truncated = segments.filter(({ payload }) => payload.length > captured)
+        expect(notFound(frames, known, (frame) => !truncated.some(frame.isIn))).toEqual([])
         // The others are there as far as the capture has them.
         expect(frames.length).toBeGreaterThanOrEqual(known.length * 0.95)
       }
@@ -80,15 +80,15 @@ describe('where packets are missing', () => {
         const all = cutInto(segments, 1448)
         const [from, to] = [a % all.length, b % all.length].sort((x, y) => x - y) as [number, number]
         const gone = [...all.slice(0, from), ...all.slice(to)]
-        const kept = all.slice(from, to)
+        const captured = all.slice(from, to)
         // Without the start of any request, nothing says that it is Kafka.
         const isRequest = ({ bytes, isIn }: KnownFrame): boolean =>
-          kept.some((segment) => segment.to.port === 9092 && isIn(segment) && startsWith(bytes, segment.payload))
+          captured.some((segment) => segment.to.port === 9092 && isIn(segment) && startsWith(bytes, segment.payload))
         const connections = new Set(known.filter(isRequest).map(({ connection }) => connection))
         // A long response does not show that it is one, if its request is not there.
         const isThere = (frame: KnownFrame): boolean =>
           connections.has(frame.connection) && frame.bytes.length <= 1448 && !gone.some(frame.isIn)
-        expect(notFound(await read(kept), known, isThere)).toEqual([])
+        expect(notFound(await read(captured), known, isThere)).toEqual([])
       }),
       { numRuns: runs(60) },
     )

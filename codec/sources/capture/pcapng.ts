@@ -129,8 +129,8 @@ const FORMAT: PacketFormat = {
 
     await readFileRecords(
       input,
-      (bytes, at, end, place, isLast) => {
-        if (end - at < BLOCK_OVERHEAD && isLast && !isLost) options.onDamage?.(truncatedAt(place, 'block'))
+      (bytes, at, end, position, isLast) => {
+        if (end - at < BLOCK_OVERHEAD && isLast && !isLost) options.onDamage?.(truncatedAt(position, 'block'))
         if (end - at < BLOCK_OVERHEAD) return at
         if (isLost) {
           const next = findBlock(bytes, at, end, isLast)
@@ -142,15 +142,15 @@ const FORMAT: PacketFormat = {
           const next = findBlock(bytes, at + 1, end, isLast)
           // The last packet of a file can be truncated.
           if (found === 'nothing' || next < end) {
-            options.onDamage?.(damagedAt(place))
+            options.onDamage?.(damagedAt(position))
             return next
           }
-          options.onDamage?.(truncatedAt(place, 'block'))
+          options.onDamage?.(truncatedAt(position, 'block'))
         }
         const limit = Math.min(at + uint32(bytes, at + 4), end)
         const type = uint32(bytes, at)
         if (type === SECTION || type === INTERFACE)
-          options.onHead?.({ place, bytes: bytes.slice(at, limit), isFirst: type === SECTION })
+          options.onHead?.({ place: position, bytes: bytes.slice(at, limit), isFirst: type === SECTION })
         if (type === SECTION) interfaces = []
         else if (type === INTERFACE) interfaces.push(readInterface(bytes, at, limit - 4))
         else if (type === SECRETS) readSecrets(bytes, at, limit - 4)
@@ -161,7 +161,7 @@ const FORMAT: PacketFormat = {
           const start = at + 28
           const length = uint32(bytes, at + 20)
           if (length > 0)
-            capture.take(bytes, start, Math.min(start + length, limit), one.link, time, place, found !== 'record')
+            capture.take(bytes, start, Math.min(start + length, limit), one.link, time, position, found !== 'record')
           // A packet without bytes is there for its comment, as `PcapngWriter.remark` writes it.
           else if (type === PACKET && start + 8 <= limit && uint16(bytes, start) === COMMENT_OPTION) {
             const comment = bytes.subarray(start + 4, Math.min(start + 4 + uint16(bytes, start + 2), limit))
@@ -170,7 +170,7 @@ const FORMAT: PacketFormat = {
         } else if (type === SIMPLE_PACKET && interfaces[0]) {
           const { link, snapLength } = interfaces[0]
           const length = Math.min(uint32(bytes, at + 8), snapLength || Infinity)
-          capture.take(bytes, at + 12, Math.min(at + 12 + length, limit), link, time, place, found !== 'record')
+          capture.take(bytes, at + 12, Math.min(at + 12 + length, limit), link, time, position, found !== 'record')
         }
         return limit
       },

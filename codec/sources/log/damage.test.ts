@@ -65,11 +65,11 @@ describe('what is said about damage', () => {
 
   it('a file can end inside a batch, and begin inside one', async () => {
     const bytes = concat(batches)
-    const cut = await read(bytes.subarray(0, -5))
-    expect(cut.remarks).toEqual([
+    const truncated = await read(bytes.subarray(0, -5))
+    expect(truncated.remarks).toEqual([
       `The file is truncated: it ends inside the batch that begins at offset ${String(startOf(11))}.`,
     ])
-    expect([cut.list.length, cut.list.isComplete(11)]).toEqual([12, false])
+    expect([truncated.list.length, truncated.list.isComplete(11)]).toEqual([12, false])
     const part = await read(bytes.subarray(20), 1 << 20, 'part')
     expect(part.found).toEqual(batches.slice(1).map(hex))
     expect(part.remarks).toEqual([
