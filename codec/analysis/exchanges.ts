@@ -3,7 +3,7 @@ import type { Exchange } from './filter/filter.ts'
 import type { FrameFacts } from './facts/frame-facts.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
-import { ShortLivedMap } from '../conversation/remember.ts'
+import { ShortLivedMap } from '../conversation/bounded-collections.ts'
 import { ConversationNotes } from './notes.ts'
 
 /** The frames of an exchange. The first of them identifies it: a request, or a response whose request is not there. */

@@ -3,7 +3,7 @@ import { API } from '../catalog/api-keys.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 
 import type { Gap } from '../conversation/kafka-stream.ts'
-import { setBounded } from '../conversation/remember.ts'
+import { setBounded } from '../conversation/bounded-collections.ts'
 import { formatCount } from '../bytes/quantities.ts'
 import type { FrameDetails } from './facts/frame-details.ts'
 import type { FrameFacts } from './facts/frame-facts.ts'

@@ -10,7 +10,7 @@ import { knownSecretsOf } from './frame-secrets.ts'
 import { specOf } from './frame-spec-of.ts'
 import { REQUEST_HEAD, RESPONSE_HEAD } from './frame-start.ts'
 import { hashOf } from './names.ts'
-import { setBounded } from './remember.ts'
+import { setBounded } from './bounded-collections.ts'
 
 export interface ListedFrame {
   readonly list: FrameList

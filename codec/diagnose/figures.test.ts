@@ -12,7 +12,7 @@ import { decodePlain } from '../frame/decode.ts'
 import { runs } from '../testdata/runs.ts'
 import { int16Bytes, int32Bytes } from './change-bytes.ts'
 import { diagnose } from './diagnose.ts'
-import { decodesCleanly } from './grave.ts'
+import { decodesCleanly } from './severe-problems.ts'
 import type { Site } from './sites.ts'
 import { sitesOf } from './sites.ts'
 

@@ -10,7 +10,7 @@ import { type Candidate, candidatesFor, mayBeOtherResponse, rankOf } from './can
 import type { Chosen } from './possible-specs.ts'
 import { allowed, requestAt } from './possible-specs.ts'
 import type { Foreign } from './diagnosis.ts'
-import { decodesCleanly } from './grave.ts'
+import { decodesCleanly } from './severe-problems.ts'
 import { Meter } from './meter.ts'
 import { plausibility } from './plausibility.ts'
 import { isPlainText } from '../nested/row-helpers.ts'

@@ -5,7 +5,7 @@ import { decodePlain } from '../frame/decode.ts'
 import { listApis } from '../index.ts'
 import { bytesOf, messageVectors } from '../testdata/fixtures.ts'
 import { runs } from '../testdata/runs.ts'
-import { decodesCleanly, severeProblems } from './grave.ts'
+import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import { mayFit } from './may-fit.ts'
 import { openSpecs } from './possible-specs.ts'
 

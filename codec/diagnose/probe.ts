@@ -2,7 +2,7 @@
 import type { Splice } from '../bytes/byte-arrays.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Cause, ExplanationDetails, FieldLocation, ExplanationCode } from './diagnosis.ts'
-import { lacksOnlyItsEnd } from './grave.ts'
+import { lacksOnlyItsEnd } from './severe-problems.ts'
 import { hasSwappedSize } from './possible-specs.ts'
 import type { Meter } from './meter.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'

@@ -5,7 +5,7 @@ import type { Severity } from '../layout/problem.ts'
 import { findExcesses } from '../rules/frame-rules.ts'
 import { checkFields } from '../rules/violations.ts'
 import type { FieldLocation } from './diagnosis.ts'
-import { severeProblems } from './grave.ts'
+import { severeProblems } from './severe-problems.ts'
 import { UNSUPPORTED } from './hypotheses/versions.ts'
 
 export type RemarkCode =

@@ -3,7 +3,7 @@ import type { Layout } from '../layout/layout.ts'
 import type { Problem } from '../layout/problem.ts'
 import { BATCH_HEADER, LOG_OVERHEAD } from '../records/value.ts'
 import type { Break, Foreign } from './diagnosis.ts'
-import { severeProblems, isStructural } from './grave.ts'
+import { severeProblems, isStructural } from './severe-problems.ts'
 import { withoutLead } from './sites.ts'
 
 export interface Breaks {

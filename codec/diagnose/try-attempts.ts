@@ -7,7 +7,7 @@ import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
 import { composeChanges, fixOf, withSizeChange } from './change-bytes.ts'
 import type { Cause, Fix, Explanation, ExplanationCode } from './diagnosis.ts'
-import { decodesCleanly, severeProblems, lacksOnlyItsEnd } from './grave.ts'
+import { decodesCleanly, severeProblems, lacksOnlyItsEnd } from './severe-problems.ts'
 import { recordNumbers } from './hypotheses/record-numbers.ts'
 import {
   batchCountsItself,

@@ -1,9 +1,25 @@
 /** Edits a text before it is parsed, and maps offsets in the result back to the pasted text. */
 import type { Range } from '../bytes/range.ts'
-import { lastNotAfter } from './last-not-after.ts'
+import { lastNotAfter, SourceText } from './source-text.ts'
 import type { InputProblem, InputSkip, ParsedInput, SkipReason } from './parsed-input.ts'
 import { Skips } from './recovery.ts'
-import { SourceText } from './source.ts'
+
+export interface Unread {
+  readonly parts: readonly Range[]
+  /** The result if the rest has no bytes. */
+  readonly problem: InputProblem
+}
+
+/** Parses the rest of a text, without the parts whose bytes are known to be unrecoverable. */
+export function readAround(
+  source: SourceText,
+  { parts, problem }: Unread,
+  read: (source: SourceText) => ParsedInput | InputProblem,
+): ParsedInput | InputProblem {
+  const removed = parts.map((part) => ({ ...part, by: '' }))
+  const others = readChanged(source, { ...applyTextChanges(source.text, removed), removed }, read)
+  return 'problem' in others ? problem : others
+}
 
 /** Replaces the range from `start` to `end` with `by`. */
 export interface TextChange {

@@ -21,8 +21,8 @@ import { readStrace } from './streams/strace.ts'
 import { readBareEscapes, readOneString, readStringLiterals } from './strings/string-literals.ts'
 import { TOOL_FORMS } from './tools/shapes.ts'
 import { readToolOutput } from './tools/tool-output.ts'
-import { readUnsupportedVersion } from './words/api-mentions.ts'
-import { readDumpLog, readLoneSize, readSizeInMessage } from './words/understand.ts'
+import { readUnsupportedVersion } from './prose/api-mentions.ts'
+import { readDumpLog, readLoneSize, readSizeInMessage } from './prose/understand.ts'
 
 /** The name of a form in a list to choose from. */
 export interface InputFormInfo {

@@ -1,6 +1,6 @@
 /** Removes the log prefix (time, level, logger) from each line, so that its digits are not read as bytes. */
 import { applyTextChanges, type ChangedText, type TextChange } from './changed-text.ts'
-import { skipSpace, type SourceText, trimEnd } from './source.ts'
+import { skipSpace, type SourceText, trimEnd } from './source-text.ts'
 
 /** A date, a time, or both. */
 const TIME =

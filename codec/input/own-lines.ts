@@ -5,7 +5,7 @@
 import { applyTextChanges, type ChangedText, type TextChange } from './changed-text.ts'
 import { endsWithStar } from './dumps/left-out.ts'
 import { base64Value } from './plain/base64-decoder.ts'
-import { endOfHex, isWordPart, skipSpace, type SourceText, trimEnd } from './source.ts'
+import { endOfHex, isWordPart, skipSpace, type SourceText, trimEnd } from './source-text.ts'
 
 const changedBy =
   (find: (source: SourceText) => Iterable<TextChange>) =>

@@ -6,8 +6,8 @@
  * all readers are tried in the order of forms.ts. To add a form, name it in parsed-input.ts and register its
  * `FormReader` in forms.ts.
  */
-import { applyTextChanges, type ChangedText, readChanged, type TextChange } from './changed-text.ts'
-import { isWordPart, skipSpace, SourceText } from './source.ts'
+import { applyTextChanges, type ChangedText, readAround, readChanged, type TextChange } from './changed-text.ts'
+import { isWordPart, skipSpace, SourceText } from './source-text.ts'
 import { findInexactRows } from './dumps/inexact-rows.ts'
 import { DETECTION_ORDER, readerOf, RELATED_FORMS, VERBATIM_READERS } from './forms.ts'
 import { withoutComments } from './literals/comments.ts'
@@ -34,8 +34,7 @@ import { problemAt, type ReaderResult } from './recovery.ts'
 import { prependSize } from './size-apart.ts'
 import { TOOL_FORMS } from './tools/shapes.ts'
 import { readToolOutput } from './tools/tool-output.ts'
-import { readAround } from './unread.ts'
-import { findApiMentions } from './words/api-mentions.ts'
+import { findApiMentions } from './prose/api-mentions.ts'
 
 /** An escape that gives a byte by its number, with its backslash escaped again. */
 const NESTED = /\\\\(?:x[\da-f]{2}|u00|u\{|[0-3][0-7]{2}|0)/i
@@ -192,7 +191,7 @@ export type {
 } from './parsed-input.ts'
 export { isInputProblem } from './parsed-input.ts'
 export { TOOL_FORMS } from './tools/shapes.ts'
-export { sizeMeaning } from './words/size-meaning.ts'
+export { sizeMeaning } from './prose/size-meaning.ts'
 
 /** Longer texts are not read again to find other forms that fit. */
 const MAX_COMPARED_LENGTH = 1 << 18

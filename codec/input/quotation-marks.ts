@@ -1,6 +1,6 @@
 /** Quotation marks around bytes: typographic ones become straight, and a literal with marks of its own loses the outer ones. */
 import { applyTextChanges, type ChangedText, type TextChange } from './changed-text.ts'
-import type { SourceText } from './source.ts'
+import type { SourceText } from './source-text.ts'
 import { quotedExtent } from './strings/read-quoted.ts'
 
 const OPENING = /(?<!\w)["'`“„‘‚«‹]/

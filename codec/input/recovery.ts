@@ -10,7 +10,7 @@ import type {
   ParsedInput,
   SkipReason,
 } from './parsed-input.ts'
-import { hexValue, type SourceText, skipSpace, trimEnd } from './source.ts'
+import { hexValue, type SourceText, skipSpace, trimEnd } from './source-text.ts'
 
 /** The result of a form's reader: the bytes without other forms, a problem, or undefined where the text does not have its form. */
 export type ReaderResult = Omit<ParsedInput, 'alternatives'> | InputProblem | undefined

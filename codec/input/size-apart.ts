@@ -1,7 +1,7 @@
 /** Joins a frame with its size where the text shows them apart: `The size is "00 00 00 2b", then 0x00, 0x27, ...`. */
 import type { ParsedInput } from './parsed-input.ts'
 import { type FormReader, Skips } from './recovery.ts'
-import type { SourceText } from './source.ts'
+import type { SourceText } from './source-text.ts'
 import { areFrames } from './whole-frames.ts'
 
 /** Four bytes and no more, or a number with a word that says that it is a size. */

@@ -1,6 +1,20 @@
-/** Reads formats that consist of records, from chunks of any size. */
+/** Reads file formats that consist of records, from chunks of any size, and finds the next record after damage. */
 import { concat } from '../bytes/byte-arrays.ts'
 import type { ReadOptions, SourceInput } from './source.ts'
+
+/** What is at an offset: a record, nothing, or a possible start that needs more bytes to decide. */
+export type RecordCheck = 'record' | 'nothing' | 'start'
+
+/**
+ * The offset of the next record from `at` on, or of a possible start unless `isLast`. Returns `end` if there is none.
+ */
+export function findRecord(check: (at: number) => RecordCheck, at: number, end: number, isLast: boolean): number {
+  for (let offset = at; offset < end; offset++) {
+    const found = check(offset)
+    if (found === 'record' || (found === 'start' && !isLast)) return offset
+  }
+  return end
+}
 
 /**
  * Reads the record at `at` and returns where the next one begins, or `at` if it does not end before `end`. `offset` is the

@@ -1,6 +1,6 @@
 /** Error codes and retries that no other rule explains. Their severity comes from what follows. */
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
-import { pushBounded } from '../../conversation/remember.ts'
+import { pushBounded } from '../../conversation/bounded-collections.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
 import type { Failure } from '../model/failures.ts'

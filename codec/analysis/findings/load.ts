@@ -1,6 +1,6 @@
 /** Clients that waste the brokers' resources. */
 import { API, apiName } from '../../catalog/api-keys.ts'
-import { setBounded } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/bounded-collections.ts'
 import { formatCount, formatDuration, formatNumber } from '../../bytes/quantities.ts'
 import { countDeclared } from '../facts/frame-facts.ts'
 import { fieldPath } from '../model/observed.ts'

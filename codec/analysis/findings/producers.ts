@@ -1,6 +1,6 @@
 /** Producers that lose records, store them twice, are fenced, or send them to the wrong broker. */
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
-import { setBounded } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/bounded-collections.ts'
 import { formatCount, formatDuration, formatNames } from '../../bytes/quantities.ts'
 import { countDeclared } from '../facts/frame-facts.ts'
 import type { Failure } from '../model/failures.ts'

@@ -1,5 +1,5 @@
 /** TLS handshakes that fail. Up to TLS 1.2 the alert is readable; in TLS 1.3 it mostly is not. */
-import { setBounded } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/bounded-collections.ts'
 import { capitalise, formatCount, formatNames } from '../../bytes/quantities.ts'
 import type { TlsFailure } from '../../net/byte-stream.ts'
 import type { Session } from '../model/parties.ts'

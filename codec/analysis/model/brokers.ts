@@ -1,7 +1,7 @@
 /** Which node is behind each listener, and which clients are nodes themselves. Controllers count as brokers. */
 import { API } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
-import { pushBounded, setBounded } from '../../conversation/remember.ts'
+import { pushBounded, setBounded } from '../../conversation/bounded-collections.ts'
 import { hostOf, portOf } from '../../net/byte-stream.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { Listener } from './parties.ts'

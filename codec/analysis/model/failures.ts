@@ -1,5 +1,5 @@
 /** Error codes, and whether a later success has repaired them. */
-import { setBounded } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/bounded-collections.ts'
 import type { TopicIndex } from '../facts/topic-index.ts'
 import type { Client } from './parties.ts'
 import type { Partition, Partitions } from './partitions.ts'

@@ -2,7 +2,7 @@
 import type { FactReader } from '../facts/fact-reader.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { setBounded, ShortLivedMap } from '../../conversation/remember.ts'
+import { setBounded, ShortLivedMap } from '../../conversation/bounded-collections.ts'
 
 interface Session {
   /** The partitions of each topic, by the numbers of the reader. */

@@ -1,7 +1,7 @@
 /** Follows groups through the classic protocol, and through the heartbeats of consumer (KIP-848), share and streams groups. */
 import { API, ERROR } from '../../catalog/api-keys.ts'
 import { bodyOf, type GroupHeartbeat } from '../../conversation/message-body.ts'
-import { pushBounded, setBounded } from '../../conversation/remember.ts'
+import { pushBounded, setBounded } from '../../conversation/bounded-collections.ts'
 import {
   assignedByIds,
   type AssignedTopic,

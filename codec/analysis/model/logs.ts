@@ -2,7 +2,7 @@
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { specOf } from '../../conversation/frame-spec-of.ts'
-import { setBounded } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/bounded-collections.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { listBatches, listRecords, type PlainRecord } from '../../records/walk-records.ts'
 import { PartitionRow } from '../facts/partition-rows.ts'

@@ -13,7 +13,7 @@
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
-import { ShortLivedMap } from '../../conversation/remember.ts'
+import { ShortLivedMap } from '../../conversation/bounded-collections.ts'
 import { FactReader } from '../facts/fact-reader.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { TopicIndex } from '../facts/topic-index.ts'

@@ -4,7 +4,7 @@ import { API, ERROR } from '../../catalog/api-keys.ts'
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
 
-import { setBounded } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/bounded-collections.ts'
 import { endpointsOf, hostOf } from '../../net/byte-stream.ts'
 import { normaliseAddress } from './brokers.ts'
 import { mix } from './retries.ts'

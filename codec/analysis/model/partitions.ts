@@ -1,6 +1,6 @@
 /** The partitions of a conversation: their leaders, replicas and offsets, as last seen. */
 import { API, ERROR } from '../../catalog/api-keys.ts'
-import { pushBounded } from '../../conversation/remember.ts'
+import { pushBounded } from '../../conversation/bounded-collections.ts'
 import type { FactReader } from '../facts/fact-reader.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
 import { METADATA_TOPIC } from '../facts/topic-index.ts'

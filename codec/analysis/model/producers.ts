@@ -1,6 +1,6 @@
 /** Idempotent producers: their epochs, and for each partition the sequences sent and acknowledged (KIP-98). */
 import { bodyOf } from '../../conversation/message-body.ts'
-import { setBounded } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/bounded-collections.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
 import { Observed } from './observed.ts'
 import type { Partition } from './partitions.ts'

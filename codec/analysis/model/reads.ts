@@ -1,6 +1,6 @@
 /** Follows fetches and commits: where each consumer and follower is, and what it read again, skipped or waited for. */
 import { API, ERROR } from '../../catalog/api-keys.ts'
-import { setBounded } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/bounded-collections.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { groupIndexOf, type PartitionRow } from '../facts/partition-rows.ts'
 import { Lags } from './lags.ts'

@@ -3,7 +3,7 @@ import { API } from '../../catalog/api-keys.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { bodyOf, type GroupHeartbeat } from '../../conversation/message-body.ts'
-import { setBounded, ShortLivedMap } from '../../conversation/remember.ts'
+import { setBounded, ShortLivedMap } from '../../conversation/bounded-collections.ts'
 
 export interface Rebalance {
   readonly group: string

@@ -3,7 +3,7 @@
  * changes of leaders. These values are apart from those that clients see, which findings judge.
  */
 import { uint16At } from '../../bytes/numbers.ts'
-import { setBounded } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/bounded-collections.ts'
 import { valueOf } from '../../frame/value-of.ts'
 import { isBroken } from '../../layout/problem.ts'
 import { topicFormats } from '../../nested/field-formats.ts'

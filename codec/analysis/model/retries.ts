@@ -2,7 +2,7 @@
 import { API } from '../../catalog/api-keys.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { setBounded, ShortLivedMap } from '../../conversation/remember.ts'
+import { setBounded, ShortLivedMap } from '../../conversation/bounded-collections.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
 import { usualError } from '../usual-errors.ts'
 import type { SeenFrame } from './seen-frame.ts'

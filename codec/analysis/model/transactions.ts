@@ -1,7 +1,7 @@
 /** Transactional producers: who holds each transactional id, with which epoch, and the state of its transaction (KIP-98, KIP-890). */
 import { API } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
-import { setBounded } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/bounded-collections.ts'
 import { Observed } from './observed.ts'
 import type { Session } from './parties.ts'
 import type { Partition } from './partitions.ts'

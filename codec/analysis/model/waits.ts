@@ -1,7 +1,7 @@
 /** Requests that a broker took long to serve, beyond the time that they allowed it to wait. */
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { pushBounded } from '../../conversation/remember.ts'
+import { pushBounded } from '../../conversation/bounded-collections.ts'
 import type { Parties, Session } from './parties.ts'
 import type { Asked, SeenFrame } from './seen-frame.ts'
 

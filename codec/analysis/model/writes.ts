@@ -1,6 +1,6 @@
 /** Follows each produced batch through its attempts. An attempt is stored, rejected, or its outcome is unknown. */
 import { ERROR } from '../../catalog/api-keys.ts'
-import { pushBounded, ShortLivedMap } from '../../conversation/remember.ts'
+import { pushBounded, ShortLivedMap } from '../../conversation/bounded-collections.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { hashFirstRecord } from '../facts/count-records.ts'
 import type { FrameError } from '../facts/frame-facts.ts'

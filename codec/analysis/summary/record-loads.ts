@@ -5,7 +5,7 @@ import { decompressContent, type Decompressors } from '../../records/decompress.
 import { BATCH_HEADER } from '../../records/value.ts'
 import type { RecordSet } from '../facts/frame-details.ts'
 import { Ints } from '../../conversation/ints.ts'
-import { setBounded } from '../../conversation/remember.ts'
+import { setBounded } from '../../conversation/bounded-collections.ts'
 
 export interface RecordLoad {
   /** As `ConversationNotes.topicOf` takes it. */

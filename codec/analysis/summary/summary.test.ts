@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { encodeRecords, formatSummary, outcomeOf, summarise } from '../../index.ts'
 import { type Body, Scene } from '../../testdata/scene.ts'
-import { ShortLivedMap } from '../../conversation/remember.ts'
+import { ShortLivedMap } from '../../conversation/bounded-collections.ts'
 import { Latencies } from './traffic.ts'
 
 /** One connection. */

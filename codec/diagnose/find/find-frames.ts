@@ -39,7 +39,7 @@ import type { FindOptions, FoundFrame, FoundInput, RefusedEntry } from './found-
 import type { LoggedFrame } from './log-entry.ts'
 import { encodeLogEntry } from './log-entry.ts'
 import { toPrintedFrame } from './printed-frames.ts'
-import { TimeSlicer } from './turns.ts'
+import { TimeSlicer } from './time-slicer.ts'
 
 /**
  * Recognises text, or bytes that may be text, and gives the frames in it. Never rejects on input: a text without bytes has

@@ -1,4 +1,7 @@
-/** Hypothesis: the encoder wrote lengths, tag buffers or integers in the wrong way. `repair/` finds where; this describes it. */
+/**
+ * Hypotheses: the encoder wrote lengths, tag buffers or integers in the wrong way (`repair/` finds where, and this file
+ * describes it), or wrote null where it is not allowed.
+ */
 import type { Splice } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { uvarintBytes } from '../../bytes/varint.ts'
@@ -11,6 +14,33 @@ import type { NumberEncoding } from '../repair/grammar.ts'
 import { correctionsOf, searchRepairs } from '../repair/search.ts'
 import type { Correction } from '../repair/walk.ts'
 import { resolvedSpec } from './header.ts'
+import { severeProblems } from '../severe-problems.ts'
+import { withoutLead } from '../sites.ts'
+
+const MAX_NAMED_FIELDS = 3
+
+/** Hypothesis: the encoding is right, and the only mistake is null in fields that are not nullable. */
+export function* nullFields(probe: Probe): Iterable<FixAttempt> {
+  const nulls = severeProblems(probe.layout)
+  if (!isFrame(probe.spec) || nulls.length === 0 || nulls.some(({ code }) => code !== 'null-not-allowed')) return
+  // A compact null is one byte, and a classic one an int16 or int32 of -1.
+  const changes = nulls.map(({ start, end }) => ({
+    start,
+    end,
+    bytes: end - start === 1 ? Uint8Array.of(1) : new Uint8Array(end - start),
+  }))
+  const [path = '', ...others] = nulls.map((problem) => withoutLead(problem.path))
+  yield {
+    code: 'null-fields',
+    spec: resolvedSpec(probe),
+    changes,
+    at: { offset: changes[0]!.start, end: changes[0]!.end, path },
+    facts: {
+      others: others.length > MAX_NAMED_FIELDS ? `${others.length} more fields` : others.join(', '),
+      hex: hexEncode(changes[0]!.bytes, ' '),
+    },
+  }
+}
 
 /** This many of the best repairs are verified and scored by the decoder. */
 const MAX_VERIFIED = 12

@@ -15,7 +15,7 @@ import { int16Bytes, int32Bytes } from '../change-bytes.ts'
 import type { Diagnosis } from '../diagnosis.ts'
 import { diagnose } from '../diagnose.ts'
 import { formatRootCause } from '../format-diagnosis.ts'
-import type { RecordNumber } from './read-records.ts'
+import type { RecordNumber } from './record-dialects.ts'
 
 type Writer = (value: number) => Uint8Array
 const varint: Writer = (value) => uvarintBytes(zigzag32(value))

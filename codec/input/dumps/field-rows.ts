@@ -5,7 +5,7 @@
 import { directionFromText } from '../packets/sides.ts'
 import type { InputChunk } from '../parsed-input.ts'
 import { ByteSink, type FormReader, Skips } from '../recovery.ts'
-import type { SourceText } from '../source.ts'
+import type { SourceText } from '../source-text.ts'
 
 /** A table that was copied from a page has tabs in place of its marks. */
 const GAP = '[ \\t|`]+'

@@ -3,8 +3,8 @@
  */
 import type { Range } from '../../bytes/range.ts'
 import { problemAt } from '../recovery.ts'
-import type { SourceText } from '../source.ts'
-import type { Unread } from '../unread.ts'
+import type { SourceText } from '../source-text.ts'
+import type { Unread } from '../changed-text.ts'
 
 interface Format {
   readonly command: string

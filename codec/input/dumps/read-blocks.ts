@@ -1,7 +1,7 @@
 /** Reads all dumps of a text: rows with consecutive addresses are a block; lines between blocks are noted as skipped. */
 import type { Range } from '../../bytes/range.ts'
 import { ByteSink, type Skips } from '../recovery.ts'
-import { skipSpace, type SourceText, trimEnd } from '../source.ts'
+import { skipSpace, type SourceText, trimEnd } from '../source-text.ts'
 import { endOfCharacters } from './characters.ts'
 import { omittedLength, endsWithStar, isOmissionLine } from './left-out.ts'
 import { addressOf, cellsShown, inferStyle, type StyleHint } from './infer-style.ts'

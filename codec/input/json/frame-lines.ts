@@ -15,7 +15,7 @@ import { parseExactJson } from '../../message/exact-json.ts'
 import { fromKafkaJson } from '../../message/kafka-json.ts'
 import type { InputChunk, InputContext, InputHole } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../recovery.ts'
-import type { SourceText } from '../source.ts'
+import type { SourceText } from '../source-text.ts'
 
 /** The `apiName` of what is not a request or response. */
 const FORMATS: ReadonlyMap<unknown, Format> = new Map<unknown, Format>([

@@ -6,7 +6,7 @@ import type { Range } from '../../bytes/range.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import type { InputChunk, InputProblem } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { isSpace, skipSpace, type SourceText } from '../source.ts'
+import { isSpace, skipSpace, type SourceText } from '../source-text.ts'
 import { readQuoted } from '../strings/read-quoted.ts'
 
 const NUMBER = /-?(?:16#[0-9a-fA-F]+|0x[0-9a-fA-F]+|0b[01]+|0o[0-7]+|\d[\d_]*|\?\\?.)/y

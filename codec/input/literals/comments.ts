@@ -1,7 +1,7 @@
 /** Removes comments and notes from program text before anything else looks at it, so that their content cannot matter. */
 import { applyTextChanges, type ChangedText, type TextChange } from '../changed-text.ts'
 import { CHARACTER_CELLS } from '../quotation-marks.ts'
-import { skipSpace, type SourceText, trimEnd } from '../source.ts'
+import { skipSpace, type SourceText, trimEnd } from '../source-text.ts'
 import { quotedExtent } from '../strings/read-quoted.ts'
 import { endOfBlockComment, Tokens } from './tokens.ts'
 

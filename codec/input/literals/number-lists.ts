@@ -2,7 +2,7 @@
 import type { InputChunk, InputDirection, InputForm, InputProblem } from '../parsed-input.ts'
 import { stripPackets } from '../packets/strip.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import type { SourceText } from '../source.ts'
+import type { SourceText } from '../source-text.ts'
 import { areFrames } from '../whole-frames.ts'
 import { findLists, type NumberList, type Traits } from './find-lists.ts'
 import { Tokens } from './tokens.ts'

@@ -8,7 +8,7 @@ import { missing, MISSING_REST } from '../../message/missing.ts'
 import type { FieldSchema, MessageSchema, ResolvedMessage, Value } from '../../schema/types.ts'
 import { inRange } from '../../schema/versions.ts'
 import { ByteSink } from '../recovery.ts'
-import type { SourceText } from '../source.ts'
+import type { SourceText } from '../source-text.ts'
 import { quotedExtent, readInner } from '../strings/read-quoted.ts'
 import type { LoggedFields } from './at-version.ts'
 

@@ -10,7 +10,7 @@ import { inRange } from '../../schema/versions.ts'
 import { applyTextChanges, type ChangedText, readChanged } from '../changed-text.ts'
 import type { InputChunk, InputSkip } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../recovery.ts'
-import { isSpace, type SourceText } from '../source.ts'
+import { isSpace, type SourceText } from '../source-text.ts'
 import { atVersion } from './at-version.ts'
 import { type LoggedValue, readLogged } from './logged-value.ts'
 

@@ -1,8 +1,8 @@
 /** Finds logged messages that could not be parsed, so that their names and values are not mistaken for bytes. */
 import type { Range } from '../../bytes/range.ts'
 import { problemAt } from '../recovery.ts'
-import type { SourceText } from '../source.ts'
-import type { Unread } from '../unread.ts'
+import type { SourceText } from '../source-text.ts'
+import type { Unread } from '../changed-text.ts'
 
 const PRINTED = /\b(?:[A-Z]\w{1,60}(?:Request|Response)(?:Data|_v\d{1,3})|RequestHeader(?:Data)?)\(\s*\w+=/g
 /** Brackets, and the blank line after which there is another text. */

@@ -1,6 +1,6 @@
 /** Decodes base64 as people paste it: either alphabet, white space anywhere, padding or none. Says which character is wrong. */
 import { ByteSink } from '../recovery.ts'
-import { isSpace } from '../source.ts'
+import { isSpace } from '../source-text.ts'
 
 const STANDARD = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 const VALUES = new Int8Array(128).fill(-1)

@@ -2,7 +2,7 @@
 import { stripPackets } from '../packets/strip.ts'
 import type { InputChunk } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../recovery.ts'
-import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../source.ts'
+import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../source-text.ts'
 import { areFrames } from '../whole-frames.ts'
 import { base64Value, decodeBase64 } from './base64-decoder.ts'
 import { findTypoInBase64 } from './typos.ts'

@@ -1,5 +1,5 @@
 /** Finds runs of hexadecimal bytes in lines of other text, and excludes words, dates, ids and addresses. */
-import { endOfHex, hexValue, isSpace, isWordPart, type SourceText } from '../source.ts'
+import { endOfHex, hexValue, isSpace, isWordPart, type SourceText } from '../source-text.ts'
 
 /** A run on one line. */
 export interface HexRun {

@@ -4,7 +4,7 @@ import { hexDecode } from '../../bytes/hex.ts'
 import { stripPackets } from '../packets/strip.ts'
 import type { InputProblem } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { hexValue, skipSpace, type SourceText, trimEnd } from '../source.ts'
+import { hexValue, skipSpace, type SourceText, trimEnd } from '../source-text.ts'
 import { type HexVisitor, scanHex } from './scan-hex.ts'
 import { isTypoInHex } from './typos.ts'
 

@@ -1,5 +1,5 @@
 /** Distinguishes a text that has a form except for one wrong character from a text of another form. */
-import { hexValue, isDecimal, isSpace } from '../source.ts'
+import { hexValue, isDecimal, isSpace } from '../source-text.ts'
 import { base64Value } from './base64-decoder.ts'
 
 const MAX_TYPOS = 2

@@ -2,7 +2,7 @@
 import type { InputChunk, InputDirection, InputForm } from '../parsed-input.ts'
 import { clientByPorts } from '../../net/segment.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { endOfHex, skipSpace, type SourceText } from '../source.ts'
+import { endOfHex, skipSpace, type SourceText } from '../source-text.ts'
 import { cellsShown } from '../dumps/infer-style.ts'
 import { type DumpRow, rowAfter } from '../dumps/row.ts'
 import { bytesIn, readRow, type DumpStyle } from '../dumps/style.ts'

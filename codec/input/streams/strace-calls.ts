@@ -2,7 +2,7 @@
 import type { Range } from '../../bytes/range.ts'
 import { parseTime } from '../packets/dumped-packet.ts'
 import { ByteSink } from '../recovery.ts'
-import type { SourceText } from '../source.ts'
+import type { SourceText } from '../source-text.ts'
 import { quotedExtent, readInner } from '../strings/read-quoted.ts'
 
 const NAMES = '(?:read|write)v?|recv(?:from|msg)?|send(?:to|msg)?|close|connect'

@@ -7,7 +7,7 @@ import { ChunkStream, inOrder } from '../packets/chunk-stream.ts'
 import { Clock } from '../packets/dumped-packet.ts'
 import type { ParsedInput } from '../parsed-input.ts'
 import { type ByteSink, type FormReader, Skips } from '../recovery.ts'
-import type { SourceText } from '../source.ts'
+import type { SourceText } from '../source-text.ts'
 import { beginWithRequest } from '../whole-frames.ts'
 import { type Call, CallParser, hasCalls } from './strace-calls.ts'
 

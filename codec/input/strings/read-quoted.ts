@@ -1,7 +1,7 @@
 /** Reads one string literal from its opening quote. */
 import type { InputForm, InputProblem } from '../parsed-input.ts'
 import { type ByteSink, problemAt } from '../recovery.ts'
-import type { SourceText } from '../source.ts'
+import type { SourceText } from '../source-text.ts'
 import { type EscapeMode, pushCharacter, pushEscape } from './escapes.ts'
 
 /** Where the literal's text ends: before the closing quote, or where a line or the text ends without one. */

@@ -2,7 +2,7 @@
 import { isEscapedBytes } from '../tools/printed-bytes.ts'
 import type { InputForm, SkipReason } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
-import { isWordPart, type SourceText } from '../source.ts'
+import { isWordPart, type SourceText } from '../source-text.ts'
 import { type EscapeMode, REPLACEMENT_IN_TEXT } from './escapes.ts'
 import { type QuotedExtent, quotedExtent, readInner } from './read-quoted.ts'
 

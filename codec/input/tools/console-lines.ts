@@ -3,7 +3,7 @@
  * property is set. The order is that of Kafka's DefaultMessageFormatter.
  */
 import type { Range } from '../../bytes/range.ts'
-import type { SourceText } from '../source.ts'
+import type { SourceText } from '../source-text.ts'
 import { areFrames } from '../whole-frames.ts'
 import { createLeaf, type Literal, matchAt, type LiteralMember } from './literal.ts'
 import { isEscapedBytes } from './printed-bytes.ts'

@@ -2,7 +2,7 @@
 import { applyTextChanges, type ChangedText, readChanged, type TextChange } from '../changed-text.ts'
 import type { InputChunk, InputForm } from '../parsed-input.ts'
 import { type FormReader, Skips } from '../recovery.ts'
-import { SourceText } from '../source.ts'
+import { SourceText } from '../source-text.ts'
 import { REPLACEMENT_IN_TEXT } from '../strings/escapes.ts'
 import { parseConsoleLines } from './console-lines.ts'
 import { JAVA_START, parseJavaRecord } from './java-record.ts'

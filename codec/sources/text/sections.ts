@@ -3,7 +3,7 @@ import { FrameFinder, recogniseInput } from '../../diagnose/find/find-frames.ts'
 import type { FindOptions, FoundInput } from '../../diagnose/find/found-frame.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from '../../input/parsed-input.ts'
 import { ENTRY_FORMS, SectionParser } from '../../input/section-parser.ts'
-import { skipSpace, SourceText } from '../../input/source.ts'
+import { skipSpace, SourceText } from '../../input/source-text.ts'
 import { TOOL_FORMS } from '../../input/tools/shapes.ts'
 import { type FileContent, InputError, readAllBytes } from '../read-file.ts'
 

@@ -1,7 +1,7 @@
 /** Understands texts without bytes: the output of kafka-dump-log, and messages about a size that is not a size. */
 import type { InputFact, Understood } from '../parsed-input.ts'
 import { type FormReader, problemAt } from '../recovery.ts'
-import type { SourceText } from '../source.ts'
+import type { SourceText } from '../source-text.ts'
 import { sizeMeaning } from './size-meaning.ts'
 
 /** Keys that kafka-dump-log prints; several of them on a line identify it. */

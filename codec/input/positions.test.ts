@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { formSamples, inputSamples } from '../testdata/paste/samples.ts'
 import { runs } from '../testdata/runs.ts'
 import { isInputProblem, parseInput } from './parse-input.ts'
-import { SourceText } from './source.ts'
+import { SourceText } from './source-text.ts'
 
 const lineOf = (text: string, offset: number): number => text.slice(0, offset).split(/\r\n|\r|\n/).length
 
