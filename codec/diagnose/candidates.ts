@@ -26,11 +26,12 @@ import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import { mayFit } from './may-fit.ts'
 import type { Meter } from './meter.ts'
 import { TRUNCATION_CODES, evidence, plausibility } from './plausibility.ts'
-import type { Chosen } from './possible-specs.ts'
+import type { Chosen, SizeMatch } from './possible-specs.ts'
 import {
   allowed,
   BARE_FORMATS,
   hasSwappedSize,
+  matchSize,
   mayBeNewer,
   openSpecs,
   recordSpecs,
@@ -40,7 +41,6 @@ import {
   startsPartialBatch,
 } from './possible-specs.ts'
 import { findRepairable, scoreRepaired } from './repaired-specs.ts'
-import { MAX_FRAME_BYTES } from '../layout/problem.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { decodePlain } from '../frame/decode.ts'
 import { formatNamed } from '../frame/nested-formats.ts'
@@ -77,30 +77,6 @@ const API_PRIORS: Readonly<Record<number, number>> = {
   9: 2,
   2: 2,
   22: 1,
-}
-
-/** How the first four bytes, read as a size, compare with the number of bytes after them. */
-export type SizeMatch =
-  | 'whole' // as many bytes follow
-  | 'truncated' // fewer bytes follow, but enough to recognise the frame
-  | 'near' // nearly as many follow: it counts itself, or a few bytes were lost or added on the way
-  | 'none' // hardly a size
-
-/** Largest difference between a size and the bytes after it that still counts as a wrong size. */
-export const MAX_SIZE_ERROR = 8
-/** The fraction of a frame that must be present to recognise it by its size, unless a header identifies it. */
-const MIN_FRAME_FRACTION = 1 / 16
-
-export function matchSize(bytes: Uint8Array): SizeMatch {
-  const rest = bytes.length - 4
-  const size = rest < 0 ? -1 : int32At(bytes, 0)
-  if (size === rest) return 'whole'
-  if (hasSwappedSize(bytes)) return 'near'
-  if (size < 4 || rest < 4) return 'none'
-  if (Math.abs(size - rest) <= MAX_SIZE_ERROR) return 'near'
-  const named = requestAt(bytes, 4)
-  const minRest = named?.hasClientId === true && named.apiKey > 0 ? 0 : size * MIN_FRAME_FRACTION
-  return size > rest && size <= MAX_FRAME_BYTES && rest >= minRest ? 'truncated' : 'none'
 }
 
 interface Context {

@@ -222,7 +222,7 @@ export const formatForeign = ({ protocol, facts }: Foreign): string =>
 
 /** The note on a line break after a frame. */
 export const formatNewline = (count: number): string =>
-  `A newline (${plural(Number(count), 'byte')}) follows the frame, as echo and editors add one. It was skipped; a broker would read it as the start of the next size.`
+  `A newline (${plural(count, 'byte')}) follows the frame, as echo and editors add one. It was skipped; a broker would read it as the start of the next size.`
 
 /** A few words that name an explanation. */
 export const explanationTitle = ({

@@ -56,6 +56,30 @@ export const hasSwappedSize = (bytes: Uint8Array): boolean =>
   int32At(bytes, 0) !== bytes.length - 4 &&
   [0, 4].includes(bytes.length - writtenAt(bytes, 0, 'int32le')!.value)
 
+/** How the first four bytes, read as a size, compare with the number of bytes after them. */
+export type SizeMatch =
+  | 'whole' // as many bytes follow
+  | 'truncated' // fewer bytes follow, but enough to recognise the frame
+  | 'near' // nearly as many follow: it counts itself, or a few bytes were lost or added on the way
+  | 'none' // hardly a size
+
+/** Largest difference between a size and the bytes after it that still counts as a wrong size. */
+export const MAX_SIZE_ERROR = 8
+/** The fraction of a frame that must be present to recognise it by its size, unless a header identifies it. */
+const MIN_FRAME_FRACTION = 1 / 16
+
+export function matchSize(bytes: Uint8Array): SizeMatch {
+  const rest = bytes.length - 4
+  const size = rest < 0 ? -1 : int32At(bytes, 0)
+  if (size === rest) return 'whole'
+  if (hasSwappedSize(bytes)) return 'near'
+  if (size < 4 || rest < 4) return 'none'
+  if (Math.abs(size - rest) <= MAX_SIZE_ERROR) return 'near'
+  const named = requestAt(bytes, 4)
+  const minRest = named?.hasClientId === true && named.apiKey > 0 ? 0 : size * MIN_FRAME_FRACTION
+  return size > rest && size <= MAX_FRAME_BYTES && rest >= minRest ? 'truncated' : 'none'
+}
+
 /** The API and version in a request header. */
 export interface RequestStart {
   readonly apiKey: number

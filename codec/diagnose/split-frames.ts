@@ -5,12 +5,12 @@ import { decodePlain } from '../frame/decode.ts'
 import { type FrameSpec, hasSize } from '../frame/frame-spec.ts'
 import { SASL_FRAME } from '../nested/sasl/frame.ts'
 import { countNewlineBytes } from '../nested/values/damage.ts'
-import { type Candidate, candidatesFor, MAX_SIZE_ERROR, rankOf } from './candidates.ts'
+import { type Candidate, candidatesFor, rankOf } from './candidates.ts'
 import { decodesCleanly } from './severe-problems.ts'
 import { hasSizeTwice } from './hypotheses/size.ts'
 import { Meter } from './meter.ts'
 import { PROVEN_VALUE } from './value-reading.ts'
-import { type Chosen, isOfUnknownApi, requestAt, startsPartialBatch } from './possible-specs.ts'
+import { type Chosen, isOfUnknownApi, requestAt, startsPartialBatch, MAX_SIZE_ERROR } from './possible-specs.ts'
 
 /** A range of bytes that is one frame, or that no size divides. */
 export interface FramePiece {
