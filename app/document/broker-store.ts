@@ -26,10 +26,10 @@ interface BrokerState {
   readonly isLoading: boolean
   /** Why the CLI did not give the cluster. */
   readonly failure?: string | undefined
-  /** Where requests go; undefined for the given broker. */
+  /** The node that requests go to; undefined for the broker named on the command line. */
   readonly nodeId?: number | undefined
   readonly confirmation?: Confirmation | undefined
-  /** The last one of each request. */
+  /** The latest attempt for each request. */
   readonly attempts: ReadonlyMap<ByteDocument, Attempt>
 }
 

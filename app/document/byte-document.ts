@@ -1,4 +1,15 @@
-/** One run of bytes that is open: its rows, its edits with undo and redo, and its compressed rows that are open. */
+/**
+ * An open document: bytes, their layout, edits with undo and redo, and the compressed rows that are open.
+ *
+ * The bytes are the only truth. An edit never changes the layout: it produces new bytes, which are decoded again.
+ *
+ *   edit() -> queue -> applyEdit -> new bytes -> history.record -> show(): decode, highlight, reopen compressed rows
+ *                          `-> the value does not fit: `refusal` is set, and the bytes stay
+ *
+ * Edits are asynchronous, because one inside a compressed batch may have to load a codec, so a queue keeps them in
+ * order. Undo, redo, `replace` and `write` act at once: they clear the queue and raise `epoch`, which discards the edit
+ * in flight. Consecutive keystrokes in one field are one undo step, and are highlighted against the bytes before it.
+ */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import {
   applyEdit,
@@ -18,15 +29,15 @@ import { createRowOpener, type OpenedRow } from './opened-rows.ts'
 import { schemaStore } from './schema-store.ts'
 import { layoutOf, NO_FORMATS, type Source } from './source.ts'
 
-// Changes of one document, one after the other: each is made to the bytes that the one before left.
+// Runs the changes of one document in order, so that each applies to the result of the previous one.
 
 interface EditQueue {
   /**
-   * Does `work` after all that was added before; at once if nothing waits. If several wait with the same `key`, only the last
-   * is done. Resolves when it was done, replaced or forgotten.
+   * Runs `work` after everything queued before it; at once if the queue is empty. Of consecutive entries with the same
+   * `key`, only the last runs. Resolves when the work was done, replaced or dropped.
    */
   add(work: () => unknown, key?: string): Promise<void>
-  /** Forgets what waits: the bytes that it was meant for are gone. */
+  /** Drops the queued work, because the bytes that it was meant for are gone. */
   clear(): void
 }
 
@@ -36,7 +47,7 @@ interface Waiting {
   readonly done: (() => void)[]
 }
 
-/** An empty queue. Work has to handle its own errors: one that rejects all the same does not hold up what comes after it. */
+/** Work has to handle its own errors. If it rejects anyway, the rest of the queue still runs. */
 export function createEditQueue(): EditQueue {
   let waiting: Waiting[] = []
   let running = false
@@ -75,7 +86,7 @@ export function createEditQueue(): EditQueue {
   }
 }
 
-/** How long the marks of the last edit stay, in milliseconds. */
+/** How long the changes of the last edit stay highlighted. */
 export const MARKS_LAST = 4000
 
 /** An edit, and the rows before it. Keystrokes in one field are one edit. */
@@ -86,7 +97,7 @@ export interface LastEdit extends Pick<DocumentState, 'layout' | 'opened'> {
 }
 
 export interface DocumentState extends Source {
-  /** The rows over exactly these bytes. */
+  /** The layout of exactly these bytes. */
   readonly layout: Layout
   /** The ranges of `bytes` that the last edit, undo or redo changed; emptied after a moment. */
   readonly changed: readonly Range[]
@@ -114,24 +125,24 @@ export interface ByteDocument {
    * edit, also those of opened rows. Never rejects.
    */
   edit(edit: Edit): Promise<void>
-  /** Says that a field was left: what was typed stays, its refusal goes, and the next keystroke is an undo step of its own. */
+  /** Ends typing in a field: the value stays, its refusal is cleared, and the next keystroke starts a new undo step. */
   settle(): void
   /** Resolves when the edits so far are in the bytes. */
   flush(): Promise<void>
-  /** Takes back all that was typed into a field since it was last left, as if it had not been typed. */
+  /** Reverts everything typed into a field since it was last left, and removes it from the undo history. */
   cancel(path: string): Promise<void>
-  /** Shows other bytes or reads them in another way: a step that can be undone. */
+  /** Replaces the bytes, or the way they are decoded, as one undo step. */
   replace(next: Partial<Source>): void
   /**
-   * Shows bytes that are being written by hand. All with the same `run` are one undo step, however long it takes. `path` is
-   * what they are written over.
+   * Shows bytes that are typed in the grid. All calls with the same `run` are one undo step, however long the pauses.
+   * `path` is the field that they overwrite.
    */
   write(bytes: Uint8Array, run: string, path?: string): void
   /** Opens the content of the compressed row at `path`, at most `limit` bytes of it. Resolves when it is there. */
   open(path: string, limit?: number): Promise<void>
   /** Opens the compressed rows of ordinary size. */
   openSmall(): Promise<void>
-  /** Closes it again, also while it is being opened. */
+  /** Closes a compressed row, even while it is being opened. */
   close(path: string): void
   /** Decodes keys and values again if the schemas have changed. It is no edit. */
   applySchemas(): void
@@ -139,7 +150,7 @@ export interface ByteDocument {
   redo(): boolean
 }
 
-/** What a document begins with; formats may be left out. */
+/** The initial content of a document. */
 export type NewDocument = Omit<Source, 'formats'> &
   Partial<Pick<Source, 'formats'>> & {
     readonly id: string
@@ -155,7 +166,7 @@ interface DocumentParts {
   readonly applyEdit?: typeof applyEdit
 }
 
-/** Bytes from which on the page can draw and take input between an edit and what shows it. */
+/** Above this size, the page gets a chance to paint and handle input between an edit and its display. */
 const LARGE = 1 << 21
 
 const editBytes: typeof applyEdit = async (layout, edit) => {
@@ -180,9 +191,11 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   /** Increases when the bytes are replaced, so that edits that were started before are dropped. */
   let epoch = 0
   let unmarking: ReturnType<typeof setTimeout> | undefined
-  /** What marks compare with: the bytes before the step that is being typed. */
+  /** What highlights are computed against: the state before the current undo step. */
   let base: { readonly source: Source; readonly rows: Pick<DocumentState, 'layout' | 'opened'> } | undefined
-  /** The field that is being typed in, what the document was before, and how the undo steps since are forgotten. */
+  /**
+   * The field being typed in, the source before the first keystroke, and a function that removes the undo steps since.
+   */
   let typing: { readonly path: string; readonly before: Source; readonly forget: () => void } | undefined
 
   const source = (): Source => {
@@ -190,7 +203,9 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     return { bytes, spec, formats }
   }
 
-  /** `mostMarked`: if more bytes than this changed, it is another document rather than an edit, and nothing is marked. */
+  /**
+   * If more than `maxHighlightedBytes` changed, it is another document rather than an edit, and nothing is highlighted.
+   */
   const show = (
     next: Source,
     before: Source & { readonly layout: Layout },

@@ -20,8 +20,8 @@ export function changedRanges(before: Layout, after: Layout): Range[] {
     mark(after.start(row), after.end(row))
   }
 
-  // From `from` to `to`, the old bytes are the same as the new ones `shift` further on. A row is compared before the rows in it,
-  // so without this each level would read a large value again.
+  // The old bytes in `[from, to)` are known to equal the new ones at `shift`. A row is compared before its children, so
+  // without this cache each level would scan a large value again.
   let from = 0
   let to = 0
   let shift = 0
@@ -66,7 +66,10 @@ const MIN_WORDWISE_BYTES = 256
 
 const viewOf = ({ buffer, byteOffset, length }: Uint8Array): DataView => new DataView(buffer, byteOffset, length)
 
-/** The first offset in `[start, end)` at which `a` differs from `b`, `shift` further on. Apart, so that its loop has only locals. */
+/**
+ * The first offset in `[start, end)` at which `a[i]` differs from `b[i + shift]`. A function of its own, so that the
+ * loop uses only locals.
+ */
 function firstDifference(a: Uint8Array, b: Uint8Array, start: number, end: number, shift: number): number {
   let at = start
   if (end - start > MIN_WORDWISE_BYTES) {
@@ -77,7 +80,7 @@ function firstDifference(a: Uint8Array, b: Uint8Array, start: number, end: numbe
   return at
 }
 
-/** For each child of the new row: the child of the old row that it continues. */
+/** Maps each child of the new row to the matching child of the old row. */
 function pairUp(
   before: Layout,
   olds: readonly number[],

@@ -1,15 +1,12 @@
-/** What the browser has to keep documents: a database, and locks that say which tab may write which document. */
+/** Stores documents in IndexedDB, with Web Locks that decide which tab may write which document. */
 import type { Shelf } from './kept-documents.ts'
 
-/** How long the browser may take to open the database, in milliseconds. Some never answer in private windows. */
+/** Some browsers never finish opening a database in a private window. */
 const PATIENCE = 5000
 const INFOS = 'documents'
 const CONTENTS = 'contents'
 
-/**
- * A shelf in the database of this name, which is opened when it is first needed. What a list shows is apart from the
- * contents, which can be large.
- */
+/** The database is opened on first use. Metadata is stored apart from the contents, which can be large. */
 export function createDatabaseShelf(name: string): Shelf {
   let opening: Promise<IDBDatabase> | undefined
 
@@ -20,7 +17,7 @@ export function createDatabaseShelf(name: string): Shelf {
     return new Promise<T>((resolve, reject) => {
       transaction.oncomplete = () => resolve(asked)
       transaction.onabort = () => reject(transaction.error ?? new Error('The storage transaction was aborted'))
-      // Otherwise it would wait for another request, and a page that is left takes it along.
+      // Otherwise it would wait for more requests, and be lost if the page is closed.
       transaction.commit()
     })
   }
@@ -58,7 +55,7 @@ function openDatabase(name: string, onClose: () => void): Promise<IDBDatabase> {
         onClose()
       }
       database.onclose = onClose
-      // Another tab has a newer release, which waits for this one to let go.
+      // Another tab runs a newer release, which waits for this connection to close.
       database.onversionchange = () => {
         database.close()
         onClose()
@@ -74,8 +71,8 @@ function openDatabase(name: string, onClose: () => void): Promise<IDBDatabase> {
 }
 
 /**
- * Takes a lock that this tab holds until it is closed or loaded again. Resolves to false, never rejects, where another tab
- * holds it, and where the browser has no locks.
+ * Acquires a lock that this tab holds until it is closed or reloaded. Never rejects: resolves to false if another tab
+ * holds it, or if the browser has no locks.
  */
 export function claim(name: string): Promise<boolean> {
   // Pages that are not served by HTTPS have none.

@@ -1,8 +1,8 @@
-/** One line of undo and redo over any number of documents. Sources share their bytes; nothing is copied. */
+/** One undo history for any number of documents. Its steps share their bytes; nothing is copied. */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Source } from './source.ts'
 
-/** The longest pause between two keystrokes that one undo takes back, in milliseconds. */
+/** Keystrokes with shorter pauses between them are one undo step. */
 export const KEYSTROKE_PAUSE = 1000
 
 /** What a history needs of a document. */
@@ -17,15 +17,15 @@ export interface Undoable {
 export interface History {
   readonly store: StoreApi<{ readonly canUndo: boolean; readonly canRedo: boolean }>
   /**
-   * Records the state of a document before a change, and forgets the steps to redo. Changes with the same `key` that follow
-   * each other without a pause, of `pause` milliseconds, are one step. Returns the state before that step.
+   * Records the state of a document before a change, and clears the redo steps. Consecutive changes with the same
+   * `key`, less than `pause` milliseconds apart, are one step. Returns the state before that step.
    */
   record(document: Undoable, before: Source, key?: string, pause?: number): Source
   /** Forgets the newest step: the document is as it was before it. */
   drop(): void
   /** Ends a run of keystrokes, so that the next one is a step of its own. */
   endRun(): void
-  /** Remembers the present. The function that it returns forgets the steps that `document` made since. */
+  /** Sets a checkpoint. The returned function removes the steps that `document` has made since. */
   mark(document: Undoable): () => void
   /** Makes one step of all that `change` records. */
   group(change: () => void): void

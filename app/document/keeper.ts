@@ -1,30 +1,30 @@
-/** Keeps one document up to date in the storage while it changes. */
+/** Saves one document to browser storage while it changes. */
 import { onKeepNow } from '../ui/keep-now.ts'
 import type { KeptDocuments, KeptInfo } from './kept-documents.ts'
 
-/** How long a document has to rest before it is written, in milliseconds. */
+/** How long a document has to stay unchanged before it is written. */
 const REST = 500
 
-/** What to write of a document now. */
+/** The current state of a document, as it is to be stored. */
 export interface Draft extends Omit<KeptInfo, 'id' | 'changedAt'> {
   readonly content: unknown
 }
 
 export interface KeeperParts {
   readonly documents: KeptDocuments
-  /** When the document was last changed as it was read from there; undefined where it was not. */
+  /** The `changedAt` of the stored document when it was loaded; undefined if it did not come from storage. */
   readonly readAt?: number
   /** Resolves to whether only this tab can write the document from now on. */
   readonly claim: (id: string) => Promise<boolean>
-  /** What there is to keep; null where there is nothing, `secret` where it may not be kept. */
+  /** What to store: null for nothing, `secret` if it must not be stored. */
   readonly draft: () => Draft | null | 'secret' | Promise<Draft | null>
   /** Gives the document another id, because this tab may not write the one that it began with. Returns the id. */
   readonly rename: () => string
-  /** Called with whether the storage has the document, after each write that no other change has followed yet. */
+  /** Called with whether the document is stored, after each write that no newer change has followed. */
   readonly onWritten?: (isKept: boolean) => void
 }
 
-/** Follows the document that the storage knows as `id`. Call the function that it returns after each change. */
+/** Saves the document under `id`. Call the returned function after each change. */
 export function createKeeper(
   id: string,
   { documents, readAt, claim, draft, rename, onWritten }: KeeperParts,
@@ -35,7 +35,7 @@ export function createKeeper(
   let writing = Promise.resolve()
   let writes = 0
   let hasWritten = false
-  /** Ends the calls at `keepNow`; undefined while the storage has everything. */
+  /** Unsubscribes from `flushWrites`; undefined while nothing is unsaved. */
   let stop: (() => void) | undefined
 
   const claimOne = async (): Promise<string> => {
@@ -54,7 +54,8 @@ export function createKeeper(
     const now = await draft()
     let isKept = false
     if (now === null || now === 'secret') {
-      // What this page wrote can hold the start of the secret. What was stored before stays: an earlier release may not have known it for one.
+      // What this page wrote can hold the start of the secret. What was stored before stays: an earlier release may not
+      // have recognised it as a secret.
       if (now === null || hasWritten) await documents.remove([own])
     } else {
       hasWritten = true

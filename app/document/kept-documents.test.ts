@@ -67,7 +67,7 @@ describe('kept documents', () => {
     const documents = createKeptDocuments(shelf)
     for (const [age, id] of ['newest', 'new', 'old', 'oldest'].entries())
       await documents.write(info(id, { changedAt: NOW - age }), id)
-    shelf.most = 4
+    shelf.maxDocuments = 4
     expect(await documents.write(info('more', { changedAt: NOW + 1 }), 'more')).toBe(true)
     expect((await documents.list()).map(({ id }) => id)).toEqual(['more', 'newest', 'new'])
   })

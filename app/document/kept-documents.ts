@@ -1,16 +1,18 @@
-/** Documents that outlive the page: how long each is kept, which go first when there are too many. A `Shelf` holds them. */
+/**
+ * Documents that outlive the page: how long they are retained, and which are evicted first. A `DocumentStorage` holds
+ * them.
+ */
 
-/** How long a document is kept after its last change, in milliseconds. */
+/** Counted from the last change of a document. */
 export const LONGEST = 30 * 24 * 60 * 60 * 1000
-/** The most bytes that all documents have together. */
+/** For all documents together. */
 export const MOST_BYTES = 200_000_000
-/** The most bytes that one document can have. */
 export const MOST_OF_ONE = 50_000_000
 
-/** What a list shows of a document. */
+/** What a list shows of a document. It is stored as it is, so the property names must stay. */
 export interface KeptInfo {
   readonly id: string
-  /** The address of its page, from the root of the site on. */
+  /** The URL of its page, relative to the root of the site. */
   readonly href: string
   readonly title: string
   /** What is in it, in a few words. */
@@ -27,9 +29,9 @@ export interface KeptDocument {
   readonly content: unknown
 }
 
-/** Where documents are kept. Each function rejects where that is not possible. */
+/** The storage backend. Each function rejects if it fails. */
 export interface Shelf {
-  /** What is there. It may come from another release, so nothing is certain about it but the id. */
+  /** The stored metadata. It may come from another release, so only the id can be relied on. */
   list(): Promise<readonly { readonly id: string }[]>
   /** The content, as it was written. */
   read(id: string): Promise<unknown>
@@ -38,13 +40,13 @@ export interface Shelf {
   remove(ids: readonly string[]): Promise<void>
 }
 
-/** The kept documents. If the browser does not store any, the list is empty, and nothing rejects. */
+/** If the browser has no storage, the list is empty and nothing rejects. */
 export interface KeptDocuments {
   /** All documents, the newest first. */
   list(): Promise<readonly KeptInfo[]>
-  /** A document; undefined if it is not kept. */
+  /** Undefined if it is not stored. */
   read(id: string): Promise<KeptDocument | undefined>
-  /** Keeps a document in place of the one with its id. Says whether that was possible; if not, neither is there. */
+  /** Replaces the document with the same id. Resolves to false if that fails; the old one is then removed too. */
   write(info: KeptInfo, content: unknown): Promise<boolean>
   remove(ids: readonly string[]): Promise<void>
 }
@@ -81,7 +83,7 @@ export function createKeptDocuments(shelf: Shelf): KeptDocuments {
         (await put()
           .catch(makeRoom)
           .catch(() => false))
-      // What is there otherwise is older than what the page shows.
+      // A stored copy would be older than what the page shows.
       if (!isKept) await remove([info.id])
       await list()
       return isKept
@@ -89,7 +91,7 @@ export function createKeptDocuments(shelf: Shelf): KeptDocuments {
   }
 }
 
-/** The documents to keep, the newest first, and the ids of those that are too old, too much or not readable. */
+/** The documents to retain, newest first, and the ids of those that are expired, over the size limit or unreadable. */
 export function sortOut(
   found: readonly { readonly id: string }[],
   now: number,

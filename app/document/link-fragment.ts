@@ -1,21 +1,22 @@
 /**
- * The edited bytes of a page as the fragment of its address: `1.` and, as base64url, a raw deflate stream of blocks, one for
- * each edited side (a byte for the side, 0 request and 1 response; an int32 length; the frame), then the CRC-32C of the
- * unpacked blocks. A link with a checksum begins with an empty deflate block. Readers from before the checksum skip that
- * block and what follows the stream, so they open these links too; links without the block have no checksum.
+ * The edited bytes of a page as the fragment of its URL: `1.` and, as base64url, a raw deflate stream of blocks, one
+ * for each edited side (a byte for the side, 0 request and 1 response; an int32 length; the frame), then the CRC-32C of
+ * the decompressed blocks. A link with a checksum begins with an empty deflate block. Releases from before the checksum
+ * skip that block and what follows the stream, so they open these links too; links without the block have no checksum.
  *
- * The checksum does not cover the path and the query. People change those by hand, and each part of them is checked when
+ * The checksum does not cover the path and the query. People change those by hand, and each part of them is checked
+ * when
  * it is used.
  */
 import { deflateRaw, Inflate } from 'pako'
 import { base64Decode, base64UrlEncode, crc32c, SIDES, type Side } from '../../codec/index.ts'
 
-/** The most bytes that a link carries, inflated. */
+/** The limit for the decompressed content of a link. */
 export const LINK_LIMIT = 1 << 20
 
 /**
- * The most bytes that the address of the page has. The browser takes 100 ms and more for each change of an address of a
- * megabyte, also when the page is only scrolled.
+ * The limit for content in the page's own URL. With a URL of a megabyte, each history update takes the browser 100 ms
+ * or more, even if the page was only scrolled.
  */
 export const ADDRESS_LIMIT = 64 << 10
 
@@ -53,7 +54,7 @@ export function encodeFragment(sides: EditedSides, limit = LINK_LIMIT): string |
   return `${FORMAT}.${base64UrlEncode(packed)}`
 }
 
-/** The bytes in a fragment, or a sentence that says why there are none. */
+/** The frames in a fragment, or an error message. */
 export function decodeFragment(fragment: string): EditedSides | string {
   const dot = fragment.indexOf('.')
   const format = dot < 0 ? '' : fragment.slice(0, dot)

@@ -7,14 +7,14 @@ import { decompressInWorker } from '../workers/run-job.ts'
 /** The content of a compressed row, as rows over bytes of its own. */
 export interface OpenedRow {
   readonly path: string
-  /** Null until it is there; while it is opened again, that of the bytes before. */
+  /** Null until it is decompressed. During a refresh after an edit, it is the previous content. */
   readonly layout: Layout | null
   readonly opening: boolean
   /** Why it could not be opened, as a sentence. */
   readonly failed: string | null
-  /** The most bytes that may come out, where it is not the codec's own limit. */
+  /** The limit for the decompressed size, in place of the codec's default. */
   readonly limit?: number | undefined
-  /** Whether it was opened because it is small, not because somebody asked. */
+  /** Whether it was opened because it is small, rather than by the user. */
   readonly isAutomatic?: boolean
 }
 
@@ -30,17 +30,17 @@ export interface RowOpener {
   readonly openSmall: () => Promise<void>
   /** Closes it, also while it is being opened. */
   readonly close: (path: string) => void
-  /** Opens the rows again, because the bytes have changed. Closes rows that are no longer compressed. */
+  /** Decompresses the open rows again after the bytes have changed. Closes rows that are no longer compressed. */
   readonly follow: () => void
   /** Resolves when nothing is being opened. */
   readonly settled: () => Promise<void>
 }
 
-/** From these sizes on, compressed and decompressed, a worker does the work: smaller content takes under 50 ms. */
+/** From these sizes on, a worker decompresses. Smaller content takes under 50 ms. */
 const WORKER_FROM = 256 * 1024
 const WORKER_FROM_CONTENT = 4 * 1024 * 1024
 
-/** What opens by itself in one document. Every edit decompresses it again. */
+/** Limits for the rows that open automatically in one document. Every edit decompresses them again. */
 const MAX_AUTOMATIC = { rows: 200, compressedBytes: 512 * 1024, contentBytes: 32 * 1024 * 1024 }
 
 function findSmallRows(layout: Layout): string[] {
@@ -63,10 +63,10 @@ export const linkedRows = (opened: readonly OpenedRow[], selected = ''): OpenedR
 
 export const isOverLimit = ({ problems }: Layout): boolean => problems.some(({ code }) => code === 'stream-over-limit')
 
-/** Keeps `opened` in the store of a document. */
+/** Maintains `opened` in the store of a document. */
 export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpener {
   const running = new Map<string, { readonly stop: AbortController; readonly done: Promise<void> }>()
-  /** Rows that do not open by themselves again. */
+  /** Rows that must not open automatically again. */
   const declined = new Set<string>()
   const put = (opened: readonly OpenedRow[]): void => store.setState({ opened } as Partial<T>)
   const find = (path: string): OpenedRow | undefined => store.getState().opened.find((row) => row.path === path)
@@ -146,7 +146,7 @@ export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpe
   }
 }
 
-/** Decompresses small content at once and leaves the rest, also what turns out to be large, to a worker. */
+/** Decompresses small content on the main thread. The rest, and whatever turns out to be large, goes to a worker. */
 const hereOrInWorker =
   (signal: AbortSignal): Decompress =>
   async (codec, bytes, options) => {

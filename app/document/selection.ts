@@ -6,7 +6,7 @@ import type { Range } from '../../codec/index.ts'
 /** Which part of the page made the selection; a part does not scroll for a selection of its own. */
 export type SelectionSource = 'grid' | 'tree' | 'fields' | 'schema' | 'link' | 'inspector'
 
-/** A row of a document. Paths outlive edits, rows do not. */
+/** Identifies a node of a document. Paths survive edits; row numbers do not. */
 export interface NodePlace {
   /** The id of the document. */
   readonly document: string
@@ -16,9 +16,9 @@ export interface NodePlace {
 export interface Selection extends NodePlace {
   /** The part of the page that it was made in. */
   readonly from: SelectionSource
-  /** Whether the keyboard goes on in the tree row of the selection (Enter in the grid). */
+  /** Whether the focus moves to the tree row of the selection (Enter in the grid). */
   readonly focusTree: boolean
-  /** Why this was selected although nobody did, as a sentence. */
+  /** If the page selected this by itself: the reason, as a sentence. */
   readonly note?: string
 }
 
@@ -29,7 +29,7 @@ export interface SelectedBytes extends Range, Pick<NodePlace, 'document'> {
 }
 
 export interface SelectionState {
-  /** The selected row, or null; a new object at every select, so that asking again scrolls again. */
+  /** A new object for every `select`, so that selecting the same row again scrolls to it again. */
   readonly selected: Selection | null
   /** The bytes that are selected in a grid, where these are not simply those of the selected row. */
   readonly range: SelectedBytes | null
@@ -39,11 +39,9 @@ export interface SelectionState {
   readonly select: (document: string, path: string, from: SelectionSource, focusTree?: boolean, note?: string) => void
   /** Marks the row under the pointer; `null` when the pointer leaves `document`. */
   readonly hover: (document: string, path: string | null) => void
-  /** Selects nothing. */
   readonly clear: () => void
 }
 
-/** A selection store with nothing selected. */
 export const createSelectionStore = () =>
   createStore<SelectionState>()((set, get) => ({
     selected: null,

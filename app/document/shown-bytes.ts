@@ -1,4 +1,4 @@
-/** Which bytes the components around draw: those of a document, or the content of one of its compressed rows. */
+/** A React context for the bytes being displayed: those of a document, or the content of one of its compressed rows. */
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import type { Layout, Range, ResolvedField } from '../../codec/index.ts'
@@ -44,10 +44,9 @@ export interface RowStep {
 
 const Context = createContext<ShownBytes | null>(null)
 
-/** Lets what is inside draw from these bytes. */
 export const ShownBytesProvider = Context.Provider
 
-/** The bytes around the calling component. */
+/** The bytes of the nearest provider. */
 export function useShownBytes(): ShownBytes {
   const shown = useContext(Context)
   if (shown === null) throw new Error('This component draws bytes and has to be inside a ShownBytesProvider')
@@ -57,18 +56,17 @@ export function useShownBytes(): ShownBytes {
 /** A part of a document's state; the component renders again when that part changes. */
 export const useDocument = <T>({ store }: ByteDocument, pick: (state: DocumentState) => T): T => useStore(store, pick)
 
-/** The rows of the bytes around, where those of a compressed row are there already. */
+/** The layout of the compressed row `row` once it is decompressed; otherwise that of the document. */
 export function layoutShown({ layout, opened }: DocumentState, row: string | undefined): Layout {
   return opened.find(({ path }) => path === row)?.layout ?? layout
 }
 
-/** The rows to draw. */
 export function useShownLayout(): Layout {
   const { document, row } = useShownBytes()
   return useDocument(document, (state) => layoutShown(state, row))
 }
 
-/** The document's own rows, or those of the opened row that has the path. */
+/** The layout that has `path`: the document's own, or that of an opened row. */
 export function layoutWith({ layout, opened }: DocumentState, path: string): Layout {
   if (layout.row(path) >= 0) return layout
   return opened.find((row) => (row.layout?.row(path) ?? -1) >= 0)?.layout ?? layout

@@ -1,4 +1,4 @@
-/** What a document is made from: bytes, how they are read, and the formats that somebody chose for bytes inside. */
+/** What a document is made from: bytes, how they are decoded, and the formats that the user chose for nested bytes. */
 import {
   decodeAs,
   KnownSecrets,
@@ -16,7 +16,10 @@ export type Formats = ReadonlyMap<string, string>
 
 export const NO_FORMATS: Formats = new Map()
 
-/** What a frame's secrets are known by: the topic in the folder name of a log segment, and the secrets of earlier frames. */
+/**
+ * The formats that identify a frame's secrets: the topic in the folder name of a log segment, and secrets repeated from
+ * earlier frames.
+ */
 export function formatsOf({
   spec,
   echoes = [],
@@ -29,7 +32,7 @@ export function formatsOf({
   return formats.size === 0 ? NO_FORMATS : formats
 }
 
-/** A broker's response to these bytes, whose secrets it can repeat. */
+/** The source for a broker's response to `request`, whose secrets the response can repeat. */
 export function sourceOfResponse(request: Uint8Array, { bytes, spec }: Omit<Source, 'formats'>): Source {
   const secrets = new KnownSecrets()
   secrets.learn(decodeAs(request, { format: 'size+header+body', side: 'request' }))
@@ -37,18 +40,18 @@ export function sourceOfResponse(request: Uint8Array, { bytes, spec }: Omit<Sour
   return { bytes, spec, formats: formatsOf({ spec, echoes }) }
 }
 
-/** All that has to be kept of a document to show it again. */
+/** Everything that is needed to show a document again. */
 export interface Source {
   readonly bytes: Uint8Array
-  /** How the bytes are read. */
+  /** How the bytes are decoded. */
   readonly spec: FrameSpec
   readonly formats: Formats
 }
 
-/** Every keystroke lays them out again. */
+/** Limited because every keystroke decodes them again. */
 const MAX_VALUE_ROWS = 2 ** 20
 
-/** The rows over the bytes of a source, with its nested formats, keys and values open. */
+/** Decodes a source, including its nested formats and its record keys and values. */
 export function layoutOf(
   { bytes, spec, formats }: Source,
   topicNames?: ReadonlyMap<string, string>,

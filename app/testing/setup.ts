@@ -10,7 +10,10 @@ configure({ asyncUtilTimeout: Number(process.env['TEST_WAIT_MS'] ?? 60_000) })
 const InThreadWorker = Worker as new (url: URL, options?: WorkerOptions) => Worker & { _vw_messageQueue: unknown }
 let previousStart: Promise<unknown> = Promise.resolve()
 
-/** Starts after the one before it. Two that load a module at the same time share one run of it, and the second stays deaf. */
+/**
+ * Starts after the previous one. Two that load a module at the same time share one run of it, and the second gets no
+ * messages.
+ */
 class QueuedWorker {
   // Keeps the plugin from replacing this class.
   static readonly __VITEST_WEB_WORKER__ = true

@@ -1,10 +1,10 @@
-/** What is different in an API at a version from the one before, in a sentence a side. */
+/** Describes how a version of an API differs from the previous one, in a sentence for each side. */
 import { changesBetween, getMessage, type ApiInfo, type Change } from '../../codec/index.ts'
 
 /** Names of one kind of change that are listed before the rest is only counted. */
 const MOST_NAMED = 3
 
-/** What each kind of change is called before the names of the fields, and after them. */
+/** The text before and after the field names, for each kind of change. */
 const KINDS: Readonly<Record<Change['kind'], readonly [before: string, after: string]>> = {
   flexible: ['compact lengths and tagged fields (flexible)', ''],
   'not-flexible': ['no longer flexible', ''],
@@ -28,7 +28,7 @@ export function changeWords(api: ApiInfo, version: number): string[] {
   return [request && `Request: ${request}`, response && `Response: ${response}`].filter((words) => words !== '')
 }
 
-/** Names of one kind of change that the short form lists, unless they have more letters than a phone has room for. */
+/** How many names of one kind the short form lists: only one if together they are too long for a phone. */
 const FEW = 2
 const LETTERS = 28
 

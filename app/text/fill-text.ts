@@ -1,4 +1,4 @@
-/** Puts values of a frame into the sentences about it, so that no sentence can say something else than its bytes. */
+/** Inserts values of a frame into the sentences about it, so that a sentence cannot contradict the bytes. */
 import { hexDigits, hexEncode, type Layout, valueWords } from '../../codec/index.ts'
 
 /** `{body.TopicData[0].Name}`, `{body.Topics:word}`: a path, and how its value is written. */

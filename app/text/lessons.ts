@@ -1,7 +1,7 @@
 /** The chapters behind the illustrated connection, and the APIs that each helps to understand. */
 
 export interface LessonInfo {
-  /** Names it in addresses. */
+  /** Its name in URLs. */
   readonly id: string
   readonly title: string
   /** What one can see there, in a sentence. */

@@ -1,4 +1,4 @@
-/** Ranges of versions in words. */
+/** Formats ranges of versions. */
 import type { VersionRange } from '../../codec/index.ts'
 
 /** `0 to 13`, `2`, or `none`. */

@@ -1,6 +1,6 @@
-/** What other protocols are called. */
+/** Names other protocols. */
 import { formatForeign, type Foreign } from '../../codec/index.ts'
 
-/** The first sentence on bytes that are another protocol's: what they are. */
+/** What bytes of another protocol are, taken from the first sentence of their diagnosis. */
 export const foreignWords = (foreign: Foreign): string =>
   /it is (.+?)(?: \(|\.( |$))/.exec(formatForeign(foreign))?.[1] ?? 'not Kafka'

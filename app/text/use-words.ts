@@ -7,7 +7,7 @@ import { loadCode } from '../ui/load-code.ts'
 
 const store = createStore<{ readonly words: Words | null }>()(() => ({ words: null }))
 
-/** Loads the words; from then on every component has them. */
+/** Loads the descriptions and shares them with every component. */
 async function fetchWords(): Promise<Words> {
   const words = await loadWords()
   if (words !== store.getState().words) store.setState({ words })
@@ -20,8 +20,8 @@ export type PageWords = Record<string, string | undefined>
 let pageWords: Words | null = null
 
 /**
- * Provides them until all words have arrived, so that the first render equals the HTML. The build passes `source`, and
- * `texts` then collects what the page looks up.
+ * Provides them until all descriptions have loaded, so that the first render equals the HTML. The build passes
+ * `source`, and `texts` then collects what the page looks up.
  */
 export function providePageWords(texts: PageWords | null, source?: Words): void {
   const find = (key: string, text: string | undefined): string | undefined => (texts![key] ??= text)
@@ -35,7 +35,7 @@ export function providePageWords(texts: PageWords | null, source?: Words): void 
 /** What an API is for, in one line. */
 export const useSummary = ({ apiKey }: ApiInfo): string | undefined => useWords()?.api(apiKey).summary
 
-/** The words. Until they have arrived, only those of the prerendered page, or null. */
+/** All descriptions. Until they have loaded: only those of the prerendered page, or null. */
 export function useWords(): Words | null {
   useEffect(() => void loadCode(fetchWords), [])
   return useStore(store, ({ words }) => words) ?? pageWords

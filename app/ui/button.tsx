@@ -1,16 +1,16 @@
-/** The two kinds of buttons: with words, and with an icon whose name screen readers read. */
+/** The two kinds of buttons: with a text label, and with an icon that has an accessible name. */
 import { useState, type ButtonHTMLAttributes, type Ref } from 'react'
 import { Icon, type IconName } from './icons.tsx'
 import './button.css'
 
 interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   readonly icon?: IconName
-  /** `quiet` has no border, `line` has one, `solid` is the one that matters most in its dialog. */
+  /** `quiet` has no border, `line` has one, `solid` is the primary action of its dialog. */
   readonly look?: 'quiet' | 'line' | 'solid'
   readonly ref?: Ref<HTMLButtonElement>
 }
 
-/** A button with words, and an icon before them if there is one. */
+/** A button with a text label and an optional icon before it. */
 export function Button({ icon, look = 'quiet', className = '', children, ...rest }: ButtonProps) {
   return (
     <button type="button" className={`button button-${look} ${className}`} {...rest}>
@@ -22,12 +22,14 @@ export function Button({ icon, look = 'quiet', className = '', children, ...rest
 
 interface IconButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   readonly icon: IconName
-  /** What the button does, in words. */
+  /** The accessible name and tooltip. */
   readonly label: string
   readonly ref?: Ref<HTMLButtonElement>
 }
 
-/** A square button with only an icon. If it can do nothing more, it keeps the focus until that goes elsewhere. */
+/**
+ * A square button with only an icon. If it is disabled while focused, it keeps the focus until that moves elsewhere.
+ */
 export function IconButton({ icon, label, className = '', disabled = false, onClick, ...rest }: IconButtonProps) {
   const [focused, setFocused] = useState(false)
   return (

@@ -1,4 +1,4 @@
-/** A command or an address with a button that copies it. */
+/** A command or a URL with a button that copies it. */
 import { visibleText } from '../../codec/index.ts'
 import { Button } from './button.tsx'
 import { copyAndSay } from './copy-text.ts'

@@ -1,13 +1,13 @@
-/** Writes text to the clipboard; uses the old function if the browser refuses the new one. */
+/** Writes text to the clipboard. Falls back to `execCommand` if the browser refuses the Clipboard API. */
 import { say, warn } from './messages.ts'
 
-/** Copies `text` and says so, or that it did not work; `what` begins the sentence, such as `The path`. */
+/** Copies `text` and shows a message with the outcome. `what` begins the sentence, such as `The path`. */
 export async function copyAndSay(what: string, text: string): Promise<void> {
   if (await copyText(text)) say(`${what} is copied`)
   else warn(`${what} is not copied: this browser does not let the page use the clipboard.`)
 }
 
-/** Copies `text` and tells whether it got there. */
+/** Resolves to whether `text` was copied. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text)

@@ -1,4 +1,6 @@
-/** A modal dialog with a title and a way out; import it from lazily loaded parts only, it brings Radix with it. */
+/**
+ * A modal dialog with a title and a close button. Import it only from lazily loaded parts, because it pulls in Radix.
+ */
 import { useState, type ReactNode } from 'react'
 import * as Radix from '@radix-ui/react-dialog'
 import { IconButton } from './button.tsx'
@@ -27,12 +29,12 @@ export function Dialog({ title, shape = 'box', onClose, children }: DialogProps)
           className={`dialog dialog-${shape}`}
           aria-describedby={undefined}
           onInteractOutside={(event) => {
-            // A message can be closed, and what it offers can be done, without leaving the dialog.
+            // A message can be closed, and its actions used, without closing the dialog.
             if ((event.detail.originalEvent.target as Element).closest('.message')) event.preventDefault()
           }}
           onCloseAutoFocus={(event) => {
             event.preventDefault()
-            // Unless it went on to something else, such as the heading of the page that the dialog led to.
+            // Unless the focus has moved on, such as to the heading of the page that the dialog led to.
             const isFree = document.activeElement === document.body
             if (isFree && opener instanceof HTMLElement) opener.focus({ preventScroll: true })
           }}

@@ -40,7 +40,7 @@ interface BrokenPageProps {
   readonly onAgain: () => void
 }
 
-/** Says what happened and how to go on, the way that loses least first. */
+/** Shows the error and the ways to continue, the least destructive first. */
 function BrokenPage({ error, home, onAgain }: BrokenPageProps) {
   return (
     <main id="main" className="broke">

@@ -1,4 +1,4 @@
-/** A button that lets the reader choose files. */
+/** A button that lets the user choose files. */
 import { useRef, type ReactNode } from 'react'
 import { Button } from './button.tsx'
 

@@ -1,4 +1,4 @@
-/** The page's own icons: strokes on a 16 by 16 field, decorative, since every control carries its name in words. */
+/** The page's own icons: strokes on a 16 by 16 grid. They are decorative, since every control has a text name. */
 import { memo } from 'react'
 
 const PATHS = {
@@ -38,7 +38,7 @@ export const Icon = memo(function Icon({ name, size = 16 }: { name: IconName; si
   )
 })
 
-/** The triangle of everything that folds; its owner turns it with `aria-expanded`. */
+/** The disclosure triangle. Its owner rotates it with `aria-expanded`. */
 export const Twist = memo(function Twist() {
   return (
     <svg className="twist" width="10" height="10" viewBox="0 0 8 8" aria-hidden="true">

@@ -1,9 +1,9 @@
-/** Keeps the keys that are pressed while the part of the page that they are meant for is not there yet. */
+/** Buffers keystrokes while the part of the page that they are meant for is loading, and then replays them. */
 import type { OldDocument } from './copy-text.ts'
 
 const KEYS = /^(.|Enter|Escape|Tab|Backspace|Delete|Insert|Home|End|Page.*|Arrow.*)$/
 
-/** Other keys are the browser's, or belong to the method by which a text is composed. */
+/** Other keys belong to the browser or to an input method. */
 const isForPage = ({ key, ctrlKey, metaKey }: KeyboardEvent): boolean =>
   ctrlKey || metaKey ? /^[adfz]$/i.test(key) : KEYS.test(key)
 
@@ -11,9 +11,8 @@ const waits = new Set<Promise<unknown>>()
 const keys: KeyboardEvent[] = []
 
 /**
- * Keeps the keys that are pressed until `ready` is settled, and before them `first`. Then they are pressed again, one after
- * the other, where the keyboard is by then. A press of the pointer forgets them, and so does a failure, and Escape where no
- * other key came before it.
+ * Buffers `first` and all further keystrokes until `ready` settles, and then replays them in order on the focused
+ * element. They are discarded on a pointer press, on a failure, and on an Escape that no other key precedes.
  */
 export function keepKeys(ready: Promise<unknown>, first?: KeyboardEvent): void {
   if (first && !isForPage(first)) return
@@ -40,7 +39,7 @@ function keep(event: KeyboardEvent): void {
   }
 }
 
-/** Leaves the keys to the page again. */
+/** Discards the buffer and stops buffering. */
 export function forgetKeys(): void {
   waits.clear()
   keys.length = 0
@@ -48,7 +47,7 @@ export function forgetKeys(): void {
   removeEventListener('pointerdown', forgetKeys, true)
 }
 
-/** Presses the next key once the page has drawn what arrived, or what the key before has done. */
+/** Replays the next key once the page has rendered the loaded part, or the effect of the previous key. */
 function next(): void {
   setTimeout(() => {
     if (waits.size > 0) return
@@ -59,7 +58,7 @@ function next(): void {
   })
 }
 
-/** What a field of text does with keys that are not letters, and with letters and Ctrl. */
+/** The editing commands for Ctrl with a letter, and for keys that are not characters. */
 const COMMANDS: Readonly<Record<string, string>> = {
   a: 'selectAll',
   z: 'undo',
@@ -68,7 +67,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   Delete: 'forwardDelete',
 }
 
-/** A key that is pressed by a script does nothing by itself, so this does what the browser would do with it. */
+/** A synthetic key event has no default action, so this performs it. */
 function pressKey(key: KeyboardEvent): void {
   const focused = document.activeElement ?? document.body
   if (!focused.dispatchEvent(new KeyboardEvent('keydown', key))) return

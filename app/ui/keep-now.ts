@@ -1,19 +1,19 @@
-/** Writes at once what otherwise waits for a pause. */
+/** Flushes debounced writes. */
 
-/** Writes what waits. It starts before it returns; what cannot wait for a promise has to be done by then. */
+/** Writes what is pending. Work that cannot wait for a promise has to be done before it returns. */
 type Write = () => void | Promise<void>
 
 const writers = new Set<Write>()
 
-/** Calls `write` at each `keepNow` from now on. Returns the way to stop. */
+/** Calls `write` at each `flushWrites`. Returns a function that unsubscribes. */
 export function onKeepNow(write: Write): () => void {
   writers.add(write)
   return () => writers.delete(write)
 }
 
 /**
- * Writes all changes that are not written yet, to the address and to the browser's storage. Resolves, never rejects, when
- * the page can be loaded again without losing any of them, as far as the browser lets us keep them.
+ * Writes all pending changes to the URL and to browser storage. Never rejects. Once it resolves, a reload loses nothing
+ * that the browser lets us store.
  */
 export async function keepNow(): Promise<void> {
   await Promise.allSettled([...writers].map(async (write) => write()))

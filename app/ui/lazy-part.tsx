@@ -1,18 +1,18 @@
-/** Parts of the page whose code is loaded when they are first drawn, and what is in their place when that fails. */
+/** Parts of the page whose code is loaded on first render, and what replaces them if that fails. */
 import { use, useEffect, useState, useTransition, type ComponentType, type ReactNode } from 'react'
 import { Button } from './button.tsx'
 import { adviceOn, loadCode, LoadFailure, tryToLoad } from './load-code.ts'
 import './lazy-part.css'
 
-/** A component that suspends until its code is there. */
+/** A component that suspends until its code has loaded. */
 export type LazyPart<P> = ComponentType<P> & {
   /** Loads the code ahead of the first use; resolves in any case. A failure shows when the part is drawn. */
   readonly preload: () => Promise<void>
 }
 
 /**
- * Where a failure is said: in the place of the part, inside what the function puts around the words; or, for dialogs and
- * menus, `away` in a message. `Awaited` is in the page until they are there, and closes them when that message is closed.
+ * Where a failure is shown: in place of the part, wrapped by the function; or, for dialogs and menus, `away` in a
+ * message. `Awaited` is mounted while those load, and cancels them when that message is closed.
  */
 type Place = 'away' | ((notice: ReactNode) => ReactNode)
 
@@ -35,7 +35,7 @@ export function lazyPart<P extends object>(
   let Part: ComponentType<P> | undefined
   let running: Promise<unknown> | undefined
 
-  /** Resolves to undefined, or to what went wrong. Places that are drawn at the same time share it. */
+  /** Resolves to undefined, or to the error. Instances that render at the same time share it. */
   const begin = (): Promise<unknown> =>
     (running ??= start().then(
       (loaded) => void (Part = loaded),
@@ -60,7 +60,7 @@ export function lazyPart<P extends object>(
     const [isTrying, startTrying] = useTransition()
     const failure = attempt && use(attempt)
     useEffect(() => {
-      // The next place that draws this part tries again.
+      // The next instance of this part tries again.
       if (failure !== undefined) forget()
     }, [failure])
     if (Part) return <Part {...props} />

@@ -1,24 +1,24 @@
 /**
- * Loads code and data that the page does not start with. What fails is tried again: when the reader says so, where they
- * asked for it, and otherwise by itself. Chromium asks the server at each `import()`; Firefox before 155 and Safari remember
- * a failure until the page is loaded again.
+ * Loads code and data that are not in the first script. A failed load is retried: on the user's request if they started
+ * it, otherwise automatically. Chromium fetches again at each `import()`; Firefox before 155 and Safari remember a
+ * failure until the page is reloaded.
  */
 import { forgetKeys } from './keep-keys.ts'
 import { keepNow } from './keep-now.ts'
 import { warn, type MessageAction } from './messages.ts'
 
-/** How long to wait before a part is tried again that the reader did not ask for, in milliseconds. Doubled each time. */
+/** The delay before an automatic retry. It doubles each time. */
 const PAUSE = 10_000
 const LONGEST_PAUSE = 300_000
 
-/** What browsers say of a script that they could not load, and Vite's code of a style sheet. */
+/** The errors of browsers for a script that failed to load, and Vite's for a style sheet. */
 const WORDS = /dynamically imported module|importing a module script|preload CSS/i
 
 type Site = 'away' | 'same' | 'newer'
 
 /** Code or data could not be loaded. */
 export class LoadFailure extends Error {
-  /** `site` says how the site is since then: no answer, the same release as this page, or a newer one. */
+  /** `site` is the state of the site after the failure: unreachable, the same release as this page, or a newer one. */
   constructor(readonly site?: Site) {
     super('A part of the page could not be loaded.')
   }
@@ -31,7 +31,7 @@ const isLoadFailure = (error: unknown): boolean =>
 export const workerError = ({ message }: Partial<ErrorEvent>): Error =>
   message ? new Error(message) : new LoadFailure()
 
-/** Loads once, and once more where the server answers after a failure. Rejects with a LoadFailure. */
+/** Loads, and retries once if the server still responds after a failure. Rejects with a LoadFailure. */
 export async function tryToLoad<T>(load: () => Promise<T>): Promise<T> {
   let site: Site | undefined
   for (;;) {
@@ -47,9 +47,9 @@ export async function tryToLoad<T>(load: () => Promise<T>): Promise<T> {
 }
 
 /**
- * Loads what is needed for something that the reader asked for; `what` begins the sentence that says that it failed, such as
- * `The search`. The reader can try again, and the promise then resolves after all. It rejects with the LoadFailure when they
- * close the message. Without `what` it goes on trying by itself, unless a newer release is what it takes.
+ * Loads what a user's action needs. `what` begins the error message, such as `The search`. If the user retries with
+ * success, the promise resolves after all; if they close the message, it rejects with the LoadFailure. Without `what`
+ * it retries automatically, unless the site has a newer release.
  */
 export async function loadCode<T>(load: () => Promise<T>, what?: string): Promise<T> {
   for (let tries = 1; ; tries++) {
@@ -71,12 +71,12 @@ const pause = (tries: number): Promise<void> =>
 
 const asked = new Map<string, Promise<void>>()
 
-/** Resolves when the reader wants to try again; asks once for all that needs the same part. */
+/** Resolves when the user chooses to retry. Callers that need the same part share one prompt. */
 function ask(what: string, failure: LoadFailure, tries: number): Promise<void> {
   const answer =
     asked.get(what) ??
     new Promise<void>((resolve, reject) => {
-      // The reader needs the keyboard to answer.
+      // The user needs the keyboard for the prompt.
       forgetKeys()
       const { text, actions } = adviceOn(what, failure, tries, resolve)
       warn(text, { actions, onClose: () => reject(failure) })
@@ -99,7 +99,7 @@ export function adviceOn(
   return { text: `${what} could not be loaded.`, actions: site === 'same' && tries > 1 ? [again, reload] : [again] }
 }
 
-/** Loads the page again, after everything that was edited is written. */
+/** Reloads the page after all edits are saved. */
 export async function reloadPage(): Promise<void> {
   await keepNow()
   location.reload()
@@ -107,7 +107,7 @@ export async function reloadPage(): Promise<void> {
 
 const SCRIPTS = /<script type="module"[^>]* src="[^"]*\/([^"]+)"/g
 
-/** Compares the first scripts of this page with those that the site begins with now. */
+/** Compares the entry scripts of this page with those that the site serves now. */
 async function siteNow(): Promise<Site> {
   try {
     const answer = await fetch(location.origin + location.pathname, {

@@ -1,8 +1,8 @@
-/** Small preferences kept in this browser, where it lets us. */
+/** Small preferences in localStorage, where the browser allows it. */
 
 const PREFIX = 'wirescope.'
 
-/** What was remembered under `key`, or null, also where storage is forbidden. */
+/** Null if nothing is stored under `key`, or if storage is forbidden. */
 export function recall(key: string): string | null {
   try {
     return localStorage.getItem(PREFIX + key)
@@ -11,7 +11,7 @@ export function recall(key: string): string | null {
   }
 }
 
-/** Remembers `text` under `key`; without storage the choice lasts until the page is closed. */
+/** Without storage, the choice lasts until the page is closed. */
 export function remember(key: string, text: string): void {
   try {
     localStorage.setItem(PREFIX + key, text)

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react'
 import { Icon, type IconName } from './icons.tsx'
 
-/** What the open menu gets too: it has the same button. */
+/** Also passed to the open menu, which renders the same button. */
 export interface MenuWords {
   /** The text on the button. May be empty if there is an icon. */
   readonly label: string

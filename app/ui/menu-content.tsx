@@ -27,7 +27,7 @@ export interface MenuItem {
   readonly groups?: readonly MenuGroup[] | undefined
   /** Whether `onSelect` moves the focus. It then runs once the menu has closed and returned the focus. */
   readonly movesFocus?: boolean | undefined
-  /** For a checkbox of which one changes several. */
+  /** For one of several checkboxes that are often changed together. */
   readonly staysOpen?: boolean | undefined
   readonly onSelect?: (() => void) | undefined
 }
@@ -38,7 +38,7 @@ export interface MenuGroup {
   readonly items: readonly MenuItem[]
 }
 
-/** What the items of a menu are done with: one of several. */
+/** A choice of what the menu's items apply to. */
 export interface MenuSubject {
   readonly title: string
   readonly value: string
@@ -73,7 +73,7 @@ export function MenuContent({ groups, subject, align = 'end', ...words }: MenuCo
                 key={option.value}
                 value={option.value}
                 className="menu-item"
-                // The menu stays open: this only says what the next item is done with.
+                // The menu stays open: this only chooses what the items apply to.
                 onSelect={(event) => event.preventDefault()}
               >
                 {option.label}
@@ -238,7 +238,7 @@ function Submenu({ item: { label, disabled = false }, groups, select }: ItemProp
   )
 }
 
-/** In the page only while the menu is open. */
+/** Mounted only while the menu is open. */
 function WhileOpen({ returnFocus }: { readonly returnFocus: (() => void) | undefined }) {
   useOverlay()
   // Radix returns the focus only after a timeout, and a key pressed until then would be lost.

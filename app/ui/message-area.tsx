@@ -1,11 +1,11 @@
-/** The place where the page says what happened, and the live region for readers of screens. */
+/** The area for messages, and the live region for screen readers. */
 import { useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { Button, IconButton } from './button.tsx'
 import { closeMessage, messageStore, type Message } from './messages.ts'
 import './message-area.css'
 
-/** How long a message stays, in milliseconds: time to notice it, and time to read each letter. */
+/** How long a message stays, in milliseconds: time to notice it, and time for each character. */
 const readingTime = (text: string): number => 3000 + 60 * text.length
 
 export function MessageArea() {
@@ -24,7 +24,7 @@ export function MessageArea() {
   )
 }
 
-/** Stays while the pointer or the keyboard is on it. */
+/** Stays while it is hovered or focused. */
 function ShownMessage({ message }: { readonly message: Message }) {
   const { id, text, isWarning, progress, actions, onClose } = message
   const [held, setHeld] = useState(false)

@@ -1,8 +1,8 @@
-/** What the page says about things that happened: to everybody, or only to readers of screens. */
+/** Messages about events: visible ones, and announcements for screen readers only. */
 import { createStore } from 'zustand/vanilla'
 import { visibleText } from '../../codec/index.ts'
 
-/** Something to do about a message; it closes the message. */
+/** A button of a message. It also closes the message. */
 export interface MessageAction {
   readonly label: string
   readonly run: () => void
@@ -21,25 +21,24 @@ export interface Message {
 }
 
 interface MessageState {
-  /** The last text for screen readers only, and how many there were, so that the same text counts twice. */
+  /** The last text for screen readers only, with a counter, so that a repeated text is announced again. */
   readonly announced: { readonly text: string; readonly turn: number }
   /** The open messages, the newest last; only that one is drawn. */
   readonly open: readonly Message[]
 }
 
-/** The messages of the page. */
 export const messageStore = createStore<MessageState>()(() => ({ announced: { text: '', turn: 0 }, open: [] }))
 
-/** Tells readers of screens about a change that everybody else sees. */
+/** Announces to screen readers a change that is otherwise only visible. */
 export function announce(text: string): void {
   const { turn } = messageStore.getState().announced
   messageStore.setState({ announced: { text: visibleText(text), turn: turn + 1 } })
 }
 
-/** Says to everybody that something was done; it leaves after the time that it takes to read. */
+/** Shows a confirmation, which disappears after its reading time. */
 export const say = (text: string): void => show({ text, isWarning: false, actions: [] })
 
-/** Says to everybody that something did not work, until it is closed. */
+/** Shows a warning, which stays until it is closed. */
 export const warn = (text: string, more?: Partial<Pick<Message, 'actions' | 'onClose'>>): void =>
   show({ text, isWarning: true, actions: [], ...more })
 
@@ -56,7 +55,7 @@ export function showProgress(text: string, cancel: () => void): { update: (share
 
 let shown = 0
 
-/** Adds a message. It takes the place of those that leave by themselves, and of a warning with the same text. */
+/** Adds a message. It replaces those that disappear by themselves, and a warning with the same text. */
 function show(message: Omit<Message, 'id'>): void {
   const text = visibleText(message.text)
   const kept = messageStore
@@ -65,6 +64,5 @@ function show(message: Omit<Message, 'id'>): void {
   messageStore.setState({ open: [...kept, { ...message, id: ++shown, text }] })
 }
 
-/** Takes a message away. */
 export const closeMessage = (id: number): void =>
   messageStore.setState(({ open }) => ({ open: open.filter((one) => one.id !== id) }))

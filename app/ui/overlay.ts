@@ -16,8 +16,8 @@ export function useOverlay(): void {
 }
 
 /**
- * In the page while a dialog or a menu is being loaded. Escape cancels it, and so does a press somewhere else, except on
- * `Try again` in a message.
+ * Mounted while a dialog or a menu is loading. Escape cancels it, and so does a press anywhere except on `Try again` in
+ * a message.
  */
 export function Awaited({ onLeave }: { readonly onLeave: () => void }) {
   useLayoutEffect(() => {

@@ -1,7 +1,6 @@
-/** Gives bytes to the reader as a file. */
+/** Saves bytes as a downloaded file. */
 import { say } from './messages.ts'
 
-/** Gives the browser a file to save. */
 export const save = (bytes: Uint8Array, name: string): void =>
   saveBlob(new Blob([new Uint8Array(bytes)], { type: 'application/octet-stream' }), name)
 

@@ -22,7 +22,7 @@ export function showRows(scroller: HTMLElement, top: number, bottom: number, cen
   )
 }
 
-/** Where a view of this height scrolls to from `from`. */
+/** The new scroll position of a view of this height that is now at `from`. */
 export function findScrollTop(from: number, height: number, top: number, bottom: number, centre = false): number {
   if (top >= from && bottom <= from + height) return from
   if (bottom - top > height) return top

@@ -1,7 +1,7 @@
-/** Where the focus goes when a part of the page is closed that had it. */
+/** Restores the focus when the part of the page that had it is closed. */
 import { useEffect } from 'react'
 
-/** When the calling component goes and takes the focus with it, the first element that fits `selector` gets it. */
+/** If the calling component unmounts with the focus, the first element that matches `selector` gets it. */
 export function useFocusAfter(selector: string): void {
   useEffect(
     () => () => {

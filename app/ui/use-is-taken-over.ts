@@ -1,4 +1,4 @@
-/** Whether React has taken over the HTML that the build wrote; the first render has to be the same as that HTML. */
+/** Whether React has hydrated the prerendered HTML. The first render has to equal that HTML. */
 import { useSyncExternalStore } from 'react'
 
 const never = () => () => undefined

@@ -8,7 +8,7 @@ export const LOW = '(max-height: 599px)'
 /** Windows that are too narrow for two frames side by side. */
 export const ONE_SIDE = '(max-width: 1023px)'
 
-/** Draws again when `query` begins or ceases to hold. */
+/** Renders again when `query` starts or stops matching. */
 export function useMedia(query: string): boolean {
   const subscribe = useCallback(
     (listener: () => void) => {

@@ -1,4 +1,4 @@
-/** Tells when an element gets another height. */
+/** Reports changes of an element's height. */
 import { useEffect, useEffectEvent, type RefObject } from 'react'
 
 /** Calls `onResize` after each change, but not for the first measurement. */

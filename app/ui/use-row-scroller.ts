@@ -1,22 +1,22 @@
 /**
- * Scrolls rows of one height, millions of them too. Browsers limit how high an element can be, so a very long list is drawn in
- * a shorter one: short ways scroll as usual, and a long way of the scroll bar jumps to the row that has this share of the list.
+ * Scrolls up to millions of rows of equal height. Browsers limit the height of an element, so a very long list is drawn
+ * in a shorter one: short distances scroll as usual, and a long drag of the scroll bar jumps to the proportional row.
  */
 import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState, type RefObject } from 'react'
 
 /** Firefox ends at 17.8 million pixels. */
 const MOST = 8_000_000
-/** After scrolling has ended, the bar goes where it belongs. In milliseconds. */
+/** This long after scrolling ends, the scroll bar moves to its proportional position. */
 const REST = 200
 
 interface RowScroller {
-  /** Of the element with all rows. */
+  /** The height of the element that holds all rows. */
   readonly height: number
-  /** How far rows are drawn from their own place. */
+  /** The offset in pixels between a row's nominal position and where it is drawn. */
   readonly shift: number
-  /** Brings a row into view by the least way, or into the middle if it is far. */
+  /** Scrolls a row into view by the shortest distance, or centres it if it is far away. */
   readonly show: (row: number, around?: number) => void
-  /** Goes so many rows further. */
+  /** Scrolls by a number of rows. */
   readonly moveBy: (rows: number) => void
 }
 
@@ -29,16 +29,16 @@ export function useRowScroller(
   const full = count * rowHeight
   const height = Math.min(full, MOST)
   const [shift, setShift] = useState(0)
-  /** What the browser would have to lay out the page for. */
+  /** Cached, because reading them from the element would force a layout. */
   const seen = useRef({ top: 0, shift: 0, height: 0 })
 
-  /** Draws the pixel `above` of the list at the top, where the bar is at `top`. */
+  /** Shows the list from its pixel `above`, with the scroll bar at `top`. */
   const place = useCallback((top: number, above: number): void => {
     seen.current.top = top
     seen.current.shift = top - above
     setShift(top - above)
   }, [])
-  /** Where the bar belongs for a pixel of the list, and the other way round. */
+  /** Convert between a pixel of the list and a position of the scroll bar. */
   const bar = (above: number): number =>
     full <= MOST ? above : Math.round((above / (full - seen.current.height)) * (height - seen.current.height))
   const pixel = (top: number): number =>

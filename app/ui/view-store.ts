@@ -1,4 +1,4 @@
-/** How the site looks to this reader: theme, what is folded, which dialog is open. Never part of a link. */
+/** The user's view settings: theme, folded groups, the open dialog. They are never part of a link. */
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import { recall, remember } from './local-memory.ts'
@@ -8,7 +8,7 @@ export type Theme = 'system' | 'light' | 'dark'
 export type DialogName = 'apis' | 'help' | 'paste' | 'schemas' | 'send' | 'share'
 
 export interface ViewState {
-  /** The reader's choice of colours; `system` follows the device. */
+  /** `system` follows the device. */
   readonly theme: Theme
   /** Whether the list of APIs is pinned beside the page, on screens wide enough for it. Undefined leaves it to the width. */
   readonly railOpen: boolean | undefined
@@ -35,12 +35,12 @@ export interface ViewState {
   readonly unfoldGroup: (id: string) => void
 }
 
-// The groups that most readers need are open.
+// The groups that most users need are open.
 const FOLDED_AT_FIRST = ['share-groups', 'streams-groups', 'transactions', 'security', 'quorum', 'telemetry', 'retired']
 
 const isTheme = (text: string | null): text is Theme => text === 'system' || text === 'light' || text === 'dark'
 
-/** Makes a view store. Its first state is the one of the HTML that the build wrote, its present one what this browser remembers. */
+/** The initial state matches the prerendered HTML. The browser's stored preferences are applied after it. */
 function createViewStore() {
   const store = createStore<ViewState>()((set, get) => ({
     theme: 'system',
@@ -96,5 +96,5 @@ function createViewStore() {
 /** The page's one view store. */
 export const viewStore = createViewStore()
 
-/** Draws from the view store; `select` picks what the component shows. */
+/** Subscribes a component to a part of the view store. */
 export const useView = <T>(select: (state: ViewState) => T): T => useStore(viewStore, select)

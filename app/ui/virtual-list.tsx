@@ -18,14 +18,14 @@ import { useRowScroller } from './use-row-scroller.ts'
 interface VirtualListProps extends Omit<ComponentProps<'div'>, 'children' | 'ref' | 'onKeyDown'> {
   readonly count: number
   readonly rowHeight: number
-  /** How many rows have come above those in view, less those that were dropped there. */
+  /** Rows inserted above the view, less those removed there. */
   readonly moved: number
   readonly isLive: boolean
   /** Identifies the selected row. */
   readonly selected: number | null
-  /** A row to bring into view, with so many rows around it; a new object each time. */
+  /** A row to scroll into view, with `around` rows of context; a new object each time. */
   readonly wanted: { readonly row: number; readonly around?: number } | null
-  /** With another one, the list begins at its top. */
+  /** When it changes, the list scrolls to its top. */
   readonly filter: string
   /** `first` and `visible` are in rows, with fractions. */
   readonly onView: (first: number, visible: number, isFollowing: boolean) => void
@@ -34,7 +34,7 @@ interface VirtualListProps extends Omit<ComponentProps<'div'>, 'children' | 'ref
   readonly head?: ReactNode
   /** The rows in view. `topOf` gives the position of a row in pixels. */
   readonly children: (topOf: (row: number) => number) => ReactNode
-  /** After the list: how many rows came since it stopped following, and the way to them. */
+  /** Rendered after the list: how many rows have arrived since it stopped following, and a way to jump to them. */
   readonly NewRows?: ComponentType<{ readonly count: number; readonly onFollow: () => void }>
 }
 

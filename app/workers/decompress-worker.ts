@@ -14,7 +14,7 @@ const PART_BYTES = 16 << 20
 const NO_ROOM =
   'The decompressed file does not fit in the browser’s memory. Decompress it first, or use wirescope frames.'
 
-/** Tells the page which share of the file is done. */
+/** Reports the share of the file that is done. */
 const report = wrap<(share: number) => void>(self as Endpoint)
 
 const batch: Decompress = async (codec, bytes, options) => {

@@ -1,4 +1,4 @@
-/** The work behind pasting: an input to frames, and the diagnosis of a frame. The worker loads it, and an embed. */
+/** Finds the frames in an input, and diagnoses a frame. It runs in the paste worker, and directly in an embed. */
 import {
   formatNumber,
   countSkippedLines,
@@ -32,10 +32,10 @@ import {
   type ToldDiagnosis,
 } from './paste-types.ts'
 
-/** How many specs that fit are offered. */
+/** The number of matching specs that are offered. */
 const MOST_CANDIDATES = 12
 
-/** Reads text or binary data; `step` is called with what is being done. */
+/** Reads text or binary data. `step` receives progress messages. */
 export async function readText(
   input: string | Uint8Array,
   form: InputForm | undefined,
@@ -75,7 +75,7 @@ export async function readText(
   }
 }
 
-/** All bytes of a text, in any form. Rejects with a sentence about a text without bytes. */
+/** All bytes of a text, in any form. Rejects with an error message if it has none. */
 export async function readBytes(text: string): Promise<Uint8Array> {
   const { input: answer, frames } = await findFrames(text)
   if (isInputProblem(answer)) throw new Error(formatInputProblem(answer))
@@ -88,7 +88,10 @@ export async function readBytes(text: string): Promise<Uint8Array> {
   )
 }
 
-/** The frame as it can be sent to the page: without rows, and with bytes of its own, since a view takes its whole chunk along. */
+/**
+ * The frame as it is sent to the page: without its layout, and with a copy of its bytes, since a view would clone its
+ * whole chunk.
+ */
 function asMessage(found: FrameWithRows): FoundFrame {
   const { layout: _, ...frame } = found
   return {
@@ -112,14 +115,14 @@ function listRegions({ layout, foreign }: FrameWithRows): FoundFrame['regions'] 
   return runs
 }
 
-/** How a frame was read. What a broken request says of itself is a better name for it than none. */
+/** How a frame was decoded. Even for a malformed request, the API and version in its header are better than none. */
 export function namedSpec({ spec, layout: { subject } }: FrameWithRows): FrameSpec {
   const { apiKey, version } = subject
   if (spec.side !== 'request') return spec
   return { ...spec, ...(apiKey !== undefined && { apiKey }), ...(version !== undefined && { version }) }
 }
 
-/** What is wrong with a frame. The rows stay here: the page makes its own. */
+/** The layout stays in the worker; the page decodes its own. */
 export function diagnoseFrame(
   bytes: Uint8Array,
   spec: Partial<FrameSpec>,

@@ -1,4 +1,4 @@
-/** What the worker is asked and answers: an input, the frames in it, and diagnoses. */
+/** The results of the paste worker: an input, the frames in it, and diagnoses. */
 import type {
   Diagnosis,
   FoundFrame as FrameWithRows,
@@ -20,11 +20,11 @@ export interface KnownTopics {
   /** By topic id. */
   readonly names: ReadonlyMap<string, string>
   readonly partitionCounts: ReadonlyMap<string, number>
-  /** Of a segment. */
+  /** Only for a log segment. */
   readonly partition?: number | undefined
 }
 
-/** A frame as the worker found it; its rows stay there. */
+/** A frame as the worker found it, without its layout. */
 export type FoundFrame = Omit<FrameWithRows, 'layout'> & {
   readonly topics?: KnownTopics
   /** Its bytes as runs of one region, if its text is short enough to be coloured. */
@@ -40,7 +40,7 @@ export interface RecognisedInput extends Omit<ParsedInput, 'chunks'> {
   readonly chunks: readonly Omit<InputChunk, 'bytes'>[]
 }
 
-/** All that came out of an input. */
+/** Everything that was found in an input. */
 export interface ReadText {
   readonly answer: RecognisedInput | InputProblem
   readonly frames: readonly FoundFrame[]
@@ -52,12 +52,12 @@ export interface ReadText {
   readonly hasSecrets: boolean
 }
 
-/** A diagnosis without its layout, which stays where it was made. */
+/** A diagnosis without its layout, which stays in the worker. */
 export type ToldDiagnosis = Omit<Diagnosis, 'layout'> & { readonly finding?: Finding | undefined }
 
-/** The root cause or the first warning, worded by the worker so that the page starts without those texts. */
+/** The root cause or the first warning. The worker formats it, so that the first script does not need those texts. */
 export interface Finding {
-  /** A few words; undefined if it is a problem of the layout, which the page words. */
+  /** A few words; undefined for a problem of the layout, whose title the page supplies. */
   readonly title: string | undefined
   readonly text: string
   readonly remedy?: string | undefined

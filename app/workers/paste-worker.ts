@@ -1,4 +1,4 @@
-/** Reads pasted text and diagnoses frames away from the page, so that neither holds it up. */
+/** Reads pasted text and diagnoses frames in a worker, so that neither blocks the page. */
 import { expose, wrap, type Endpoint } from 'comlink'
 import type { InputForm, SchemaSources } from '../../codec/index.ts'
 import { diagnoseFrame, readBytes, readText } from './engine.ts'

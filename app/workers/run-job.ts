@@ -7,7 +7,7 @@ import type { ReadText, ToldDiagnosis } from './paste-types.ts'
 import type { PasteApi } from './paste-worker.ts'
 import { WorkerClient } from './worker-client.ts'
 
-/** Workers that have finished a job, and take the next one without starting anew. */
+/** Workers that have finished a job, and are reused for the next one. */
 let idle: WorkerClient<PasteApi, string>[] = []
 const MAX_IDLE = 2
 
@@ -71,11 +71,11 @@ export const decompressFileInWorker = (
     return client.call((api) => api.file(file), signal).finally(() => client.close())
   }, 'The decompressor')
 
-/** As the codec's own decompress. */
+/** Has the same interface as the codec's `decompress`. */
 export const decompressInWorker =
   (signal: AbortSignal): Decompress =>
   (codec, bytes, options) => {
     const client = startDecompressor()
-    // A view would take its whole buffer along.
+    // A view would clone its whole buffer.
     return client.call((api) => api.batch(codec, bytes.slice(), options), signal).finally(() => client.close())
   }

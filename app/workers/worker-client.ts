@@ -5,7 +5,7 @@ import { workerError } from '../ui/load-code.ts'
 /** The worker was closed before it had finished. */
 export class Stopped extends Error {}
 
-/** `Api` is what the worker exposes, and `Update` what it sends unasked through `wrap(self)`. */
+/** `Api` is what the worker exposes, and `Update` what it pushes through `wrap(self)`. */
 export class WorkerClient<Api, Update = never> {
   onUpdate: ((update: Update) => void) | undefined
   readonly #worker: Worker

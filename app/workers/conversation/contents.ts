@@ -1,4 +1,7 @@
-/** Adds to the analysis what only the page's list needs: closes, marks, and facts of visible rows ahead of the search. */
+/**
+ * Adds to the analysis what only the page's list needs: closed connections, minimap marks, and the facts of visible
+ * rows that the search has not reached yet.
+ */
 import {
   ConversationAnalysis,
   ConversationNotes,
@@ -19,11 +22,11 @@ import { MARKS } from './types.ts'
 
 /** Larger frames are not read ahead of the search. */
 const MAX_EARLY_BYTES = 1 << 18
-/** Exchanges whose early facts are kept. */
+/** Exchanges whose preview is cached. */
 export const MOST_SEEN = 5000
 
 interface Seen {
-  /** The other frame, which can come later. */
+  /** The other frame of the exchange, which can arrive later. */
   readonly partner: number
   readonly facts: readonly FrameFacts[]
 }
@@ -34,7 +37,7 @@ export class Contents extends ConversationAnalysis {
   readonly topics = topicIndexOf(this.list)
   readonly records = new RecordReader({ topics: this.topics })
   readonly #stored: StoredConversation
-  /** For what somebody looks at before the search comes to it. */
+  /** Reads the rows in view before the search reaches them. */
   readonly #early: ConversationNotes
   readonly #seen = new Map<number, Seen>()
 
@@ -66,7 +69,7 @@ export class Contents extends ConversationAnalysis {
     return first < this.searched ? exchange : { ...exchange, facts: () => this.#seen.get(first)?.facts ?? [] }
   }
 
-  /** The mark of an exchange in the map of the list. */
+  /** The minimap mark of an exchange, as an index into `MINIMAP_MARKS`. */
   markOf(first: number): number {
     const { response } = sidesOf(this.list, first)
     if (response >= 0 && this.list.isComplete(response) && (this.factsOf(response)?.errors.length ?? 0) === 0) return 0
@@ -74,7 +77,7 @@ export class Contents extends ConversationAnalysis {
     return MARKS.indexOf(hasFailed(exchange) ? 'error' : lacksResponse(exchange) ? 'unanswered' : 'none')
   }
 
-  /** Whether the exchange was looked at with all frames that it has now. */
+  /** Whether the facts of the exchange are known, for all frames that it has now. */
   isSeen(first: number): boolean {
     return first < this.searched || this.#seen.get(first)?.partner === this.list.partner(first)
   }

@@ -1,6 +1,14 @@
 /**
- * A conversation in files or in live traffic, read for the page. Rows, filters and single exchanges can be asked for at any
- * time. The worker runs it; it needs nothing of a browser but files and streams.
+ * Reads a conversation from files, a paste or live traffic, and serves the page's requests for rows, filters and single
+ * exchanges, at any time. It runs in the worker, but needs nothing of a browser except files and streams.
+ *
+ *   FileLoader or LiveLoader -> StoredConversation -> ListAnalysis -> ShownList -> overview, records, sequence
+ *   (brings in the frames)      (index of frames)     (their facts)   (filter)     (one job for each tab)
+ *
+ * Files take two passes: `reading` lists the frames, then `searching` decodes their contents. Live traffic does both
+ * for each frame as it arrives. All work runs in time slices, so that calls from the page get through in between.
+ * Every part reports to `#progress`, which is throttled. It emits the state and the rows in view, resumes a filter
+ * that waits for more frames, and updates the tabs. Rows in view that the search has not reached are read ahead.
  */
 import {
   describeLostTopicNames,
@@ -33,7 +41,6 @@ import { pause } from './turns.ts'
 import type { ConversationReply, ConversationState, ExportForm, FoundRow, ReadExchange, SentRows } from './types.ts'
 import { VisibleRows } from './visible-rows.ts'
 
-/** How often the page is told how far things are, in milliseconds. */
 const TELL = 100
 const MOST_REMARKS = 20
 
@@ -52,21 +59,22 @@ export class ConversationReader {
   #reading: Reading | undefined
   #live: LiveReading | undefined
   #loadingSources: SchemaSources | undefined
-  /** What takes long for many exchanges is done less often. */
+  /**
+   * The earliest times for the next rebuild and the next minimap. Both are slow for long lists, so they are throttled.
+   */
   #nextRebuild = 0
   #nextMap = 0
   #lastTold = 0
-  /** Exchanges that the page knows. */
+  /** The number of exchanges in the last report. */
   #told = 0
-  /** How far the filter was then. */
+  /** The progress of the filter at the last report. */
   #toldStep = 0
   #later: ReturnType<typeof setTimeout> | undefined
   #isLooking = false
   /** How many topic ids had been named late when the filter started. */
   #lateNames = 0
-  /** Of the map. */
   #lines = 0
-  /** Wakes those who wait for more frames or facts. */
+  /** Resumes a filter that waits for more frames or facts. */
   #wake: () => void = () => undefined
   #more = this.#newMore()
 
@@ -95,14 +103,14 @@ export class ConversationReader {
     this.#parts = { ...common, shown: this.#shown, remark: this.#remark, progress }
   }
 
-  /** Reads files, and then searches them. Resolves when all is known. */
+  /** Reads files, and then searches them. Resolves when the analysis is complete. */
   async open(files: readonly File[], filter: string, keyLogs: readonly File[] = []): Promise<void> {
     const reading = (this.#reading = new FileReading(this.#parts, files))
     this.filter(filter)
     await reading.run(keyLogs)
   }
 
-  /** Takes the frames of a paste. Resolves when all is known. */
+  /** Reads the frames of a paste. Resolves when the analysis is complete. */
   async openPaste(frames: readonly FoundFrame[], filter = ''): Promise<void> {
     this.#stored.addFrames(frames)
     const reading = (this.#reading = new FileReading(this.#parts, [], 'paste'))
@@ -110,7 +118,7 @@ export class ConversationReader {
     await reading.run()
   }
 
-  /** Ends the work of the reader that this one replaces, and continues with its schemas and what the page looks at. */
+  /** Stops the reader that this one replaces, and continues with its schemas and the rows in view. */
   succeed(previous: ConversationReader): void {
     this.#shown.view = previous.#shown.view
     this.#contents.records.schemas = previous.#contents.records.schemas
@@ -120,7 +128,7 @@ export class ConversationReader {
     if (previous.#loadingSources) void this.setSchemas(previous.#loadingSources)
   }
 
-  /** Follows live traffic; again, if it has ended. Resolves when it ends. */
+  /** Follows live traffic, or reconnects after it has ended. Resolves when it ends. */
   async connect(tap: TapAddress, filter: string): Promise<void> {
     this.#reading = this.#live ??= new LiveReading(this.#parts)
     const end = this.#live.run(tap)
@@ -128,7 +136,7 @@ export class ConversationReader {
     await end
   }
 
-  /** Reads no more. What was listed is still searched. */
+  /** Stops reading. The frames listed so far are still searched. */
   stop(): void {
     this.#reading?.stop()
   }
@@ -153,7 +161,7 @@ export class ConversationReader {
     this.#progress(true)
   }
 
-  /** Sends the overview, now and when it changes; or no longer. */
+  /** Turns updates of the overview on or off. */
   watchOverview(isWatched: boolean): void {
     this.#overview.watch(isWatched)
   }
@@ -175,7 +183,7 @@ export class ConversationReader {
     if (this.#reading) this.filter(this.#shown.filter.text)
   }
 
-  /** Of a partition, at the end of the conversation. */
+  /** The offsets of a partition at the end of the conversation. */
   offsetStrip(partition: PartitionRef, options: StripOptions): OffsetStrip | undefined {
     return finalStrip(this.#contents.notes.model, partition, options)
   }
@@ -184,14 +192,14 @@ export class ConversationReader {
     return this.#participants.names()
   }
 
-  /** Sends rows, now and when they change. */
+  /** Sets the rows in view. They are sent now, and whenever they change. */
   look(from: number, to: number, isEnd = false): void {
     this.#shown.view = { from, to, isEnd }
     this.#tell(this.#sentRows())
     void this.#readVisible()
   }
 
-  /** Sends a map of the list with so many lines, now and when it changes. */
+  /** Sets the height of the minimap in lines. It is sent now, and whenever it changes. */
   map(lines: number): void {
     this.#lines = lines
     this.#sendMap()
@@ -241,14 +249,14 @@ export class ConversationReader {
     if (this.#remarks.length < MOST_REMARKS && !this.#remarks.includes(text)) this.#remarks.push(text)
   }
 
-  /** What was read before can still be used. */
+  /** Reports a read error. What was read before it can still be used. */
   readonly #failed = (error: unknown): void =>
     this.#remark(
       `The file cannot be read any more (${error instanceof Error ? error.message : String(error)}). ` +
         'If it was changed or moved after it was opened, open it again.',
     )
 
-  /** Says how far things are, if that was not said a moment ago. */
+  /** Reports the state to the page, at most once per interval unless `atOnce` is set. */
   #progress(atOnce = false): void {
     const now = performance.now()
     const {
@@ -257,11 +265,11 @@ export class ConversationReader {
     } = this.#shown
     const isFirstTime = this.#told === 0 && length > 0
     if (!atOnce && !isFirstTime && now - this.#lastTold < TELL) {
-      // Nothing else may come for a long time.
+      // There may be no further call for a long time, so schedule one.
       if (this.#shown.step !== this.#toldStep) this.#later ??= setTimeout(() => this.#progress(true), TELL)
       return
     }
-    // What the filter has passed over can match now.
+    // A topic id has got its name, so exchanges that the filter rejected may match now.
     if (filter.usesTopics === true && this.#contents.topics.namedLate.size > this.#lateNames)
       return this.filter(filter.text)
     clearTimeout(this.#later)
@@ -330,14 +338,14 @@ export class ConversationReader {
     this.#nextMap = nextAfter(start)
   }
 
-  /** Reads what is visible, and tells its rows again. */
+  /** Reads the contents of the rows in view, and sends those rows again. */
   async #readVisible(): Promise<void> {
     if (this.#isLooking) return
     this.#isLooking = true
     try {
       for (let wanted = this.#unseen(); wanted.length > 0; wanted = this.#unseen()) {
         const { view } = this.#shown
-        // While somebody scrolls, the next look comes before this one is done.
+        // While the user scrolls, the view changes again before its rows are read.
         await pause()
         if (view.from !== this.#shown.view.from) continue
         await this.#contents.look(wanted)
@@ -349,7 +357,7 @@ export class ConversationReader {
     this.#isLooking = false
   }
 
-  /** Exchanges in view that were not read yet, of as many as are kept. */
+  /** Exchanges in view that were not read yet; no more than the cache holds. */
   #unseen(): readonly number[] {
     const { rows, view } = this.#shown
     const to = Math.min(view.to, view.from + MOST_SEEN)
@@ -357,5 +365,7 @@ export class ConversationReader {
   }
 }
 
-/** When something that began at `start` and has just ended may be done again: it takes little of the whole time. */
+/**
+ * The earliest time to repeat a task that began at `start` and has just ended, so that it takes about 3 % of the time.
+ */
 const nextAfter = (start: number): number => performance.now() + 30 * (performance.now() - start)

@@ -1,4 +1,4 @@
-/** Runs a `ConversationReader` away from the page. */
+/** The worker's entry: exposes a `ReaderHost` to the page. */
 import { expose, wrap, type Endpoint } from 'comlink'
 import { ReaderHost } from './reader-host.ts'
 import type { ConversationReply } from './types.ts'

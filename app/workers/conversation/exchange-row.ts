@@ -1,4 +1,4 @@
-/** An exchange, and what is between exchanges, in the words of the list. */
+/** Builds the list's row for an exchange, and the text for a rebalance. */
 import type { Exchange, FrameFacts, FrameList, Inspection, NoteKind, Rebalance } from '../../../codec/index.ts'
 import {
   API,
@@ -40,7 +40,7 @@ const MARKS: Readonly<Partial<Record<NoteKind, string>>> = {
   transaction: 'open transaction',
 }
 
-/** All that the list itself knows, and the facts so far. */
+/** From the frame list, and from the facts that are known so far. */
 export function exchangeRow(exchange: Exchange, inspection: Inspection): ExchangeRow {
   const { list, request, response } = exchange
   const frame = request >= 0 ? request : response
@@ -61,7 +61,7 @@ export function exchangeRow(exchange: Exchange, inspection: Inspection): Exchang
     time: !list.hasTimes ? undefined : list.time(frame),
     name: KINDS[kind] ?? (apiKey < 0 ? 'Unpaired response' : apiName(apiKey)),
     version: kind === 'message' ? list.version(frame) : -1,
-    // A member that leaves has its reason as a mark.
+    // The reason of a LeaveGroup is shown as a mark instead.
     about: aboutOf(facts, apiKey !== API.LeaveGroup, inspection.notes.topicName),
     errors,
     isUsual: errors.length > 0 && errors.every(({ code }) => isRoutineError(apiKey, code)),
@@ -69,7 +69,7 @@ export function exchangeRow(exchange: Exchange, inspection: Inspection): Exchang
       queued === undefined ? [] : `Queued for ${formatDuration(queued)} behind a long poll on this connection`,
     ),
     marks: [
-      // Why a member leaves is often what somebody looks for.
+      // Users often want to know why a member left.
       ...(apiKey === API.LeaveGroup ? facts.flatMap(({ reasons }) => reasons) : []),
       ...exchange.notes().flatMap((note) => MARKS[note.kind] ?? []),
       ...(facts.some(({ throttle }) => throttle > 0) ? ['throttled'] : []),
@@ -94,7 +94,7 @@ function aboutOf(facts: readonly FrameFacts[], hasReasons: boolean, topicName: (
     .join(' · ')
 }
 
-/** What is worth a look, a sentence each. */
+/** What deserves attention, a sentence each. */
 function notesOf(exchange: Exchange): string[] {
   const facts = exchange.facts()
   const throttle = Math.max(0, ...facts.map((one) => one.throttle))

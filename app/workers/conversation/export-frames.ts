@@ -13,13 +13,13 @@ import type { ExportForm } from './types.ts'
 /** Frames that are read before their bytes go to the file. */
 const BATCH_SIZE = 2000
 
-/** Frames are written in the order of the list. Attempts to connect are only in captures. */
+/** Frames are written in the order of the list. Failed connection attempts are written only to captures. */
 export async function exportFrames(
   stored: StoredConversation,
   options: {
     readonly format: ExportForm
     readonly showSecrets: boolean
-    /** Learns the frames that are written. */
+    /** Is given every frame that is written. */
     readonly saved: FactReader
     readonly factsOf: (frame: number) => FrameFacts | undefined
   },
@@ -28,7 +28,7 @@ export async function exportFrames(
 ): Promise<Blob> {
   const { list } = stored
   const writer = new ConversationWriter(list, options)
-  // The browser can keep a blob outside the memory.
+  // The browser can move blobs to disk.
   const parts: Blob[] = []
   const flush = (): void => void parts.push(new Blob([new Uint8Array(writer.output())]))
   // Frames with missing bytes would lead readers of raw frames to a wrong offset.
@@ -37,7 +37,7 @@ export async function exportFrames(
   for (const index of wanted) lastFrames.set(list.connection(index), index)
   for (let at = 0; at < wanted.length; at += BATCH_SIZE) {
     const batch = [...wanted.subarray(at, at + BATCH_SIZE)]
-    // They come in the order of the file, and those of a tap can be dropped meanwhile.
+    // They arrive in file order, and those of a tap can be dropped meanwhile.
     const found = new Map<number, readonly [Uint8Array, readonly Gap[]]>()
     await stored.readFrames(batch, (index, bytes, gaps) => found.set(index, [bytes.slice(), gaps]))
     for (const index of batch) {

@@ -1,4 +1,4 @@
-/** Brings files into a conversation: first all frames are listed, then their contents are searched. */
+/** Loads files into a conversation: first lists all frames, then searches their contents. */
 import { captureForm, type Decryption, KeyLog, loadCodecs, orderInputs, readKeys } from '../../../codec/index.ts'
 import { NO_CODECS, type Reading, type ReadingParts, type ReadingState } from './reading.ts'
 import { storedFile } from './turns.ts'
@@ -39,7 +39,7 @@ export class FileReading implements Reading {
     }
   }
 
-  /** Resolves when all is known. */
+  /** Resolves when the analysis is complete. */
   async run(keyLogs: readonly File[] = []): Promise<void> {
     const { stored, contents, shown, onFailure, progress } = this.#parts
     await Promise.all([this.#list(keyLogs), loadCodecs().catch(() => this.#parts.remark(NO_CODECS))])

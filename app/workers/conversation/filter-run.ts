@@ -1,4 +1,4 @@
-/** Finds the exchanges that match a filter, in turns of a few milliseconds, as far as their contents are known. */
+/** Finds the exchanges that match a filter, in time slices, as their contents become known. */
 import {
   framesOf,
   matchesFilter,
@@ -20,20 +20,20 @@ export interface FilterParts {
   readonly stored: StoredConversation
   readonly contents: Contents
   readonly exchanges: Ints
-  /** Gets what was found out about an exchange, in order, except for those that changed. */
+  /** Receives the results in list order, except for exchanges that are checked again. */
   readonly put: (exchange: number, isMatch: boolean) => void
-  /** Frames whose contents are known, or will not be known any more. */
+  /** The number of frames whose contents are known, or never will be. */
   readonly known: () => number
-  /** Whether no more exchanges come. */
+  /** Whether the list of exchanges is complete. */
   readonly isWhole: () => boolean
-  /** Says how far it is, and resolves when more is known. */
+  /** Reports progress, and resolves when more frames or facts are known. */
   readonly more: () => Promise<void>
 }
 
 export class FilterRun {
-  /** Exchanges that were looked at. */
+  /** The number of exchanges that were checked. */
   looked = 0
-  /** Somebody wants another filter. */
+  /** Set when another filter replaces this one. */
   isStopped = false
   /** What could not be searched. */
   readonly notes = new RecordNotes()
@@ -41,10 +41,10 @@ export class FilterRun {
   readonly #parts: FilterParts
   readonly #needsFacts: boolean
   readonly #needsBytes: boolean
-  /** What can be checked without facts, and without bytes. */
+  /** The terms that need only the frame list, and the terms that need no bytes. */
   readonly #listed: Filter
   readonly #read: Filter
-  /** Those that have changed since they were looked at. */
+  /** Exchanges that have changed since they were checked. */
   readonly #changed = new Set<number>()
 
   constructor(filter: Filter, parts: FilterParts) {
@@ -57,19 +57,19 @@ export class FilterRun {
     this.#needsBytes = this.#read.terms.length < terms.length
   }
 
-  /** Looks at exchanges again that have changed. */
+  /** Queues exchanges that have changed for another check. */
   lookAgain(exchanges: readonly number[]): void {
     const { exchanges: all } = this.#parts
     const last = this.looked === 0 ? -1 : all.at(this.looked - 1)
     for (const exchange of exchanges) if (exchange <= last) this.#changed.add(exchange)
   }
 
-  /** The first exchanges were dropped. */
+  /** To be called when the first `count` exchanges were dropped. */
   drop(count: number): void {
     this.looked = Math.max(0, this.looked - count)
   }
 
-  /** Resolves when all were looked at, or when it was stopped. */
+  /** Resolves when all exchanges were checked, or when it was stopped. */
   async run(): Promise<void> {
     const { exchanges, put, isWhole, more } = this.#parts
     while (!this.isStopped) {
@@ -83,7 +83,7 @@ export class FilterRun {
     }
   }
 
-  /** Looks at exchanges for some milliseconds. Those whose bytes have to be read are returned. */
+  /** Checks exchanges for one time slice. Returns those whose bytes have to be read. */
   #takeTurn(): { readonly isTurnOver: boolean; readonly unread: readonly number[] } {
     const { contents, exchanges, put, known } = this.#parts
     const unread: number[] = []
@@ -122,7 +122,7 @@ export class FilterRun {
     const matching = exchanges.filter((first) =>
       matchesFilter(this.#filter, {
         ...contents.exchangeAt(first),
-        // An answer can have come meanwhile.
+        // A response may have arrived meanwhile.
         bytes: () => framesOf(stored.list, first).flatMap((index) => bytes.get(index) ?? []),
         someRecord: searchRecords(
           contents.records,

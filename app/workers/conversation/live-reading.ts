@@ -1,15 +1,18 @@
-/** Brings the frames of a running `wirescope tap` into a conversation, keeps the newest, and drops older ones. */
+/** Loads the frames of a running `wirescope tap` into a conversation. It retains the newest and drops older ones. */
 import { isFirst, loadCodecs, type StoredInput } from '../../../codec/index.ts'
 import { NO_CODECS, type Reading, type ReadingParts, type ReadingState } from './reading.ts'
 import { inTurns } from './turns.ts'
 import type { TapInfo, TapState } from './types.ts'
 
-/** Bytes that are dropped together. What comes is copied into blocks, because many small arrays take more memory than their bytes. */
+/**
+ * The unit in which bytes are dropped. Chunks are copied into blocks, because many small arrays take more memory than
+ * their bytes.
+ */
 const BLOCK = 1 << 20
 
 /** The newest bytes of a stream: a file that grows at its end and shrinks at its start. */
 export class NewestBytes {
-  /** All bytes that came, with those that were dropped. */
+  /** All bytes received, including those that were dropped. */
   size = 0
   readonly #blocks: Uint8Array[] = []
   /** Blocks that were dropped. */
@@ -40,7 +43,7 @@ export class NewestBytes {
     return found
   }
 
-  /** Drops the blocks that end before this place. */
+  /** Drops the blocks that end before `offset`. */
   dropBefore(place: number): void {
     const count = Math.min(this.#blocks.length, Math.floor(place / BLOCK) - this.#dropped)
     if (count <= 0) return
@@ -49,17 +52,17 @@ export class NewestBytes {
   }
 }
 
-/** Where a tap gives its frames, and the secret without which it gives nothing. */
+/** The URL of a tap, and the secret that it requires. */
 export interface TapAddress {
   readonly url: string
   readonly secret: string
 }
 
-/** How often the page gets new rows, in milliseconds. */
+/** How often the page gets new rows. */
 const UPDATE = 250
-/** Updates over which the speed is measured. */
+/** The number of updates over which frames per second are averaged. */
 const MEASURED = 8
-/** The part of the limit that is freed at once when it is reached, so that frames are not dropped one by one. */
+/** The share of the limit that is freed when it is reached, so that frames are not dropped one by one. */
 const LESS = 1 / 16
 
 const NO_INFO: TapInfo = { address: '', brokers: [], keep: 256 << 20, dropped: 0 }
@@ -68,19 +71,19 @@ export class LiveReading implements Reading {
   readonly #parts: ReadingParts
   readonly #bytes = new NewestBytes()
   #stop = new AbortController()
-  /** The place from which on frames are kept. */
+  /** Frames before this offset were dropped. */
   #oldest = 0
-  /** Each stream that came, by its first frame: a tap can end and come back. */
+  /** The first frame and offset of each stream. There can be several, because a tap can end and come back. */
   readonly #streams: { readonly firstFrame: number; readonly start: number }[] = []
   #tap: TapAddress = { url: '', secret: '' }
   #info = NO_INFO
   #status: TapState['status'] = 'connecting'
   #isPaused = false
   #waiting = 0
-  /** Frames that the last updates brought, and all before them. */
+  /** The number of new frames in each recent update, and the length of the list at the last one. */
   #speeds: number[] = []
   #counted = 0
-  /** Whether the page does not know all remarks and closes. */
+  /** Whether there are remarks or closes that the page does not have yet. */
   #isNews = false
 
   constructor(parts: ReadingParts) {
@@ -102,7 +105,7 @@ export class LiveReading implements Reading {
     }
   }
 
-  /** Resolves when the tap has ended, or does not answer. */
+  /** Resolves when the tap has ended, or does not respond. */
   async run(tap: TapAddress): Promise<void> {
     this.#stop.abort()
     this.#stop = new AbortController()
@@ -118,7 +121,7 @@ export class LiveReading implements Reading {
     const known = this.#info
     this.#info = { ...NO_INFO, ...(JSON.parse(info) as TapInfo) }
     for (const [id, name] of this.#info.topicNames ?? []) this.#parts.contents.notes.model.reader.nameTopic(id, name)
-    // It still has the frames that it gave before.
+    // The same tap as before, which sends its frames again.
     if (known.since !== undefined && known.since === this.#info.since) this.#forgetAll()
     this.#change('open')
     const timer = setInterval(() => this.#update(), UPDATE)
@@ -128,7 +131,7 @@ export class LiveReading implements Reading {
       // The connection broke, which is an end too.
     }
     clearInterval(timer)
-    // Somebody has connected again meanwhile.
+    // A newer connection has replaced this one.
     if (this.#tap !== tap) return
     this.#speeds = []
     // No more frames come, so those that wait are shown, and the filter sees them before it ends.
@@ -155,12 +158,12 @@ export class LiveReading implements Reading {
 
   #forgetAll(): void {
     const { list } = this.#parts.stored
-    // Behind the last frame, the next one can have begun.
+    // The next frame may have begun already, so its bytes must stay.
     const place = list.first < list.length ? this.#placeOf(list.length - 1) : this.#oldest
     this.#dropBefore(list.length, place)
   }
 
-  /** Undefined if nothing answers. */
+  /** Undefined if there is no response. */
   #ask(what: string, method = 'GET'): Promise<Response | undefined> {
     const { url, secret } = this.#tap
     const headers = { 'X-Wirescope-Secret': secret }
@@ -216,7 +219,7 @@ export class LiveReading implements Reading {
     })
   }
 
-  /** Drops the bytes before a place, and the frames that begin there. */
+  /** Drops the bytes before `offset`, and the frames that begin in them. */
   #drop(place: number): void {
     const { list } = this.#parts.stored
     let frame = list.first
@@ -239,7 +242,7 @@ export class LiveReading implements Reading {
     return start + this.#parts.stored.list.place(frame)
   }
 
-  /** Tells the page what is new; without `atOnce` only if there is something. */
+  /** Reports changes to the page. With `atOnce`, it reports even if nothing has changed. */
   #update(atOnce = false): void {
     const { contents, shown, stored, progress } = this.#parts
     const { length } = stored.list

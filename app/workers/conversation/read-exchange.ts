@@ -1,4 +1,4 @@
-/** Reads the bytes of one exchange, for the page to show. */
+/** Reads the bytes of one exchange, for display. */
 import {
   decodeAs,
   endpointsOf,
@@ -53,7 +53,7 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
   const layout = decodeAs(bytes, spec)
   const known = knownSecretsOf(list)
   const echoes = known.findEchoes(layout).map(({ path }) => path)
-  // The search may not have come to this exchange yet.
+  // The search may not have reached this exchange yet.
   if (!list.isResponse(index)) known.learn(layout)
   return {
     ...{ bytes, spec, start: 0, chunk: 0 },

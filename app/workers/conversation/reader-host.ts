@@ -18,7 +18,7 @@ export class ReaderHost {
     this.reader = this.#createReader(emit)
   }
 
-  /** Resolves when all is known. */
+  /** Resolves when the analysis is complete. */
   async openPaste(frames: readonly FoundFrame[], filter: string): Promise<void> {
     let held: ConversationReply[] | undefined = []
     let isRead = false
@@ -45,7 +45,7 @@ export class ReaderHost {
     releaseIfComplete()
   }
 
-  /** A reader that was replaced is not heard. */
+  /** Updates from a reader that was replaced are ignored. */
   #createReader(emit: Emit): ConversationReader {
     const reader: ConversationReader = new this.Reader((reply) => {
       if (this.reader === reader) emit(reply)

@@ -1,10 +1,10 @@
-/** What the reader of a conversation and the parts that bring frames into it have in common. */
+/** The interface between the conversation reader and the loaders that bring frames into it. */
 import type { StoredConversation } from '../../../codec/index.ts'
 import type { Contents } from './contents.ts'
 import type { ShownList } from './shown-list.ts'
 import type { ConversationState } from './types.ts'
 
-/** What is said of files or of live traffic, beside their exchanges. */
+/** The part of the conversation's state that the loader knows. */
 export type ReadingState = Pick<
   ConversationState,
   'phase' | 'name' | 'bytesRead' | 'size' | 'secondsLeft' | 'searched' | 'tap' | 'hasKeys' | 'withoutKey'
@@ -13,19 +13,19 @@ export type ReadingState = Pick<
 /** Brings frames into a conversation. */
 export interface Reading {
   readonly state: ReadingState
-  /** Reads no more; what is there stays. */
+  /** Stops reading. The frames read so far stay. */
   readonly stop: () => void
 }
 
-/** The conversation that it brings them into. */
+/** The conversation that a loader fills. */
 export interface ReadingParts {
   readonly stored: StoredConversation
   readonly contents: Contents
   readonly shown: ShownList
-  /** Keeps a sentence for the page. */
+  /** Adds a remark for the page. */
   readonly remark: (text: string) => void
   readonly onFailure: (error: unknown) => void
-  /** Tells the page how far things are, if that was not said a moment ago. */
+  /** Reports the state to the page; throttled unless `atOnce` is set. */
   readonly progress: (atOnce?: boolean) => void
 }
 

@@ -1,4 +1,4 @@
-/** The Records view in the worker: keeps an index for the current filter, and gives rows and exports. */
+/** The Records tab in the worker: maintains an index for the current filter, and serves rows and exports. */
 import {
   countSkippedFiles,
   describeCoverage,
@@ -24,9 +24,9 @@ import type { ReadingState } from './reading.ts'
 import { RecordRun } from './record-run.ts'
 
 export interface RecordsState {
-  /** Another number for each filter. */
+  /** Changes with each filter. */
   readonly run: number
-  /** Another number whenever rows can have changed. */
+  /** Changes whenever rows may have changed. */
   readonly revision: number
   /** The number of the first row; above 0 when live traffic has dropped some. */
   readonly first: number
@@ -79,7 +79,7 @@ interface RecordListParts {
   readonly onFailure: (error: unknown) => void
 }
 
-/** Up to this size, records are counted for the tab before anybody opens it. */
+/** Up to this size, records are counted for the tab's label before the tab is opened. */
 const MAX_EAGER_BYTES = 8 << 20
 const EMIT_MS = 100
 const MAX_CELL_LENGTH = 500

@@ -18,14 +18,14 @@ import { pause, TURN } from './turns.ts'
 
 /** What is read from the file at once. */
 const MAX_GROUP = { exchanges: 2000, bytes: 4 << 20 }
-/** Records between two looks at the clock. */
+/** Records between two checks of the time. */
 const CLOCK_STEP = 512
 
 export class RecordRun {
   readonly notes = new RecordNotes()
-  /** Rows that went with the oldest frames of live traffic. Row numbers count them too. */
+  /** Rows that were dropped with the oldest frames of live traffic. Row numbers still count them. */
   dropped = 0
-  /** The next frame to look at. */
+  /** The next frame to index. */
   next = 0
   isStopped = false
   /** For each row: the first frame of its exchange, and its position among the records there. */
@@ -119,7 +119,7 @@ export class RecordRun {
     return this.isStopped
   }
 
-  /** Exchanges in the order in which they were complete, as in the CLI. */
+  /** Exchanges in the order in which they completed, as in the CLI. */
   #nextGroup(): number[] {
     const { contents } = this
     const { list } = contents

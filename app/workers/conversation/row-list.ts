@@ -6,7 +6,7 @@ import type { FoundRow } from './types.ts'
 const ROW_KINDS = ['exchange', 'idle', 'rebalance', 'failure', 'close'] as const
 export type RowKind = (typeof ROW_KINDS)[number]
 
-/** Ports below are those of other services, which a capture can have too. */
+/** Lower ports belong to other services, which a capture can contain too. */
 const LEAST_PORT = 1024
 
 /** Shorter gaps have no row, in microseconds. Consumers send a heartbeat every three seconds. */
@@ -39,7 +39,10 @@ export class RowList {
   #closes = 0
   #failures = 0
 
-  /** `between` has what is shown beside exchanges. Without `close`, only the broker's closes of their connections are. */
+  /**
+   * `between` lists the other kinds of rows to show. Without `close`, only closes by the broker of the listed
+   * connections are shown.
+   */
   constructor(contents: Contents, between: readonly RowKind[]) {
     this.#list = contents.list
     this.#contents = contents
@@ -71,7 +74,7 @@ export class RowList {
   /** Adds the next exchange by its first frame, and what comes before it. */
   add(frame: number): void {
     const list = this.#list
-    // Batches of a file were not sent.
+    // Batches of a log segment were not sent, so there is no idle time between them.
     if (list.kind(frame) !== 'record-batch' && this.#between.includes('idle') && idleBefore(list, frame) > 0) {
       this.addCloses(list.time(frame) - MIN_IDLE / 2)
       this.#push('idle', frame)
@@ -86,7 +89,7 @@ export class RowList {
     this.connections.add(list.connection(frame))
   }
 
-  /** Adds or removes an exchange that others can follow already. */
+  /** Adds or removes an exchange anywhere in the list. */
   set(frame: number, isThere: boolean): void {
     const next = frame > this.lastFrame ? -1 : this.rowOf(frame)
     if (next < 0) {
@@ -110,7 +113,7 @@ export class RowList {
     this.connections.add(this.#list.connection(frame))
   }
 
-  /** Drops all rows before an exchange, or before the next one that is here. */
+  /** Drops all rows before an exchange, or before the next one in the list. */
   dropBefore(frame: number): void {
     const next = this.rowOf(frame)
     const count = next < 0 ? this.length : next
@@ -149,7 +152,7 @@ export class RowList {
     let [low, high] = [0, this.length]
     while (low < high) {
       const middle = (low + high) >> 1
-      // What is between exchanges has the place of the next one.
+      // A row between exchanges sorts with the next exchange.
       let next = middle
       while (next < high && this.frameOf(next) < 0) next++
       if (next < high && this.frameOf(next) < frame) low = next + 1
@@ -159,16 +162,16 @@ export class RowList {
     return low < this.length ? low : -1
   }
 
-  /** Where an exchange is, or the next one that is here. */
+  /** The row of an exchange, or of the next one in the list. */
   find(frame: number): FoundRow | null {
     const row = this.rowOf(frame)
     return row < 0 ? null : { row, frame: this.frameOf(row) }
   }
 
-  /** The exchange that is so many exchanges further. */
+  /** The exchange `by` exchanges after `frame`; before it if `by` is negative. */
   step(frame: number, by: number): FoundRow | null {
     const start = this.rowOf(frame)
-    // The filter can leave out the exchange from which somebody goes on.
+    // The filter may exclude the starting exchange.
     const isThere = start >= 0 && this.frameOf(start) === frame
     let [row, left] = [(start < 0 ? this.length : start) - (isThere || by < 0 ? 0 : 1), Math.abs(by)]
     let last: FoundRow | null = null
@@ -182,12 +185,12 @@ export class RowList {
     return last
   }
 
-  /** One row for attempts that follow each other. */
+  /** Consecutive attempts to reach one broker share a row. */
   #addFailures(until: number): void {
     const { connections } = this.#list
     for (; this.#failures < connections.length; this.#failures++) {
       const connection = connections[this.#failures]!
-      // In live traffic, the answer to an attempt can still be on its way.
+      // In live traffic, the response to an attempt can still be on its way.
       if ((connection.time ?? 0) >= until) return
       if (connection.failure === undefined || !this.#between.includes('failure')) continue
       const { names } = connection

@@ -1,4 +1,7 @@
-/** Lays out the sequence of the exchanges that match the filter, again when they change, and words the rows in view. */
+/**
+ * Lays out the sequence diagram of the exchanges that match the filter, again when they change, and labels the rows in
+ * view.
+ */
 import {
   describeRows,
   type Diagram,
@@ -32,20 +35,20 @@ export interface SequenceState {
   readonly scope: string
   /** Whether the rows will not change any more. */
   readonly isFinal: boolean
-  /** Another number for each layout. Within one, a row stays the same. */
+  /** Changes with each layout. Within one layout, a row stays the same. */
   readonly revision: number
   readonly count: number
   readonly exchanges: number
   readonly lanes: readonly Lane[]
-  /** With the hidden ones. */
+  /** Including the hidden ones. */
   readonly allLanes: readonly Lane[]
   /** The rows in view, and some around them. */
   readonly rows: readonly SequenceRow[]
-  /** Rows that came before those in view, less those that went. */
+  /** Rows inserted above the view, less those removed there. */
   readonly moved: number
   /** The selected row, also when it is out of view. */
   readonly step: SequenceRow | undefined
-  /** The frame at which it stands. */
+  /** The frame of the selected row. */
   readonly stepFrame: number
 }
 
@@ -58,7 +61,7 @@ export interface SequenceParts {
   readonly onFailure: (error: unknown) => void
 }
 
-/** A row that can be found again in another layout: its frame, and how many rows stand there after it. */
+/** Identifies a row across layouts: its frame, and the number of later rows with the same frame. */
 type Anchor = readonly [frame: number, before: number]
 
 /** Larger frames are labelled without being read. */
@@ -79,7 +82,7 @@ export class SequenceRun {
   #moved = 0
   #revision = 0
   #described = new Map<number, SequenceRow>()
-  /** Another number abandons the layout that is being made. */
+  /** Incrementing it abandons the layout in progress. */
   #run = 0
   #running: Promise<void> | undefined
   #isStale = false
@@ -136,7 +139,9 @@ export class SequenceRun {
       })
   }
 
-  /** Sends these rows, now and when they change. With `isEnd`, as many of the newest. */
+  /**
+   * Sets the rows in view, which are sent now and whenever they change. With `isEnd`, the same number of newest rows.
+   */
   look(from: number, to: number, isEnd = false): void {
     this.#window = { from, to, isEnd }
     void this.#send()
@@ -152,7 +157,7 @@ export class SequenceRun {
     return this.#described.get(index)
   }
 
-  /** Selects the row that is so many further; without a selection, the first one in view. */
+  /** Moves the selection by `by` rows; without a selection, selects the first row in view. */
   move(by: number, firstVisible = 0): Promise<SequenceRow | undefined> {
     const row = this.#rowOf(this.#anchor)
     return this.select(row >= 0 ? row + by : Math.abs(by) > 1 ? firstVisible + by : firstVisible)
@@ -227,7 +232,9 @@ export class SequenceRun {
     await this.#send()
   }
 
-  /** Keeps what is in view there. Another scope begins at its top, and keeps only a step that it has too. */
+  /**
+   * Keeps the scroll position. A new scope starts at the top, and keeps the selection only if it has that frame too.
+   */
   #replace(sequence: Sequence, scope: string): void {
     const { from, to, isEnd } = this.#window
     const selected = this.#rowOf(this.#anchor)
@@ -261,7 +268,7 @@ export class SequenceRun {
     return Math.max(0, row >= 0 && rows.frames.at(row) === anchor[0] ? row : last)
   }
 
-  /** Of several that wait, only the latest is sent. */
+  /** If several sends are queued, only the latest runs. */
   #send(): Promise<void> {
     const number = ++this.#sent
     this.#sending = this.#sending

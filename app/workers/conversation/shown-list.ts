@@ -23,7 +23,7 @@ const BETWEEN: Readonly<Record<string, readonly RowKind[]>> = {
   rebalance: ['rebalance'],
 }
 
-/** What matches the filter, as far as it was looked for. */
+/** The matches found so far. */
 interface Matches {
   readonly rows: RowList
   readonly run: FilterRun
@@ -48,18 +48,18 @@ export class ShownList {
   /** The first frame of each exchange. */
   readonly exchanges = new Ints()
   filter: Filter & { readonly text: string } = { text: '', terms: [] }
-  /** Rows that came before those in view. */
+  /** Rows inserted above the view, less those removed there. */
   moved = 0
-  /** Exchanges that the filter has found, or finds no longer. */
+  /** How many results the filter has delivered. */
   #found = 0
   readonly #parts: ShownListParts
   readonly #stored: StoredConversation
   readonly #contents: Contents
   #all: RowList
   #matches: Matches | undefined
-  /** The page begins with the first rows, and asks for others later. */
+  /** The page begins with the first rows, and requests others later. */
   #view: View = { from: 0, to: 40 }
-  /** Frames that were looked at for exchanges. */
+  /** Frames that `grow` has processed. */
   #listed = 0
   /** Rebalances that have a row. */
   #rebalances = 0
@@ -78,11 +78,11 @@ export class ShownList {
   get all(): RowList {
     return this.#all
   }
-  /** Another number after each step of the filter. */
+  /** Changes whenever the filter makes progress. */
   get step(): number {
     return this.#found + (this.#matches?.run.looked ?? 0)
   }
-  /** How many exchanges were compared with the filter, from 0 to 1. */
+  /** The share of exchanges that were compared with the filter, from 0 to 1. */
   get filtered(): number {
     const { length } = this.exchanges
     return !this.#matches || length === 0 ? 1 : this.#matches.run.looked / length
@@ -135,7 +135,7 @@ export class ShownList {
     }
   }
 
-  /** Makes all rows again: rebalances, and connections that failed, are known later than the frames of a file. */
+  /** Rebuilds all rows, because rebalances and failed connections are known later than the frames of a file. */
   rebuild(): void {
     const all = this.#newRows(ALL)
     for (let i = 0; i < this.exchanges.length; i++) all.add(this.exchanges.at(i))
@@ -144,7 +144,7 @@ export class ShownList {
     this.#rebalances = this.#contents.notes.rebalances.all.length
   }
 
-  /** Compares exchanges with the filter again that are complete only now. */
+  /** Checks exchanges again that have just completed. */
   lookAgain(exchanges: readonly number[]): void {
     this.#matches?.run.lookAgain(exchanges)
   }
@@ -193,7 +193,7 @@ export class ShownList {
     return matches
   }
 
-  /** Changes rows, and keeps what is in view there, also when rows come or go before it. */
+  /** Changes the rows and keeps the same ones in view, even if rows are inserted or removed above them. */
   #inPlace(change: () => void): void {
     const { from, to, isEnd } = this.#view
     const { rows } = this

@@ -1,14 +1,15 @@
-/** Reads files and streams in turns of a few milliseconds, so that the worker can take orders between them. */
+/**
+ * Reads files and streams in time slices of a few milliseconds, so that the worker can handle commands between them.
+ */
 import type { StoredInput } from '../../../codec/index.ts'
 
-/** How long a turn takes, in milliseconds. */
 export const TURN = 8
 
 const channel = new MessageChannel()
 const waiting: (() => void)[] = []
 channel.port1.onmessage = () => waiting.shift()?.()
 
-/** Lets messages of the page come first. Timers would wait for four milliseconds. */
+/** Lets pending messages from the page run first. A timer would wait for four milliseconds. */
 export const pause = (): Promise<void> =>
   new Promise((resolve) => {
     waiting.push(resolve)

@@ -1,4 +1,4 @@
-/** What the page and the worker of a conversation say to each other. */
+/** The messages between the page and the conversation worker. */
 import type {
   BrokerLane,
   ClientProfile,
@@ -18,7 +18,7 @@ import type { FoundFrame } from '../paste-types.ts'
 import type { RecordsState } from './record-list.ts'
 import type { SequenceState } from './sequence-run.ts'
 
-/** Filters that are counted for everybody, by the words of the filter. */
+/** The filters whose matches are always counted. */
 export type Counted = (typeof COUNTED)[number]
 
 export interface ConversationState {
@@ -27,7 +27,7 @@ export interface ConversationState {
   readonly name: string
   readonly bytesRead: number
   readonly size: number
-  /** Until all is read, when enough was read to tell. */
+  /** The estimated time until reading ends; undefined until enough was read. */
   readonly secondsLeft: number | undefined
   readonly exchanges: number
   readonly connections: number
@@ -51,7 +51,7 @@ export interface ConversationState {
   /** Details on what could not be read, a sentence each. */
   readonly remarks: readonly string[]
   readonly filter: string
-  /** Why the filter means nothing, as a sentence. */
+  /** Why the filter is invalid, as a sentence. */
   readonly problem: string | undefined
   readonly hint: string | undefined
   /** What the filter could not search, a sentence each. */
@@ -60,15 +60,15 @@ export interface ConversationState {
   readonly matches: number
   /** Rows about connections that failed. */
   readonly failures: number
-  /** How much of the list the filter has looked at, from 0 to 1. */
+  /** The share of the list that the filter has checked, from 0 to 1. */
   readonly filtered: number
-  /** Rows that came before those in view since the file was opened. */
+  /** Rows inserted above the view since the file was opened, less those removed there. */
   readonly moved: number
   /** Whether more can match: the rest is still being searched. */
   readonly isFiltering: boolean
   /** Rows of the list, with those between the exchanges. */
   readonly rows: number
-  /** Of live traffic. */
+  /** Only for live traffic. */
   readonly tap?: TapState
 }
 
@@ -78,24 +78,24 @@ export interface TapInfo {
   readonly address: string
   /** `kafka-1:9092`. */
   readonly brokers: readonly string[]
-  /** How many bytes of frames are kept. */
+  /** How many bytes of frames are retained. */
   readonly keep: number
   /** Frames that were dropped because they were older. */
   readonly dropped: number
-  /** When it was started: another number is another tap, with other frames. */
+  /** When the tap started. A different value means a different tap, with other frames. */
   readonly since?: number
   /** The names that the user has given to topic ids. */
   readonly topicNames?: readonly (readonly [id: string, name: string])[]
 }
 
 export interface TapState extends TapInfo {
-  /** `refused`: the secret is wrong; `away`: nothing answers. */
+  /** `refused`: the secret is wrong; `away`: there is no response. */
   readonly status: 'connecting' | 'open' | 'ended' | 'refused' | 'away'
   /** Whether the list stays as it is. */
   readonly isPaused: boolean
-  /** Exchanges that came since then. */
+  /** Exchanges that have arrived during the pause. */
   readonly waiting: number
-  /** Frames. */
+  /** Frames per second. */
   readonly perSecond: number
 }
 
@@ -107,7 +107,7 @@ export interface TimelineData {
   readonly lanes: readonly BrokerLane[]
 }
 
-/** Of the exchanges that match the filter. */
+/** Covers the exchanges that match the filter. */
 export interface Overview {
   readonly isFinal: boolean
   readonly findings: readonly Finding[]
@@ -129,11 +129,11 @@ export interface ExchangeRow {
   readonly kind: 'exchange'
   /** The request, or a response without one. */
   readonly frame: number
-  /** Microseconds since the first packet; undefined where no clock was there. */
+  /** Microseconds since the first packet; undefined if the input has no times. */
   readonly time: number | undefined
   /** The client id, or else the host or file. */
   readonly client: string
-  /** Its address, and its name as elsewhere: `Broker 3`, or the address. */
+  /** The broker's address, and its display name: `Broker 3`, or the address. */
   readonly broker: string
   readonly brokerName: string
   readonly name: string
@@ -147,7 +147,7 @@ export interface ExchangeRow {
   readonly notes: readonly string[]
   /** The same in a word or two. */
   readonly marks: readonly string[]
-  /** What else the frames say of themselves. */
+  /** Further details from the frames, such as the client id and the maximum wait. */
   readonly told: readonly string[]
   readonly isRebalance: boolean
   /** Whether all its errors are usual steps of the protocol. */
@@ -159,7 +159,7 @@ export interface ExchangeRow {
   readonly sizes: readonly [number, number]
 }
 
-/** Something between exchanges. */
+/** A row for an event between exchanges. */
 export interface BetweenRow {
   readonly kind: 'idle' | 'rebalance' | 'failure' | 'close'
   readonly time?: number | undefined
@@ -179,7 +179,7 @@ export interface ReadExchange {
   /** `10.0.0.7:43122`. */
   readonly client: string
   readonly server: string
-  /** When it was sent, as `2026-12-23T15:49:22.351Z`; empty if nobody knows. */
+  /** When it was sent, as `2026-12-23T15:49:22.351Z`; empty if unknown. */
   readonly clock: string
   readonly row: ExchangeRow
   /** By topic id, as far as the conversation has them. */
@@ -204,8 +204,8 @@ export type ConversationReply =
   | { readonly records: RecordsState | null }
   | { readonly sequence: SequenceState }
   | { readonly warning: string }
-  /** For each line: 0, or what the gravest exchange there is (`MARKS`). */
+  /** The minimap: for each line, the most severe mark of its rows, as an index into `MINIMAP_MARKS`. */
   | { readonly map: Uint8Array }
 
-/** Marks in the map of the list, the gravest last. */
+/** In ascending order of severity. */
 export const MARKS = ['none', 'rebalance', 'unanswered', 'error'] as const

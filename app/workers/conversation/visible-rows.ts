@@ -26,7 +26,7 @@ export class VisibleRows {
     })
   }
 
-  /** The list in so many lines, each with the gravest mark of its rows. */
+  /** The minimap: the list scaled to `lines` lines, each with the most severe mark of its rows. */
   map(rows: RowList, lines: number): Uint8Array {
     const map = new Uint8Array(lines)
     for (let row = 0; row < rows.length && lines > 0; row++) {
